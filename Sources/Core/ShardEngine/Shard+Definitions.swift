@@ -137,6 +137,7 @@ extension Shard {
         leaderboard.join(account)
         leaderboards[operation.leaderboard] = .resident(leaderboard)
         numbers[key] = operation.leaderboard
+        addedKeyCount &+= 1
         recent.removeAll()
         changed(leaderboard)
     }

@@ -81,11 +81,12 @@ extension Shard {
         }
         var count = findOverdue(in: leaderboard, into: &record)
         count += settleResults(of: leaderboard, into: &record)
+        var run = ClosingRun()
         for slot in leaderboard.seasons where !slot.isClosed {
             let closing = usesCurrentLog ? leaderboard.closing(of: slot) : slot.closesAt
             guard closing <= leaderboard.time(at: record.time) else { continue }
             if !record.hasRoomForDueWork { return count }
-            close(slot, of: leaderboard, into: &record)
+            close(slot, of: leaderboard, &run, into: &record)
             count += 1
         }
         return count + removeExpired(from: leaderboard, into: &record)

@@ -109,7 +109,7 @@ extension Leaderboard {
         if let season = season(of: window, at: instant) { return season }
         let last: Season?
         if let sorted = sortedSeasons(of: window.name) {
-            last = sorted.neighbours(of: instant, in: seasonSlots).earlier
+            last = sorted.neighbours(of: instant, in: seasonSlots.cells).earlier
         } else {
             let begun = seasons.filter { $0.window == window.name && $0.season.start <= instant }
             last = begun.max { $0.season.start < $1.season.start }?.season

@@ -74,6 +74,8 @@ extension Shard {
         let leaders = leaders(of: leaderboard, watching: user)
         // `missingForRules` loads them. Even without that, `submitToParts` hides the score itself.
         let hasParts = !leaderboard.form.definition.runDimensions.isEmpty && missingParts(of: leaderboard).isEmpty
+        // Each part is asked for the player.
+        if hasParts { record.work += partNumbers(of: leaderboard).count / 32 }
         setMarks(marks, of: user, on: leaderboard, includingParts: hasParts, into: &record)
         announceLeaders(since: leaders, into: &record)
     }
@@ -110,7 +112,7 @@ extension Shard {
 
     func apply(_ operation: HidingOperation) {
         let parts = partNumbers(changedBy: operation).map(residentLeaderboard).filter { part in
-            operation.user.withUnsafeBytes { part.members.table.find($0) } != nil
+            operation.user.withUnsafeBytes { part.findMember($0) } != nil
         }
         for leaderboard in [residentLeaderboard(operation.leaderboard)] + parts {
             leaderboard.setMarks(operation.marks, of: operation.user)
@@ -159,7 +161,7 @@ extension Shard {
 extension Leaderboard {
     /// False if the member isn't known.
     fileprivate func banDiffers(from isBanned: Bool, of user: UnsafeRawBufferPointer) -> Bool {
-        guard let member = members.table.find(user) else { return false }
+        guard let member = findMember(user) else { return false }
         return (members.localMarks(of: member) & HidingReason.leaderboard.rawValue != 0) != isBanned
     }
 }

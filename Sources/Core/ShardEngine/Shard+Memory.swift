@@ -85,7 +85,7 @@ extension Leaderboard {
     var memoryBytes: Int {
         let own =
             384 + keptPages.byteCount + folded.capacity + (stored?.memoryBytes ?? 0)
-            + seasonSlots.capacity * MemoryLayout<SeasonSlot>.stride
+            + seasonSlots.memoryBytes
         guard let awake else { return own }
         return seasonSlots.reduce(own + 768 + awake.members.memoryBytes + awake.allTime.memoryBytes) {
             $0 + ($1.board?.memoryBytes ?? 0)

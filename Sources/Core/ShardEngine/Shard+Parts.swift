@@ -148,9 +148,24 @@ extension Shard {
         if let known = whole.members.parts, known.keysVersion == keysVersion, known.valueCount == valueCount {
             return known.numbers
         }
-        let found = (whole.allParts.map(\.key) + [whole.key.draft]).compactMap { numbers[$0] }
-        whole.members.parts = KnownParts(numbers: found, keysVersion: keysVersion, valueCount: valueCount)
-        return found
+        var known = KnownParts(
+            keysVersion: keysVersion, removalCount: keysVersion &- addedKeyCount, valueCount: valueCount)
+        let earlier = whole.members.parts.flatMap { $0.removalCount == known.removalCount ? $0.leading : nil }
+        let definition = whole.definition
+        for (index, dimension) in definition.dimensions.enumerated() where definition.runDimensions.contains(dimension)
+        {
+            let leading = earlier?[dimension] ?? []
+            let rest = whole.members.valueNames(dimension: index).dropFirst(leading.count).map {
+                numbers[
+                    LeaderboardPart(whole: whole.key, dimension: dimension, value: String(decoding: $0, as: UTF8.self))
+                        .key]
+            }
+            known.numbers += leading + rest.compactMap(\.self)
+            known.leading[dimension] = leading + rest.prefix { $0 != nil }.compactMap(\.self)
+        }
+        if let draft = numbers[whole.key.draft] { known.numbers.append(draft) }
+        whole.members.parts = known
+        return known.numbers
     }
 
     /// The parts of a leaderboard that are only on disk.
@@ -190,8 +205,12 @@ extension Shard {
 
 /// A result of `Shard.partNumbers`. Every score that hides its player needs it.
 struct KnownParts {
-    let numbers: [UInt32]
+    var numbers: [UInt32] = []
+    /// For each dimension, the parts of its values up to the first that has none. New keys don't change them.
+    var leading: [String: [UInt32]] = [:]
     let keysVersion: UInt64
+    /// How many changes of the shard's keys may have removed one.
+    let removalCount: UInt64
     let valueCount: Int
 }
 

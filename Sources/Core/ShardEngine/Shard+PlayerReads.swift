@@ -36,7 +36,7 @@ extension Shard {
 extension Leaderboard {
     fileprivate func boards(hiding user: [UInt8]) -> [(board: Board, member: UInt32)] {
         guard let member = hiddenMember(named: user) else { return [] }
-        return ([allTime] + seasons.compactMap(\.board)).map { ($0, member) }
+        return ([allTime] + slots(withEntryOf: member, includingClosed: true).compactMap(\.board)).map { ($0, member) }
     }
 
     fileprivate func hiddenMember(named user: [UInt8]) -> UInt32? {

@@ -32,10 +32,10 @@ extension Shard {
     private func withdraw(
         _ user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, into record: inout RecordBuilder
     ) -> Bool {
-        guard let member = leaderboard.members.table.find(user) else { return false }
+        guard let member = leaderboard.findMember(user) else { return false }
         // Finding the sealed seasons of a member would mean reading all of them. So anyone with a name counts as a
         // member of one.
-        if !leaderboard.seasons.contains(where: \.isClosed), !leaderboard.isInOpenBoard(member) { return false }
+        if !leaderboard.hasClosedSeasons, !leaderboard.isInOpenBoard(member) { return false }
         let leaders = leaders(of: leaderboard, watching: user)
         defer { announceLeaders(since: leaders, into: &record) }
         let operation = WithdrawalOperation(
@@ -48,7 +48,7 @@ extension Shard {
     /// Withdraws a member even if only the name is left. False if there is none.
     func erase(_ user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Bool
     {
-        guard let member = leaderboard.members.table.find(user) else { return false }
+        guard let member = leaderboard.findMember(user) else { return false }
         let leaders = leaders(of: leaderboard, watching: user)
         defer { announceLeaders(since: leaders, into: &record) }
         let operation = WithdrawalOperation(
@@ -107,7 +107,7 @@ extension Shard {
         _ user: UnsafeRawBufferPointer, of leaderboard: Leaderboard, isAnnounced: Bool = true,
         into record: inout RecordBuilder
     ) -> Bool {
-        guard let member = leaderboard.members.table.find(user), leaderboard.isInOpenBoard(member) else { return false }
+        guard let member = leaderboard.findMember(user), leaderboard.isInOpenBoard(member) else { return false }
         if isAnnounced, leaderboard.adopted != nil, user.isPlayer {
             remove(user, fromAdopted: leaderboard, &record)
             return true
@@ -149,7 +149,7 @@ extension Shard {
 
 extension Leaderboard {
     fileprivate func isInOpenBoard(_ member: UInt32) -> Bool {
-        allTime.slot(of: member) != nil || seasons.contains { !$0.isClosed && $0.board?.slot(of: member) != nil }
+        allTime.slot(of: member) != nil || !slots(withEntryOf: member).isEmpty
     }
 
     fileprivate func loss(of member: UInt32) -> WithdrawalOperation.Loss? {

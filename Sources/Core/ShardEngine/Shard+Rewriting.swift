@@ -104,7 +104,9 @@ extension Leaderboard {
         // The day starts the idle time of a new entry, and keeps a name that only sealed seasons refer to.
         if !wasRanked || allTime.slot(of: member) == nil { user.withUnsafeBytes { noteScore(of: $0, at: time) } }
 
-        guard let index = seasons.firstIndex(where: { $0.board === board && $0.isClosed }) else { return board.content }
+        guard let season, let index = index(ofSeason: season.id, window: season.window), seasons[index].isClosed else {
+            return board.content
+        }
         // By differences, because the sums include rows of withdrawn members, which the board lacks.
         seasonSlots[index].entryCount += board.count - count
         seasonSlots[index].content -= content

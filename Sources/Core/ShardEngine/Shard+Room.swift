@@ -113,7 +113,7 @@ extension Shard {
             record.measure { WithdrawalOperation(leaderboard: .max, user: name, loss: loss).write(to: &$0) }
         }
         let parts = partNumbers(of: whole).map(residentLeaderboard).filter { part in
-            user.withUnsafeBytes { part.members.table.find($0) } != nil
+            user.withUnsafeBytes { part.findMember($0) } != nil
         }
         try spread(over: parts, each: each, rest: extra + each, &record) { part, record in
             // The part forgets the name, so the next attempt skips it. A later score brings the whole's marks back.

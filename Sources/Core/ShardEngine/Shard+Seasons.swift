@@ -8,7 +8,17 @@ extension Shard {
 
     /// Seals an open season.
     func close(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        defer { closeInDraft(slot, of: leaderboard, into: &record) }
+        var run = ClosingRun()
+        close(slot, of: leaderboard, &run, into: &record)
+    }
+
+    /// Seals one of several seasons in a row.
+    func close(
+        _ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, _ run: inout ClosingRun,
+        into record: inout RecordBuilder
+    ) {
+        var dropped: [SeasonName] = []
+        defer { closeInDraft(slot, dropping: dropped, of: leaderboard, into: &record) }
         if slot.isDraft { return }
         let board = leaderboard.takeSnapshot(for: slot) ?? slot.board
         var operation = CloseSeasonOperation(
@@ -27,7 +37,7 @@ extension Shard {
             storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
         }
         fixGroupRules(of: slot, in: leaderboard, into: &record)
-        dropSeasons(of: slot.window, leaderboard, into: &record)
+        dropped = dropSeasons(after: slot, of: leaderboard, &run, into: &record)
     }
 
     /// Takes the snapshots that are due, before a change of the all-time ranking.
@@ -40,53 +50,12 @@ extension Shard {
         guard leaderboard.form.hasSnapshots || closingOthers, let next = leaderboard.nextClosing, next <= now else {
             return
         }
-        for slot in leaderboard.seasons
-        where !slot.isClosed && slot.closesAt <= now && (closingOthers || leaderboard.showsAllTime(slot.window)) {
+        var run = ClosingRun()
+        for slot in leaderboard.dueSlots(at: now, inWindows: { closingOthers || leaderboard.showsAllTime($0) }) {
             // A part names no winners, so its closing is short. By then the whole has taken the score.
             if !leaderboard.isPart { try record.requireRoomForClosing() }
-            close(slot, of: leaderboard, into: &record)
+            close(slot, of: leaderboard, &run, into: &record)
         }
-    }
-
-    /// Removes the sealed seasons of a window that are too many, the oldest first. One whose claims are held stays.
-    /// Those that the record has no room for go with the next closing.
-    private func dropSeasons(
-        of window: String, _ leaderboard: Leaderboard, into record: inout RecordBuilder
-    ) {
-        guard let kept = leaderboard.seasonsKept(of: window) else { return }
-        let slots = leaderboard.seasons.filter { $0.window == window && $0.isClosed }
-        for slot in slots.sorted(by: { $0.season.start < $1.season.start }).dropLast(kept)
-        where !leaderboard.isHeld(slot) && record.hasSpareRoom {
-            let (key, end) = (Note.lastDropped(of: window), slot.season.end ?? .never)
-            if usesCurrentLog, leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true {
-                note(key, Milestone(reviewCount: leaderboard.reviewCount, at: end), in: leaderboard, &record)
-            }
-            var operation = DropSeasonOperation(
-                leaderboard: leaderboard.number, window: slot.window, season: slot.season.id)
-            if !leaderboard.showsAllTime(window),
-                let index = leaderboard.index(ofSeason: slot.season.id, window: window)
-            {
-                operation.metadataBytes = leaderboard.storedMetadataBytes(ofSeasonAt: index)
-            }
-            let cause = EventCause(
-                .dropping, in: leaderboard, number: slot.closesAt.milliseconds, name: slot.name.encoded)
-            let outer = setCause(cause, &record)
-            begin(operation.tag, in: &record)
-            operation.write(to: &record.writer)
-            _ = apply(operation)
-            setCause(outer, &record)
-        }
-    }
-
-    /// False if there is no such sealed season.
-    func apply(_ operation: DropSeasonOperation) -> Bool {
-        let leaderboard = residentLeaderboard(operation.leaderboard)
-        guard let index = leaderboard.index(ofSeason: operation.season, window: operation.window),
-            leaderboard.seasons[index].isClosed
-        else { return false }
-        leaderboard.dropSeason(at: index, metadataBytes: operation.metadataBytes ?? 0)
-        changed(leaderboard)
-        return true
     }
 
     /// The season of `window` at `at`, if it has to be opened. Late scores for a closed season still count elsewhere;

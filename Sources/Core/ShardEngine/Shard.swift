@@ -20,6 +20,8 @@ package final class Shard {
     var numbers = LeaderboardIndex() { didSet { keysVersion &+= 1 } }
     /// Increases whenever `numbers` changes.
     private(set) var keysVersion: UInt64 = 0
+    /// How many of those changes have only added a key.
+    var addedKeyCount: UInt64 = 0
     var nextNumber: UInt32 = 1
     var requests: RequestTable
     var archive = RequestArchive()

@@ -100,8 +100,7 @@ extension Leaderboard {
             !showsAllTime(board.window ?? ""), board.attachmentLink(at: slot) == nil
         else { return }
         let (user, stamp) = (members.name(of: member), board.stamp(of: slot))
-        var rankings = [board.rankingName.counterpart, SeasonName.allTimeRanking]
-        for other in seasons where other.season.contains(at) { rankings.append(other.name) }
+        let rankings = [board.rankingName.counterpart, SeasonName.allTimeRanking] + slots(at: at).map(\.name)
         for ranking in rankings {
             guard let link = members.attachmentLink(of: user, in: ranking), link.stamp == stamp else { continue }
             return board.setAttachmentLink(link, at: slot)

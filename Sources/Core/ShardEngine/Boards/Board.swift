@@ -43,6 +43,8 @@ final class Board {
     var slotCount: UInt32 = 0
     /// Whether names decide ties, and it has rows of erased members.
     var hasNamelessTies = false
+    /// Nil unless `SeasonsByMember` lists its entries.
+    var listing: SeasonsByMember.Listing?
     var keptCache: Standings.KeptCache?
     private var freeSlots: [UInt32] = []
     private var metadataBytes = 0
@@ -288,7 +290,9 @@ final class Board {
         overlay?.noteChange(of: slot)
         overlay?.checker?.pace?.reset(slot)
         members.size.storedBytes += setMetadata(nil, of: slot)
-        if !isAllTime {
+        if isAllTime {
+            members.firstDepartureDay = 0
+        } else {
             slotOfMember[Int(member)] = .max
             memberOfSlot[Int(slot)] = .max
             freeSlots.append(slot)
@@ -307,6 +311,7 @@ final class Board {
         }
         slotOfMember[Int(member)] = slot
         memberOfSlot[Int(slot)] = member
+        if listing != nil { members.seasonIndex?.byMember?.addEntry(of: member, in: self) }
         return slot
     }
 

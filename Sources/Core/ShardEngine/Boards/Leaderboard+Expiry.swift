@@ -30,16 +30,19 @@ extension Leaderboard {
     /// A season that has ended by the deadline keeps its entry, so the expiry waits until it is sealed.
     private func expiry(of member: UInt32, waitingFor slots: [SeasonSlot]) -> Timestamp {
         let deadline = idleDeadline(of: member)
-        var expiry = deadline
-        for slot in slots where slot.season.end ?? .never <= deadline && slot.closesAt > expiry {
-            if slot.board?.slot(of: member) != nil { expiry = slot.closesAt }
+        for index in slots.indices {
+            if slots[index].closesAt <= deadline { break }
+            if slots[index].season.end ?? .never <= deadline, slots[index].board?.slot(of: member) != nil {
+                return slots[index].closesAt
+            }
         }
-        return expiry
+        return deadline
     }
 
-    /// Without backfills: they close within a day, before any of their players can expire.
+    /// The last to close comes first. Without backfills: they close within a day, before any of their players can expire.
     private var openSeasonsWithGrace: [SeasonSlot] {
         seasons.filter { !$0.isClosed && !$0.isDraft && $0.season.end ?? .never < $0.closesAt && !isBackfill($0) }
+            .sorted { $0.closesAt > $1.closesAt }
     }
 
     func findNextExpiry() {
@@ -75,21 +78,8 @@ extension Leaderboard {
     /// Whether a season would be the oldest of those that are kept, and go at once.
     func isTooOld(_ season: Season, of window: String) -> Bool {
         guard let kept = seasonsKept(of: window) else { return false }
-        if let sorted = sortedSeasons(of: window) {
-            return sorted.closedCount >= kept && season.start < sorted.earliestClosedStart
-        }
-        let ended = seasons.filter { $0.window == window && $0.isClosed }
-        return ended.count >= kept && ended.allSatisfy { season.start < $0.season.start }
-    }
-
-    /// The bytes of metadata in sealed seasons that are only on disk. What one of them has isn't known without reading
-    /// it, so each counts by its entries.
-    func storedMetadataBytes(ofSeasonAt index: Int) -> Int {
-        let seasons = seasons
-        if let board = seasons[index].board { return board.metadata.values.reduce(0) { $0 + $1.count } }
-        let bytes = members.size.storedBytes - measureSize().storedBytes
-        let rows = seasons.reduce(0) { $0 + (!$1.isDraft && $1.board == nil ? $1.entryCount : 0) }
-        return rows == 0 ? 0 : bytes * seasons[index].entryCount / rows
+        let closed = closedCells(of: window)
+        return closed.count >= kept && closed.first.map { season.start < seasonSlots.cells[$0].season.start } ?? true
     }
 
     /// Precondition: the season is sealed.
@@ -104,16 +94,22 @@ extension Leaderboard {
 
     /// Forgets members who have lost their open entries, once no sealed season can have one.
     private func forgetDeparted() {
-        guard members.hasDays, !seasons.contains(where: \.isDraft) else { return }
-        let oldest = seasons.lazy.filter(\.isClosed).map { min($0.season.end ?? .never, $0.closesAt) }.min()
+        guard members.hasDays, draftSlotCount == 0 else { return }
+        let oldest = earliestClosedEnd
         // A replay may have put them into any season that was sealed by then.
         let exchangeDay = self[Note.lastExchange]?.at.day ?? 0
+        // A season that ended later was open on that day, and has lost the entry as well.
+        func isGone(_ day: UInt16) -> Bool { Timestamp(day: max(Int(day), exchangeDay) + 1) <= oldest }
+        guard isGone(members.firstDepartureDay) else { return }
+        var firstDay = UInt16.max
         for member in 0..<UInt32(members.table.slotCapacity)
-        where members.table.contains(member) && allTime.slot(of: member) == nil {
-            // A season that ended later was open on that day, and has lost the entry as well.
-            let day = Int(members.days[Int(member)])
-            guard day > 0, oldest.map({ Timestamp(day: max(day, exchangeDay) + 1) <= $0 }) ?? true else { continue }
+        where members.table.contains(member) && allTime.slot(of: member) == nil && members.days[Int(member)] > 0 {
+            guard isGone(members.days[Int(member)]) else {
+                firstDay = min(firstDay, members.days[Int(member)])
+                continue
+            }
             if members.withdrawn[member] == nil { members.release(member) } else { members.forgetWithdrawn(member) }
         }
+        members.firstDepartureDay = firstDay
     }
 }

@@ -16,7 +16,7 @@ extension Leaderboard {
     /// Hides a member in every board for one reason, or drops that reason. False if there is no such member, or if
     /// nothing changes.
     func hide(_ isHidden: Bool, because reason: HidingReason, _ user: UnsafeRawBufferPointer) -> Bool {
-        guard let member = members.table.find(user) else { return false }
+        guard let member = findMember(user) else { return false }
         let old = members.marks[member] ?? 0
         let new = isHidden ? old | reason.rawValue : old & ~reason.rawValue
         return replaceMarks(old, with: new, of: member)
@@ -39,7 +39,7 @@ extension Leaderboard {
         members.setMark(new, of: member)
         guard (old == 0) != (new == 0) else { return true }
         allTime.setHidden(new != 0, member)
-        for slot in seasons { slot.board?.setHidden(new != 0, member) }
+        for slot in slots(withEntryOf: member, includingClosed: true) { slot.board?.setHidden(new != 0, member) }
         return true
     }
 

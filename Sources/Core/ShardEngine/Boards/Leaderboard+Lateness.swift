@@ -42,11 +42,11 @@ extension Leaderboard {
 
     /// Whether every window has an opened, live season at an instant.
     private func areSeasonsLive(at instant: Timestamp, now: Timestamp) -> Bool {
-        guard let open = openSeasons(at: instant), open.allSatisfy({ now < seasonSlots[$0].closesAt }) else {
+        guard let open = openSeasons(at: instant), open.allSatisfy({ now < seasonSlots.cells[$0].closesAt }) else {
             return false
         }
         if open.checkedNotes == members.notes.content { return true }
-        if open.contains(where: { isBackfill(seasonSlots[$0]) }) { return false }
+        if open.contains(where: { isBackfill(seasonSlots.cells[$0]) }) { return false }
         members.openSeasons?.checkedNotes = members.notes.content
         return true
     }

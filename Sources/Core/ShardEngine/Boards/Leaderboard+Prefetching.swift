@@ -13,7 +13,7 @@ extension Leaderboard {
         guard form.windowNames.isEmpty, form.rules.dimensionCount == 0 else {
             allTime.prefetch(UnsafeBufferPointer(slots), scores)
             guard let open = members.openSeasons else { return }
-            for index in open { seasonSlots[index].board?.prefetch(UnsafeBufferPointer(slots), scores) }
+            for cell in open { seasonSlots.cells[cell].board?.prefetch(UnsafeBufferPointer(slots), scores) }
             return
         }
         let column = rules.first
@@ -38,11 +38,11 @@ extension Leaderboard {
         let first = allTime.prefetchTwig(of: member, key: key)
         withUnsafeTemporaryAllocation(of: Board.Descent?.self, capacity: open.count) { descents in
             for place in open.indices {
-                descents[place] = seasonSlots[open[place]].board?.prefetchTwig(of: member, key: key)
+                descents[place] = seasonSlots.cells[open[place]].board?.prefetchTwig(of: member, key: key)
             }
             allTime.prefetchLeaves(first)
             for place in open.indices {
-                if let descent = descents[place] { seasonSlots[open[place]].board?.prefetchLeaves(descent) }
+                if let descent = descents[place] { seasonSlots.cells[open[place]].board?.prefetchLeaves(descent) }
             }
         }
     }

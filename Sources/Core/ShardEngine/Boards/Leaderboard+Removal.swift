@@ -9,7 +9,7 @@ extension Leaderboard {
     func remove(_ user: UnsafeRawBufferPointer, at time: Timestamp) -> Bool {
         guard let member = members.table.find(user) else { return false }
         let wasThere = removeFromOpenBoards(member)
-        if wasThere, !seasons.contains(where: \.isClosed) {
+        if wasThere, !hasClosedSeasons {
             members.release(member)
         } else if wasThere, form.expires {
             members.setDay(UInt16(clamping: self.time(at: time).day), of: member)
@@ -29,14 +29,16 @@ extension Leaderboard {
         guard let member = members.table.find(user) else { return false }
         _ = removeFromOpenBoards(member)
         members.removeAttachments(of: user)
-        guard seasons.contains(where: \.isClosed) else {
+        guard hasClosedSeasons else {
             if forgetting { members.forget(member) } else { members.release(member) }
             return true
         }
         let marks = forgetting ? 0 : members.localMarks(of: member)
         members.withdraw(member)
         if form.expires { members.setDay(UInt16(clamping: self.time(at: time).day), of: member) }
-        for slot in seasons where slot.isClosed { slot.board?.leaveOut(member) }
+        for slot in slots(withEntryOf: member, includingClosed: true) where slot.isClosed {
+            slot.board?.leaveOut(member)
+        }
         // The old slot has lost its name.
         setMarks(marks, of: Array(user))
         return true
@@ -44,7 +46,7 @@ extension Leaderboard {
 
     private func removeFromOpenBoards(_ member: UInt32) -> Bool {
         var wasThere = allTime.remove(member)
-        for slot in seasons where !slot.isClosed {
+        for slot in slots(withEntryOf: member) {
             if let board = slot.board, board.remove(member) { wasThere = true }
         }
         return wasThere

@@ -67,6 +67,25 @@ extension Leaderboard {
         }
     }
 
+    /// Doesn't unfold a part that lacks the member, because a ban or an erasure asks each of thousands.
+    func findMember(_ name: UnsafeRawBufferPointer) -> UInt32? {
+        if isResting, isPart, folded.withUnsafeBytes({ try? mayHave(name, inFolded: $0) }) == false { return nil }
+        return members.table.find(name)
+    }
+
+    private func mayHave(_ name: UnsafeRawBufferPointer, inFolded bytes: UnsafeRawBufferPointer) throws(ByteReader
+        .Problem) -> Bool
+    {
+        var reader = ByteReader(bytes)
+        let flags: UInt8 = try reader.read()
+        guard flags & 4 == 0, form.rules.dimensionCount == 0 else { return true }
+        for _ in 0..<(try reader.readVarint()) {
+            if try reader.readBytes(Int(try reader.read(UInt8.self))).hasBytes(of: name) { return true }
+            if flags & 2 != 0 { _ = try reader.read(UInt16.self) }
+        }
+        return false
+    }
+
     /// Unfolds members and boards.
     @inline(never)
     func wake() -> (members: Members, allTime: Board) {

@@ -15,7 +15,7 @@ extension Leaderboard {
         let found = known ?? members.table.find(operation.user)
         let hasWindows = !form.windowNames.isEmpty
         let open = hasWindows && operation.lateSeasons.isEmpty ? openSeasons(at: operation.at) : nil
-        if let found, let open { for index in open { seasonSlots[index].board?.slotOfMember.prefetch(Int(found)) } }
+        if let found, let open { for cell in open { seasonSlots.cells[cell].board?.slotOfMember.prefetch(Int(found)) } }
         if known == nil, let open { prefetch(operation.score, of: found, inSeasons: open) }
         let plan = try form.plan(operation, for: found, in: allTime)
         var isAccepted = plan.change.isAccepted
@@ -35,13 +35,13 @@ extension Leaderboard {
         (outcome.rank, outcome.previousRank) = enter(plan, operation, member, into: allTime)
         var count = 0
         for window in form.windowNames.indices {
-            guard let index = open?[window] ?? openSeason(of: operation, inWindow: window) else {
+            guard let cell = open?[window] ?? openSeason(of: operation, inWindow: window) else {
                 guard let late = lateOutcome(of: operation, inWindow: window) else { continue }
                 outcome.windows.insert(late, at: count)
                 count += 1
                 continue
             }
-            guard let board = seasonSlots[index].board else { continue }
+            guard let board = seasonSlots.cells[cell].board else { continue }
             if count == outcome.windows.count { outcome.windows.append(.late(for: "", of: "", score: Score())) }
             let plan = try form.plan(operation, for: found, in: board)
             enter(plan, operation, member, intoSeason: board, &outcome.windows[count])
@@ -89,20 +89,20 @@ extension Leaderboard {
         body(allTime, try form.plan(operation, for: member, in: allTime))
         let open = operation.lateSeasons.isEmpty ? openSeasons(at: operation.at) : nil
         for window in form.windowNames.indices {
-            guard let index = open?[window] ?? openSeason(of: operation, inWindow: window),
-                let board = seasonSlots[index].board
+            guard let cell = open?[window] ?? openSeason(of: operation, inWindow: window),
+                let board = seasonSlots.cells[cell].board
             else { continue }
             body(board, try form.plan(operation, for: member, in: board))
         }
     }
 
-    /// The index of the season that takes a score, if the window has one.
+    /// The cell of the season that takes a score, if the window has one.
     private func openSeason(of operation: SubmissionOperation, inWindow place: Int) -> Int? {
         let window = form.windowNames[place]
         guard form.definition.windows[place].snapshotsKept == nil, operation.lateSeason(of: window) == nil,
             let index = index(ofSeasonAt: operation.at, window: window)
         else { return nil }
-        return seasonSlots[index].isClosed || seasonSlots[index].board == nil ? nil : index
+        return seasonSlots[index].isClosed || seasonSlots[index].board == nil ? nil : seasonSlots.cell(at: index)
     }
 
     /// The outcome in a window without such a season. Nil if the window isn't mentioned.

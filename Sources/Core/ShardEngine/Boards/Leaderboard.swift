@@ -33,7 +33,7 @@ final class Leaderboard {
     var folded: [UInt8] = []
     /// The open and sealed seasons of all windows, in the order in which they were opened. They have no boards while
     /// the leaderboard is folded.
-    var seasonSlots: [SeasonSlot] = []
+    var seasonSlots = SeasonSlots()
     /// When a plain set expires.
     var deadline: Timestamp?
     /// No entry expires before. Nil if none does.
@@ -119,7 +119,7 @@ final class Leaderboard {
     }
     var isResting: Bool { awakeMembers == nil }
     var hasNotes: Bool { awakeMembers?.notes.isEmpty == false }
-    private(set) var seasons: [SeasonSlot] {
+    private(set) var seasons: SeasonSlots {
         get {
             if isResting { _ = wake() }
             return seasonSlots
@@ -172,7 +172,7 @@ final class Leaderboard {
     func isExpired(at now: Timestamp) -> Bool { deadline.map { $0 <= now } ?? false }
 
     func restore(_ seasons: [SeasonSlot], isOrderedByTime: Bool) {
-        self.seasons = seasons
+        self.seasons = SeasonSlots(seasons)
         members.seasonIndex = nil
         self.isOrderedByTime = isOrderedByTime
     }
@@ -192,6 +192,7 @@ final class Leaderboard {
         self.createdAt = createdAt
         isPart = key.untrashed.isPart
         isTrashed = key.isTrashed
+        members.seasonIndex?.checkedLocks = nil
         forgetCachedSeasons()
     }
 
@@ -207,15 +208,19 @@ final class Leaderboard {
     // MARK: Seasons
 
     func index(ofSeason id: String, window: String) -> Int? {
-        if let sorted = sortedSeasons(of: window) { return sorted.index(ofSeason: id, in: seasonSlots) }
-        return seasons.firstIndex { $0.season.id == id && $0.window == window }
+        if let sorted = sortedSeasons(of: window) {
+            return sorted.cell(ofSeason: id, in: seasonSlots.cells).map { seasonSlots.index(ofCell: $0) }
+        }
+        return seasons.cells.firstIndex { $0.season.id == id && $0.window == window }
     }
 
     /// The season of a window that contains `instant`, if it was opened.
     func index(ofSeasonAt instant: Timestamp, window: String) -> Int? {
-        if let sorted = sortedSeasons(of: window) { return sorted.index(ofSeasonAt: instant, in: seasonSlots) }
+        if let sorted = sortedSeasons(of: window) {
+            return sorted.cell(ofSeasonAt: instant, in: seasonSlots.cells).map { seasonSlots.index(ofCell: $0) }
+        }
         // From the latest, because most scores belong there.
-        let seasons = seasons
+        let seasons = seasons.cells
         return seasons.indices.last { seasons[$0].window == window && seasons[$0].season.contains(instant) }
     }
 
@@ -230,7 +235,8 @@ final class Leaderboard {
     func append(_ slot: SeasonSlot) {
         let next = members.seasonIndex?.nextClosing
         seasons.append(slot)
-        members.seasonIndex?.addLast(of: seasonSlots)
+        members.seasonIndex?.insert(seasonSlots.count - 1, of: seasonSlots)
+        members.seasonIndex?.byMember?.add(seasonSlots.count - 1, of: seasonSlots)
         members.seasonIndex?.nextClosing = next.map { min($0, closing(of: slot)) }
     }
 
@@ -239,55 +245,61 @@ final class Leaderboard {
         awakeMembers?.seasonIndex?.nextClosing = nil
     }
 
-    /// The open seasons in which a member has an entry.
+    /// The open seasons in which a member has an entry. Counts as work for a change of their dimension values.
     func openSlots(withEntryOf member: UInt32) -> [SeasonSlot] {
-        let slots = seasons
-        // By index, because copying a slot would count references to its names.
-        let found = slots.indices.filter { !slots[$0].isClosed && slots[$0].board?.slot(of: member) != nil }
+        let found = slots(withEntryOf: member)
         // Passing over a season takes a fraction of the time that changing one does.
-        members.seasonWork &+= found.count + slots.count / 32
-        return found.map { slots[$0] }
+        members.seasonWork &+= found.count + seasonSlots.count / 32
+        return found
     }
 
     /// Precondition: the season is open.
     func endSeason(at index: Int, _ end: Timestamp, closesAt: Timestamp) {
-        let season = Season(id: seasons[index].season.id, start: seasons[index].season.start, end: end)
-        (seasons[index].season, seasons[index].closesAt) = (season, closesAt)
-        seasons[index].board?.end(season, closesAt: closesAt)
-        members.seasonIndex = nil
+        changeSeason(at: index) { slot in
+            (slot.season, slot.closesAt) = (Season(id: slot.season.id, start: slot.season.start, end: end), closesAt)
+            slot.board?.end(slot.season, closesAt: closesAt)
+        }
     }
 
     func setClosing(_ closesAt: Timestamp, at index: Int) {
-        seasons[index].closesAt = closesAt
-        seasons[index].board?.end(seasons[index].season, closesAt: closesAt)
+        if seasons[index].closesAt == closesAt { return }
+        changeSeason(at: index) { slot in
+            slot.closesAt = closesAt
+            slot.board?.end(slot.season, closesAt: closesAt)
+        }
     }
 
     func closeSeason(at index: Int) {
-        if !seasons[index].isClosed {
-            members.seasonIndex?[seasons[index].window].noteClosing(ofSeasonFrom: seasons[index].season.start)
+        changeSeason(at: index) { slot in
+            (slot.isClosed, slot.entryCount, slot.content) = (
+                true, slot.board?.count ?? 0, slot.board?.content ?? .zero
+            )
         }
-        seasons[index].isClosed = true
-        seasons[index].entryCount = seasons[index].board?.count ?? 0
-        seasons[index].content = seasons[index].board?.content ?? .zero
     }
 
-    func setBoard(_ board: Board?, at index: Int) { seasons[index].board = board }
+    /// For changes of what the index sorts by.
+    private func changeSeason(at index: Int, _ change: (inout SeasonSlot) -> Void) {
+        members.seasonIndex?.remove(index, of: seasonSlots)
+        change(&seasons[index])
+        members.seasonIndex?.insert(index, of: seasonSlots)
+    }
+
+    func setBoard(_ board: Board?, at index: Int) {
+        seasons[index].board = board
+        // Otherwise the lists would grow each time that a season is loaded.
+        if board == nil { members.seasonIndex?.byMember = nil }
+        members.seasonIndex?.byMember?.add(index, of: seasonSlots)
+    }
+
     func removeSeason(at index: Int) {
         members.removeAttachments(in: seasons[index].name)
-        seasons.remove(at: index)
-        members.seasonIndex?.remove(index, leaving: seasonSlots)
+        members.seasonIndex?.remove(index, of: seasonSlots)
+        if !seasons.remove(at: index) { members.seasonIndex = nil }
     }
+
     func setChunks(_ chunks: [UInt64], holding stored: BoardSum?, at index: Int) {
         seasons[index].chunks = chunks
         seasons[index].stored = stored
-    }
-
-    /// When the next season may be sealed.
-    var nextClosing: Timestamp? {
-        if let known = awakeMembers?.seasonIndex?.nextClosing { return known.orNil }
-        let next = seasonSlots.lazy.filter { !$0.isClosed }.map { self.closing(of: $0) }.min() ?? .never
-        awakeMembers?.seasonIndex?.nextClosing = next
-        return next.orNil
     }
 
     /// The real time at which a season may be sealed, an entry expires, a promise is overdue or a result may settle.
@@ -303,7 +315,7 @@ final class Leaderboard {
     func time(at now: Timestamp) -> Timestamp { form.definition.time(at: now) }
 
     func openSeasonCount(of window: String) -> Int {
-        sortedSeasons(of: window)?.openCount ?? seasons.count { $0.window == window && !$0.isClosed }
+        sortedSeasons(of: window)?.open.count ?? seasons.count { $0.window == window && !$0.isClosed }
     }
 }
 

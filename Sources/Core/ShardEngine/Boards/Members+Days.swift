@@ -15,7 +15,7 @@ extension Members {
     func restoreDay(_ day: UInt16, of member: UInt32) {
         guard days[Int(member)] != day else { return }
         days[Int(member)] = day
-        hasDays = true
+        (hasDays, firstDepartureDay) = (true, 0)
     }
 
     /// The same on every replica, whatever the members' slots.

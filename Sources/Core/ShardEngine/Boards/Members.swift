@@ -27,6 +27,8 @@ final class Members {
     var days = PagedColumn<UInt16>(absent: 0)
     /// Whether any day is known.
     var hasDays = false
+    /// No member with an earlier day waits to be forgotten. Reset to 0 when a member leaves or changes. Not stored.
+    var firstDepartureDay: UInt16 = 0
     /// Stored here, so that a folded leaderboard pays nothing for them.
     var notes = Notes()
     /// When the first promise among the notes is overdue.
@@ -56,8 +58,9 @@ final class Members {
     var memoryBytes: Int {
         let attachmentBytes: Int = attachments?.memoryBytes ?? 0
         let journalBytes: Int = renames?.memoryBytes ?? 0
+        let indexBytes: Int = seasonIndex?.byMember?.memoryBytes ?? 0
         return table.memoryBytes + values.memoryBytes + days.memoryBytes + withdrawn.capacity * 16 + notes.memoryBytes
-            + (reviews?.memoryBytes ?? 0) + attachmentBytes + journalBytes
+            + (reviews?.memoryBytes ?? 0) + attachmentBytes + journalBytes + indexBytes
     }
 
     func nameHash(of member: UInt32) -> UInt64 {
@@ -98,6 +101,7 @@ final class Members {
     func setMark(_ mark: UInt8, of member: UInt32) {
         marks[member] = mark == 0 ? nil : mark
         hidingVersion &+= 1
+        firstDepartureDay = 0
         hasMarks = !marks.isEmpty
     }
 
@@ -169,6 +173,7 @@ final class Members {
         // The stored copy of the chunk must have the old value.
         if table.hasSetAside { drain() }
         values[Int(member) * dimensionCount + dimension] = value
+        firstDepartureDay = 0
     }
 
     /// Sets a value from a checkpoint.

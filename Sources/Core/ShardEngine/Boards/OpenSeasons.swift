@@ -1,7 +1,7 @@
 import Leaderboards
 import ShardModel
 
-/// The open season of each window during a span of time, as indices of a leaderboard's `seasonSlots`.
+/// The open season of each window during a span of time, as cells of a leaderboard's `seasonSlots`.
 struct OpenSeasons: RandomAccessCollection {
     static let countMax = 8
 
@@ -15,14 +15,14 @@ struct OpenSeasons: RandomAccessCollection {
 
     subscript(window: Int) -> Int { Int(slots[window]) }
 
-    fileprivate mutating func append(_ index: Int) {
-        slots[endIndex] = Int32(index)
+    fileprivate mutating func append(_ cell: Int) {
+        slots[endIndex] = Int32(cell)
         endIndex += 1
     }
 }
 
 extension Leaderboard {
-    /// The indices of the seasons at an instant, if every window has an open one, as is usual. They are the same for many
+    /// The cells of the seasons at an instant, if every window has an open one, as is usual. They are the same for many
     /// scores in a row.
     @inline(__always)
     func openSeasons(at instant: Timestamp) -> OpenSeasons? {
@@ -47,7 +47,7 @@ extension Leaderboard {
                 }
             if isOverlapped { return nil }
             found.times = found.times.clamped(to: season.start..<(season.end ?? .never))
-            found.append(index)
+            found.append(seasonSlots.cell(at: index))
         }
         members.openSeasons = found
         return found

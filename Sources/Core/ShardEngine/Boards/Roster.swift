@@ -85,6 +85,8 @@ extension Leaderboard {
     /// Adds the leaderboard to a shard, which counts it towards its project.
     func join(_ account: UsageAccount) {
         self.account = account
+        // The numbers were those of another shard.
+        if let members = awake?.members { members.parts = nil }
         share(account.shared(form))
         enlist()
     }

@@ -5,151 +5,113 @@ import Leaderboards
 /// It is derived from the season slots when first needed, and never stored.
 /// Invariant: each slot is in the `SortedSeasons` of its window.
 final class SeasonIndex {
-    typealias Slots = [Leaderboard.SeasonSlot]
-
     /// Leaderboards with no more seasons have no index.
     static let scannedCountMax = 16
 
-    private var windows: [String: SortedSeasons] = [:]
+    private(set) var windows: [String: SortedSeasons] = [:]
     private let unknownWindow = SortedSeasons()
     /// The cached result of `Leaderboard.nextClosing`: `never` if no season will close, and nil if unknown.
     var nextClosing: Timestamp?
+    /// None of the first `count` slots lacks a group lock before `until`.
+    var checkedLocks: (count: Int, until: Timestamp)?
+    /// Nil until a member's seasons are looked up.
+    var byMember: SeasonsByMember?
 
-    init(_ slots: Slots) {
-        for (window, indices) in Dictionary(grouping: slots.indices, by: { slots[$0].window }) {
-            windows[window] = SortedSeasons(indices, in: slots)
+    init(_ slots: SeasonSlots) {
+        for (window, own) in Dictionary(grouping: slots.indices.map(slots.cell), by: { slots.cells[$0].window }) {
+            windows[window] = SortedSeasons(own, in: slots.cells)
         }
     }
 
     subscript(window: String) -> SortedSeasons { windows[window] ?? unknownWindow }
 
-    /// How many slots were looked at since the index was built.
-    var visitCount: Int { windows.values.reduce(0) { $0 + $1.visitCount } }
+    /// How many slots were looked at, including those for building the index.
+    var visitCount: Int { windows.values.reduce(byMember?.visitCount ?? 0) { $0 + $1.visitCount } }
 
-    /// Call this after appending a slot.
-    func addLast(of slots: Slots) {
-        guard let window = slots.last?.window else { return }
-        let sorted = windows[window] ?? SortedSeasons()
-        sorted.insert(slots.count - 1, in: slots)
-        windows[window] = sorted
+    /// Call this after adding or changing a slot.
+    func insert(_ index: Int, of slots: SeasonSlots) {
+        let window = slots[index].window
+        if windows[window] == nil { windows[window] = SortedSeasons() }
+        self[window].insert(slots.cell(at: index), in: slots.cells)
     }
 
-    /// Call this after removing a slot.
-    func remove(_ index: Int, leaving slots: Slots) {
-        for sorted in windows.values { sorted.remove(index, leaving: slots) }
-    }
-}
-
-/// The seasons of one window, as indices of the leaderboard's slots.
-final class SortedSeasons {
-    typealias Slots = SeasonIndex.Slots
-
-    private var byStart: [Int] = []
-    private var byID: [Int] = []
-    /// Seasons overlap only if the rules of a time zone have changed.
-    private(set) var hasOverlap = false
-    private(set) var closedCount = 0
-    private(set) var earliestClosedStart = Timestamp.never
-    fileprivate var visitCount = 0
-
-    var openCount: Int { byStart.count - closedCount }
-
-    fileprivate init() {}
-
-    fileprivate init(_ indices: [Int], in slots: Slots) {
-        byStart = indices.sorted { (slots[$0].season.start, $0) < (slots[$1].season.start, $1) }
-        byID = indices.sorted { (slots[$0].season.id, $0) < (slots[$1].season.id, $1) }
-        recount(slots)
-    }
-
-    func index(ofSeason id: String, in slots: Slots) -> Int? {
-        let place = firstPlace(in: byID) { slots[$0].season.id >= id }
-        return place < byID.count && slots[byID[place]].season.id == id ? byID[place] : nil
-    }
-
-    /// Of overlapping seasons, the one that was opened last counts.
-    func index(ofSeasonAt instant: Timestamp, in slots: Slots) -> Int? {
-        if hasOverlap {
-            visitCount += byStart.count
-            return byStart.lazy.filter { slots[$0].season.contains(instant) }.max()
-        }
-        let place = firstPlace(in: byStart) { slots[$0].season.start > instant }
-        return place > 0 && slots[byStart[place - 1]].season.contains(instant) ? byStart[place - 1] : nil
-    }
-
-    /// The last season that has begun at an instant, and the next one.
-    func neighbours(of instant: Timestamp, in slots: Slots) -> (earlier: Season?, later: Season?) {
-        let place = firstPlace(in: byStart) { slots[$0].season.start > instant }
-        let earlier: Season? = place > 0 ? slots[byStart[place - 1]].season : nil
-        return (earlier, place < byStart.count ? slots[byStart[place]].season : nil)
-    }
-
-    /// The season with an id, and those that have followed it after an early end, in the order of their slots.
-    func seasons(named id: String, in slots: Slots) -> [Season] {
-        let prefix = id + "."
-        let rest = byID[firstPlace(in: byID) { slots[$0].season.id >= prefix }...]
-        var found = Array(rest.prefix { slots[$0].season.id.hasPrefix(prefix) })
-        if let own = index(ofSeason: id, in: slots) { found.append(own) }
-        return found.sorted().map { slots[$0].season }
-    }
-
-    func noteClosing(ofSeasonFrom start: Timestamp) {
-        closedCount += 1
-        earliestClosedStart = min(earliestClosedStart, start)
-    }
-
-    fileprivate func insert(_ index: Int, in slots: Slots) {
-        let season = slots[index].season
-        let place = firstPlace(in: byStart) { slots[$0].season.start > season.start }
-        let placeByID = firstPlace(in: byID) { slots[$0].season.id > season.id }
-        byStart.insert(index, at: place)
-        byID.insert(index, at: placeByID)
-        if overlapsNext(place - 1, slots) || overlapsNext(place, slots) { hasOverlap = true }
-        if slots[index].isClosed { noteClosing(ofSeasonFrom: season.start) }
-    }
-
-    fileprivate func remove(_ index: Int, leaving slots: Slots) {
-        func renumber(_ indices: inout [Int]) {
-            indices.removeAll { $0 == index }
-            for place in indices.indices where indices[place] > index { indices[place] -= 1 }
-        }
-        let count = byStart.count
-        renumber(&byStart)
-        renumber(&byID)
-        if byStart.count < count { recount(slots) }
-    }
-
-    private func recount(_ slots: Slots) {
-        visitCount += byStart.count
-        (closedCount, earliestClosedStart) = (0, .never)
-        for index in byStart where slots[index].isClosed { noteClosing(ofSeasonFrom: slots[index].season.start) }
-        hasOverlap = byStart.indices.contains { overlapsNext($0, slots) }
-    }
-
-    private func overlapsNext(_ place: Int, _ slots: Slots) -> Bool {
-        place >= 0 && place + 1 < byStart.count
-            && slots[byStart[place + 1]].season.start < slots[byStart[place]].season.end ?? .never
-    }
-
-    /// The first place at which `isReached` is true. It must stay true from there on.
-    private func firstPlace(in indices: [Int], where isReached: (Int) -> Bool) -> Int {
-        var (low, high) = (0, indices.count)
-        while low < high {
-            let middle = (low + high) / 2
-            visitCount += 1
-            if isReached(indices[middle]) { high = middle } else { low = middle + 1 }
-        }
-        return low
+    /// Call this before removing or changing a slot.
+    func remove(_ index: Int, of slots: SeasonSlots) {
+        self[slots[index].window].remove(slots.cell(at: index), in: slots.cells)
+        checkedLocks = nil
     }
 }
 
 extension Leaderboard {
     /// Nil if there are few enough seasons to scan them.
-    func sortedSeasons(of window: String) -> SortedSeasons? {
-        guard seasons.count > SeasonIndex.scannedCountMax else { return nil }
-        let index = members.seasonIndex ?? SeasonIndex(seasonSlots)
-        members.seasonIndex = index
-        return index[window]
+    var seasonIndex: SeasonIndex? {
+        guard seasonSlots.count > SeasonIndex.scannedCountMax else { return nil }
+        if let index = members.seasonIndex { return index }
+        members.seasonIndex = SeasonIndex(seasonSlots)
+        return members.seasonIndex
+    }
+
+    func sortedSeasons(of window: String) -> SortedSeasons? { seasonIndex?[window] }
+
+    var hasClosedSeasons: Bool {
+        seasonIndex?.windows.values.contains { !$0.closed.isEmpty } ?? seasons.contains(where: \.isClosed)
+    }
+
+    var draftSlotCount: Int {
+        guard let index = seasonIndex else { return seasons.count(where: \.isDraft) }
+        return index.windows.reduce(0) { $0 + ($1.key.isDraftWindow ? $1.value.count : 0) }
+    }
+
+    /// The earliest time at which a closed season ended or was sealed.
+    var earliestClosedEnd: Timestamp {
+        guard let index = seasonIndex else {
+            return seasons.lazy.filter(\.isClosed).map { min($0.season.end ?? .never, $0.closesAt) }.min() ?? .never
+        }
+        return index.windows.values.reduce(.never) { min($0, $1.earliestClosedEnd(in: seasonSlots.cells)) }
+    }
+
+    /// The cells of a window's closed seasons, by start.
+    func closedCells(of window: String) -> [Int] {
+        if let sorted = sortedSeasons(of: window) { return sorted.closed }
+        let slots = seasons
+        return slots.indices.filter { slots[$0].isClosed && slots[$0].window == window }
+            .sorted { slots[$0].season.start < slots[$1].season.start }.map(slots.cell)
+    }
+
+    /// The open seasons of some windows whose `closesAt` has come, in order.
+    func dueSlots(at now: Timestamp, inWindows isWanted: (String) -> Bool) -> [SeasonSlot] {
+        guard let index = seasonIndex else {
+            return seasons.filter { !$0.isClosed && $0.closesAt <= now && isWanted($0.window) }
+        }
+        let cells = seasonSlots.cells
+        var due: [Int] = []
+        for (window, sorted) in index.windows where isWanted(window) {
+            due += sorted.open.prefix { cells[$0].closesAt <= now }
+        }
+        return due.sorted().map { cells[$0] }
+    }
+
+    /// The seasons of all windows that contain an instant, in order.
+    func slots(at instant: Timestamp) -> [SeasonSlot] {
+        guard let index = seasonIndex else { return seasons.filter { $0.season.contains(instant) } }
+        let cells = seasonSlots.cells
+        return index.windows.values.flatMap { $0.all(at: instant, in: cells) }.sorted().map { cells[$0] }
+    }
+
+    /// When the next season may be sealed. Doesn't unfold the leaderboard.
+    var nextClosing: Timestamp? {
+        guard !isResting, let index = seasonIndex else {
+            return seasonSlots.lazy.filter { !$0.isClosed }.map { self.closing(of: $0) }.min()?.orNil
+        }
+        if let known = index.nextClosing { return known.orNil }
+        var next = Timestamp.never
+        for (window, sorted) in index.windows {
+            // A tournament's seasons may close before their `closesAt`.
+            let count = window == form.definition.contest.tournament?.window ? sorted.count : 1
+            for cell in sorted.open.prefix(count) { next = min(next, closing(of: seasonSlots.cells[cell])) }
+        }
+        index.nextClosing = next
+        return next.orNil
     }
 
     /// The calendar's season at an instant that no stored one contains.
@@ -159,9 +121,9 @@ extension Leaderboard {
         guard let sorted = sortedSeasons(of: name) else {
             return window.season(at: instant, beside: seasons.filter { $0.window == name }.map(\.season))
         }
-        let (earlier, later) = sorted.neighbours(of: instant, in: seasonSlots)
+        let (earlier, later) = sorted.neighbours(of: instant, in: seasonSlots.cells)
         return window.season(at: instant, between: earlier, and: later) {
-            sorted.seasons(named: $0.id, in: seasonSlots)
+            sorted.seasons(named: $0.id, in: seasonSlots.cells)
         }
     }
 }

@@ -38,8 +38,7 @@ struct FoldedPart {
         into written: inout [(piece: StoredPiece, bytes: [UInt8])], nextSerial: inout UInt64
     ) -> StoredPieces {
         let part = copy.beginSnapshot(manifest: manifest, nextSerial: &nextSerial)
-        while part.takeChunk() {}
-        copy.collect(into: &written, part.boards)
+        part.takeAll(into: &written)
         written.append((StoredPiece(kind: .leaderboardManifest, serial: manifest), part.manifest.encoded()))
         part.endSnapshot()
         sealedSeasons = part.manifest.sealedSeasons

@@ -23,6 +23,8 @@ struct ShardSnapshot {
     /// Number of pending retirements that this checkpoint includes.
     let pendingRetirementCount: Int
     var nextPart = 0
+    /// The first board of that part that may have chunks left.
+    var nextBoard = 0
     var nextFolded = 0
 
     struct Part {
@@ -98,11 +100,17 @@ extension Shard {
     /// were taken.
     package func takePieces(byteCount: Int) -> [(piece: StoredPiece, bytes: [UInt8])] {
         var pieces: [(piece: StoredPiece, bytes: [UInt8])] = []
-        var bytes = 0
+        if let part = snapshot?.parts[safe: snapshot!.nextPart] {
+            part.leaderboard.collect(into: &pieces, part.boards[snapshot!.nextBoard...])
+        }
+        var bytes = pieces.reduce(0) { $0 + $1.bytes.count }
         while bytes < byteCount, let part = snapshot?.parts[safe: snapshot!.nextPart] {
             let before = pieces.count
-            part.leaderboard.collect(into: &pieces, part.boards)
-            if pieces.count == before, !part.takeChunk() { snapshot!.nextPart += 1 }
+            var board = snapshot!.nextBoard
+            if !part.takeSome(into: &pieces, nextBoard: &board) {
+                (snapshot!.nextPart, board) = (snapshot!.nextPart + 1, 0)
+            }
+            snapshot!.nextBoard = board
             for index in before..<pieces.count { bytes += pieces[index].bytes.count }
         }
         while bytes < byteCount, let index = snapshot?.nextFolded, index < snapshot!.folded.count {
@@ -237,7 +245,7 @@ extension Leaderboard {
     }
 
     /// Takes the chunks written so far.
-    func collect(into pieces: inout [(piece: StoredPiece, bytes: [UInt8])], _ boards: [Board]) {
+    fileprivate func collect(into pieces: inout [(piece: StoredPiece, bytes: [UInt8])], _ boards: ArraySlice<Board>) {
         if let page = members.snapshot?.notes.popLast() {
             pieces.append((StoredPiece(kind: .entryChunk, serial: page.serial), page.bytes))
         }
@@ -268,9 +276,20 @@ extension Leaderboard {
 }
 
 extension ShardSnapshot.Part {
-    func takeChunk() -> Bool {
-        if leaderboard.members.takeChunk() { return true }
-        return boards.contains { $0.takeChunk() }
+    /// Takes at least one chunk. False if none is left.
+    fileprivate func takeSome(into pieces: inout [(piece: StoredPiece, bytes: [UInt8])], nextBoard: inout Int) -> Bool {
+        let count = pieces.count
+        while nextBoard < boards.count {
+            leaderboard.collect(into: &pieces, boards[nextBoard...nextBoard])
+            if pieces.count > count { return true }
+            if !leaderboard.members.takeChunk(), !boards[nextBoard].takeChunk() { nextBoard += 1 }
+        }
+        return false
+    }
+
+    func takeAll(into pieces: inout [(piece: StoredPiece, bytes: [UInt8])]) {
+        var nextBoard = 0
+        while takeSome(into: &pieces, nextBoard: &nextBoard) {}
     }
 
     func endSnapshot() {

@@ -111,10 +111,16 @@ extension Shard {
     /// Older logs have no marks, and so replay as they ran.
     func lockGroupsAtEnd(in leaderboard: Leaderboard, into record: inout RecordBuilder) throws(Refusal) {
         guard usesCurrentLog, !leaderboard.form.definition.contest.groups.isEmpty else { return }
-        for slot in leaderboard.seasons where leaderboard.lacksGroupLock(slot, at: record.time) {
+        let (now, slots) = (leaderboard.time(at: record.time), leaderboard.seasons)
+        var checked = (count: 0, until: Timestamp.never)
+        if let known = leaderboard.seasonIndex?.checkedLocks, now < known.until { checked = known }
+        for slot in slots[checked.count...] {
+            if let end = slot.season.end, end > now { checked.until = min(checked.until, end) }
+            guard leaderboard.lacksGroupLock(slot, at: record.time) else { continue }
             if record.isFull { throw record.putOff() }
             lockGroups(of: slot, in: leaderboard, &record)
         }
+        leaderboard.seasonIndex?.checkedLocks = (slots.count, checked.until)
     }
 
     /// The same for a new season and the running one. A change of membership marks the others.

@@ -56,6 +56,7 @@ extension Leaderboard {
         (allTime.isDraft, board.isDraft) = (true, false)
         seasonSlots[index].board = allTime
         awake = (members, board)
+        members.firstDepartureDay = 0
         keptPages = KeptPages()
     }
 

@@ -42,7 +42,7 @@ struct Recount {
     let draft: Draft
     let legacy: Leaderboard?
     /// All-time comes first.
-    private(set) var pairs: [Pair] = []
+    private var pairs: [Pair] = []
     private var indices: [SeasonName?: Int] = [:]
     private let scoring: Scoring
     private let rebuiltAt: [String: Timestamp]
@@ -85,13 +85,25 @@ struct Recount {
         var verdict = Verdict()
         if tally.isLeftOut { return verdict }
         var isRanked = leaderboard.allTime.slot(of: member) != nil
-        for pair in pairs {
+        for pair in pairs(of: member, tally) {
             var row = row(of: member, in: pair, tally, carriedCount: &verdict.carriedCount)
             if pair.ranking == nil { isRanked = row.entry != nil } else if !isRanked, !pair.isClosed { row.entry = nil }
             if row.entry != nil || pair.new.board.slot(of: member) != nil { verdict.rows.append(row) }
         }
         if !draft.ownWindows.isEmpty { addOwnRows(of: member, tally, isRanked: isRanked, to: &verdict) }
         return verdict
+    }
+
+    /// In how many rankings a member is looked up, apart from their own.
+    var lookupCount: Int { min(pairs.count, leaderboard.seasonsByMember?.crowded.count ?? .max) }
+
+    /// Includes all in which a member has an entry or a score.
+    private func pairs(of member: UInt32, _ tally: PlayerTally) -> [Pair] {
+        if lookupCount == pairs.count { return pairs }
+        var names = Set(tally.rankings.keys)
+        names.insert(nil)
+        for slot in leaderboard.slots(withEntryOf: member, includingClosed: true) { names.insert(slot.ranking) }
+        return names.compactMap { indices[$0] }.sorted().map { pairs[$0] }
     }
 
     private func row(of member: UInt32, in pair: Pair, _ tally: PlayerTally, carriedCount: inout Int) -> Row {
@@ -146,9 +158,10 @@ struct Recount {
     /// Moves a rescheduled window's entries into the new seasons of their times, where the history has nothing.
     private func carryOver(_ member: UInt32, into rows: inout [SeasonName: Row]) -> Int {
         let known = Set(rows.keys)
+        let slots = leaderboard.slots(withEntryOf: member, includingClosed: true)
         var count = 0
         for window in draft.ownWindows {
-            for slot in leaderboard.seasons where slot.window == window.name {
+            for slot in slots where slot.window == window.name {
                 guard let board = slot.board, var entry = board.slot(of: member).map(board.storedEntry),
                     let season = window.season(at: entry.at)
                 else { continue }

@@ -111,8 +111,7 @@ extension Shard {
     private func nextBatch(_ recount: Recount, _ fill: DraftFill, into record: inout RecordBuilder) {
         if fill.horizon ?? 0 <= fill.waiting.lowerBound { fill.setMark(mark(recount.leaderboard, into: &record)) }
         let members = recount.leaderboard.members
-        // Each member is looked up in each ranking.
-        let count = min(Self.batchCountMax, max(1, 16 * Self.stepEntryCountMax / (recount.pairs.count + 1)))
+        let count = min(Self.batchCountMax, max(1, 16 * Self.stepEntryCountMax / (recount.lookupCount + 1)))
         let end = min(fill.waiting.lowerBound + UInt32(count), fill.waiting.upperBound, fill.horizon ?? .max)
         let erased = fill.erased.filter { members.withdrawn[$0] != nil }
         fill.erased = []
@@ -163,7 +162,7 @@ extension Shard {
 }
 
 extension Leaderboard {
-    func missingBoards(of slots: [SeasonSlot]) -> [MissingPiece] {
+    func missingBoards(of slots: some Sequence<SeasonSlot>) -> [MissingPiece] {
         slots.filter { $0.board == nil }.map { .season(leaderboard: number, window: $0.window, season: $0.season.id) }
     }
 }

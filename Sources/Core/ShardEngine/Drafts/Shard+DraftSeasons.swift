@@ -66,7 +66,12 @@ extension Shard {
     }
 
     /// Seals a slot of the draft, or the counterpart of a real one that has just closed.
-    func closeInDraft(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
+    ///
+    /// - Parameter dropped: the real seasons that the closing has removed
+    func closeInDraft(
+        _ slot: Leaderboard.SeasonSlot, dropping dropped: [SeasonName], of leaderboard: Leaderboard,
+        into record: inout RecordBuilder
+    ) {
         guard let draft = leaderboard.draft, !draft.rebuiltWindows.contains(slot.window) else { return }
         if let index = leaderboard.draftIndex(of: slot.ranking), !leaderboard.seasons[index].isClosed {
             let real = leaderboard.original(of: leaderboard.seasons[index])
@@ -80,9 +85,8 @@ extension Shard {
                 changeDraft(.seal(slot: index), of: leaderboard, &record)
             }
         }
-        let kept = Set(leaderboard.seasons.lazy.filter { $0.window == slot.window }.map(\.season.id))
-        discardDraftSlots(of: leaderboard, into: &record) {
-            $0.window == slot.window.otherSide && !kept.contains($0.season.id)
+        for index in dropped.compactMap({ leaderboard.draftIndex(of: $0) }).sorted(by: >) {
+            changeDraft(.discard(slot: index), of: leaderboard, &record)
         }
     }
 
@@ -104,14 +108,14 @@ extension Shard {
             copied.append((slot, new == draft.scoring ? nil : new))
         }
         try reserveRoom(toCopy: copied, of: leaderboard, &record)
-        discardDraftSlots(of: leaderboard, into: &record) { _ in true }
+        discardDraftSlots(of: leaderboard, into: &record)
         if current != draft.scoring || copiesAll { _ = draftSlot(.allTime, of: "", in: leaderboard, &record) }
         for (slot, scoring) in copied {
             if let scoring { note(slot.draftNote.scoring, scoring, in: leaderboard, &record) }
             try addDraftSlot(
                 slot.season, of: slot.window, closesAt: .never, isClosed: slot.isClosed, leaderboard, &record)
         }
-        for slot in legacyDraft(of: leaderboard)?.seasons ?? [] {
+        for slot in legacyDraft(of: leaderboard)?.seasons ?? SeasonSlots() {
             guard let window = draft.ownWindows.first(where: { $0.name == slot.window }) else { continue }
             try addDraftSlot(slot.season, ofOwn: window, leaderboard, &record)
         }
@@ -128,7 +132,7 @@ extension Shard {
             RedefineOperation(leaderboard: .max, definition: leaderboard.definition).write(to: &writer)
         }
         count += 256 + byteCount(toDiscardDraftSlotsOf: leaderboard, &record)
-        let legacy = (legacyDraft(of: leaderboard)?.seasons ?? []).map { (slot: $0, scoring: Scoring?.none) }
+        let legacy = (legacyDraft(of: leaderboard)?.seasons ?? SeasonSlots()).map { (slot: $0, scoring: Scoring?.none) }
         for (slot, scoring) in (copied + legacy).prefix(Draft.rankingCountMax) {
             let open = DraftOperation.Change.open(window: slot.window.otherSide, slot.season, closesAt: .never)
             for change in [open, .seal(slot: Int(UInt32.max))] {
@@ -150,11 +154,8 @@ extension Shard {
         try addDraftSlot(season, of: window.name, closesAt: closesAt, isClosed: isClosed, leaderboard, &record)
     }
 
-    func discardDraftSlots(
-        of leaderboard: Leaderboard, into record: inout RecordBuilder,
-        where isDiscarded: (Leaderboard.SeasonSlot) -> Bool
-    ) {
-        for (index, slot) in leaderboard.seasons.enumerated().reversed() where slot.isDraft && isDiscarded(slot) {
+    func discardDraftSlots(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        for index in leaderboard.seasons.indices.reversed() where leaderboard.seasons[index].isDraft {
             changeDraft(.discard(slot: index), of: leaderboard, &record)
         }
     }
@@ -164,7 +165,7 @@ extension Shard {
         _ record: inout RecordBuilder
     ) throws(Refusal) {
         let limit = Draft.rankingCountMax
-        if leaderboard.seasons.count >= limit, leaderboard.seasons.count(where: \.isDraft) >= limit {
+        if leaderboard.draftSlotCount >= limit {
             throw .limitReached(what: "rankings in a replay", limit: limit)
         }
         changeDraft(.open(window: window.otherSide, season, closesAt: closesAt), of: leaderboard, &record)

@@ -73,7 +73,7 @@ extension Shard {
 
     func byteCount(toDiscardDraftSlotsOf leaderboard: Leaderboard, _ record: inout RecordBuilder) -> Int {
         let operation = DraftOperation(leaderboard: 0, change: .discard(slot: leaderboard.seasons.count))
-        return leaderboard.seasons.count(where: \.isDraft) * record.measure { operation.write(to: &$0) }
+        return leaderboard.draftSlotCount * record.measure { operation.write(to: &$0) }
     }
 
     private func byteCount(
@@ -96,7 +96,7 @@ extension Shard {
             }
         }
         removeNotes(Note.leftOutUsers, of: leaderboard, &record)
-        discardDraftSlots(of: leaderboard, into: &record) { _ in true }
+        discardDraftSlots(of: leaderboard, into: &record)
         updateDraft(of: leaderboard, &record) { $0 = nil }
     }
 
@@ -170,7 +170,7 @@ extension Shard {
     /// Has a user's entries in the draft recomputed, after something other than a new score has changed the real ones.
     func refreshDraft(of user: [UInt8], in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         guard
-            leaderboard.seasons.contains(where: \.isDraft) || numbers[leaderboard.key.draft] != nil
+            leaderboard.draftSlotCount > 0 || numbers[leaderboard.key.draft] != nil
                 || leaderboard.draft.map({ $0.fill != nil || !$0.ownWindows.isEmpty }) == true
         else { return }
         if leaderboard.draft?.state.isFilled == true { leaderboard.draft?.fill?.forget(user) }

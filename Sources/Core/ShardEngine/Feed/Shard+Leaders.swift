@@ -12,12 +12,15 @@ struct Leaders {
 // A submission's outcome shows when its own player takes the lead. Every other change of the lead is logged here.
 extension Shard {
     /// - Parameter user: whose entries are about to change. It matters if rank 1 is shared.
-    func leaders(of leaderboard: Leaderboard, watching user: some Sequence<UInt8> = [UInt8]()) -> Leaders? {
+    /// - Parameter mayEnter: whether the user may get new entries. Otherwise only their present rankings can change.
+    func leaders(of leaderboard: Leaderboard, watching user: some Sequence<UInt8> = [UInt8](), mayEnter: Bool = false)
+        -> Leaders?
+    {
         guard usesCurrentLog, !leaderboard.isPlainSet, !leaderboard.isPart, !leaderboard.isTrashed else { return nil }
         var leaders = Leaders(leaderboard: leaderboard, user: Array(user))
-        for board in [leaderboard.allTime]
-            + leaderboard.seasons.filter({ !$0.isClosed && !$0.isDraft }).compactMap(\.board)
-        {
+        let member = mayEnter || leaders.user.isEmpty ? nil : leaders.user.withUnsafeBytes(leaderboard.findMember)
+        let slots = member.map { leaderboard.slots(withEntryOf: $0) } ?? leaderboard.seasons.filter { !$0.isClosed }
+        for board in [leaderboard.allTime] + slots.compactMap({ $0.isDraft ? nil : $0.board }) {
             leaders.rankings.append((board, board.firstSlot, board.leadingSlot(of: leaders.user) != nil))
         }
         return leaders
@@ -69,7 +72,7 @@ extension Shard {
         var found: [Leaders] = []
         for case .resident(let leaderboard) in leaderboards.values
         where !leaderboard.isPlainSet && leaderboard.key.project == project && !moves.isAway(leaderboard.key) {
-            guard user.withUnsafeBytes({ leaderboard.members.table.find($0) }) != nil else { continue }
+            guard user.withUnsafeBytes({ leaderboard.findMember($0) }) != nil else { continue }
             if let leaders = leaders(of: leaderboard, watching: user) { found.append(leaders) }
         }
         return found.sorted { $0.leaderboard.number < $1.leaderboard.number }

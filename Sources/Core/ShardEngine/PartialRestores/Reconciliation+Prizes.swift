@@ -86,8 +86,10 @@ extension Reconciliation {
             shard.setEnd(season.end, ofSeason: name.id, of: window, in: whole, into: &record)
         }
         for leaderboard in wholeAndParts {
-            guard let slot = leaderboard.seasons.first(where: { $0.name == name && !$0.isClosed }) else { continue }
-            shard.close(slot, of: leaderboard, into: &record)
+            guard let index = leaderboard.index(ofSeason: name.id, window: name.window),
+                !leaderboard.seasons[index].isClosed
+            else { continue }
+            shard.close(leaderboard.seasons[index], of: leaderboard, into: &record)
         }
     }
 

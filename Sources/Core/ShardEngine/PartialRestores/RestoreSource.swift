@@ -249,11 +249,8 @@ package struct RestoreSource {
         shard.nextSerial += 1
         let part = leaderboard.beginSnapshot(manifest: serial, nextSerial: &shard.nextSerial)
         var chunks: [(piece: StoredPiece, bytes: [UInt8])] = []
-        repeat {
-            chunks = []
-            leaderboard.collect(into: &chunks, part.boards)
-            for (piece, bytes) in chunks { pieces[piece] = bytes }
-        } while !chunks.isEmpty || part.takeChunk()
+        part.takeAll(into: &chunks)
+        for (piece, bytes) in chunks { pieces[piece] = bytes }
         part.endSnapshot()
         pieces[StoredPiece(kind: .leaderboardManifest, serial: serial)] = part.manifest.encoded()
         return leaderboard.entry(manifest: serial)

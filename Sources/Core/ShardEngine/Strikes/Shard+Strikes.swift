@@ -68,7 +68,7 @@ extension Shard {
         if command.isStriking {
             passOnReviews(of: target, among: command.scores + watch.scores, by: user, in: whole, &record)
         }
-        let leaders = leaders(of: whole, watching: user)
+        let leaders = leaders(of: whole, watching: user, mayEnter: true)
         for (ranking, change) in zip(rankings, planned) where change.before != change.after {
             // An entry that is as it was before the strike gets its place among equals back.
             let former = undone.first {
@@ -140,11 +140,11 @@ extension Shard {
         // An entry in an open season proves a remaining score, and needs an all-time entry.
         for (index, ranking) in rankings.enumerated() where ranking.slot == nil && changes[index].after == nil {
             let leaderboard = ranking.leaderboard
+            let own = Dictionary(changes.filter { $0.part == ranking.part }.map { ($0.season, $0) }) { first, _ in first
+            }
             for slot in leaderboard.seasons where !slot.isClosed && !slot.isDraft {
                 var entry = leaderboard.storedEntry(of: evidence.user, in: slot.name)
-                if let change = changes.first(where: { $0.season == slot.name && $0.part == ranking.part }) {
-                    entry = change.after
-                }
+                if let change = own[slot.name] { entry = change.after }
                 guard var entry else { continue }
                 entry.values = changes[index].before?.values ?? []
                 changes[index].after = entry

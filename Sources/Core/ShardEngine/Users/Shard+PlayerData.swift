@@ -19,6 +19,12 @@ extension Shard {
         } else {
             leaderboard = try resident(source.key, at: now)
         }
+        // A folded leaderboard has no notes about players.
+        if leaderboard.isResting, leaderboard.isPart, !leaderboard.isPlainSet,
+            user.withUnsafeBytes(leaderboard.findMember) == nil
+        {
+            return PlayerData()
+        }
         var data = source.board.window == nil ? leaderboard.notes(about: user) : PlayerData()
         if let member = user.withUnsafeBytes({ leaderboard.members.table.find($0) }) {
             leaderboard.add(member, in: source.board, to: &data)
@@ -55,14 +61,14 @@ extension Leaderboard {
 
     fileprivate func add(_ member: UInt32, in wanted: BoardSelector, to data: inout PlayerData) {
         if let window = wanted.window {
-            let slots = seasons.filter { $0.window == window && $0.season.id == wanted.season }
-            data.rows = slots.compactMap { row(of: member, in: $0) }
+            let index = wanted.season.flatMap { self.index(ofSeason: $0, window: window) }
+            if let index, let row = row(of: member, in: seasons[index]) { data.rows = [row] }
             return
         }
         data.isHidden = members.isHiddenHere(member)
         data.dimensions = dimensions { members.value(of: member, dimension: $0) }
         data.rows = ([nil] + seasons.filter { !$0.isClosed }).compactMap { row(of: member, in: $0) }
-        data.unread = seasons.filter(\.isClosed).map {
+        data.unread = seasons.filter { $0.isClosed && ($0.board == nil || $0.board?.slot(of: member) != nil) }.map {
             PlayerData.Source(key, BoardSelector(window: $0.window, season: $0.season.id))
         }
     }

@@ -19,7 +19,9 @@ struct AttachmentTests {
         return Examples.harness(definition, settings: settings)
     }
 
-    private func ghost(_ score: Int) -> [UInt8] { (0..<100_000).map { (index: Int) in UInt8((index + score) % 251) } }
+    private static let pattern = (0..<100_251).map { (index: Int) in UInt8(index % 251) }
+
+    private func ghost(_ score: Int) -> [UInt8] { Array(Self.pattern[(score % 251)...].prefix(100_000)) }
 
     private func step(_ harness: ShardHarness, _ user: String, _ score: Int) throws -> SubmissionOutcome? {
         let entrant = Entrant(

@@ -53,7 +53,8 @@ struct KeptPagesTests {
         let places = page.isDescending ? (set.count - end)..<(set.count - first) : first..<end
         var bytes: [UInt8] = []
         set.forEach(places, descending: page.isDescending) { member, score in
-            bytes += Array(member) + Array(" \(score)\n".utf8)
+            bytes += member
+            withUnsafeBytes(of: score) { bytes += $0 }
         }
         return bytes
     }

@@ -4,25 +4,43 @@ import Leaderboards
 import TestSupport
 import Testing
 
-/// Remembered outcomes compared with a plain list.
+/// Remembered outcomes compared with a dictionary and a queue.
 @Suite("Remembered requests")
 struct RequestTableTests {
     private struct Twin {
-        var items: [(key: [UInt8], answer: RequestTable.Answer)] = []
+        private(set) var answers: [String: (number: Int, answer: RequestTable.Answer)] = [:]
+        /// By number. Includes keys that were remembered again later.
+        private var keys: [String] = []
+        private var firstNumber = 0
 
-        mutating func remember(_ answer: RequestTable.Answer, for key: [UInt8], at time: Timestamp, countMax: Int) {
-            items.removeAll { $0.key == key }
+        var count: Int { answers.count }
+        /// Precondition: it isn't empty.
+        var oldestTime: Timestamp { answers[keys[firstNumber]]!.answer.time }
+
+        mutating func remember(_ answer: RequestTable.Answer, for key: String, at time: Timestamp, countMax: Int) {
             var answer = answer
             answer.time = time
-            items.append((key, answer))
-            if items.count > countMax { items.removeFirst() }
+            answers[key] = (keys.count, answer)
+            keys.append(key)
+            findOldest()
+            if count > countMax { removeOldest() }
+        }
+
+        mutating func removeOldest() {
+            answers[keys[firstNumber]] = nil
+            findOldest()
+        }
+
+        private mutating func findOldest() {
+            while firstNumber < keys.count, answers[keys[firstNumber]]?.number != firstNumber { firstNumber += 1 }
         }
 
         /// The bytes that the table writes.
         var bytes: [UInt8] {
             var writer = ByteWriter()
-            writer.writeVarint(UInt64(items.count))
-            for (key, answer) in items {
+            writer.writeVarint(UInt64(count))
+            for (number, key) in keys.enumerated() {
+                guard let (latest, answer) = answers[key], latest == number else { continue }
                 writer.writeRun(key)
                 writer.write(answer.time.milliseconds)
                 writer.write(answer.fingerprint)
@@ -34,7 +52,7 @@ struct RequestTableTests {
     }
 
     @Test(
-        "The table has the same contents as a simple list, and is stored as the same bytes",
+        "The table has the same contents as a simple model, and is stored as the same bytes",
         arguments: 1...20 as ClosedRange<UInt64>)
     func twin(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
@@ -47,26 +65,28 @@ struct RequestTableTests {
         for step in 0..<6000 {
             now = now.advanced(by: .milliseconds(random.below(step < 4000 ? 300 : 3000)))
             table.forget(before: now)
-            twin.items.removeAll { $0.answer.time.advanced(by: horizon) <= now }
-            let key = Array("key-\(random.below(random.chance(3) ? 20 : 20_000))".utf8)
+            while twin.count > 0, twin.oldestTime.advanced(by: horizon) <= now { twin.removeOldest() }
+            let name = "key-\(random.below(random.chance(3) ? 20 : 20_000))"
+            let key = Array(name.utf8)
             let outcome = [UInt8](repeating: UInt8(step & 255), count: random.chance(200) ? 70_000 : random.below(60))
             let answer = RequestTable.Answer(
                 fingerprint: random.next(), leaderboard: UInt32(random.below(5)), outcome: outcome)
-            if twin.items.count == countMax, table.answer(to: key, at: now) == nil {
-                pushedOut = twin.items[0].answer.time
+            if twin.count == countMax, table.answer(to: key, at: now) == nil {
+                pushedOut = twin.oldestTime
             }
             table.remember(answer, for: key, at: now)
-            twin.remember(answer, for: key, at: now, countMax: countMax)
-            let asked = random.chance(2) ? key : Array("key-\(random.below(40))".utf8)
-            #expect(table.answer(to: asked, at: now) == twin.items.last { $0.key == asked }?.answer)
-            #expect(table.count == twin.items.count)
+            twin.remember(answer, for: name, at: now, countMax: countMax)
+            let asked = random.chance(2) ? name : "key-\(random.below(40))"
+            #expect(table.answer(to: Array(asked.utf8), at: now) == twin.answers[asked]?.answer)
+            #expect(table.count == twin.count)
             let start = now.advanced(by: .zero - horizon)
-            let latest = table.count == countMax ? twin.items[0].answer.time : start
+            let latest = table.count == countMax ? twin.oldestTime : start
             #expect(max(start, pushedOut)...latest ~= table.completeSince(at: now))
             guard step.isMultiple(of: 1000) else { continue }
             var writer = ByteWriter()
             table.write(to: &writer)
-            #expect(writer.bytes == twin.bytes, "seed \(seed), step \(step)")
+            let isSame = writer.withBytes { written in twin.bytes.withUnsafeBytes { written.hasBytes(of: $0) } }
+            #expect(isSame, "seed \(seed), step \(step)")
             var restored = RequestTable(horizon: horizon, countMax: countMax)
             try writer.withBytes { bytes in
                 var reader = ByteReader(bytes)

@@ -26,15 +26,16 @@ struct HostileBytesTests {
 
     @Test("A truncated record is refused, wherever it ends")
     func truncatedRecords() throws {
-        let payloads = try StoredExamples.harness().payloads
+        let harness = try StoredExamples.harness()
+        let payloads = harness.payloads
         for (number, payload) in payloads.enumerated() {
             for count in 0..<payload.count {
-                let shard = try StoredExamples.harness().replayed(Array(payloads[..<number]))
+                let shard = try harness.replayed(Array(payloads[..<number]))
                 // If it ends between two operations, it's a shorter valid record; the record's checksum would detect
                 // that.
                 do { try ShardHarness.apply(Array(payload[..<count]), to: shard) } catch is ReplayError {}
             }
-            let shard = try StoredExamples.harness().replayed(Array(payloads[..<number]))
+            let shard = try harness.replayed(Array(payloads[..<number]))
             #expect(throws: ReplayError.self) { try ShardHarness.apply(Array(payload.dropLast()), to: shard) }
         }
     }

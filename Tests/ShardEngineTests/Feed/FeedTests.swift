@@ -94,14 +94,18 @@ struct FeedTests {
         #expect(Set(EventType.allCases.map(\.name)).count == EventType.allCases.count)
     }
 
-    @Test("Damaged records give an error, never other events or a crash", arguments: 1...50 as ClosedRange<UInt64>)
-    func damage(seed: UInt64) throws {
+    private static let intactPayloads = Result {
         var run = ModelRun(seed: 7)
         for _ in 0..<60 { try run.advance() }
         run.harness.commit()
+        return run.harness.payloads
+    }
+
+    @Test("Damaged records give an error, never other events or a crash", arguments: 1...50 as ClosedRange<UInt64>)
+    func damage(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         var (places, boards) = (RecordPlaces(), FeedBoards())
-        for payload in run.harness.payloads {
+        for payload in try Self.intactPayloads.get() {
             var payload = payload
             for _ in 0..<(1 + random.below(3)) { payload[random.below(payload.count)] = UInt8(random.below(256)) }
             let (record, hash) = places.next(payload)

@@ -18,6 +18,8 @@ struct ModelRun {
     private var lastEntrants: [Entrant] = []
 
     static let keys = ["a", "b", "c"].map { LeaderboardKey(project: "p", id: $0) }
+    private static let users = (0..<36).map { Array("m\($0)".utf8) }
+    private static let userNumbers = Dictionary(uniqueKeysWithValues: zip(users, users.indices))
 
     init(seed: UInt64, settings: ShardSettings = ShardSettings()) {
         self.seed = seed
@@ -269,6 +271,7 @@ struct ModelRun {
             "leaderboards \(shard.keys(of: "p", at: harness.now))")
         for key in twin.leaderboards.keys.sorted() {
             let leaderboard = twin.leaderboards[key]!
+            let hidden = leaderboard.allTime.hidden.sorted { $0.lexicographicallyPrecedes($1) }
             var selectors = [BoardSelector()]
             for slot in leaderboard.seasons
             where leaderboard.definition.windows.contains(where: { $0.name == slot.window }) {
@@ -282,7 +285,7 @@ struct ModelRun {
                         selector.value = dimension == nil ? nil : value
                         try compare(shard, key, selector, .from(offset: 0, limit: 1000), metadata: true)
                         try compareEntries(shard, key, selector)
-                        for user in leaderboard.allTime.hidden.sorted(by: { $0.lexicographicallyPrecedes($1) }) {
+                        for user in hidden {
                             try compare(shard, key, selector, .around(user: user, radius: 50), metadata: false)
                             try compare(shard, key, selector, .around(user: user, radius: 2), metadata: false)
                         }
@@ -300,14 +303,15 @@ struct ModelRun {
     }
 
     private func compareEntries(_ shard: Shard, _ key: LeaderboardKey, _ selector: BoardSelector) throws {
-        let users = (0..<36).map { Array("m\($0)".utf8) }
         let (expected, _) = try twin.view(key, selector, metadata: false, now: harness.now)
-        let found = try shard.entries(key, selector, users: users, metadata: false, now: harness.now)
+        let found = try shard.entries(key, selector, users: Self.users, metadata: false, now: harness.now)
         try require(found.total == expected.count, "total of \(key) \(selector)")
-        for (user, entry) in zip(users, found.entries) {
-            try require(
-                entry == expected.first { $0.user == user }, "entry of \(String(decoding: user, as: UTF8.self))")
+        var entries = [Entry?](repeating: nil, count: Self.users.count)
+        for entry in expected {
+            if let number = Self.userNumbers[entry.user] { entries[number] = entry }
         }
+        try require(
+            found.entries == entries, "entries of \(key) \(selector)\nshard: \(found.entries)\ntwin:  \(entries)")
     }
 }
 

@@ -197,7 +197,8 @@ struct Twin {
     ) -> [SubmissionOutcome] {
         let covered = upload.flatMap { uploads[$0] }.flatMap { isPast($0.time, time) ? nil : $0.line } ?? 0
         var line = covered
-        let earlier = refusedLines.filter { !isPast($0.value.time, time) }.mapValues(\.lines)
+        let earlier: [String: Set<UInt64>] =
+            upload == nil ? [:] : refusedLines.filter { !isPast($0.value.time, time) }.mapValues(\.lines)
         var refused = earlier
         let outcomes = entrants.map { entrant -> SubmissionOutcome in
             let block = "\(upload ?? "") \(entrant.line / 64)"
@@ -233,8 +234,10 @@ struct Twin {
         for (name, _) in entrant.attributes where !leaderboard.definition.dimensions.contains(name) {
             throw .unknownDimension
         }
-        let payload =
+        // Reflection is slow, and only submissions with a key need it.
+        var payload: String {
             "\(entrant.user) \(entrant.score) \(entrant.metadata) \(entrant.attributes) \(String(describing: entrant.at))"
+        }
         if !entrant.requestKey.isEmpty, let answer = answers[entrant.requestKey], !isPast(answer.time, time) {
             if answer.submission != "\(key) \(payload)" { throw .requestKeyReused }
             if answer.leaderboard == leaderboard.number {
@@ -254,7 +257,7 @@ struct Twin {
     private mutating func enter(
         _ entrant: Entrant, _ submitted: [Column.Value], _ at: Timestamp, _ key: LeaderboardKey, at time: Timestamp
     ) throws(Refusal) -> SubmissionOutcome {
-        if goesByTime { orderByTime(&leaderboards[key]!) }
+        if goesByTime, !leaderboards[key]!.isByTime { orderByTime(&leaderboards[key]!) }
         var leaderboard = leaderboards[key]!
         let definition = leaderboard.definition
         var places: [Int] = []
@@ -381,7 +384,7 @@ struct Twin {
         }
         return Change(
             accepted: new.isNew, score: Score(new.values), previousScore: old.map { Score($0.values) },
-            rank: board.rank(of: user), previousRank: previousRank)
+            rank: new.isNew ? board.rank(of: user) : previousRank, previousRank: previousRank)
     }
 }
 

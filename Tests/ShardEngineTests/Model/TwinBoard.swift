@@ -16,6 +16,14 @@ struct TwinBoard {
 
     final class SortCache {
         var rows: [Row]?
+        var entries: [View: [Entry]] = [:]
+    }
+
+    struct View: Hashable {
+        let dimension: Int?
+        let value: String?
+        let viewer: [UInt8]?
+        let hasMetadata: Bool
     }
 
     let definition: LeaderboardDefinition
@@ -23,7 +31,7 @@ struct TwinBoard {
     /// Whether the time of the score decides among equal scores, instead of the order of arrival.
     var isByTime = false { didSet { cache = SortCache() } }
     /// Members whom only they themselves see.
-    var hidden: Set<[UInt8]> = []
+    var hidden: Set<[UInt8]> = [] { didSet { cache = SortCache() } }
     /// Spares the queries between two changes from sorting again.
     var cache = SortCache()
 
@@ -93,11 +101,16 @@ struct TwinBoard {
     }
 
     func entries(_ part: Part?, seenBy viewer: [UInt8]?, metadata: Bool) -> [Entry] {
+        let ranked = viewer.flatMap { self.rows[$0]?.user }
+        let view = View(dimension: part?.dimension, value: part?.value, viewer: ranked, hasMetadata: metadata)
+        if let known = cache.entries[view] { return known }
         let rows = sorted(part, seenBy: viewer)
-        return zip(rows, ranks(of: rows)).map { row, rank in
+        let entries = zip(rows, ranks(of: rows)).map { row, rank in
             Entry(
                 rank: rank, user: row.user, score: Score(row.values), updatedAt: row.at,
                 metadata: metadata ? row.metadata : nil)
         }
+        cache.entries[view] = entries
+        return entries
     }
 }

@@ -7,7 +7,7 @@ extension Shard {
     /// Runs a query from a player's point of view.
     ///
     /// A hidden player is shown until it returns, so every kind of query counts them. Hiding moves no entry
-    /// (docs/decisions/0033) and a query is one step, so nobody else can notice.
+    /// (docs/internals/players.md) and a query is one step, so nobody else can notice.
     package func read<Answer>(
         _ key: LeaderboardKey, _ selector: BoardSelector, as player: [UInt8], now: Timestamp,
         _ query: () throws(Refusal) -> Answer

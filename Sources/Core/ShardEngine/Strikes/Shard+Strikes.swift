@@ -2,7 +2,7 @@ package import Leaderboards
 import RankTrees
 package import ShardModel
 
-// Struck scores (docs/decisions/0055-strikes.md).
+// Struck scores (docs/internals/players.md).
 extension Shard {
     /// The pieces to load for a strike.
     package func missing(for command: StrikeCommand, on key: LeaderboardKey) -> [MissingPiece] {

@@ -1,5 +1,7 @@
-// SMTP with libcurl, whose variadic functions Swift can't call.
+// SMTP and HTTP with libcurl, whose variadic functions Swift can't call.
 #pragma once
+
+#include "CCurlHTTP.h"
 
 #include <stdbool.h>
 

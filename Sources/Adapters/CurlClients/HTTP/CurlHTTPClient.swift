@@ -1,0 +1,63 @@
+package import Admission
+package import OutgoingHTTP
+
+/// An HTTP/1.1 client on libcurl, with its own connections and its own thread.
+///
+/// The thread starts with the first request and ends when the connections have been idle for `keepAliveSeconds`, so a
+/// client needs no shutdown.
+package struct CurlHTTPClient: HTTPClient {
+    package struct Configuration: Sendable {
+        /// Nil accepts any certificate.
+        package var trust: OutboundTrust?
+        package var identity: ClientIdentity?
+        /// For each origin. Further requests wait.
+        package var connectionCountMax = 8
+        /// How long an idle connection is reused.
+        package var keepAliveSeconds = 60
+        /// How long a host's addresses are cached, unless none of them works.
+        package var addressLifetime = Duration.seconds(60)
+        /// May block.
+        package var resolve: @Sendable (_ host: String) -> [IPAddress] = HostAddresses.resolve
+
+        package init(trust: OutboundTrust?) { self.trust = trust }
+
+        /// For webhook endpoints and identity providers.
+        package static func thirdParties(trust: OutboundTrust) -> Self {
+            var configuration = Self(trust: trust)
+            // Each webhook endpoint has a far lower limit, so a slow one leaves connections to others on its host.
+            configuration.connectionCountMax = 1024
+            // Many servers close a connection that is idle for five seconds.
+            configuration.keepAliveSeconds = 4
+            return configuration
+        }
+    }
+
+    private let loop: TransferLoop
+
+    package init(_ configuration: Configuration) { loop = TransferLoop(configuration) }
+
+    package func send(_ request: OutgoingRequest) async throws(OutgoingError) -> OutgoingResponse {
+        let transfer = try start(request, isStreamed: false)
+        await loop.wait(for: .end, of: transfer)
+        return try transfer.buffer.response()
+    }
+
+    /// Returns when the headers have arrived. The body may have any length: the transfer pauses while
+    /// `responseByteCountMax` bytes are unread.
+    package func download(_ request: OutgoingRequest) async throws(OutgoingError) -> Download {
+        let transfer = try start(request, isStreamed: true)
+        await loop.wait(for: .head, of: transfer)
+        return try Download(transfer, on: loop)
+    }
+
+    private func start(_ request: OutgoingRequest, isStreamed: Bool) throws(OutgoingError) -> Transfer {
+        if Task.isCancelled { throw .cancelled }
+        let transfer = try Transfer(request, isStreamed: isStreamed)
+        guard loop.post(.start(transfer)) else { throw .outOfResources }
+        return transfer
+    }
+}
+
+extension OutgoingError {
+    static let outOfResources = other("this process is out of memory, threads or file descriptors")
+}

@@ -152,7 +152,8 @@ class Outlets(ConfiguredTest):
         for board, settings, variable, expected in [
                 ("a", [], key, "isn't signed"), ("b", [], certificate, '"delivered"'),
                 ("c", [f"outbound-authority={certificate}"], key, '"delivered"')]:
-            self.start(ALLOW, *settings, SSL_CERT_FILE=str(variable))
+            # The node ignores proxy variables. libcurl would fail on this one.
+            self.start(ALLOW, *settings, SSL_CERT_FILE=str(variable), https_proxy="unusable://", no_proxy="", NO_PROXY="")
             endpoint = self.subscribe("/", "leaderboard.created", leaderboards=[board])
             self.ask("POST", "/v1/leaderboards", {"id": board})
             self.wait_for_delivery(endpoint, expected)

@@ -1,10 +1,11 @@
 import Admission
+import CurlClients
 import Glibc
-import HTTPServing
 import NIOCore
 import NIOHTTP1
 import NIOPosix
 import NIOSSL
+import OutgoingHTTP
 import Tenancy
 import TestSupport
 import Testing
@@ -85,7 +86,10 @@ struct HTTPSRequestTests {
         _ path: String, _ port: Int, _ certificates: String, host: String = "localhost", authority: String = "ca",
         timeout: Duration = .seconds(300)
     ) async throws -> String {
-        var fetcher = HTTPKeySetFetcher(trust: try OutboundTrust(addingFile: "\(certificates)/\(authority).crt"))
+        let trust = try #require(OutboundTrust(addingFile: "\(certificates)/\(authority).crt"))
+        var configuration = CurlHTTPClient.Configuration.thirdParties(trust: trust)
+        configuration.resolve = { _ in ["127.0.0.3", Self.ip].compactMap { IPAddress($0) } }
+        var fetcher = HTTPKeySetFetcher(client: CurlHTTPClient(configuration))
         fetcher.timeout = timeout
         // The first address refuses, since its socket doesn't listen.
         let refusing = socket(AF_INET, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
@@ -96,10 +100,13 @@ struct HTTPSRequestTests {
             bind(refusing, $0, socklen_t($1))
         }
         try #require(status == 0)
-        let addresses = ["127.0.0.3", Self.ip].compactMap { IPAddress($0) }
-        let body = try await fetcher.get(
-            "https://\(host):\(port)\(path)", at: addresses, byteCountMax: 100)
+        let body = try await fetcher.fetch(allowed("https://\(host):\(port)\(path)"), byteCountMax: 100)
         return String(decoding: body, as: UTF8.self)
+    }
+
+    private func allowed(_ text: String) throws -> KeySetURL {
+        let loopback = try AddressRange("127.0.0.0/8")
+        return try #require(KeySetURL(text, privateRanges: [loopback]))
     }
 
     @Test("A response is received whole from the checked address, and a redirect is an error")
@@ -150,11 +157,9 @@ struct HTTPSRequestTests {
 
     @Test("A refused connection is an error at once")
     func refused() async throws {
-        let port = try freePort()
-        await #expect(throws: (any Error).self) {
-            try await HTTPKeySetFetcher().get(
-                "https://localhost:\(port)/keys", at: [IPAddress("127.0.0.1")!],
-                byteCountMax: 100)
+        let url = try allowed("https://127.0.0.1:\(freePort())/keys")
+        await #expect(throws: OutgoingError.connectionRefused) {
+            try await HTTPKeySetFetcher(client: CurlHTTPClient(.init(trust: .system))).fetch(url, byteCountMax: 100)
         }
     }
 }

@@ -1,5 +1,4 @@
 import Leaderboards
-import NIOHTTP1
 import StoragePorts
 import TestSupport
 import Testing
@@ -83,7 +82,7 @@ struct ObjectStorageTests {
 
     @Test("The signature matches the example in S3's documentation")
     func signature() {
-        let headers = S3Request(method: .GET, headers: ["range": "bytes=0-9"]).signedHeaders(
+        let headers = S3Request(method: .get, headers: ["range": "bytes=0-9"]).signedHeaders(
             host: "examplebucket.s3.amazonaws.com", path: "/test.txt", region: "us-east-1",
             credentials: AWSCredentials(keyID: "example", secret: "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"),
             at: Timestamp(seconds: 1_369_353_600))

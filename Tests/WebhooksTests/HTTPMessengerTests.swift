@@ -1,9 +1,10 @@
 import Admission
+import CurlClients
 import EventHistories
 import Foundation
 import Leaderboards
-import NIOCore
 import NodeCalls
+import OutgoingHTTP
 import Synchronization
 import TestSupport
 import Testing
@@ -12,17 +13,10 @@ import Testing
 
 @Suite("Where webhooks may go")
 struct HTTPMessengerTests {
-    private func messenger(
-        allowing ranges: [String] = [], _ addresses: [String]...
-    ) throws -> HTTPMessenger {
-        let answers = Mutex(addresses)
-        return HTTPMessenger(
-            TargetRules(allowing: try ranges.map { try AddressRange($0) }), clock: StoppedClock(),
-            // Other tests keep the processor for a while.
-            timeout: .minutes(10)
-        ) { _ in
-            answers.withLock { ($0.count > 1 ? $0.removeFirst() : $0[0]).compactMap { IPAddress($0) } }
-        }
+    private func dryRun(_ url: String, at addresses: [String], allowing ranges: [String] = []) async throws -> Answer {
+        let rules = TargetRules(allowing: try ranges.map { try AddressRange($0) })
+        let client = DryClient(addresses: addresses.compactMap { IPAddress($0) })
+        return try await HTTPMessenger(rules: rules, client: client, clock: SystemClock()).send(message(url))
     }
 
     private func message(_ url: String) -> Message { Message(url: url, headers: [], body: Array("{}".utf8)) }
@@ -36,29 +30,25 @@ struct HTTPMessengerTests {
         ])
     func ourselves(url: String) async throws {
         // The machine's own resolver says what each of them is.
-        let messenger = HTTPMessenger(TargetRules(), clock: SystemClock())
-        let error = await #expect(throws: HTTPMessenger.Refusal.self) {
-            try await messenger.checkedAddresses(of: #require(WebAddress(url)))
-        }
-        #expect(error?.reason.contains("private address") == true)
+        let host = try #require(WebAddress(url)).host
+        let answer = try await dryRun(url, at: HostAddresses.resolve(host).map(\.description))
+        #expect(answer.result.problem?.contains("private address") == true)
     }
 
-    @Test("All addresses of a name are checked, and one bad one is enough")
+    @Test("All addresses of a name are checked, and only allowed ones are tried")
     func names() async throws {
-        let address = try #require(WebAddress("https://hooks.example/"))
-        for addresses in [["10.0.0.7"], ["1.1.1.1", "169.254.169.254"], ["fd00:ec2::254"], ["64:ff9b::a00:1"], []] {
-            await #expect(throws: HTTPMessenger.Refusal.self) {
-                try await messenger(addresses).checkedAddresses(of: address)
-            }
+        let url = "https://hooks.example/"
+        for address in ["10.0.0.7", "169.254.169.254", "fd00:ec2::254", "64:ff9b::a00:1"] {
+            let refused = try await dryRun(url, at: [address])
+            #expect(refused.result.problem?.contains("private address") == true)
+            #expect(try await dryRun(url, at: [address, "1.1.1.1", address]).text == "1.1.1.1")
         }
-        let many = try messenger(allowing: ["127.0.0.0/8", "::1"], (1...6).map { "127.0.0.\($0)" } + ["::1"])
-        let tried = try await many.checkedAddresses(of: address).map(\.description)
-        #expect(tried == ["127.0.0.1", "::1", "127.0.0.2", "127.0.0.3", "127.0.0.4"])
-        #expect(try await messenger(["1.1.1.1"]).checkedAddresses(of: address) == [IPAddress("1.1.1.1")])
-        let plain = try #require(WebAddress("http://hooks.example/"))
-        await #expect(throws: HTTPMessenger.Refusal.self) {
-            try await messenger(["1.1.1.1"]).checkedAddresses(of: plain)
-        }
+        #expect(try await dryRun(url, at: []).result.problem == "hooks.example has no address.")
+        let many = (1...6).map { "127.0.0.\($0)" } + ["::1"]
+        let tried = try await dryRun(url, at: many, allowing: ["127.0.0.0/8", "::1"]).text
+        #expect(tried == "127.0.0.1 ::1 127.0.0.2 127.0.0.3 127.0.0.4")
+        let plain = try await dryRun("http://hooks.example/", at: ["1.1.1.1"])
+        #expect(plain.result.problem?.contains("must begin with https://") == true)
     }
 
     @Test(
@@ -82,17 +72,23 @@ struct HTTPMessengerTests {
         defer { server.end() }
         let port = try #require(server.output.line(containing: "port ")?.split(separator: " ").last)
         // Nothing listens at the first address.
-        // The second answer of the name server would be a private address that isn't allowed.
-        let messenger = try messenger(allowing: ["127.0.0.0/8"], ["127.0.0.3", "127.0.0.1"], ["10.0.0.7"])
+        // The name server's second answer would have only that one.
+        let answers = Mutex([["127.0.0.3", "127.0.0.1"]])
+        var configuration = CurlHTTPClient.Configuration.thirdParties(trust: .system)
+        configuration.addressLifetime = .seconds(86_400)
+        configuration.resolve = { _ in answers.withLock { $0.popLast() ?? ["127.0.0.3"] }.compactMap { IPAddress($0) } }
+        let messenger = HTTPMessenger(
+            rules: TargetRules(allowing: [try AddressRange("127.0.0.0/8")]), client: CurlHTTPClient(configuration),
+            clock: SystemClock(), timeout: .seconds(patience))
         for path in ["long", "cut", "redirect", "busy", "gone"] {
-            let answer = try await messenger.send(message("http://hooks.example:\(port)/\(path)"))
+            let answer = try await messenger.send(message("http://hooks.localhost:\(port)/\(path)"))
             switch path {
             case "long":
                 #expect(answer.result.status == 200 && answer.text.utf8.count == 1024, "\(answer)")
             case "cut": #expect(answer.isSuccess, "\(answer)")
             case "redirect": #expect(answer.result.status == 302 && !answer.isSuccess)
             case "busy": #expect(answer.result.status == 503 && answer.retryAfter != nil)
-            default: #expect(answer.isGone && answer.text == "host hooks.example:\(port)")
+            default: #expect(answer.isGone && answer.text == "host hooks.localhost:\(port)")
             }
         }
     }
@@ -132,10 +128,14 @@ struct HTTPMessengerTests {
         """#
 }
 
-/// An address that was checked stays so.
-private struct StoppedClock: NodeClock {
-    func now() -> Timestamp { Timestamp(seconds: 1_800_000_000) }
-    func uptime() -> Duration { .zero }
-    func randomNumber() -> UInt64 { 1 }
-    func sleep(for duration: Duration) async throws {}
+/// Connects nowhere, and responds with the addresses that the request's policy would try.
+private struct DryClient: HTTPClient {
+    let addresses: [IPAddress]
+
+    func send(_ request: OutgoingRequest) async throws(OutgoingError) -> OutgoingResponse {
+        let candidates = try request.policy.candidates(among: addresses)
+        var response = OutgoingResponse(status: 200)
+        response.received = Array(candidates.map(\.description).joined(separator: " ").utf8)
+        return response
+    }
 }

@@ -1,12 +1,10 @@
 import Admission
-import AsyncHTTPClient
 import Codecs
+import CurlClients
 import Formats
 import Leaderboards
 import Logging
-import NIOCore
-import NIOHTTP1
-import NIOSSL
+import OutgoingHTTP
 import Randomness
 import Synchronization
 import Telemetry
@@ -21,7 +19,7 @@ final class CollectorLine: Sendable {
 
     private let signal: Signal
     private let target: ExportSettings.Target
-    private let client: HTTPClient
+    private let client: CurlHTTPClient
     private let logger: Logger
     private let isWell = Atomic(true)
 
@@ -29,21 +27,15 @@ final class CollectorLine: Sendable {
         self.signal = signal
         self.target = target
         self.logger = logger
-        var tls = TLSConfiguration.makeClientConfiguration()
-        if let authority = target.authority { tls.trustRoots = .file(authority) }
+        let trust = target.authority.map { OutboundTrust(only: $0) }
+        var configuration = CurlHTTPClient.Configuration(trust: trust ?? .system)
         if let certificate = target.certificate, let key = target.key {
-            do {
-                tls.privateKey = .privateKey(try NIOSSLPrivateKey(file: key, format: .pem))
-                tls.certificateChain = try NIOSSLCertificate.fromPEMFile(certificate).map { .certificate($0) }
-            } catch {
-                logger.error("OTLP: \(certificate) and \(key) can't be used: \(error)")
+            configuration.identity = ClientIdentity(certificate: certificate, key: key)
+            if configuration.identity == nil {
+                logger.error("OTLP: \(certificate) and \(key) can't be used: they aren't a PEM certificate and its key")
             }
         }
-        // A redirect would send the headers' secrets elsewhere.
-        var configuration = HTTPClient.Configuration(tlsConfiguration: tls, redirectConfiguration: .disallow)
-        configuration.connectionPool.retryConnectionEstablishment = false
-        configuration.timeout.connect = .seconds(2)
-        client = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
+        client = CurlHTTPClient(configuration)
     }
 
     private enum Outcome {
@@ -68,7 +60,6 @@ final class CollectorLine: Sendable {
     /// A node that stops makes one short attempt.
     func close(after batch: Batch?) async {
         if let batch { _ = await send(batch, within: min(target.timeout, .seconds(2))) }
-        try? await client.shutdown()
     }
 
     private func note(lost count: Int, _ reason: String) {
@@ -81,39 +72,31 @@ final class CollectorLine: Sendable {
         }
     }
 
-    /// The client's own timeout ends with the head of an answer. This one has its body too.
     private func send(_ batch: Batch, within time: Duration) async -> Outcome {
-        await withTaskGroup(of: Outcome?.self) { group in
-            group.addTask {
-                do { return try await self.send(batch) } catch { return .again(after: nil, reason: "\(error)") }
-            }
-            group.addTask {
-                try? await Task.sleep(for: time)
-                return nil
-            }
-            defer { group.cancelAll() }
-            return await group.next()?.flatMap(\.self) ?? .again(after: nil, reason: "no whole answer in time")
+        let url = WebAddress(target.url)?.encodedText ?? target.url
+        var request = OutgoingRequest("POST", url, policy: .unrestricted, timeout: time)
+        request.connectTimeout = .seconds(2)
+        request.headers = [("Content-Type", "application/x-protobuf"), ("User-Agent", "Laurel")]
+        for header in target.headers {
+            request.headers.removeAll { $0.name.lowercased() == header.name.lowercased() }
+            request.headers.append((header.name, header.text))
+        }
+        if target.isPacked { request.headers.append(("Content-Encoding", "gzip")) }
+        request.body = target.isPacked ? batch.body.gzipped() : batch.body
+        do { return try outcome(of: batch, await client.send(request)) } catch {
+            return .again(after: nil, reason: "\(error)")
         }
     }
 
-    private func send(_ batch: Batch) async throws -> Outcome {
-        var request = HTTPClientRequest(url: WebAddress(target.url)?.encodedText ?? target.url)
-        request.method = .POST
-        request.headers = ["Content-Type": "application/x-protobuf", "User-Agent": "Laurel"]
-        for header in target.headers { request.headers.replaceOrAdd(name: header.name, value: header.text) }
-        if target.isPacked { request.headers.add(name: "Content-Encoding", value: "gzip") }
-        let body = ByteBuffer(bytes: batch.body)
-        request.body = .bytes(target.isPacked ? body.gzipped() : body)
-        let response = try await client.execute(request, timeout: TimeAmount(target.timeout))
-        let reason = "the collector answers \(response.status.code)"
-        switch response.status.code {
+    private func outcome(of batch: Batch, _ response: OutgoingResponse) throws(OutgoingError) -> Outcome {
+        let reason = "the collector answers \(response.status)"
+        switch response.status {
         case 200..<300:
-            let rejection = OTLPEncoder.rejection(
-                in: Array(try await response.body.collect(upTo: 1 << 20).readableBytesView))
+            let rejection = OTLPEncoder.rejection(in: try response.body)
             return .settled(rejected: min(rejection.count, batch.count), reason: rejection.reason.debugDescription)
         case 429, 502, 503, 504:
             let now = Timestamp(milliseconds: Int64(Stopwatch.now / 1_000_000))
-            let end = response.headers["Retry-After"].first.flatMap { HTTPDate.time(retryAfter: $0, at: now) }
+            let end = response.header("Retry-After").flatMap { HTTPDate.time(retryAfter: $0, at: now) }
             return .again(after: end.map { .milliseconds($0.milliseconds - now.milliseconds) }, reason: reason)
         default: return .settled(rejected: batch.count, reason: reason)
         }

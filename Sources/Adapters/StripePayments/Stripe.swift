@@ -2,7 +2,7 @@ package import Billing
 package import ControlPlane
 import Formats
 package import Leaderboards
-package import NIOSSL
+package import OutgoingHTTP
 
 /// Collects payments with Stripe Billing, Checkout and the customer portal.
 package struct Stripe: PaymentProvider {
@@ -10,9 +10,9 @@ package struct Stripe: PaymentProvider {
     let webhookSecret: String
     private let client: StripeClient
 
-    package init(origin: String, secretKey: String, webhookSecret: String, tls: TLSConfiguration) {
+    package init(origin: String, secretKey: String, webhookSecret: String, http: any HTTPClient) {
         self.webhookSecret = webhookSecret
-        client = StripeClient(origin: origin, secretKey: secretKey, tls: tls)
+        client = StripeClient(origin: origin, secretKey: secretKey, http: http)
         pageOrigins = ["https://checkout.stripe.com", "https://billing.stripe.com", origin]
     }
 

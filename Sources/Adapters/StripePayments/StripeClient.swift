@@ -1,37 +1,21 @@
-import AsyncHTTPClient
 import ControlPlane
 import Foundation
-import NIOCore
-import NIOHTTP1
-import NIOSSL
+import OutgoingHTTP
 
 /// Sends requests to Stripe's API and turns their failures into `PaymentError`.
-final class StripeClient: Sendable {
+struct StripeClient: Sendable {
     /// Fixes the shape of responses, whatever the account's default is.
     private static let apiVersion = "2026-12-16.endive"
     private static let responseByteCountMax = 4 << 20
     private static let unreserved = CharacterSet(
         charactersIn: "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~")
 
-    private let origin: String
-    private let secretKey: String
-    private let client: HTTPClient
-
-    init(origin: String, secretKey: String, tls: TLSConfiguration) {
-        self.origin = origin
-        self.secretKey = secretKey
-        // A redirect would send the key elsewhere.
-        var configuration = HTTPClient.Configuration(tlsConfiguration: tls, redirectConfiguration: .disallow)
-        configuration.connectionPool.retryConnectionEstablishment = false
-        configuration.timeout.connect = .seconds(5)
-        configuration.timeout.read = .seconds(20)
-        client = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
-    }
-
-    deinit { client.shutdown().whenComplete { _ in } }
+    let origin: String
+    let secretKey: String
+    let http: any HTTPClient
 
     func get<Object: Decodable>(_ path: String, _ query: [String: String] = [:]) async throws -> Object {
-        try await send(HTTPClientRequest(url: origin + path + (query.isEmpty ? "" : "?" + Self.encoded(query))))
+        try await send(request("GET", path + (query.isEmpty ? "" : "?" + Self.encoded(query))))
     }
 
     func post<Object: Decodable>(_ path: String, _ form: [String: String] = [:]) async throws -> Object {
@@ -39,14 +23,23 @@ final class StripeClient: Sendable {
     }
 
     func post<Object: Decodable>(_ path: String, body: String, type: String) async throws -> Object {
-        var request = HTTPClientRequest(url: origin + path)
-        request.method = .POST
-        request.headers.add(name: "Content-Type", value: type)
-        request.body = .bytes(ByteBuffer(string: body))
+        var request = request("POST", path)
+        request.headers.append(("Content-Type", type))
+        request.body = Array(body.utf8)
         return try await send(request)
     }
 
-    private func send<Object: Decodable>(_ request: HTTPClientRequest) async throws -> Object {
+    private func request(_ method: String, _ path: String) -> OutgoingRequest {
+        var request = OutgoingRequest(method, origin + path, policy: .unrestricted, timeout: .seconds(120))
+        request.connectTimeout = .seconds(5)
+        request.headTimeout = .seconds(20)
+        request.idleTimeout = .seconds(20)
+        request.responseByteCountMax = Self.responseByteCountMax
+        request.headers = [("Authorization", "Bearer \(secretKey)"), ("Stripe-Version", Self.apiVersion)]
+        return request
+    }
+
+    private func send<Object: Decodable>(_ request: OutgoingRequest) async throws -> Object {
         let (status, body) = try await execute(request)
         let decoder = JSONDecoder()
         decoder.keyDecodingStrategy = .convertFromSnakeCase
@@ -66,14 +59,10 @@ final class StripeClient: Sendable {
         }
     }
 
-    private func execute(_ request: HTTPClientRequest) async throws -> (status: UInt, body: Data) {
-        var request = request
-        request.headers.add(name: "Authorization", value: "Bearer \(secretKey)")
-        request.headers.add(name: "Stripe-Version", value: Self.apiVersion)
+    private func execute(_ request: OutgoingRequest) async throws -> (status: Int, body: Data) {
         do {
-            let response = try await client.execute(request, timeout: .seconds(20))
-            let body = try await response.body.collect(upTo: Self.responseByteCountMax)
-            return (response.status.code, Data(body.readableBytesView))
+            let response = try await http.send(request)
+            return (response.status, Data(try response.body))
         } catch {
             throw PaymentError.unavailable("Stripe can't be reached (\(error)). Try again later.")
         }

@@ -4,7 +4,7 @@ import Foundation
 import Jobs
 import NodeCalls
 import NodeSettings
-import NodeStartup
+import NodeStorage
 
 extension MailOutbox {
     /// Nil without a mail server.
@@ -20,12 +20,12 @@ extension MailOutbox {
             queue, transport: transport, sender: sender, secret: secret, clock: SystemClock(), logger: context.logger)
     }
 
-    /// The same as `OutboundTrust`. libcurl takes a single bundle, and the tarball's copy knows only Debian's path.
+    /// The same as `OutboundTrust`, as a single bundle.
     private static func authorities(_ settings: Settings) -> String {
         func read(_ path: String) -> String? {
             FileManager.default.contents(atPath: path).map { String(decoding: $0, as: UTF8.self) }
         }
-        let system = read("/etc/ssl/certs/ca-certificates.crt") ?? read("/etc/pki/tls/certs/ca-bundle.crt")
+        let system = OutboundTrust.systemBundles.compactMap(read).first
         let own = settings.outboundAuthority ?? ProcessInfo.processInfo.environment["SSL_CERT_FILE"]
         return [system, own.flatMap(read)].compactMap(\.self).joined(separator: "\n")
     }

@@ -1,4 +1,5 @@
 import ControlPlane
+import CurlClients
 import EventHistories
 import Jobs
 import Leaderboards
@@ -6,7 +7,7 @@ import NodeCalls
 import NodeLink
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import RedisFrontend
 import Routing
 import SQLDatabases
@@ -140,7 +141,7 @@ extension OpenNode {
             var sender = WebhookSender(
                 history.store, changes: { [store = history.store] in store.observeChanges() },
                 endpoints: { directory.endpoints }, leaderboards: service, names: names, rules: webhookRules,
-                trust: trust,
+                client: CurlHTTPClient(.thirdParties(trust: trust)),
                 trace: { await traces.context(of: $0) }, clock: SystemClock(),
                 share: share, logger: context.logger)
             sender.warn = { [warnings] in try await warnings?.post($0) }

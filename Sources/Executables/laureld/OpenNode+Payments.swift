@@ -1,10 +1,11 @@
+import AdminUseCases
 import ControlPlane
-import HTTPServing
+import CurlClients
 import Jobs
 import Leaderboards
 import NodeCalls
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import SQLDatabases
 import ServiceLifecycle
 import StripePayments
@@ -16,7 +17,8 @@ extension OpenNode {
         let settings = context.settings
         if let key = settings.stripeSecretKey, let secret = settings.stripeWebhookSecret {
             hooks.provider = Stripe(
-                origin: settings.stripeURL, secretKey: key, webhookSecret: secret, tls: trust.configuration)
+                origin: settings.stripeURL, secretKey: key, webhookSecret: secret,
+                http: CurlHTTPClient(.init(trust: trust)))
         }
         hooks.dashboardURL = dashboardURL
         hooks.mail = { [warnings] in try await warnings?.send(id: $0, to: $1, subject: $2, text: $3) }

@@ -1,3 +1,4 @@
+import CurlClients
 import IdentityProviders
 import NodeSettings
 
@@ -9,6 +10,6 @@ extension OpenNode {
         return RelyingParty(
             name: settings.name ?? "SSO",
             client: .init(issuer: issuer, id: id, secret: settings.clientSecret, domains: settings.domains),
-            transport: HTTPProviderTransport(trust: trust))
+            transport: HTTPProviderTransport(client: CurlHTTPClient(.thirdParties(trust: trust))))
     }
 }

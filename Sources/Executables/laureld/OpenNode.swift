@@ -1,6 +1,8 @@
 import Admission
 import BackupArchives
+import Clustering
 import ControlPlane
+import CurlClients
 import HTTPGateway
 import HTTPServing
 import HostProcess
@@ -13,7 +15,7 @@ import NIOPosix
 import NodeCalls
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import RedisFrontend
 import SQLDatabases
 import ServiceLifecycle
@@ -52,7 +54,7 @@ struct OpenNode {
     init(_ context: StartContext, _ transport: Transport, closing closer: inout Closer) async throws {
         self.context = context
         self.transport = transport
-        let trust = try OutboundTrust(context)
+        let trust = try OutboundTrust.configured(by: context)
         self.trust = trust
         watchdog = Watchdog(
             MultiThreadedEventLoopGroup.singleton, limit: .seconds(context.settings.stuckSeconds),
@@ -64,7 +66,8 @@ struct OpenNode {
         self.checkpoints = checkpoints
         let (key, isNew) = try context.directory.adminKey()
         let control = try await OpenControlPlane(
-            context, key: key, keySets: HTTPKeySetFetcher(trust: trust), closing: &closer)
+            context, key: key, keySets: HTTPKeySetFetcher(client: CurlHTTPClient(.thirdParties(trust: trust))),
+            closing: &closer)
         self.control = control
         mailer = try MailOutbox(context, queue: control.store)
         if isNew {

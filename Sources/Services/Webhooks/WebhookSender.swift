@@ -2,11 +2,11 @@ package import Admission
 package import ControlPlane
 package import EventHistories
 import Formats
-package import HTTPServing
 import Jobs
 import Leaderboards
 package import Logging
 package import NodeCalls
+package import OutgoingHTTP
 import ServiceLifecycle
 import Synchronization
 package import Telemetry
@@ -56,14 +56,14 @@ package struct WebhookSender: Service {
         _ history: any History, changes: @escaping @Sendable () -> Wakeup,
         endpoints: @escaping @Sendable () -> Endpoints,
         leaderboards: any LeaderboardService, names: NameDirectory,
-        rules: TargetRules, trust: OutboundTrust, trace: @escaping @Sendable (_ event: String) async -> TraceContext?,
+        rules: TargetRules, client: any HTTPClient, trace: @escaping @Sendable (_ event: String) async -> TraceContext?,
         clock: any NodeClock,
         share: @escaping JobShare.Source, logger: Logger
     ) {
         self.init(
             history, changes: changes, endpoints: endpoints, names: names,
             messenger: ChatMessenger(
-                base: WatchedMessenger(base: HTTPMessenger(rules, trust: trust, clock: clock), trace: trace),
+                base: WatchedMessenger(base: HTTPMessenger(rules: rules, client: client, clock: clock), trace: trace),
                 leaderboards: leaderboards, clock: clock),
             clock: clock,
             share: share, logger: logger)

@@ -30,7 +30,7 @@ struct AdminOptions: ParsableArguments {
     func run<Result>(_ body: (AdminClient) async throws -> Result) async throws -> Result {
         let authorities = try authorities()
         let address = try address(isSecure: authorities != nil)
-        return try await AdminClient.with(address: address, authorities: authorities, token: try bearerToken(), body)
+        return try await body(AdminClient(address: address, authorities: authorities, token: bearerToken()))
     }
 
     /// The file of the trusted authorities. Nil for those that this machine trusts.

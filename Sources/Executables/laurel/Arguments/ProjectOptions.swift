@@ -11,10 +11,10 @@ struct ProjectOptions: ParsableArguments {
     /// Runs `body` with a client of the node.
     func run<Result>(_ body: (AdminClient) async throws -> Result) async throws -> Result {
         let environment = ProcessInfo.processInfo.environment
-        return try await AdminClient.with(
+        let client = AdminClient(
             address: try Self.address(http).url(isSecure: false), authorities: environment["LAUREL_CA_FILE"],
-            root: "/v1/",
-            token: try key.text(), body)
+            root: "/v1/", token: try key.text())
+        return try await body(client)
     }
 
     /// - Parameter given: the value of `--http`

@@ -1,9 +1,8 @@
-import AsyncHTTPClient
 import BackupStorage
+import CurlClients
 import Foundation
 import Leaderboards
-import NIOCore
-import NIOHTTP1
+import OutgoingHTTP
 
 /// A running node as the source of a backup, over its admin API.
 struct RemoteOrigin: BackupOrigin {
@@ -44,27 +43,22 @@ struct RemoteOrigin: BackupOrigin {
     private func stream(
         _ path: String, _ query: [(String, String?)], _ body: ([UInt8]) async throws -> Void
     ) async throws {
-        var request = HTTPClientRequest(url: client.address + "/admin/v1/" + path + AdminClient.text(of: query))
-        request.headers.add(name: "Authorization", value: "Bearer \(client.token)")
-        let response: HTTPClientResponse
-        do {
-            // A slow backup takes hours.
-            response = try await client.client.execute(request, timeout: .hours(48))
-        } catch {
+        let request = client.request(.get, "/admin/v1/" + path + AdminClient.text(of: query), within: 48 * 3600)
+        let download: Download
+        do { download = try await client.http.download(request) } catch {
             throw Failure(.unavailable, "\(client.address) can't be reached: \(AdminClient.reason(error))")
         }
-        guard response.status == .ok else {
-            let bytes = Data(try await response.body.collect(upTo: 1 << 20).readableBytesView)
-            if response.status == .notFound, path == "backup/history" {
+        guard download.head.status == 200 else {
+            let bytes = Data(try await download.collect(upTo: 1 << 20))
+            if download.head.status == 404, path == "backup/history" {
                 return Progress.say(
                     "Warning: the node's version can't back up its history. Upgrade it to include that.")
             }
-            throw client.failure(status: Int(response.status.code), bytes)
+            throw client.failure(status: download.head.status, bytes)
         }
-        var parts = response.body.makeAsyncIterator()
         while true {
-            let part: ByteBuffer?
-            do { part = try await parts.next() } catch {
+            let part: [UInt8]?
+            do { part = try await download.next() } catch {
                 // The node has sent its status already, so ending the response is its only way to report a failure.
                 let advice =
                     switch path {
@@ -75,7 +69,7 @@ struct RemoteOrigin: BackupOrigin {
                 throw Failure(.unavailable, "\(client.address) has broken the connection during \(path). \(advice)")
             }
             guard let part else { return }
-            try await body(Array(part.readableBytesView))
+            try await body(part)
         }
     }
 }

@@ -1,73 +1,62 @@
-import AsyncHTTPClient
+import CurlClients
 import Formats
 import Foundation
-import NIOCore
-import NIOHTTP1
-import NIOSSL
+import OutgoingHTTP
 
 /// A client of a node's admin API, or of its HTTP API.
 struct AdminClient {
     /// Such as `http://127.0.0.1:8081`.
     let address: String
     /// What all paths begin with.
-    var root = "/admin/v1/"
+    let root: String
     /// Or a project's key. Empty for probes.
     let token: String
-    let client: HTTPClient
+    let http: CurlHTTPClient
 
-    /// Runs `body` with a client.
-    ///
     /// - Parameter authorities: PEM file of the only trusted authorities. Nil: those that the machine trusts.
-    static func with<Result>(
-        address: String, authorities: String?, root: String = "/admin/v1/", token: String,
-        _ body: (AdminClient) async throws -> Result
-    ) async throws -> Result {
-        // A redirect would send the token elsewhere.
-        var configuration = HTTPClient.Configuration(redirectConfiguration: .disallow)
-        configuration.timeout.connect = .seconds(10)
-        // A refused connection is reported at once.
-        configuration.connectionPool.retryConnectionEstablishment = false
-        var tls = TLSConfiguration.makeClientConfiguration()
-        tls.minimumTLSVersion = .tlsv12
-        if let authorities { tls.trustRoots = .file(authorities) }
+    init(address: String, authorities: String?, root: String = "/admin/v1/", token: String) {
+        self.address = address
+        self.root = root
+        self.token = token
+        let trust = authorities.map { OutboundTrust(only: $0) } ?? .system
         // A probe asks the loopback address, which no certificate names, and has no secret to lose.
-        if token.isEmpty { tls.certificateVerification = .none }
-        configuration.tlsConfiguration = tls
-        let client = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
-        do {
-            let result = try await body(AdminClient(address: address, root: root, token: token, client: client))
-            try await client.shutdown()
-            return result
-        } catch {
-            try? await client.shutdown()
-            throw error
-        }
+        http = CurlHTTPClient(.init(trust: token.isEmpty ? nil : trust))
+    }
+
+    /// - Parameters:
+    ///   - target: the part after `address`
+    ///   - seconds: how long to wait for the response to begin
+    func request(_ method: Method, _ target: String, within seconds: Int64) -> OutgoingRequest {
+        // A slow backup takes hours or days.
+        var request = OutgoingRequest(
+            method.rawValue, address + target, policy: .unrestricted, timeout: .seconds(30 * 86_400))
+        request.headTimeout = .seconds(seconds)
+        if !token.isEmpty { request.headers = [("Authorization", "Bearer \(token)")] }
+        return request
     }
 
     /// - Parameters:
     ///   - path: the part after `root`
     ///   - version: the only version of the record that may be changed; nil for any
     ///   - requestKey: the idempotency key
-    ///   - seconds: timeout for the whole request
+    ///   - seconds: how long to wait for the response to begin
     func send<Content>(
         _ method: Method, _ path: String, query: [(String, String?)] = [], body: JSONValue? = nil,
         version: Int64? = nil, requestKey: String? = nil, within seconds: Int64 = 30
     ) async throws -> Answer<Content> {
-        var request = HTTPClientRequest(url: address + root + path + Self.text(of: query))
-        request.method = HTTPMethod(rawValue: method.rawValue)
-        request.headers.add(name: "Authorization", value: "Bearer \(token)")
-        if let version { request.headers.add(name: "If-Match", value: "\"\(version)\"") }
+        var request = request(method, root + path + Self.text(of: query), within: seconds)
+        if let version { request.headers.append(("If-Match", "\"\(version)\"")) }
         if let requestKey {
             guard (1...128).contains(requestKey.utf8.count), requestKey.utf8.allSatisfy({ 0x21...0x7E ~= $0 }) else {
                 throw Failure(.usage, "An idempotency key has 1 to 128 visible ASCII characters.")
             }
-            request.headers.add(name: "Idempotency-Key", value: requestKey)
+            request.headers.append(("Idempotency-Key", requestKey))
         }
         if let body {
-            request.headers.add(name: "Content-Type", value: "application/json")
-            request.body = .bytes(ByteBuffer(bytes: try JSONEncoder().encode(body)))
+            request.headers.append(("Content-Type", "application/json"))
+            request.body = Array(try JSONEncoder().encode(body))
         }
-        let (status, bytes) = try await answer(to: request, within: seconds)
+        let (status, bytes) = try await answer(to: request)
         do {
             return try JSONDecoder.adminAPI.decode(Answer<Content>.self, from: bytes)
         } catch {
@@ -90,44 +79,41 @@ struct AdminClient {
 
     /// The bytes of a document of any type.
     func whole(_ path: String, query: [(String, String?)], headers: [(String, String)] = []) async throws -> [UInt8] {
-        var request = HTTPClientRequest(url: address + root + path + Self.text(of: query))
-        request.headers.add(contentsOf: headers)
-        request.headers.add(name: "Authorization", value: "Bearer \(token)")
-        return Array(try await answer(to: request, within: 60).1)
+        var request = request(.get, root + path + Self.text(of: query), within: 60)
+        for header in headers { request.headers.append(header) }
+        return Array(try await answer(to: request).1)
     }
 
     /// Posts JSON as it is, and returns the bytes of the response.
     func post(_ body: [UInt8], to path: String, requestKey: String? = nil) async throws -> [UInt8] {
-        var request = HTTPClientRequest(url: address + root + path)
-        request.method = .POST
-        request.headers = ["Authorization": "Bearer \(token)", "Content-Type": "application/json"]
-        if let requestKey { request.headers.add(name: "Idempotency-Key", value: requestKey) }
-        request.body = .bytes(ByteBuffer(bytes: body))
-        return Array(try await answer(to: request, within: 120).1)
+        var request = request(.post, root + path, within: 120)
+        request.headers.append(("Content-Type", "application/json"))
+        if let requestKey { request.headers.append(("Idempotency-Key", requestKey)) }
+        request.body = body
+        return Array(try await answer(to: request).1)
     }
 
     /// Throws unless the node serves leaderboards. Only the HTTP API answers that.
     func checkReadiness() async throws {
-        _ = try await answer(to: HTTPClientRequest(url: address + "/readyz"), within: 5)
+        _ = try await answer(to: request(.get, "/readyz", within: 5))
     }
 
     /// The path of a page that signs in the first person who opens it.
     func signInPath() async throws -> String {
-        var request = HTTPClientRequest(url: address + "/enter")
-        request.method = .POST
-        request.headers.add(name: "Authorization", value: "Bearer \(token)")
-        let (status, bytes) = try await answer(to: request, within: 30)
+        let (status, bytes) = try await answer(to: request(.post, "/enter", within: 30))
         let path = String(decoding: bytes, as: UTF8.self)
         guard path.hasPrefix("/enter?") else { throw failure(status: status, bytes) }
         return path
     }
 
-    private func answer(to request: HTTPClientRequest, within seconds: Int64) async throws -> (status: Int, Data) {
+    private func answer(to request: OutgoingRequest) async throws -> (status: Int, Data) {
+        var request = request
+        request.responseByteCountMax = 64 << 20
         let (status, bytes): (Int, Data)
         do {
-            let response = try await client.execute(request, timeout: .seconds(seconds))
-            status = Int(response.status.code)
-            bytes = Data(try await response.body.collect(upTo: 64 << 20).readableBytesView)
+            let response = try await http.send(request)
+            status = response.status
+            bytes = Data(try response.body)
         } catch {
             let reason = Self.reason(error, isAdmin: root == "/admin/v1/")
             throw Failure(.unavailable, "\(address) can't be reached: \(reason)")
@@ -170,21 +156,18 @@ struct AdminClient {
         return pairs.isEmpty ? "" : "?" + pairs.joined(separator: "&")
     }
 
-    static func reason(_ error: any Error, isAdmin: Bool = true) -> String {
+    static func reason(_ error: OutgoingError, isAdmin: Bool = true) -> String {
         switch error {
-        case let error as HTTPClientError where error == .connectTimeout || error == .deadlineExceeded:
-            "it doesn't answer in time."
-        case let error as NIOSSLError where "\(error)".contains("CERTIFICATE_VERIFY_FAILED"):
-            "its certificate isn't signed by a trusted authority (--ca-file names others)."
-        case is NIOSSLExtraError: "its certificate is for another address."
-        case is NIOSSLError: "the TLS handshake failed: is it http://?"
-        case let error as HTTPClientError where error == .remoteConnectionClosed:
-            "it closed the connection: is it https://?"
-        case let error as IOError where error.errnoCode == ECONNREFUSED:
+        case .connectTimeout, .timeout: "it doesn't answer in time."
+        case .untrustedCertificate: "its certificate isn't signed by a trusted authority (--ca-file names others)."
+        case .certificateNameMismatch: "its certificate is for another address."
+        case .handshakeFailed: "the TLS handshake failed: is it http://?"
+        case .connectionClosed: "it closed the connection: is it https://?"
+        case .connectionRefused:
             "the connection was refused. Is the node running\(isAdmin ? ", and was it started with --admin" : "")?"
         // The parser sees a TLS alert.
-        case is HTTPParserError: "its response isn't HTTP: is it https://?"
-        default: String(describing: error)
+        case .notHTTP: "its response isn't HTTP: is it https://?"
+        default: "\(error)."
         }
     }
 }

@@ -15,17 +15,16 @@ struct Health: AsyncParsableCommand {
         let certificate = ProcessInfo.processInfo.environment["LAUREL_TLS_CERTIFICATE"] ?? "off"
         let address = try ProjectOptions.address(http).url(isSecure: certificate != "off")
         let deadline = ContinuousClock.now + .seconds(wait)
-        try await AdminClient.with(address: address, authorities: nil, root: "/", token: "") { client in
-            while true {
-                do {
-                    try await client.checkReadiness()
-                    return Output.say("\(address) is ready.")
-                } catch let failure as Failure {
-                    // Docker defines only the exit codes 0 and 1.
-                    guard ContinuousClock.now < deadline else { throw Failure(.refused, failure.description) }
-                }
-                try await Task.sleep(for: .milliseconds(200))
+        let client = AdminClient(address: address, authorities: nil, root: "/", token: "")
+        while true {
+            do {
+                try await client.checkReadiness()
+                return Output.say("\(address) is ready.")
+            } catch let failure as Failure {
+                // Docker defines only the exit codes 0 and 1.
+                guard ContinuousClock.now < deadline else { throw Failure(.refused, failure.description) }
             }
+            try await Task.sleep(for: .milliseconds(200))
         }
     }
 }

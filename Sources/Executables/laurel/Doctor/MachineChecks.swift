@@ -1,11 +1,10 @@
-import AsyncHTTPClient
 import AsyncIO
+import CurlClients
 import Foundation
 import HostProcess
-import NIOCore
-import NIOHTTP1
 import NIOSSL
 import NodeSettings
+import OutgoingHTTP
 
 /// The checks of a node's machine: ports, disk space, certificates, and its clock against those of the other nodes.
 struct MachineChecks {
@@ -35,7 +34,7 @@ struct MachineChecks {
             return [.warning(.ports, "The ports weren't checked, because http has port 0.", "Give it a fixed port.")]
         }
         let journal = "journalctl -u laurel shows its messages."
-        guard let status = try? await probe(settings.httpHost).status, [200, 503].contains(status.code) else {
+        guard let status = try? await probe(settings.httpHost).status, [200, 503].contains(status) else {
             let obstacles: [Finding] = ListeningAddress.obstacles(to: addresses).map {
                 .problem(.ports, $0, "ss -lntup shows which program uses each port.")
             }
@@ -48,7 +47,7 @@ struct MachineChecks {
                 .ports, "Nothing listens on \($0.setting) port \($0.port).", "Restart the node to apply its settings.")
         }
         let readiness: Finding =
-            status == .ok
+            status == 200
             ? .ok(.node, "The node is ready.")
             : .problem(.node, "The node isn't ready.", "Wait if it has just started. \(journal)")
         return (closed.isEmpty ? [.ok(.ports, "Listening: \(list).")] : closed) + [readiness]
@@ -93,7 +92,7 @@ struct MachineChecks {
         let name = node.name ?? node.id
         let sent = Date()
         guard let host = AdminAddress(node.address)?.host,
-            let text = try? await probe(host).headers.first(name: "Date"),
+            let text = try? await probe(host).header("Date"),
             let date = Self.date(text)
         else {
             return .warning(
@@ -119,10 +118,9 @@ struct MachineChecks {
         return try? Date("\(parts[3])-\("0\(month + 1)".suffix(2))-\(parts[1])T\(parts[4])Z", strategy: .iso8601)
     }
 
-    private func probe(_ host: String) async throws -> HTTPClientResponse {
+    private func probe(_ host: String) async throws -> OutgoingResponse {
         let address = AdminAddress("\(host):\(settings.httpPort)")?.url(isSecure: settings.tlsCertificate != nil) ?? ""
-        return try await AdminClient.with(address: address, authorities: nil, token: "") {
-            try await $0.client.execute(HTTPClientRequest(url: address + "/readyz"), timeout: .seconds(5))
-        }
+        let client = AdminClient(address: address, authorities: nil, token: "")
+        return try await client.http.download(client.request(.get, "/readyz", within: 5)).head
     }
 }

@@ -1,9 +1,8 @@
 import ArgumentParser
-import AsyncHTTPClient
+import CurlClients
 import Formats
 import Foundation
-import NIOCore
-import NIOHTTP1
+import OutgoingHTTP
 
 struct Players: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -53,18 +52,15 @@ struct Players: AsyncParsableCommand {
 extension AdminClient {
     /// Passes on a response of any length as it arrives.
     func download(_ path: String, to write: ([UInt8]) -> Void) async throws {
-        var request = HTTPClientRequest(url: address + root + path)
-        request.headers.add(name: "Authorization", value: "Bearer \(token)")
         do {
-            let response = try await client.execute(request, timeout: .hours(1))
-            guard response.status == .ok, response.headers.contains(name: "Content-Disposition") else {
-                let bytes = Data(try await response.body.collect(upTo: 1 << 20).readableBytesView)
-                throw failure(status: Int(response.status.code), bytes)
+            let download = try await http.download(request(.get, root + path, within: 3600))
+            guard download.head.status == 200, download.head.header("Content-Disposition") != nil else {
+                let bytes = Data(try await download.collect(upTo: 1 << 20))
+                throw failure(status: download.head.status, bytes)
             }
-            for try await part in response.body { write(Array(part.readableBytesView)) }
-        } catch {
-            throw error as? Failure
-                ?? Failure(.unavailable, "The download from \(address) failed: \(Self.reason(error, isAdmin: false))")
+            while let part = try await download.next() { write(part) }
+        } catch let error as OutgoingError {
+            throw Failure(.unavailable, "The download from \(address) failed: \(Self.reason(error, isAdmin: false))")
         }
     }
 }

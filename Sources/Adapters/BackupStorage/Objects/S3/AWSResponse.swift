@@ -1,10 +1,9 @@
-import NIOHTTP1
+import OutgoingHTTP
 import StoragePorts
 
 struct AWSResponse: Sendable {
-    var status: Int
-    var headers: HTTPHeaders
-    var body: [UInt8]
+    let body: [UInt8]
+    private let response: OutgoingResponse
 
     private static let transientCodes: Set<String> = [
         "ConditionalRequestConflict", "IDPCommunicationError", "IncompleteBody", "InternalError", "NoSuchUpload",
@@ -12,12 +11,18 @@ struct AWSResponse: Sendable {
         "XAmzContentSHA256Mismatch",
     ]
 
+    init(_ response: OutgoingResponse) throws(OutgoingError) {
+        body = try response.body
+        self.response = response
+    }
+
+    var status: Int { response.status }
     var xml: XMLFragment { XMLFragment(bytes: body[...]) }
 
     /// The error code, such as `NoSuchKey`.
     var code: String? { xml.elements("Error").first?["Code"] }
 
-    func header(_ name: String) -> String? { headers.first(name: name) }
+    func header(_ name: String) -> String? { response.header(name) }
 
     func failure(of action: String) -> ObjectStoreError {
         let code = self.code

@@ -1,7 +1,6 @@
 import Admission
 import Foundation
 import Leaderboards
-import NIOHTTP1
 import StoragePorts
 
 struct AWSCredentials: Sendable {
@@ -70,7 +69,7 @@ enum CredentialSource: Sendable {
                 "RoleSessionName": session, "WebIdentityToken": token,
             ])
             let response = try await transport.send(
-                .POST, endpoint, headers: ["content-type": "application/x-www-form-urlencoded"], body: Array(form.utf8))
+                .post, endpoint, headers: ["content-type": "application/x-www-form-urlencoded"], body: Array(form.utf8))
             guard response.status == 200 else { throw response.failure(of: "assuming the role \(role)") }
             let xml = response.xml
             return try Self.temporary(
@@ -81,7 +80,7 @@ enum CredentialSource: Sendable {
             headers["authorization"] = try await offload { () throws -> String? in
                 try tokenFile.map { try AWSVariables.text(of: $0) } ?? token
             }
-            let response = try await transport.send(.GET, url, headers: headers, body: [])
+            let response = try await transport.send(.get, url, headers: headers, body: [])
             guard response.status == 200 else { throw response.failure(of: "fetching the container's credentials") }
             let json: [String: String?]
             do { json = try JSONDecoder().decode([String: String?].self, from: Data(response.body)) } catch {

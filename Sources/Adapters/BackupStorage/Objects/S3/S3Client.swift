@@ -1,7 +1,6 @@
 import Admission
 import Foundation
 import Leaderboards
-import NIOHTTP1
 import Randomness
 import StoragePorts
 
@@ -57,7 +56,7 @@ struct S3Client: Sendable {
         for attempt in 1..<Self.attemptCountMax {
             do {
                 // A stalled connection is replaced early, because every second adds to what a restore would lose.
-                let response = try await exchange(request, seconds: attempt == 1 && request.method == .PUT ? 3 : 30)
+                let response = try await exchange(request, seconds: attempt == 1 && request.method == .put ? 3 : 30)
                 guard attempt == 1, response.status == 400, response.code == "ExpiredToken" else {
                     return try check(response, to: request, isExpected)
                 }
@@ -76,7 +75,7 @@ struct S3Client: Sendable {
         var isSuccess = (200..<300).contains(response.status)
         if let result = request.result {
             isSuccess = isSuccess && !response.xml.elements(result).isEmpty
-        } else if request.method != .GET {
+        } else if request.method != .get {
             isSuccess = isSuccess && response.code == nil
         }
         if isSuccess || isExpected(response) { return response }

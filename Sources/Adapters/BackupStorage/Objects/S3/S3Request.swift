@@ -1,10 +1,17 @@
 import Cryptography
 import Leaderboards
-import NIOHTTP1
 
 /// A request to a bucket, and its AWS Signature Version 4.
 struct S3Request: Sendable {
-    var method: HTTPMethod
+    enum Method: String {
+        case get = "GET"
+        case head = "HEAD"
+        case put = "PUT"
+        case post = "POST"
+        case delete = "DELETE"
+    }
+
+    var method: Method
     /// Empty for the bucket itself.
     var key = ""
     var query: [String: String] = [:]

@@ -1,4 +1,3 @@
-import NIOHTTP1
 import StoragePorts
 
 /// The objects below a prefix of an S3 bucket.
@@ -12,7 +11,7 @@ struct S3Store: ObjectStore {
     func put(_ key: String, _ bytes: [UInt8]) async throws { try await upload(key) { try await $0.write(bytes) } }
 
     func putIfAbsent(_ key: String, _ bytes: [UInt8]) async throws -> Bool {
-        let request = S3Request(method: .PUT, key: root + key, headers: ["if-none-match": "*"], body: bytes)
+        let request = S3Request(method: .put, key: root + key, headers: ["if-none-match": "*"], body: bytes)
         let response = try await client.send(request) { $0.status == 412 }
         if response.status != 412 { return true }
         // An earlier attempt may have succeeded and lost its response.
@@ -22,7 +21,7 @@ struct S3Store: ObjectStore {
     func beginUpload(_ key: String) async throws -> any ObjectUpload { S3Upload(client: client, key: root + key) }
 
     func get(_ key: String, range: Range<Int>?) async throws -> [UInt8]? {
-        var request = S3Request(method: .GET, key: root + key)
+        var request = S3Request(method: .get, key: root + key)
         if let range { request.headers["range"] = "bytes=\(range.lowerBound)-\(range.upperBound - 1)" }
         let response = try await client.send(request) {
             $0.status == 416 || ($0.status == 404 && $0.code == "NoSuchKey")
@@ -69,19 +68,19 @@ struct S3Store: ObjectStore {
     }
 
     func delete(_ key: String) async throws {
-        try await client.send(S3Request(method: .DELETE, key: root + key)) { $0.code == "NoSuchKey" }
+        try await client.send(S3Request(method: .delete, key: root + key)) { $0.code == "NoSuchKey" }
     }
 
     func abortUploads(in prefix: String) async throws {
         var query = ["uploads": "", "prefix": root + prefix]
         while true {
             let listing = try await client.send(
-                S3Request(method: .GET, query: query, result: "ListMultipartUploadsResult")
+                S3Request(method: .get, query: query, result: "ListMultipartUploadsResult")
             ).xml
             for entry in listing.elements("Upload") {
                 guard let key = entry["Key"], let id = entry["UploadId"] else { throw Self.invalidListing }
                 guard key.hasPrefix(root + prefix) else { continue }
-                try await client.send(S3Request(method: .DELETE, key: key, query: ["uploadId": id])) {
+                try await client.send(S3Request(method: .delete, key: key, query: ["uploadId": id])) {
                     $0.status == 404
                 }
             }
@@ -95,7 +94,7 @@ struct S3Store: ObjectStore {
 
     /// Fetches a page. Afterwards `query` has a continuation token if another page follows.
     private func nextListing(_ query: inout [String: String]) async throws -> XMLFragment {
-        let listing = try await client.send(S3Request(method: .GET, query: query, result: "ListBucketResult")).xml
+        let listing = try await client.send(S3Request(method: .get, query: query, result: "ListBucketResult")).xml
         let previous = query.removeValue(forKey: "continuation-token")
         if listing["IsTruncated"] == "true" {
             guard let token = listing["NextContinuationToken"], token != previous else { throw Self.invalidListing }

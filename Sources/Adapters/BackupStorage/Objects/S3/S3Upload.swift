@@ -1,5 +1,4 @@
 import Cryptography
-import NIOHTTP1
 import StoragePorts
 
 /// Sends a small object in one request, and a larger one as a multipart upload.
@@ -37,7 +36,7 @@ actor S3Upload: ObjectUpload {
 
     func finish() async throws {
         guard let uploadID else {
-            try await client.send(S3Request(method: .PUT, key: key, body: pending))
+            try await client.send(S3Request(method: .put, key: key, body: pending))
             return
         }
         try await sendPart()
@@ -45,18 +44,18 @@ actor S3Upload: ObjectUpload {
             "<Part><PartNumber>\($0.offset + 1)</PartNumber><ETag>\(XMLFragment.escape($0.element))</ETag></Part>"
         }
         let request = S3Request(
-            method: .POST, key: key, query: ["uploadId": uploadID], headers: ["content-type": "application/xml"],
+            method: .post, key: key, query: ["uploadId": uploadID], headers: ["content-type": "application/xml"],
             body: Array("<CompleteMultipartUpload>\(parts.joined())</CompleteMultipartUpload>".utf8),
             result: "CompleteMultipartUploadResult")
         let response = try await client.send(request) { $0.code == "NoSuchUpload" }
         if response.code == nil { return }
-        let object = try await client.send(S3Request(method: .HEAD, key: key)) { $0.status == 404 }
+        let object = try await client.send(S3Request(method: .head, key: key)) { $0.status == 404 }
         guard object.header(Self.markHeader) == mark else { throw response.failure(of: "uploading \(key)") }
     }
 
     func abort() async {
         guard let uploadID else { return }
-        _ = try? await client.send(S3Request(method: .DELETE, key: key, query: ["uploadId": uploadID])) {
+        _ = try? await client.send(S3Request(method: .delete, key: key, query: ["uploadId": uploadID])) {
             $0.status == 404
         }
     }
@@ -65,7 +64,7 @@ actor S3Upload: ObjectUpload {
         guard tags.count < Self.partCountMax else { throw ObjectStoreError.refused("\(key) exceeds 664 GiB") }
         let id = try await begin()
         let query = ["partNumber": String(tags.count + 1), "uploadId": id]
-        let response = try await client.send(S3Request(method: .PUT, key: key, query: query, body: pending))
+        let response = try await client.send(S3Request(method: .put, key: key, query: query, body: pending))
         guard let tag = response.header("etag") else { throw response.failure(of: "uploading \(key)") }
         tags.append(tag)
         pending.removeAll(keepingCapacity: true)
@@ -75,7 +74,7 @@ actor S3Upload: ObjectUpload {
         if let uploadID { return uploadID }
         let response = try await client.send(
             S3Request(
-                method: .POST, key: key, query: ["uploads": ""], headers: [Self.markHeader: mark],
+                method: .post, key: key, query: ["uploads": ""], headers: [Self.markHeader: mark],
                 result: "InitiateMultipartUploadResult"))
         guard let id = response.xml["UploadId"] else { throw response.failure(of: "uploading \(key)") }
         uploadID = id

@@ -1,11 +1,12 @@
 import AdminAPI
+import AdminUseCases
 import BackupArchives
 import BackupTools
 import ControlDatabase
 import ControlPlane
 import Dashboard
 import Glibc
-import Hummingbird
+import HTTPServing
 import Importers
 import Jobs
 import Leaderboards
@@ -14,7 +15,7 @@ import NodeCalls
 import NodeLink
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import ServiceLifecycle
 import Tenancy
 import UseCases
@@ -59,7 +60,7 @@ extension OpenNode {
         let dashboard = try dashboard(administration, token, pages)
         return makeAdminServer(
             configuration: listener(at: address, isSecure: settings.isAdminSecure), administration: administration,
-            token: token, pages: { await dashboard.answer($0, from: $1) },
+            token: token, pages: { try await dashboard.answer($0, from: $1) },
             onRunning: { [listeners, dashboardAddress] channel in
                 guard let url = channel.url(isSecure: settings.isAdminSecure) else { return }
                 defer { listeners.add() }
@@ -79,14 +80,14 @@ extension OpenNode {
         guard let address = settings.dashboard else { return nil }
         var configuration = listener(at: address, isSecure: settings.isDashboardSecure)
         configuration.servesAPI = false
-        configuration.connectionCountMax = settings.dashboardConnectionsMax
+        configuration.listener.connectionCountMax = settings.dashboardConnectionsMax
         var pages = pages
         pages.isSecure = settings.isDashboardHTTPS
         pages.admitsOperator = false
         let dashboard = try dashboard(administration, token, pages)
         return makeAdminServer(
             configuration: configuration, administration: administration, token: token,
-            pages: { await dashboard.answer($0, from: $1) },
+            pages: { try await dashboard.answer($0, from: $1) },
             onRunning: { [listeners, dashboardAddress] channel in
                 guard let url = channel.url(isSecure: settings.isDashboardSecure) else { return }
                 defer { listeners.add() }
@@ -97,8 +98,7 @@ extension OpenNode {
 
     private func listener(at address: Settings.Address, isSecure: Bool) -> AdminConfiguration {
         var configuration = AdminConfiguration()
-        (configuration.host, configuration.port) = address
-        configuration.idleTimeoutSeconds = Int64(context.settings.httpIdleSeconds)
+        configuration.listener.listen(at: address, context.settings)
         configuration.publicURL = context.settings.publicURL
         transport.configure(&configuration, context.settings, isSecure: isSecure)
         return configuration

@@ -1,14 +1,14 @@
 import ControlPlane
 import HTTPGateway
+import HTTPServing
 import HostProcess
-import Hummingbird
 import Leaderboards
 import NIOCore
 import NIOPosix
 import NodeCalls
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import RedisFrontend
 import ServiceLifecycle
 import ShardEngine
@@ -22,16 +22,14 @@ extension OpenNode {
         let servedAddress = servedAddress
         let records = engine.records(context.settings)
         var http = HTTPConfiguration()
-        http.host = settings.httpHost
-        http.port = settings.httpPort
+        http.listener.listen(at: (settings.httpHost, settings.httpPort), settings)
         http.publicURL = settings.publicURL
         http.bodyByteCountMax = min(settings.httpBodyBytesMax, records.requestByteCountMax)
         http.partByteCountMax = min(http.partByteCountMax, records.requestByteCountMax)
         http.updateCountMax = settings.httpUpdatesMax
-        http.connectionCountMax = settings.httpConnectionsMax
-        http.idleTimeoutSeconds = Int64(settings.httpIdleSeconds)
+        http.listener.connectionCountMax = settings.httpConnectionsMax
         http.isStuck = { [watchdog] in watchdog.stuckCount > 0 }
-        http.prepare = prepareConnections
+        http.listener.prepare = prepareConnections
         http.history = history?.store
         http.liveBoards = liveBoards
         http.names = names
@@ -41,7 +39,7 @@ extension OpenNode {
         transport.configure(&http, settings)
         http.crossOrigin = control.crossOrigin
         let scheme = transport.certificates == nil ? "http" : "https"
-        return HTTPServer(
+        return makeHTTPServer(
             configuration: http, service: service, gatekeeper: control.gatekeeper,
             onRunning: { [listeners] channel in
                 guard let address = channel.listeningAddress else { return }

@@ -1,5 +1,6 @@
 import AdminAPI
 import HTTPGateway
+import HTTPServing
 import HostProcess
 import Logging
 import NodeSettings
@@ -37,12 +38,11 @@ struct Transport {
     }
 
     func configure(_ http: inout HTTPConfiguration, _ settings: Settings) {
-        http.bodyBytesPerSecondMin = settings.httpBodyRateMin
         http.packByteCountMin = settings.httpGzipBytesMin
         http.trustedProxies = TrustedProxies(settings.trustedProxies)
         http.countryHeader = settings.countryHeader
         http.accessLog = accessLog
-        if let certificates { http.certificate = { certificates.context } }
+        if let certificates { http.listener.certificate = { certificates.context } }
     }
 
     func configure(_ redis: inout RedisConfiguration, _ settings: Settings) {
@@ -52,7 +52,7 @@ struct Transport {
     func configure(_ admin: inout AdminConfiguration, _ settings: Settings, isSecure: Bool) {
         let proxies = TrustedProxies(settings.trustedProxies)
         admin.client = { proxies.client(of: $0, $1) }
-        if isSecure, let certificates { admin.certificate = { certificates.http1Context } }
+        if isSecure, let certificates { admin.listener.certificate = { certificates.http1Context } }
     }
 
     /// They start before the listeners and stop after them, so that the last request is logged too.

@@ -1,6 +1,8 @@
+package import AdminUseCases
 package import Admission
 package import EventHistories
 import Formats
+import HTTPServing
 import HTTPTypes
 package import HummingbirdCore
 package import Logging
@@ -46,13 +48,14 @@ package struct DashboardResponder: Sendable {
         "/enter?code=" + sessions.link(for: token, lifetime: lifetime, at: settings.now())
     }
 
-    package func answer(_ request: Request, from address: IPAddress? = nil) async -> Response {
+    /// Throws only if the request's body is malformed or too slow.
+    package func answer(_ request: Request, from address: IPAddress?) async throws -> Response {
         let target = (request.head.path ?? "/").split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
         let query = Form(target.count > 1 ? target[1] : "")
         let visit = Visit(dashboard: self, request: request, address: address, query: query)
         do {
             return try await route(visit, to: target[0].split(separator: "/").map { Form.decoded($0) })
-        } catch {
+        } catch let error where !HTTP1Pipeline.isBodyError(error) {
             let problem = AdminProblem(explaining: error)
             log(problem, of: error)
             return visit.page(of: problem)

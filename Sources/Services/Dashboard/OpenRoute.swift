@@ -1,4 +1,5 @@
 import Formats
+import HTTPServing
 import HTTPTypes
 import HummingbirdCore
 import Telemetry
@@ -28,6 +29,7 @@ struct OpenRoute: Sendable {
         OpenRoute("/enter", post: SignInLink.submit),
         OpenRoute("/stripe/webhook", post: StripeWebhook.receive, readsForm: false),
     ]
+    private static let table = RouteTable(all) { $0.path }
 
     init(_ path: String, get: Handler? = nil, post: Handler? = nil, readsForm: Bool = true) {
         self.path = path
@@ -37,10 +39,7 @@ struct OpenRoute: Sendable {
     }
 
     static func match(_ segments: [String], isChange: Bool) -> OpenRoute? {
-        all.first { route in
-            (isChange ? route.post : route.get) != nil
-                && route.path.split(separator: "/").elementsEqual(segments) { $0 == $1 }
-        }
+        table.first(segments: segments) { (isChange ? $0.post : $0.get) != nil }?.route
     }
 
     func respond(to visit: Visit) async throws -> Response {

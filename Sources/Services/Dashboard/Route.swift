@@ -1,6 +1,8 @@
+import AdminUseCases
 import ControlPlane
 import EventHistories
 import Formats
+import HTTPServing
 import HummingbirdCore
 import NodeCalls
 import PageParts
@@ -79,6 +81,19 @@ struct Route: Sendable {
         Route(get: "/plan/*", page: InvoicePage.self),
     ]
 
+    struct Tables {
+        static let project = Tables(Route.all)
+        static let outside = Tables(Route.outside)
+
+        let pages: RouteTable<Route>
+        let forms: RouteTable<Route>
+
+        private init(_ routes: [Route]) {
+            pages = RouteTable(routes) { $0.get }
+            forms = RouteTable(routes) { $0.post }
+        }
+    }
+
     struct Match {
         let page: any Resource.Type
         var pattern = ""
@@ -87,16 +102,15 @@ struct Route: Sendable {
     }
 
     /// A form that no page accepts matches the page at its path, which then shows the refusal.
-    static func match(_ path: ArraySlice<String>, form: Form?, in routes: [Route] = all) -> Match? {
-        for route in routes where form == nil || route.actions?.contains(form?["do"] ?? "") != false {
-            guard let pattern = (form == nil ? route.get : route.post)?.split(separator: "/"),
-                pattern.elementsEqual(path, by: { $0 == "*" || $0 == $1 })
-            else { continue }
-            let id = zip(pattern, path).first { $0.0 == "*" }?.1
-            return Match(
-                page: route.page, pattern: pattern.map { "/\($0)" }.joined(), id: id ?? "", acceptsForm: form != nil)
+    static func match(_ path: ArraySlice<String>, form: Form?, in tables: Tables = .project) -> Match? {
+        let segments = Array(path)
+        let target = form.flatMap { form in
+            tables.forms.first(segments: segments) { $0.actions?.contains(form["do"] ?? "") != false }
         }
-        return form == nil ? nil : match(path, form: nil, in: routes)
+        guard let (route, variables) = target ?? tables.pages.first(segments: segments) else { return nil }
+        return Match(
+            page: route.page, pattern: target?.route.post ?? route.get, id: variables["*"] ?? "",
+            acceptsForm: target != nil)
     }
 }
 
@@ -120,7 +134,7 @@ extension RequestContext {
             }
             return .redirect(to: "/p/\(first.id.text)")
         }
-        var match = Route.match(path[...], form: isChange ? form : nil, in: Route.outside)
+        var match = Route.match(path[...], form: isChange ? form : nil, in: .outside)
         if match == nil {
             guard path[0] == "p", path.count > 1, let id = ProjectID(path[1]) else { throw AdminProblem.notFound }
             guard let found = try await project(id, seenBy: call) else { return try await switchOffer(for: id) }

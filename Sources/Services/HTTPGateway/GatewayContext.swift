@@ -1,11 +1,10 @@
 import Admission
-package import Hummingbird
 import NIOCore
 import Telemetry
 import Tenancy
 
 /// Facts about a request that aren't in the request itself.
-package struct GatewayContext: InitializableFromSource, Sendable {
+struct GatewayContext: Sendable {
     /// The other end of the connection; nil if it has no IP address.
     let peer: IPAddress?
     /// The client: the peer, or the one for which a proxy asks (see `TrustedProxies`).
@@ -24,8 +23,6 @@ package struct GatewayContext: InitializableFromSource, Sendable {
     var startTime: NIODeadline?
     var handover: Handover?
     var inFlight: RequestInFlight?
-
-    package init(source: ApplicationRequestContextSource) { self.init(peer: source.channel.remoteAddress) }
 
     init(peer address: SocketAddress?) { self.init(address: IPAddress(address)) }
 

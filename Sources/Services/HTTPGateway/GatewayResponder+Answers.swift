@@ -1,6 +1,7 @@
 import Formats
+import HTTPServing
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import Leaderboards
 import NIOCore
 import NIOHTTP1
@@ -24,7 +25,10 @@ extension GatewayResponder {
     func refusal(_ malformation: Malformation) -> (headers: HTTPHeaders, body: ByteBuffer) {
         let requestID = requestIDs.next()
         var writer = JSONWriter()
-        writer.problem(malformation.problem, requestID: requestID, documentation: errorPage)
+        let problem = Problem(
+            malformation.isInTarget ? .invalidPath : .malformedRequest,
+            "\(malformation.detail) The connection is closed.")
+        writer.problem(problem, requestID: requestID, documentation: errorPage)
         let headers: HTTPHeaders = [
             "content-type": "application/problem+json", "cache-control": "no-store", "x-request-id": requestID,
         ]
@@ -34,7 +38,8 @@ extension GatewayResponder {
     /// The answer to an HTTP/2 request whose fields weren't kept.
     func refusalOfLargeHead() -> Response {
         let requestID = requestIDs.next()
-        let detail = "The path, query and headers may have at most \(configuration.headerByteCountMax) bytes together."
+        let detail =
+            "The path, query and headers may have at most \(configuration.listener.limits.headerByteCountMax) bytes together."
         var response = answer(Problem(.headersTooLarge, detail), requestID)
         response.complete(requestID)
         return response

@@ -1,8 +1,7 @@
 package import Codecs
 package import EventHistories
+package import HTTPServing
 package import HTTPTypes
-package import NIOCore
-package import NIOSSL
 package import NodeCalls
 package import UseCases
 package import Watching
@@ -11,10 +10,7 @@ package import Watching
 package struct HTTPConfiguration: Sendable {
     package typealias History = EventHistory & ReviewStore & ReplayStore & PlayerScoreStore
 
-    /// The address to listen on. Default: this machine only.
-    package var host = "127.0.0.1"
-    /// The TCP port; 0 lets the system choose. Default 8080.
-    package var port = 8080
+    package var listener = ListenerConfiguration(connectionCountMax: 10_000)
     /// The longest body of a request that is read as a whole, in bytes. Default 1 MiB. Longer ones get a 413.
     package var bodyByteCountMax = 1 << 20
     /// How many scores one `{"updates":[…]}` may hold. Default 1000.
@@ -27,24 +23,8 @@ package struct HTTPConfiguration: Sendable {
     package var partByteCountMax = 1 << 20
     /// The longest path with its query, in bytes. Default 8 KiB. Longer ones get a 414.
     package var targetByteCountMax = 8 << 10
-    /// All header fields of a request together, in bytes. Default 16 KiB. Beyond it HTTP/1 closes the connection, and
-    /// HTTP/2 responds with 431.
-    package var headerByteCountMax = 16 << 10
-    /// How long a connection may be silent, in seconds, before it is closed. Default 75. A proxy in front must close
-    /// first, or it may send a request just as the connection ends. nginx and AWS's load balancers close after 60 s.
-    package var idleTimeoutSeconds: Int64 = 75
-    /// How many connections may be open. Default 10,000. Further ones wait in the kernel's queue.
-    package var connectionCountMax = 10_000
-    /// The slowest pace of a body that doesn't arrive at once, in bytes a second. Default 500; 0 for no limit.
-    package var bodyBytesPerSecondMin = 500
-    /// Over how many seconds the pace is measured. Default 10.
-    package var bodyWindowSeconds: Int64 = 10
-    /// How long a TLS handshake may take, in seconds. Default 10.
-    package var handshakeSeconds: Int64 = 10
     /// Whether a thread of the node is stuck, which fails the health checks.
     package var isStuck: @Sendable () -> Bool = { false }
-    /// Returns the certificate for a new connection. Nil for cleartext.
-    package var certificate: (@Sendable () -> NIOSSLContext)?
     /// The shortest answer that is packed with gzip, in bytes, for clients that accept it. Default 2048: packing a
     /// shorter one saves less than one packet.
     package var packByteCountMin = 2048
@@ -79,9 +59,6 @@ package struct HTTPConfiguration: Sendable {
 
     /// Pages for everybody. Nil if there are none.
     package var site: Site?
-
-    /// Adds to a new connection what comes before all other handlers.
-    package var prepare: @Sendable (any Channel) throws -> Void = { _ in }
 
     package init() {}
 }

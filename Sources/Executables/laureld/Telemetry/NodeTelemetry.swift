@@ -1,6 +1,7 @@
 import AdminAPI
 import ArgumentParser
 import Foundation
+import HTTPServing
 import HostProcess
 import Logging
 import NIOCore
@@ -64,9 +65,10 @@ struct NodeTelemetry {
                 })
         }
         if let address {
+            var listener = ListenerConfiguration(connectionCountMax: 64)
+            listener.listen(at: address, context.settings)
             let server = makeMetricsServer(
-                host: address.host, port: address.port, idleTimeout: .seconds(Int64(context.settings.httpIdleSeconds)),
-                metrics: metrics,
+                configuration: listener, metrics: metrics,
                 onRunning: { channel in
                     guard let address = channel.listeningAddress else { return }
                     context.console.say("Metrics are at http://\(address)/metrics")

@@ -1,6 +1,8 @@
+import AdminUseCases
 import Formats
+import HTTPServing
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import NIOCore
 import UseCases
 
@@ -28,6 +30,12 @@ struct AdminRoute: Sendable {
         backup, partialRestore, feed, webhooks, analytics, meters, prices, statements, budgets, undeletions,
         subscriptions,
     ].flatMap(\.self)
+
+    /// The routes of each path. A brace sorts after letters, so `shards/divide` wins over `shards/{shard}`.
+    static let table: RouteTable<[AdminRoute]> = {
+        let paths = Dictionary(grouping: all, by: \.template).sorted { $0.key < $1.key }
+        return RouteTable(paths.map(\.value)) { $0[0].template }
+    }()
 }
 
 /// Query parameters.

@@ -1,7 +1,7 @@
 import Documentation
 import Formats
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import NIOCore
 import UseCases
 

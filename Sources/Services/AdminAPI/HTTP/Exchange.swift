@@ -1,7 +1,8 @@
+import AdminUseCases
 import ControlPlane
 import Formats
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import Leaderboards
 import NIOCore
 import UseCases
@@ -16,13 +17,12 @@ struct Exchange: Sendable {
     let query: [String: String]
 
     init(
-        _ request: Request, _ context: AdminContext, route: AdminRoute, call: AdminCall,
+        _ request: Request, route: AdminRoute, path: [String: String], call: AdminCall,
         administration: Administration, bodyByteCountMax: Int
     ) async throws {
         self.administration = administration
         self.call = call
-        path = Dictionary(
-            context.parameters.map { (String($0.key), String($0.value)) }, uniquingKeysWith: { first, _ in first })
+        self.path = path
         query = try Exchange.query(of: request, route)
         body = try await Exchange.body(of: request, byteCountMax: bodyByteCountMax)
     }

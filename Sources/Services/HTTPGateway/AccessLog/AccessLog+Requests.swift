@@ -1,7 +1,7 @@
 import Admission
 import Formats
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import Leaderboards
 import NIOCore
 import NodeCalls

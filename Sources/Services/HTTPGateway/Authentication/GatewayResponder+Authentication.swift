@@ -2,7 +2,6 @@ import Admission
 import ControlPlane
 import Formats
 import HTTPTypes
-import Hummingbird
 import Leaderboards
 import NIOCore
 import NodeCalls

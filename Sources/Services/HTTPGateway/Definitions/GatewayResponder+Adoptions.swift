@@ -2,7 +2,6 @@ import ControlPlane
 import Events
 import Formats
 import HTTPTypes
-import Hummingbird
 import Leaderboards
 import NodeCalls
 import ShardModel

@@ -3,7 +3,6 @@ import Cryptography
 import Documentation
 import Formats
 import HTTPTypes
-import Hummingbird
 import NIOCore
 import Synchronization
 

@@ -1,6 +1,7 @@
 import Admission
 import ControlPlane
 import Formats
+import HTTPServing
 import HTTPTypes
 import Leaderboards
 import Logging
@@ -158,7 +159,7 @@ final class Exchange: @unchecked Sendable {
         guard Instrument.areOn else { return }
         watch = RequestWatch.begin(
             request.method.general, traceparent: request[.traceparent]?.text,
-            isSecure: gateway.configuration.certificate != nil)
+            isSecure: gateway.configuration.listener.certificate != nil)
         watch?.route = kind.route
     }
 

@@ -1,4 +1,5 @@
 import Formats
+import HTTPServing
 import Leaderboards
 import NIOCore
 import NodeCalls
@@ -27,7 +28,7 @@ final class ExchangePool: @unchecked Sendable {
         actor = LoopActor(eventLoop)
     }
 
-    var isSecure: Bool { responder.configuration.certificate != nil }
+    var isSecure: Bool { responder.configuration.listener.certificate != nil }
     var eventLoop: any EventLoop { actor.eventLoop }
 
     /// An exchange with an empty request.

@@ -1,5 +1,5 @@
 import Codecs
-import Formats
+import HTTPServing
 import NIOCore
 
 /// The body of an HTTP/2 request, read by a task while it arrives. The client's window opens only as the task reads.
@@ -17,7 +17,7 @@ final class HTTP2Body: AsyncSequence, AsyncIteratorProtocol, @unchecked Sendable
     private var lastProgress: NIODeadline
     private var leftoverByteCount = 0
 
-    private var limits: SlowClientGuard.Limits { connection.clients.limits }
+    private var limits: ClientLimits { connection.clients.limits }
     var hasFailed: Bool { failure != nil }
 
     init(_ stream: HTTP2Stream, on connection: HTTP2Handler) {
@@ -64,12 +64,12 @@ final class HTTP2Body: AsyncSequence, AsyncIteratorProtocol, @unchecked Sendable
         if stream.isInputComplete || hasFailed { return .distantFuture }
         if now >= windowEnd {
             let rate = limits.bodyBytesPerSecondMin
-            if pace.isTooSlow(at: now, bytesPerSecond: rate, over: limits.window) {
-                fail(Problem(.slowBody, "A body must arrive with at least \(rate) bytes a second."))
+            if pace.isTooSlow(at: now, bytesPerSecond: rate, over: limits.bodyWindow) {
+                fail(SlowBody(limits))
             }
             beginWindow(at: now)
         }
-        return Swift.min(windowEnd, lastProgress + limits.stall)
+        return Swift.min(windowEnd, lastProgress + limits.idleTimeout)
     }
 
     func close() { fail(ChannelError.ioOnClosedChannel) }
@@ -90,7 +90,7 @@ final class HTTP2Body: AsyncSequence, AsyncIteratorProtocol, @unchecked Sendable
 
     private func beginWindow(at now: NIODeadline) {
         pace.begin(at: now)
-        windowEnd = now + limits.window
+        windowEnd = now + limits.bodyWindow
     }
 
     private func fail(_ error: any Error) {

@@ -1,4 +1,5 @@
 import Codecs
+import HTTPServing
 import NIOCore
 import NIOSSL
 import NodeCalls
@@ -54,7 +55,7 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
     init(_ clients: ClientChannels, on channel: any Channel) {
         self.clients = clients
         eventLoop = channel.eventLoop
-        session = HTTP2Session(fieldByteCountMax: clients.responder.configuration.headerByteCountMax)
+        session = HTTP2Session(fieldByteCountMax: clients.limits.headerByteCountMax)
         exchanges = clients.exchanges[eventLoop]
         client = GatewayContext(connection: channel.remoteAddress)
         outbox = clients.outboxes[eventLoop]
@@ -175,7 +176,7 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
     private func watchIdleness() {
         let now = eventLoop.now
         let isBusy = requests.contains { $0?.isOpen == true }
-        let deadline = (isBusy ? now : lastRequest) + clients.limits.stall
+        let deadline = (isBusy ? now : lastRequest) + clients.limits.idleTimeout
         guard now < deadline else { return shutDown() }
         idleTimer = eventLoop.scheduleTask(deadline: deadline) { self.watchIdleness() }
         checkDeadlines()
@@ -193,7 +194,7 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
 
     private func checkDeadlines() {
         let now = eventLoop.now
-        var next = min(closing, blockedSince.map { $0 + clients.limits.stall } ?? .distantFuture)
+        var next = min(closing, blockedSince.map { $0 + clients.limits.idleTimeout } ?? .distantFuture)
         guard now < next else { return close() }
         if now >= retiring { session.finishRetiring() } else { next = min(next, retiring) }
         if now >= windowCheck { relieveWindow(at: now) }

@@ -1,4 +1,5 @@
 import Codecs
+import HTTPServing
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
@@ -65,7 +66,9 @@ final class HTTP2Request: ExchangeOwner, @unchecked Sendable {
         }
         var next = body?.checkDeadlines(at: now) ?? .distantFuture
         let limits = connection.clients.limits
-        if stream.hasOutput || phase == .answered && stream.isInputComplete { next = min(next, since + limits.stall) }
+        if stream.hasOutput || phase == .answered && stream.isInputComplete {
+            next = min(next, since + limits.idleTimeout)
+        }
         if phase == .answered, body?.hasFailed == true { next = min(next, since + limits.farewell) }
         if now < next { return next }
         reset()

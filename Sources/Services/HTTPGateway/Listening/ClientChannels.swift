@@ -1,95 +1,51 @@
-import Formats
+import HTTPServing
 import HTTPTypes
 import HummingbirdCore
 import Logging
 import NIOCore
 import NIOHTTP1
-import NIOHTTPTypesHTTP1
-import NIOSSL
 import NodeCalls
 import Telemetry
 
-/// Builds the pipelines of clients' connections, each part only when it is needed: TLS, then HTTP/2 or HTTP/1.1 as
-/// negotiated (ALPN), and for HTTP/1.1 the parser at the first request that isn't plain.
+/// Builds the pipelines of clients' connections, each part only when it is needed: HTTP/2 or HTTP/1.1 as negotiated
+/// (ALPN), and for HTTP/1.1 the parser at the first request that isn't plain. Until then a connection has no task.
 final class ClientChannels: Sendable {
-    typealias Work = @Sendable () async -> Void
-
     let responder: PublicResponder
-    /// `stall` is the idle timeout.
-    let limits: SlowClientGuard.Limits
     let outboxes = PerEventLoop { Outbox($0, byteCountMax: outboxByteCountMax) }
     let exchanges: PerEventLoop<ExchangePool>
-    let startTask: @Sendable (@escaping Work) -> Void
+    private let pipeline: HTTP1Pipeline
     private let logger: Logger
     /// Some thirty answers.
     private static let outboxByteCountMax = 16 << 10
 
-    init(responder: PublicResponder, logger: Logger, startTask: @escaping @Sendable (@escaping Work) -> Void) {
+    init(responder: PublicResponder, pipeline: HTTP1Pipeline, logger: Logger) {
         self.responder = responder
+        self.pipeline = pipeline
         self.logger = logger
-        self.startTask = startTask
         exchanges = PerEventLoop { ExchangePool(responder, on: $0) }
-        let configuration = responder.configuration
-        limits = SlowClientGuard.Limits(
-            bodyBytesPerSecondMin: configuration.bodyBytesPerSecondMin,
-            window: .seconds(configuration.bodyWindowSeconds), stall: .seconds(configuration.idleTimeoutSeconds))
     }
+
+    var limits: ClientLimits { pipeline.limits }
+
+    func startTask(_ work: @escaping HTTPListener.Work) { pipeline.startTask(work) }
 
     /// Call it on the channel's event loop.
-    func setUp(_ channel: any Channel) throws {
-        try channel.syncOptions?.setOption(.allowRemoteHalfClosure, value: true)
-        try responder.configuration.prepare(channel)
-        guard let certificate = responder.configuration.certificate else { return try addHTTP1(to: channel) }
-        let handshake = HandshakeTimer(limit: .seconds(responder.configuration.handshakeSeconds)) { channel, name in
-            guard name == "h2" else { return try self.addHTTP1(to: channel) }
-            try channel.pipeline.syncOperations.addHandler(HTTP2Handler(self, on: channel))
-        }
-        try channel.pipeline.syncOperations.addHandlers(NIOSSLServerHandler(context: certificate()), handshake)
-    }
-
-    private func addHTTP1(to channel: any Channel) throws {
-        let passedOn = PlainRequestHandler.PassedOn()
-        try channel.pipeline.syncOperations.addHandlers(
+    func setUp(_ channel: any Channel, applicationProtocol: String?) throws {
+        let handlers = channel.pipeline.syncOperations
+        if applicationProtocol == "h2" { return try handlers.addHandler(HTTP2Handler(self, on: channel)) }
+        let passedOn = ParsedRequests()
+        try handlers.addHandlers(
             PlainRequestHandler(
-                headerByteCountMax: responder.configuration.headerByteCountMax, idleTimeout: limits.stall,
+                headerByteCountMax: limits.headerByteCountMax, idleTimeout: limits.idleTimeout,
                 passedOn: passedOn, outbox: outboxes[channel.eventLoop], pool: exchanges[channel.eventLoop]),
             DeferredParser { try self.addParser(to: $0, passedOn) })
     }
 
-    /// The same as Hummingbird's setup, except for the parser and the guards next to it.
-    private func addParser(to channel: any Channel, _ passedOn: PlainRequestHandler.PassedOn) throws {
-        var sizes = NIOHTTPDecoderLimitConfiguration()
-        sizes.maxHeaderFieldSize = responder.configuration.headerByteCountMax
-        sizes.maxHeaderListSize = responder.configuration.headerByteCountMax
-        sizes.maxHeaderFieldCount = 100
-        let (meter, parser) = (WireMeter(), RequestParser(limits: sizes))
-        try channel.pipeline.syncOperations.addHandlers(
-            meter, HTTPResponseEncoder(), ByteToMessageHandler(parser),
-            RequestGuard(meter: meter, parser: parser, passedOn: passedOn) { self.responder.gateway.refusal($0) },
-            HTTP1ToHTTPServerCodec(secure: false), SlowClientGuard(limits: limits), ContinueHandler(),
-            HTTPConnectionStateHandler(logger: logger))
-        let connection = try HTTP1Channel.Value(
-            wrappingChannelSynchronously: channel, configuration: .init(isOutboundHalfClosureEnabled: true))
+    private func addParser(to channel: any Channel, _ passedOn: ParsedRequests) throws {
         let context = GatewayContext(peer: channel.remoteAddress)
-        let http1 = HTTP1Channel { (request, writer: consuming ResponseWriter, _) in
-            try await self.respond(to: Request(request), context, writer)
-        }
-        startTask { await http1.handle(value: connection, logger: self.logger) }
-    }
-
-    @concurrent
-    private func respond(to request: Request, _ context: GatewayContext, _ writer: consuming ResponseWriter)
-        async throws
-    {
-        var response = HummingbirdCore.Response(try await response(to: request, context))
-        var date = HTTPDate()
-        response.headers[.date] = date.text(at: SystemClock().now())
-        do {
-            try await writer.write(response: response.head, body: response.body)
-        } catch is HTTPParserError {
-            // Hummingbird would write a 400 into the middle of this response.
-            throw ChannelError.inputClosed
-        }
+        try pipeline.add(
+            to: channel, sharing: passedOn, refusal: { self.responder.gateway.refusal($0) },
+            respond: { request, _ in HummingbirdCore.Response(try await self.response(to: Request(request), context)) })
     }
 
     /// Throws if the HTTP/1 parser refuses the body.

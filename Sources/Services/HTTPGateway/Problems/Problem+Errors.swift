@@ -1,5 +1,6 @@
 import EventHistories
 import Formats
+import HTTPServing
 import NodeCalls
 import Tenancy
 import UseCases
@@ -14,6 +15,8 @@ extension Problem {
         case let error as ActionError: self.init(error)
         case let error as SessionError: self.init(error)
         case let denial as Denial: self.init(denial)
+        case let error as SlowBody:
+            self.init(.slowBody, "A body must arrive with at least \(error.bytesPerSecondMin) bytes a second.")
         case is FeedError: self.init(.unavailable, "The history can't be read now.", retryAfter: 5)
         default: return nil
         }

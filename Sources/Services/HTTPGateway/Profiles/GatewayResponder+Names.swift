@@ -2,7 +2,6 @@ import ControlPlane
 import Events
 import Formats
 import HTTPTypes
-import Hummingbird
 import NodeCalls
 import ShardModel
 import Tenancy

@@ -3,7 +3,7 @@ import EventHistories
 import Events
 import Formats
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import Leaderboards
 import NIOCore
 import NodeCalls

@@ -1,6 +1,5 @@
 import Formats
 import HTTPTypes
-import Hummingbird
 import Leaderboards
 import NodeCalls
 import ShardEngine

@@ -1,7 +1,6 @@
 import ControlPlane
 import Formats
 import HTTPTypes
-import Hummingbird
 import Leaderboards
 import NodeCalls
 import ShardModel

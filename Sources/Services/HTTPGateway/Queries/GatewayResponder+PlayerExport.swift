@@ -1,7 +1,7 @@
 import ControlPlane
 import EventHistories
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import NIOCore
 import Tenancy
 import UseCases

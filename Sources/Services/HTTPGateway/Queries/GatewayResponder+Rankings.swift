@@ -1,8 +1,8 @@
 import ControlPlane
 import Formats
 import HTTPTypes
-import Hummingbird
 import Leaderboards
+import NIOCore
 import NodeCalls
 import ShardModel
 import Tenancy

@@ -3,7 +3,6 @@ import EventHistories
 import Events
 import Formats
 import HTTPTypes
-import Hummingbird
 import Leaderboards
 import NodeCalls
 import ShardModel

@@ -1,7 +1,8 @@
+import HTTPServing
 import HTTPTypes
 
 /// A variable segment of a path, other than `{id}`.
-enum PathParameter: CaseIterable {
+enum PathParameter: String {
     case user, group, replay, key, slug, score, pattern
 }
 
@@ -32,65 +33,27 @@ extension Route {
         // HEAD gets the headers of the whole answer.
         let method = method == .head ? .get : method
         var others: [HTTPRequest.Method] = []
-        var path = path
-        let found = path.withUTF8 { bytes -> (route: Route, places: Places)? in
-            let segmentCount = bytes.reduce(0) { $0 + ($1 == UInt8(ascii: "/") ? 1 : 0) }
-            for (route, pattern) in patterns[segmentCount] ?? [] {
-                guard let places = places(pattern, in: bytes) else { continue }
-                if route.method == method { return (route, places) }
-                others.append(route.method)
-            }
-            return nil
+        let found = table.first(at: path) { row in
+            if row.route.method == method { return true }
+            others.append(row.route.method)
+            return false
         }
-        guard let (route, places) = found else { return others.isEmpty ? .notFound : .otherMethods(others) }
-        func segment(_ place: Range<Int>) -> Substring {
-            let start = path.utf8.index(path.startIndex, offsetBy: place.lowerBound)
-            return path[start..<path.utf8.index(start, offsetBy: place.count)]
-        }
-        return .match(
-            Match(route: route, id: segment(places.id), value: segment(places.value), parameter: places.parameter))
+        guard let (row, variables) = found else { return others.isEmpty ? .notFound : .otherMethods(others) }
+        let value = row.parameter.flatMap { variables[$0.rawValue] }
+        return .match(Match(route: row.route, id: variables["id"] ?? "", value: value ?? "", parameter: row.parameter))
     }
 
-    /// Where a path has the variable segments. Empty for those that it hasn't got.
-    private typealias Places = (id: Range<Int>, value: Range<Int>, parameter: PathParameter?)
+    private struct Row {
+        let route: Route
+        let parameter: PathParameter?
 
-    /// Nil if the path doesn't match. Precondition: it has as many slashes as the pattern has segments.
-    private static func places(_ pattern: [Segment], in path: UnsafeBufferPointer<UInt8>) -> Places? {
-        var places: Places = (0..<0, 0..<0, nil)
-        var start = 0
-        for segment in pattern {
-            guard path[start] == UInt8(ascii: "/") else { return nil }
-            start += 1
-            var end = start
-            while end < path.count, path[end] != UInt8(ascii: "/") { end += 1 }
-            switch segment {
-            case .id: places.id = start..<end
-            case .parameter(let name): (places.value, places.parameter) = (start..<end, name)
-            case .fixed(let text):
-                guard text.count == end - start else { return nil }
-                for index in text.indices where text[index] != path[start + index] { return nil }
-            }
-            start = end
-        }
-        return places
-    }
-
-    private enum Segment {
-        case id
-        case parameter(PathParameter)
-        case fixed([UInt8])
-
-        init(_ text: Substring) {
-            let parameter = PathParameter.allCases.first { text == "{\($0)}" }
-            precondition(parameter != nil || text == "{id}" || !text.hasPrefix("{"), "unknown path parameter")
-            self = parameter.map(Segment.parameter) ?? (text == "{id}" ? .id : .fixed(Array(text.utf8)))
+        init(_ route: Route) {
+            self.route = route
+            let variable = route.template.split(separator: "/").first { $0.hasPrefix("{") && $0 != "{id}" }
+            parameter = variable.flatMap { PathParameter(rawValue: String($0.dropFirst().dropLast())) }
+            precondition(variable == nil || parameter != nil, "unknown path parameter")
         }
     }
 
-    /// By the number of segments.
-    private static let patterns = Dictionary(
-        grouping: GatewayResponder.routes.map {
-            (route: $0, pattern: $0.template.split(separator: "/").map(Segment.init))
-        },
-        by: \.pattern.count)
+    private static let table = RouteTable(GatewayResponder.routes.map(Row.init)) { $0.route.template }
 }

@@ -1,6 +1,5 @@
 import Admission
 import HTTPTypes
-import Hummingbird
 
 /// Which web pages may read answers (CORS). Browsers enforce it.
 ///

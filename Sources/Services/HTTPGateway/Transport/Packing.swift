@@ -1,7 +1,7 @@
 import Codecs
 import Formats
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import Leaderboards
 import NIOCore
 

@@ -9,16 +9,6 @@ struct PlainHead {
     var isLast = false
 
     var wholeByteCount: Int { byteCount + bodyByteCount }
-
-    static func isHostByte(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "."), UInt8(ascii: "-"), UInt8(ascii: "_"),
-            UInt8(ascii: ":"), UInt8(ascii: "["), UInt8(ascii: "]"):
-            true
-        default: false
-        }
-    }
 }
 
 /// Reads plain heads in one pass, without allocating.
@@ -114,7 +104,7 @@ struct PlainHeadReader {
         _ field: KnownField, _ value: UnsafeRawBufferPointer, isRepeated: Bool, in head: inout PlainHead
     ) throws(Stop) {
         switch field {
-        case .host: guard !isRepeated, !value.isEmpty, value.allSatisfy(PlainHead.isHostByte) else { throw .other }
+        case .host: guard !isRepeated, !value.isEmpty, value.allSatisfy(isHostByte) else { throw .other }
         case .contentLength:
             guard !isRepeated, (1...9).contains(value.count), value.allSatisfy({ $0 &- 0x30 < 10 }) else {
                 throw .other

@@ -1,5 +1,6 @@
 import Admission
 import AsyncIO
+import HTTPServing
 import NIOCore
 import NodeCalls
 import Tenancy
@@ -18,24 +19,12 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     typealias OutboundIn = IOData
     typealias OutboundOut = IOData
 
-    /// The requests that Hummingbird got. Counted by `RequestGuard`.
-    final class PassedOn {
-        /// How many have no complete answer yet.
-        var openCount = 0
-        /// One of them was refused, and the connection ends.
-        var isOver = false
-        /// The body of the last one is still arriving.
-        var isReadingBody = false
-        /// When the parser last got a whole head or part of a body, or an answer ended.
-        var lastProgress = NIODeadline.distantPast
-    }
-
     private let pool: ExchangePool
     private let outbox: Outbox
     private let eventLoop: any EventLoop
     private var context: ChannelHandlerContext?
     private var socket: (any DirectSocket)?
-    private let passedOn: PassedOn
+    private let passedOn: ParsedRequests
     private let idleTimeout: TimeAmount?
     private var idleTimer: Scheduled<Void>?
     /// When this handler last answered, or the connection began.
@@ -84,7 +73,9 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     /// Many clients write head and body separately. A body that takes longer is left to `SlowClientGuard`.
     private static let bodyPatience = TimeAmount.milliseconds(50)
 
-    init(headerByteCountMax: Int, idleTimeout: TimeAmount?, passedOn: PassedOn, outbox: Outbox, pool: ExchangePool) {
+    init(
+        headerByteCountMax: Int, idleTimeout: TimeAmount?, passedOn: ParsedRequests, outbox: Outbox, pool: ExchangePool
+    ) {
         reader = PlainHeadReader(byteCountMax: headerByteCountMax)
         eventLoop = pool.eventLoop
         self.idleTimeout = idleTimeout

@@ -1,16 +1,13 @@
 import Formats
+import HTTPServing
 import HTTPTypes
-import Hummingbird
-package import HummingbirdCore
 import Logging
 import NIOCore
 import Synchronization
 
 /// Wraps the gateway in everything that has nothing to do with leaderboards: the client's real address, CORS, packing,
 /// telemetry and the access log.
-package final class PublicResponder: HTTPResponder {
-    package typealias Context = GatewayContext
-
+final class PublicResponder: Sendable {
     let gateway: GatewayResponder
     let configuration: HTTPConfiguration
     let log: AccessLog?
@@ -24,18 +21,12 @@ package final class PublicResponder: HTTPResponder {
         log = configuration.accessLog
     }
 
-    package func respond(
-        to request: HummingbirdCore.Request, context: GatewayContext
-    ) async throws -> HummingbirdCore.Response {
-        HummingbirdCore.Response(try await Progress.answer { begin(Request(request), context, $0) })
-    }
-
     func begin(_ request: Request, _ context: GatewayContext, _ receiver: @escaping Progress.Receiver) {
         let watch =
             context.watch
             ?? RequestWatch.begin(
                 request.method, traceparent: request.headers.value(of: RequestWatch.header),
-                isSecure: configuration.certificate != nil)
+                isSecure: configuration.listener.certificate != nil)
         guard let traced = watch?.context else { return begin(request, context, watch, receiver) }
         RequestWatch.within(traced, receiver) { begin(request, context, watch, $0) }
     }

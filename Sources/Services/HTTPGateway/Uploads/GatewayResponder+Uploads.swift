@@ -1,7 +1,7 @@
 import ControlPlane
 import Formats
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import Leaderboards
 import NIOCore
 import NodeCalls

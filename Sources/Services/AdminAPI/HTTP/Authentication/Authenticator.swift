@@ -1,7 +1,8 @@
+import AdminUseCases
 import ControlPlane
 import Formats
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import Leaderboards
 import Logging
 import Synchronization

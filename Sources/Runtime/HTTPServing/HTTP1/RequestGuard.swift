@@ -1,4 +1,3 @@
-import HTTPServing
 import NIOCore
 import NIOHTTP1
 
@@ -17,13 +16,10 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
     typealias OutboundIn = HTTPServerResponsePart
     typealias OutboundOut = HTTPServerResponsePart
 
-    /// Makes the answer to an invalid request: its headers and its body.
-    typealias Refusal = @Sendable (Malformation) -> (headers: HTTPHeaders, body: ByteBuffer)
-
     private let meter: WireMeter
     private let parser: RequestParser
-    private let passedOn: PlainRequestHandler.PassedOn
-    private let refusal: Refusal
+    private let requests: ParsedRequests
+    private let refusal: HTTP1Pipeline.Refusal?
     /// The reason why nothing more is read.
     private var malformation: Malformation?
     private var isParserStopping = false
@@ -31,11 +27,11 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
     private var keepAlive = KeepAlive()
 
     init(
-        meter: WireMeter, parser: RequestParser, passedOn: PlainRequestHandler.PassedOn, refusal: @escaping Refusal
+        meter: WireMeter, parser: RequestParser, requests: ParsedRequests, refusal: HTTP1Pipeline.Refusal?
     ) {
         self.meter = meter
         self.parser = parser
-        self.passedOn = passedOn
+        self.requests = requests
         self.refusal = refusal
     }
 
@@ -43,14 +39,14 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         if malformation != nil { return }
-        passedOn.lastProgress = context.eventLoop.now
+        requests.lastProgress = context.eventLoop.now
         switch unwrapInboundIn(data) {
         case .head(var head):
             let host = head.resolveTarget()
             if let fault = Self.fault(in: head) { return refuse(fault, context) }
             if let host { head.headers.replaceOrAdd(name: "host", value: host) }
-            passedOn.isReadingBody = true
-            passedOn.openCount += 1
+            requests.isReadingBody = true
+            requests.openCount += 1
             bodyByteCount = 0
             meter.byteCount = 0
             let isUpgrade = head.headers.contains(name: "upgrade")
@@ -59,7 +55,7 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
             return context.fireChannelRead(wrapInboundOut(.head(head)))
         case .body(let bytes): bodyByteCount += bytes.readableBytes
         case .end(let trailers):
-            passedOn.isReadingBody = false
+            requests.isReadingBody = false
             parser.hasStopped = isParserStopping
             isParserStopping = false
             if let trailers, trailers.count > Self.trailerCountMax {
@@ -71,7 +67,7 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
 
     func channelReadComplete(context: ChannelHandlerContext) {
         // For example chunks of one byte, each with a kilobyte of extensions, which no limit on bodies counts.
-        if passedOn.isReadingBody, malformation == nil,
+        if requests.isReadingBody, malformation == nil,
             meter.byteCount > Self.overheadAllowance + Self.overheadRatioMax * bodyByteCount
         {
             refuse(Malformation(.invalidChunkSize), context)
@@ -82,13 +78,13 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
     /// Mostly the parser's errors.
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         if malformation == nil, let error = error as? HTTPParserError { malformation = Malformation(error) }
-        passedOn.isOver = true
+        requests.isOver = true
         context.fireErrorCaught(error)
     }
 
     private func refuse(_ fault: Malformation, _ context: ChannelHandlerContext) {
         malformation = fault
-        passedOn.isOver = true
+        requests.isOver = true
         context.fireErrorCaught(fault.error)
     }
 
@@ -97,14 +93,14 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
         let part = unwrapOutboundIn(data)
         if case .end = part {
-            passedOn.openCount -= 1
-            passedOn.lastProgress = context.eventLoop.now
+            requests.openCount -= 1
+            requests.lastProgress = context.eventLoop.now
         }
         switch part {
         case .head(var head) where head.status.code >= 200:
             keepAlive.send(&head)
             if keepAlive.endsByClosing { context.resetOnClose(true) }
-            if let malformation, head.status == .badRequest, head.headers["content-length"] == ["0"] {
+            if let malformation, let refusal, head.status == .badRequest, head.headers["content-length"] == ["0"] {
                 return write(refusal(malformation), head, context, promise)
             }
             return context.write(wrapOutboundOut(.head(head)), promise: promise)

@@ -1,3 +1,4 @@
+import Formats
 import NIOHTTP1
 
 extension HTTPRequestHead {
@@ -18,7 +19,7 @@ extension HTTPRequestHead {
         rest = rest.dropFirst(2)
         let end = rest.utf8.firstIndex { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "?") } ?? rest.endIndex
         let authority = rest[..<end]
-        guard !authority.isEmpty, authority.utf8.allSatisfy(PlainHead.isHostByte) else { return nil }
+        guard !authority.isEmpty, authority.utf8.allSatisfy(isHostByte) else { return nil }
         let path = rest[end...]
         return (String(authority), path.utf8.first == UInt8(ascii: "/") ? String(path) : "/\(path)")
     }

@@ -1,33 +1,16 @@
-import Formats
 import HTTPTypes
 import NIOCore
 import NIOHTTPTypes
 
 /// Closes connections that a client occupies without progress: a body that trickles in, an answer that isn't read, a
 /// body that goes on after its answer. The idle timeout covers silence between requests and within a header.
-///
-/// Each HTTP/1.1 connection and each HTTP/2 stream has its own guard.
 final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPRequestPart
     typealias InboundOut = HTTPRequestPart
     typealias OutboundIn = HTTPResponsePart
     typealias OutboundOut = HTTPResponsePart
 
-    struct Limits: Sendable {
-        /// The slowest pace of a body, measured while the gateway was ready to read. 0 for no limit.
-        var bodyBytesPerSecondMin = 500
-        /// The time over which the pace is measured.
-        var window = TimeAmount.seconds(10)
-        /// How long the client may read nothing of an answer.
-        var stall = TimeAmount.seconds(60)
-        /// How much of a body may still arrive after its request was answered. The client may still be sending, and
-        /// closing the connection at once would destroy the answer.
-        var leftoverByteCountMax = 1 << 20
-        /// How long the client may take to read the last answer of a connection.
-        var farewell = TimeAmount.seconds(2)
-    }
-
-    private let limits: Limits
+    private let limits: ClientLimits
     private var isReadingBody = false
     private var hasFailed = false
     /// Requests that have begun and have no complete answer.
@@ -37,7 +20,7 @@ final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
     private var paceTimer: Scheduled<Void>?
     private var stallTimer: Scheduled<Void>?
 
-    init(limits: Limits) { self.limits = limits }
+    init(limits: ClientLimits) { self.limits = limits }
 
     func handlerRemoved(context: ChannelHandlerContext) { endTimers() }
 
@@ -92,7 +75,7 @@ final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
     private func watchPace(_ context: ChannelHandlerContext) {
         pace.begin(at: context.eventLoop.now)
         let bound = NIOLoopBound((self, context), eventLoop: context.eventLoop)
-        paceTimer = context.eventLoop.scheduleTask(in: limits.window) {
+        paceTimer = context.eventLoop.scheduleTask(in: limits.bodyWindow) {
             let (handler, context) = bound.value
             handler.paceTimer = nil
             handler.checkPace(context)
@@ -101,11 +84,10 @@ final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
 
     private func checkPace(_ context: ChannelHandlerContext) {
         guard isReadingBody, !hasFailed else { return }
-        if pace.isTooSlow(at: context.eventLoop.now, bytesPerSecond: limits.bodyBytesPerSecondMin, over: limits.window)
+        if pace.isTooSlow(
+            at: context.eventLoop.now, bytesPerSecond: limits.bodyBytesPerSecondMin, over: limits.bodyWindow)
         {
-            let rate = limits.bodyBytesPerSecondMin
-            return errorCaught(
-                context: context, error: Problem(.slowBody, "A body must arrive with at least \(rate) bytes a second."))
+            return errorCaught(context: context, error: SlowBody(limits))
         }
         watchPace(context)
     }
@@ -133,7 +115,7 @@ final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
         stallTimer = nil
         if !context.channel.isWritable {
             let bound = NIOLoopBound(context, eventLoop: context.eventLoop)
-            stallTimer = context.eventLoop.scheduleTask(in: limits.stall) { bound.value.close(promise: nil) }
+            stallTimer = context.eventLoop.scheduleTask(in: limits.idleTimeout) { bound.value.close(promise: nil) }
         }
         context.fireChannelWritabilityChanged()
     }
@@ -150,41 +132,5 @@ final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
         stallTimer?.cancel()
         paceTimer = nil
         stallTimer = nil
-    }
-}
-
-/// Measures the pace of a body, counting only the time in which the gateway was reading.
-struct BodyPace {
-    private var byteCount = 0
-    private var start = NIODeadline.uptimeNanoseconds(0)
-    private var paused = TimeAmount.zero
-    private var pausedSince: NIODeadline?
-
-    mutating func begin(at now: NIODeadline) {
-        byteCount = 0
-        start = now
-        paused = .zero
-        if pausedSince != nil { pausedSince = now }
-    }
-
-    mutating func count(_ bytes: Int) { byteCount += bytes }
-
-    /// The gateway doesn't read for now.
-    mutating func pause(at now: NIODeadline) { pausedSince = pausedSince ?? now }
-
-    /// The gateway reads again.
-    mutating func resume(at now: NIODeadline) {
-        guard let since = pausedSince else { return }
-        // `begin` may have been called since.
-        paused = paused + (now - max(since, start))
-        pausedSince = nil
-    }
-
-    /// Whether the client is too slow. A window in which the gateway hardly read proves nothing.
-    func isTooSlow(at now: NIODeadline, bytesPerSecond: Int, over window: TimeAmount) -> Bool {
-        let current = pausedSince.map { now - max($0, start) } ?? .zero
-        let available = now - start - paused - current
-        guard available >= TimeAmount.nanoseconds(window.nanoseconds / 2) else { return false }
-        return Double(byteCount) < Double(bytesPerSecond) * Double(available.nanoseconds) / 1e9
     }
 }

@@ -1,9 +1,11 @@
-package import NIOHTTP1
+import Glibc
+package import NIOCore
+import NIOHTTP1
 
 /// Decides after which response an HTTP/1 connection ends, and says so in the headers (RFC 9112, 9.3).
 ///
 /// Hummingbird knows nothing of HTTP/1.0, and ends a connection only if `Connection` is exactly `close`.
-package struct KeepAlive {
+struct KeepAlive {
     private var requestCount = 0
     private var responseCount = 0
     /// The number of the request after which the connection ends.
@@ -11,12 +13,10 @@ package struct KeepAlive {
     /// The client uses HTTP/1.0.
     private var isOld = false
     /// The caller must close the connection to mark the end of the current response: HTTP/1.0 has no chunks.
-    package private(set) var endsByClosing = false
-
-    package init() {}
+    private(set) var endsByClosing = false
 
     /// - Parameter isLast: ends the connection even if the client wants to keep it
-    package mutating func receive(_ head: inout HTTPRequestHead, isLast: Bool = false) {
+    mutating func receive(_ head: inout HTTPRequestHead, isLast: Bool = false) {
         requestCount += 1
         if head.version == .http1_0 {
             isOld = true
@@ -29,7 +29,7 @@ package struct KeepAlive {
     }
 
     /// Precondition: it isn't an interim response.
-    package mutating func send(_ head: inout HTTPResponseHead) {
+    mutating func send(_ head: inout HTTPResponseHead) {
         responseCount += 1
         endsByClosing = isOld && head.status.mayHaveResponseBody && !head.headers.contains(name: "content-length")
         if endsByClosing { head.version = .http1_0 }
@@ -40,5 +40,21 @@ package struct KeepAlive {
             // Otherwise the client waits for the connection to close.
             head.headers.add(name: "connection", value: "keep-alive")
         }
+    }
+}
+
+extension ChannelHandlerContext {
+    /// If closing marks the end of a response, only a TCP reset can tell the client that it is incomplete.
+    package func resetOnClose(_ isOn: Bool) {
+        _ = (channel as? any SocketOptionProvider)?.setSoLinger(linger(l_onoff: isOn ? 1 : 0, l_linger: 0))
+    }
+
+    /// Closes the connection once the data has been sent.
+    func writeAndClose(_ data: NIOAny, promise: EventLoopPromise<Void>?) {
+        resetOnClose(false)
+        let bound = NIOLoopBound(self, eventLoop: eventLoop)
+        let written = promise ?? eventLoop.makePromise()
+        written.futureResult.whenComplete { _ in bound.value.close(promise: nil) }
+        write(data, promise: written)
     }
 }

@@ -2,20 +2,17 @@ import Formats
 import NIOHTTP1
 
 /// Why a request isn't valid HTTP, or is ambiguous.
-struct Malformation {
+package struct Malformation {
     /// The error with which the connection ends.
     var error: HTTPParserError
-    var detail: String
+    package var detail: String
 
     init(_ error: HTTPParserError, _ detail: String? = nil) {
         self.error = error
         self.detail = detail ?? Self.explanation(of: error)
     }
 
-    var problem: Problem {
-        let isOfTarget = if case .invalidURL = error { true } else { false }
-        return Problem(isOfTarget ? .invalidPath : .malformedRequest, "\(detail) The connection is closed.")
-    }
+    package var isInTarget: Bool { if case .invalidURL = error { true } else { false } }
 
     private static func explanation(of error: HTTPParserError) -> String {
         switch error {
@@ -50,7 +47,7 @@ extension RequestGuard {
             switch name.utf8.count {
             case 4 where name.lowercased() == "host":
                 hostCount += 1
-                guard trimmed(value).allSatisfy(PlainHead.isHostByte) else {
+                guard trimmed(value).allSatisfy(isHostByte) else {
                     return Malformation(
                         .invalidHeaderToken, "Host must be a name or an address, with or without a port.")
                 }

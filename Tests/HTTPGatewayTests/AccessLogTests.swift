@@ -1,7 +1,6 @@
 import Formats
 import Foundation
 import HTTPTypes
-import HummingbirdTesting
 import Leaderboards
 import Logging
 import NodeCalls
@@ -42,13 +41,13 @@ import Testing
 
     private func parsed(_ line: String) throws -> Line { try JSONDecoder().decode(Line.self, from: Data(line.utf8)) }
 
-    @Test("Each request has a line with its details and its outcome", arguments: [false, true])
-    func requests(isLive: Bool) async throws {
+    @Test("Each request has a line with its details and its outcome")
+    func requests() async throws {
         let written = try Written()
         defer { written.remove() }
         var gateway = Gateway()
         gateway.configuration.accessLog = written.log
-        try await gateway.run(isLive ? .live : .router) { client in
+        try await gateway.run { client in
             try await client.createSum("a")
             _ = try await client.get(
                 "/v1/leaderboards/a/rank/secret-name?relaxed=true", headers: [.userAgent: "test/1"])
@@ -72,7 +71,7 @@ import Testing
         #expect(lines.allSatisfy { $0.us! >= 0 && $0.time.hasPrefix("2026-11-25T12:00:00.25") })
         #expect(lines[5].in == 40)
         #expect(lines[5].out! > 100)
-        if isLive { #expect(lines[0].client == "127.0.0.1" || lines[0].client == "::1") }
+        #expect(lines[0].client == "127.0.0.1")
     }
 
     @Test("A client can't end a line or send control characters to a terminal")

@@ -2,7 +2,6 @@ import AccessSupport
 import ControlPlane
 import Formats
 import HTTPTypes
-import HummingbirdTesting
 import NIOCore
 import Testing
 
@@ -273,16 +272,10 @@ private let requests: [BadRequest] = [
     @Test("The error for a missing key says how to send one")
     func missingKey() async throws {
         let gateway = Gateway()
-        let server = HTTPServer(
-            configuration: HTTPConfiguration(), service: gateway.service, gatekeeper: gateway.access.gatekeeper,
-            logger: Gateway.quiet)
-        try await server.testResponder { client in
-            try await client.execute(uri: "/v1/leaderboards", method: .get) { answer in
-                #expect(answer.status == .unauthorized)
-                #expect(answer.headers[.wwwAuthenticate] == "Bearer")
-                #expect(String(buffer: answer.body).contains(#""code":"missing_api_key""#))
-            }
-        }
+        let answer = try await gateway.run { try await $0.send(.get, "/v1/leaderboards", addsKey: false) }
+        #expect(answer.status == 401)
+        #expect(answer.headers[.wwwAuthenticate] == "Bearer")
+        #expect(answer.body.contains(#""code":"missing_api_key""#))
         #expect(gateway.service.callCount == 0)
     }
 

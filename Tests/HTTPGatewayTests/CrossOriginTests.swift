@@ -1,6 +1,6 @@
 import Formats
+import HTTPSupport
 import HTTPTypes
-import HummingbirdTesting
 import NIOCore
 import Testing
 

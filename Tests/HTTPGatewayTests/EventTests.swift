@@ -2,7 +2,6 @@ import AccessSupport
 import ControlPlane
 import EventHistories
 import HTTPTypes
-import HummingbirdTesting
 import InMemoryPorts
 import Leaderboards
 import ShardModel

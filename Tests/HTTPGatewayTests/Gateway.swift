@@ -2,6 +2,8 @@ import AccessSupport
 import ControlPlane
 import EventHistories
 import Formats
+import HTTPServing
+import HTTPSupport
 import HTTPTypes
 import InMemoryPorts
 import Logging
@@ -21,6 +23,7 @@ struct Gateway {
         return configuration
     }()
     var access = AccessPlace()
+    var logger = Gateway.quiet
     /// Opens project `default` for everything.
     static let key = AccessPlace.key(1)
     static let quiet = Logger(label: "gateway") { _ in SwiftLogNoOpLogHandler() }
@@ -34,26 +37,22 @@ struct Gateway {
         return access
     }
 
-    /// Runs the story over the router, without sockets.
-    func run<Value>(
-        _ setup: TestConnection.Setup = .router, _ story: @Sendable (Client) async throws -> Value
-    ) async throws -> Value {
+    /// Runs the story against the gateway's listener, on a free port.
+    func run<Value>(_ story: @Sendable (Client) async throws -> Value) async throws -> Value {
         _ = try await opened()
-        var configuration = configuration
-        configuration.port = 0
-        let (ports, listening) = AsyncStream<Int?>.makeStream()
-        let server = HTTPServer(
-            configuration: configuration, service: service, gatekeeper: access.gatekeeper,
-            onRunning: { listening.yield($0.localAddress?.port) }, logger: Self.quiet)
-        switch setup {
-        case .router: return try await TestConnection.direct(to: server) { try await story(Client(client: $0)) }
-        case .live:
-            return try await TestConnection.live(to: server, ports: ports) { try await story(Client(client: $0)) }
+        return try await withListener {
+            makeHTTPServer(
+                configuration: configuration, service: service, gatekeeper: access.gatekeeper, onRunning: $0,
+                logger: logger)
+        } story: {
+            try await story(Client(client: $0))
         }
     }
 
     struct Client {
-        let client: TestConnection
+        let client: TestClient
+
+        var port: Int { client.port }
 
         /// Sends a key and the usual content type, unless `headers` has others.
         func send(
@@ -117,7 +116,7 @@ extension String {
 }
 
 extension Gateway.Answer {
-    init(_ raw: Gateway.RawAnswer) {
+    init(_ raw: TestResponse) {
         self.init(status: raw.status.code, headers: raw.headers, body: String(buffer: raw.body))
     }
 }

@@ -2,7 +2,6 @@ import AccessSupport
 import ControlPlane
 import Formats
 import HTTPTypes
-import HummingbirdTesting
 import Leaderboards
 import NodeCalls
 import ShardModel

@@ -1,6 +1,5 @@
 import ControlPlane
 import HTTPTypes
-import HummingbirdTesting
 import NIOCore
 import NIOPosix
 import ShardModel
@@ -10,9 +9,9 @@ import Testing
 
 /// Requests over a real socket.
 @Suite struct LiveTests {
-    @Test("Every kind of request works the same over a socket and over the router", arguments: [false, true])
-    func everyRoute(isLive: Bool) async throws {
-        try await Gateway().run(isLive ? .live : .router) { client in
+    @Test("Every kind of request works on one connection")
+    func everyRoute() async throws {
+        try await Gateway().run { client in
             try await client.createSum("a")
             try await client.submit("a", "ann", "3")
             let bulk = try await client.upload(#"{"leaderboard":"a","user":"bob","score":2}"# + "\n")
@@ -47,7 +46,7 @@ import Testing
     @Test("A long upload over a socket arrives complete")
     func longUpload() async throws {
         let gateway = Gateway()
-        try await gateway.run(.live) { client in
+        try await gateway.run { client in
             let count = 20_000
             let lines = (1...count).map { #"{"leaderboard":"none","user":"user\#($0)","score":\#($0)}"# }
             let answer = try await client.upload(lines.joined(separator: "\n"))
@@ -60,14 +59,14 @@ import Testing
 
     @Test("Requests that arrive together are answered in order")
     func pipelining() async throws {
-        try await Gateway().run(.live) { client in
+        try await Gateway().run { client in
             try await client.createSum("a")
             let body = #"{"leaderboard":"a","user":"ann","score":1}"#
             let update =
                 "POST /v1/scores/update HTTP/1.1\r\nHost: x\r\nX-Api-Key: \(Gateway.key.text)\r\n"
                 + "Content-Type: application/json\r\nContent-Length: \(body.utf8.count)\r\n\r\n\(body)"
             let last = update.replacing("Host: x", with: "Host: x\r\nConnection: close")
-            let text = try await exchange(client.client.port!, update + update + last)
+            let text = try await exchange(client.port, update + update + last)
             #expect(text.split(separator: "HTTP/1.1 200").count == 3)
             let scores = text.split(separator: #""score":"#).dropFirst().map { $0.prefix { $0 != "," } }
             #expect(scores == ["1", "2", "3"])
@@ -76,10 +75,10 @@ import Testing
 
     @Test("A client that asks before it sends a body gets permission")
     func expectation() async throws {
-        try await Gateway().run(.live) { client in
+        try await Gateway().run { client in
             let body = #"{"leaderboard":"a","user":"ann","score":1}"#
             let text = try await exchange(
-                client.client.port!,
+                client.port,
                 "POST /v1/scores/update HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nConnection: close\r\n"
                     + "Content-Type: application/json\r\nContent-Length: \(body.utf8.count)\r\n\r\n\(body)")
             #expect(text.hasPrefix("HTTP/1.1 100 Continue\r\n"))
@@ -90,9 +89,9 @@ import Testing
     @Test("A header beyond the limit ends the connection")
     func longHeader() async throws {
         let gateway = Gateway()
-        try await gateway.run(.live) { client in
+        try await gateway.run { client in
             let text = try await exchange(
-                client.client.port!,
+                client.port,
                 "GET /v1/leaderboards HTTP/1.1\r\nHost: x\r\nX-Api-Key: \(String(repeating: "k", count: 20_000))\r\n\r\n"
             )
             #expect(text.hasPrefix("HTTP/1.1 400") || text.isEmpty)

@@ -1,8 +1,8 @@
 import Codecs
 import ControlPlane
 import Formats
+import HTTPSupport
 import HTTPTypes
-import HummingbirdTesting
 import NIOCore
 import ShardModel
 import Testing
@@ -21,7 +21,7 @@ import Testing
         ])
     func acceptEncoding(header: String, takes: Bool) { #expect(acceptsGzip(header) == takes) }
 
-    private func unpacked(_ answer: Gateway.RawAnswer) throws -> String {
+    private func unpacked(_ answer: TestResponse) throws -> String {
         let inflater = GzipInflater()
         inflater.append(answer.body)
         var text = ""
@@ -64,10 +64,10 @@ import Testing
             headers: [.contentType: "application/x-ndjson", .contentEncoding: encoding])
     }
 
-    @Test("A packed upload is entered like a plain one", arguments: [false, true])
-    func upload(isLive: Bool) async throws {
+    @Test("A packed upload is entered like a plain one")
+    func upload() async throws {
         let gateway = Gateway()
-        try await gateway.run(isLive ? .live : .router) { client in
+        try await gateway.run { client in
             let lines = (1...5000).map { #"{"leaderboard":"none","user":"user\#($0)","score":\#($0)}"# }
             let answer = try await upload(client, ByteBuffer(string: lines.joined(separator: "\n")).gzipped())
             #expect(answer.status == 200)
@@ -98,7 +98,7 @@ import Testing
         var gateway = Gateway()
         gateway.configuration.unpacking.allowance = 64 << 10
         gateway.configuration.unpacking.ratioMax = 10
-        try await gateway.run(.live) { client in
+        try await gateway.run { client in
             // A line of a bomb is too long as well, so its parts are blank lines.
             let bomb = ByteBuffer(repeating: UInt8(ascii: "\n"), count: 8 << 20).gzipped()
             let uploaded = try await upload(client, bomb)
@@ -112,18 +112,9 @@ import Testing
     }
 }
 
-extension Gateway {
-    struct RawAnswer: Sendable {
-        var status: HTTPResponse.Status
-        var headers: HTTPFields
-        var body: ByteBuffer
-    }
-}
-
 extension Gateway.Client {
     /// The answer's bytes as they came.
-    func raw(_ method: HTTPRequest.Method, _ path: String, headers: HTTPFields = [:]) async throws -> Gateway.RawAnswer
-    {
+    func raw(_ method: HTTPRequest.Method, _ path: String, headers: HTTPFields = [:]) async throws -> TestResponse {
         var fields = headers
         fields[.apiKey] = Gateway.key.text
         return try await client.send(method, path, fields, nil)

@@ -1,8 +1,6 @@
 import AccessSupport
 import ControlPlane
 import HTTPTypes
-import Hummingbird
-import HummingbirdTesting
 import NIOCore
 import NIOEmbedded
 import NodeCalls
@@ -11,6 +9,7 @@ import TestSupport
 import Testing
 
 @testable import HTTPGateway
+@testable import HTTPServing
 
 /// Requests that are answered without Hummingbird.
 @Suite struct PlainRequestTests {
@@ -72,19 +71,19 @@ import Testing
         var random = SplitMix64(seed: seed)
         let requests = (0..<60).map { Self.someRequest(&random, number: $0) }
         let (direct, passedOn) = (Gateway(), Gateway())
-        let together = try await direct.run(.live) { client in
+        let together = try await direct.run { client in
             for board in ["a", "b"] { try await client.createSum(board) }
-            return try await rawExchange(client.client.port!, requests.joined() + Self.last)
+            return try await rawExchange(client.port, requests.joined() + Self.last)
         }
-        let apart = try await passedOn.run(.live) { client in
+        let apart = try await passedOn.run { client in
             for board in ["a", "b"] { try await client.createSum(board) }
             var answers = ""
             for request in requests {
                 // Only the parser reads a list of options.
                 let lastOne = request.replacing("Host: x\r\n", with: "Host: x\r\nConnection: close, te\r\n")
-                answers += try await rawExchange(client.client.port!, lastOne)
+                answers += try await rawExchange(client.port, lastOne)
             }
-            return try await answers + rawExchange(client.client.port!, Self.last)
+            return try await answers + rawExchange(client.port, Self.last)
         }
         let (found, expected) = (comparable(together), comparable(apart))
         #expect(found.count == requests.count + 1 && expected.count == requests.count + 1)
@@ -109,9 +108,9 @@ import Testing
             default: return Self.request("/v1/leaderboards/a/top", id)
             }
         }
-        try await Gateway().run(.live) { client in
+        try await Gateway().run { client in
             try await client.createSum("a")
-            let port = client.client.port!
+            let port = client.port
             for byteCount in [Int.max, 700, 90] {
                 let text = try await rawPieces(port, requests.joined() + Self.last, byteCount: byteCount)
                 let ids = text.matches(of: /(?i)x-request-id: request-(\d+)\./).compactMap { Int($0.1) }
@@ -122,10 +121,10 @@ import Testing
 
     @Test("A client that closes its side after the last request gets all answers")
     func halfClosed() async throws {
-        try await Gateway().run(.live) { client in
+        try await Gateway().run { client in
             try await client.createSum("a")
             let request = Self.request("/v1/leaderboards/a/top")
-            let text = try await rawHalfClosed(client.client.port!, String(repeating: request, count: 30))
+            let text = try await rawHalfClosed(client.port, String(repeating: request, count: 30))
             #expect(text.ranges(of: "HTTP/1.1 200 OK\r\n").count == 30, "\(text)")
         }
     }
@@ -138,7 +137,7 @@ import Testing
         let gateway = GatewayResponder(
             configuration: configuration, service: FakeService(), gatekeeper: AccessPlace().gatekeeper)
         return PlainRequestHandler(
-            headerByteCountMax: 8192, idleTimeout: nil, passedOn: PlainRequestHandler.PassedOn(),
+            headerByteCountMax: 8192, idleTimeout: nil, passedOn: ParsedRequests(),
             outbox: Outbox(eventLoop, byteCountMax: 0),
             pool: ExchangePool(
                 PublicResponder(gateway: gateway, configuration: configuration), on: eventLoop, general: general))
@@ -167,10 +166,10 @@ import Testing
 
     @Test("The connection ends after a request that asks for it", arguments: [("a", 200), ("none", 404)])
     func lastRequest(board: String, status: Int) async throws {
-        try await Gateway().run(.live) { client in
+        try await Gateway().run { client in
             try await client.createSum("a")
             let request = Self.request("/v1/leaderboards/\(board)/top", ["Connection: Close"])
-            let text = try await rawExchange(client.client.port!, request)
+            let text = try await rawExchange(client.port, request)
             #expect(text.hasPrefix("HTTP/1.1 \(status) ") && text.contains("\r\nconnection: close\r\n"), "\(text)")
         }
     }
@@ -277,10 +276,10 @@ import Testing
     @Test("Bytes that are no request are refused after the answers before them")
     func malformed() async throws {
         let gateway = Gateway()
-        try await gateway.run(.live) { client in
+        try await gateway.run { client in
             try await client.createSum("a")
             let good = Self.request("/v1/scores/update", #"{"leaderboard":"a","user":"ann","score":1}"#)
-            let text = try await rawExchange(client.client.port!, good + good + "GET / HTTP/9.9\r\n\r\n" + good)
+            let text = try await rawExchange(client.port, good + good + "GET / HTTP/9.9\r\n\r\n" + good)
             #expect(text.ranges(of: "HTTP/1.1 200 OK\r\n").count == 2, "\(text)")
             #expect(text.ranges(of: "HTTP/1.1 400 Bad Request\r\n").count == 1, "\(text)")
             #expect(text.ranges(of: "HTTP/1.1 ").count == 3, "\(text)")

@@ -1,7 +1,6 @@
 import Formats
 import Foundation
 import HTTPTypes
-import HummingbirdTesting
 import Testing
 
 @testable import HTTPGateway

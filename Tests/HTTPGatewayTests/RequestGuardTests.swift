@@ -1,6 +1,5 @@
 import ControlPlane
 import HTTPTypes
-import HummingbirdTesting
 import NIOCore
 import Testing
 
@@ -138,9 +137,9 @@ import Testing
 
     private func refused(_ bad: Case) async throws {
         let gateway = Gateway()
-        try await gateway.run(.live) { client in
+        try await gateway.run { client in
             // The second request is the smuggled one, or follows an error.
-            let text = try await rawExchange(client.client.port!, bad.bytes + Array(Self.smuggled.utf8))
+            let text = try await rawExchange(client.port, bad.bytes + Array(Self.smuggled.utf8))
             #expect(text.hasPrefix("HTTP/1.1 400 Bad Request\r\n"), "\(text.prefix(300))")
             #expect(text.ranges(of: "HTTP/1.1 ").count == 1, "\(text)")
             #expect(text.lowercased().contains("connection: close"))
@@ -150,7 +149,7 @@ import Testing
 
     @Test("Unusual but valid requests are accepted")
     func taken() async throws {
-        try await Gateway().run(.live) { client in
+        try await Gateway().run { client in
             try await client.createSum("a")
             let singleBytes = Self.score.map { "1\r\n\($0)\r\n" }.joined()
             for good in [
@@ -162,7 +161,7 @@ import Testing
                 Self.update("spaces", ["Content-Length:   40  "], Self.score),
             ] {
                 let last = "GET /healthz HTTP/1.1\r\nHost: [::1]:80\r\nConnection: close\r\n\r\n"
-                let text = try await rawExchange(client.client.port!, good.bytes + Array(last.utf8))
+                let text = try await rawExchange(client.port, good.bytes + Array(last.utf8))
                 #expect(text.ranges(of: "HTTP/1.1 200 OK\r\n").count == 2, "\(good.testDescription): \(text)")
             }
         }
@@ -170,9 +169,9 @@ import Testing
 
     @Test("A request that is answered before its body fails gets no second answer")
     func failureBehindAnswer() async throws {
-        try await Gateway().run(.live) { client in
+        try await Gateway().run { client in
             let text = try await rawExchange(
-                client.client.port!,
+                client.port,
                 "POST /v1/scores/update HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nnonsense\r\n"
                     + Self.smuggled)
             #expect(text.ranges(of: "HTTP/1.1 ").count == 1, "\(text)")

@@ -1,5 +1,4 @@
 import HTTPTypes
-import HummingbirdTesting
 import Leaderboards
 import ShardModel
 import Testing

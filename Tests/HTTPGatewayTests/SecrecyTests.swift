@@ -1,8 +1,6 @@
 import AccessSupport
 import ControlPlane
 import HTTPTypes
-import Hummingbird
-import HummingbirdTesting
 import Logging
 import LoggingSupport
 import Tenancy
@@ -23,24 +21,22 @@ import Testing
         try await access.addProject("default", settings)
         let good = try await access.addKey(1, of: "default").text
         let token = try await PlayerTokens.make(for: "ann", in: access)
-        let server = HTTPServer(
-            configuration: HTTPConfiguration(), service: FakeService(), gatekeeper: access.gatekeeper, logger: logger)
+        let gateway = Gateway(configuration: HTTPConfiguration(), access: access, logger: logger)
         var seen = ""
         for credential in [good, AccessPlace.key(2).text, good + "x", token, token + "x", "a.b.c"] {
-            let answers = try await server.testResponder { client in
+            let answers = try await gateway.run { client in
                 var text = ""
                 for path in ["/v1/leaderboards", "/v1/leaderboards/race/top"] {
-                    let answer = try await client.execute(
-                        uri: path, method: .get, headers: [.authorization: "Bearer \(credential)"])
-                    text += "\(answer.headers) " + String(buffer: answer.body)
+                    let answer = try await client.get(path, headers: [.authorization: "Bearer \(credential)"])
+                    text += "\(answer.headers) " + answer.body
                 }
-                let submit = try await client.execute(
-                    uri: "/v1/scores/update", method: .post,
+                let submit = try await client.post(
+                    "/v1/scores/update", "{}",
                     headers: [
                         .authorization: "Bearer \(credential)", .contentType: "application/json",
                         .laurelSignature: "t=1,n=the-nonce,v1=\(String(repeating: "ab", count: 32))",
-                    ], body: ByteBuffer(string: "{}"))
-                return text + "\(submit.headers) " + String(buffer: submit.body)
+                    ])
+                return text + "\(submit.headers) " + submit.body
             }
             seen += answers
         }

@@ -1,6 +1,5 @@
 import Formats
 import HTTPTypes
-import HummingbirdTesting
 import Testing
 
 @testable import HTTPGateway

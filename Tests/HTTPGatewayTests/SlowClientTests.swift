@@ -1,7 +1,6 @@
 import ControlPlane
 import Formats
 import HTTPTypes
-import HummingbirdTesting
 import NIOCore
 import NIOEmbedded
 import NIOHTTP1
@@ -10,6 +9,7 @@ import NIOTLS
 import Testing
 
 @testable import HTTPGateway
+@testable import HTTPServing
 
 /// Clients that occupy a connection without progress. The tests advance the time.
 @Suite struct SlowClientTests {
@@ -19,7 +19,7 @@ import Testing
         let channel: EmbeddedChannel
 
         init(rate: Int = 500) throws {
-            var limits = SlowClientGuard.Limits()
+            var limits = ClientLimits()
             limits.bodyBytesPerSecondMin = rate
             channel = EmbeddedChannel(handler: SlowClientGuard(limits: limits), loop: loop)
             try channel.connect(to: SocketAddress(ipAddress: "127.0.0.1", port: 1)).wait()
@@ -42,7 +42,7 @@ import Testing
                 try channel.throwIfErrorCaught()
                 return false
             } catch {
-                return (error as? Problem)?.code == .slowBody
+                return Problem(answering: error)?.code == .slowBody
             }
         }
 
@@ -186,12 +186,12 @@ import Testing
     @Test("Over a socket, a body that arrives too slowly gets an error", .timeLimit(.minutes(5)))
     func live() async throws {
         var gateway = Gateway()
-        gateway.configuration.bodyWindowSeconds = 1
-        try await gateway.run(.live) { client in
+        gateway.configuration.listener.limits.bodyWindow = .seconds(1)
+        try await gateway.run { client in
             let head =
                 "POST /v1/scores/update HTTP/1.1\r\nHost: x\r\nX-Api-Key: \(Gateway.key.text)\r\n"
                 + "Content-Type: application/json\r\nContent-Length: 1000\r\n\r\n"
-            let text = try await rawTrickle(client.client.port!, head, byte: " ", every: .milliseconds(100))
+            let text = try await rawTrickle(client.port, head, byte: " ", every: .milliseconds(100))
             #expect(text.hasPrefix("HTTP/1.1 408"), "\(text)")
             #expect(text.contains(#""code":"slow_body""#))
         }
@@ -203,14 +203,14 @@ import Testing
     func slowHeader() async throws {
         var gateway = Gateway()
         // Longer than a busy machine needs for an answer.
-        gateway.configuration.idleTimeoutSeconds = 5
-        try await gateway.run(.live) { client in
+        gateway.configuration.listener.limits.idleTimeout = .seconds(5)
+        try await gateway.run { client in
             let start = "GET /healthz HTTP/1.1\r\nHost: x\r\nX-A: "
-            let text = try await rawTrickle(client.client.port!, start, byte: "a", every: .milliseconds(50))
+            let text = try await rawTrickle(client.port, start, byte: "a", every: .milliseconds(50))
             #expect(text.isEmpty, "\(text)")
             // The same after an answered request.
             let second = try await rawTrickle(
-                client.client.port!, "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n" + start, byte: "a",
+                client.port, "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n" + start, byte: "a",
                 every: .milliseconds(50))
             #expect(second.ranges(of: "HTTP/1.1 200 OK").count == 1)
         }

@@ -2,7 +2,6 @@ import NodeCalls
 import AccessSupport
 import ControlPlane
 import HTTPTypes
-import HummingbirdTesting
 import Testing
 
 @testable import Admission
@@ -87,7 +86,7 @@ import Testing
         for (proxies, expected) in [(["127.0.0.0/8", "::1"], ["NO"]), (["10.0.0.0/8"], [])] {
             gateway.configuration.trustedProxies = TrustedProxies(try proxies.map { try AddressRange($0) })
             let access = gateway.access
-            try await gateway.run(.live) { client async throws in
+            try await gateway.run { client async throws in
                 var twice: HTTPFields = [header: "SE"]
                 twice.append(HTTPField(name: header, value: "DK"))
                 let all: [HTTPFields] = [[header: "no"], [header: "nonsense"], [:], twice]

@@ -1,7 +1,6 @@
 import AccessSupport
 import ControlPlane
 import HTTPTypes
-import HummingbirdTesting
 import Tenancy
 import Testing
 

@@ -1,6 +1,5 @@
 import ControlPlane
 import HTTPTypes
-import HummingbirdTesting
 import NIOCore
 import Testing
 
@@ -27,9 +26,9 @@ import Testing
     @Test("A client that asks for HTTP/2 in cleartext gets HTTP/1.1, and keeps its connection")
     func upgrade() async throws {
         let gateway = Gateway()
-        try await gateway.run(.live) { client in
+        try await gateway.run { client in
             try await client.createSum("a")
-            let port = client.client.port!
+            let port = client.port
             let asked = Self.post("Connection: Upgrade, HTTP2-Settings", "Upgrade: h2c", "HTTP2-Settings: AAMAAABk")
             let text = try await rawExchange(
                 port, Self.ask("h2c") + Self.next + asked + asked + Self.ask("H2C", connection: "upgrade") + Self.last)
@@ -50,9 +49,9 @@ import Testing
             ("h2c", "Upgrade\t"), ("h2c", "\"Upgrade\""), ("h2c\r\nUpgrade: h2c", "Upgrade"), ("TLS/1.0", "Upgrade"),
         ])
     func otherProtocols(protocols: String, connection: String) async throws {
-        try await Gateway().run(.live) { client in
+        try await Gateway().run { client in
             let text = try await rawExchange(
-                client.client.port!, Self.next + Self.ask(protocols, connection: connection) + Self.next)
+                client.port, Self.next + Self.ask(protocols, connection: connection) + Self.next)
             #expect(answers(text) == 2, "\(text)")
             #expect(text.lowercased().ranges(of: "connection: close").count == 1)
         }
@@ -61,8 +60,8 @@ import Testing
     @Test("Bytes after a request for HTTP/2 are checked like any other request")
     func smuggling() async throws {
         let gateway = Gateway()
-        try await gateway.run(.live) { client in
-            let port = client.client.port!
+        try await gateway.run { client in
+            let port = client.port
             let preface = try await rawExchange(port, Self.ask("h2c") + "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + Self.next)
             #expect(answers(preface) == 1, "\(preface)")
             #expect(preface.contains("HTTP/1.1 400 Bad Request\r\n"))
@@ -74,9 +73,9 @@ import Testing
 
     @Test("An HTTP/1.0 client gets no chunks and no interim answers, and the connection ends unless it asks to keep it")
     func oldClients() async throws {
-        try await Gateway().run(.live) { client in
+        try await Gateway().run { client in
             try await client.createSum("a")
-            let port = client.client.port!
+            let port = client.port
             func old(_ text: String) -> String { text.replacing("HTTP/1.1", with: "HTTP/1.0") }
             let plain = try await rawExchange(port, old(Self.next))
             #expect(answers(plain) == 1)
@@ -97,7 +96,7 @@ import Testing
 
     @Test("A client that asks before it sends a body gets permission when its turn comes")
     func expectation() async throws {
-        try await Gateway().run(.live) { client in
+        try await Gateway().run { client in
             try await client.createSum("a")
             let first = Self.post("Accept: application/x-ndjson")
                 .replacing("scores/update", with: "scores/bulk").replacing(
@@ -106,7 +105,7 @@ import Testing
                 .replacing("Content-Length: 0", with: "Content-Length: \(Self.score.utf8.count)")
             // The body comes only after the answer that asks for it.
             let text = try await rawConversation(
-                client.client.port!, first + second, awaiting: "100 Continue\r\n\r\n", Self.score)
+                client.port, first + second, awaiting: "100 Continue\r\n\r\n", Self.score)
             let parts = text.split(separator: "HTTP/1.1 100 Continue\r\n\r\n", omittingEmptySubsequences: false)
             #expect(parts.count == 2, "\(text)")
             #expect(parts.first?.hasSuffix("\r\n0\r\n\r\n") == true, "\(text)")
@@ -116,8 +115,8 @@ import Testing
 
     @Test("A complete URL as the target counts as its path")
     func wholeURLs() async throws {
-        try await Gateway().run(.live) { client in
-            let port = client.client.port!
+        try await Gateway().run { client in
+            let port = client.port
             for target in ["http://other/healthz", "HTTPS://other:8443/healthz?", "http://[::1]/healthz"] {
                 let text = try await rawExchange(port, Self.last.replacing("/readyz", with: target))
                 #expect(answers(text) == 1, "\(target): \(text)")

@@ -1,6 +1,6 @@
 import Codecs
+import HTTPSupport
 import HTTPTypes
-import HummingbirdTesting
 import NIOCore
 import Testing
 

@@ -1,6 +1,5 @@
 import Formats
 import Foundation
-import HummingbirdTesting
 import Testing
 
 @testable import HTTPGateway
@@ -26,8 +25,8 @@ import Testing
             ("GET /a HTTP/1.1\r\nHost: x\r\nnonsense", "malformed_request", "CR LF"),
         ])
     func reasons(request: String, code: String, word: String) async throws {
-        try await Gateway().run(.live) { client in
-            let text = try await rawExchange(client.client.port!, request + "\r\n\r\n")
+        try await Gateway().run { client in
+            let text = try await rawExchange(client.port, request + "\r\n\r\n")
             let parts = text.split(separator: "\r\n\r\n", maxSplits: 1)
             #expect(parts.count == 2, "\(text)")
             #expect(parts[0].hasPrefix("HTTP/1.1 400 Bad Request\r\n"))
@@ -51,7 +50,7 @@ import Testing
         let log = try AccessLog(path: path, logger: Gateway.quiet)
         gateway.configuration.accessLog = log
         let count = 60
-        try await gateway.run(.live) { client in
+        try await gateway.run { client in
             var state: UInt64 = 11
             func bytes() -> [UInt8] {
                 (0..<12).map { _ in
@@ -66,7 +65,7 @@ import Testing
                 request += bytes().flatMap { Array("%\(String($0 | 0x10, radix: 16))".utf8) }
                 request += Array("/top HTTP/1.1\r\nHost: x\r\nConnection: close\r\nUser-Agent: ".utf8) + bytes()
                 request += Array("\r\nX-Request-Id: ".utf8) + bytes() + Array("\r\nX-Api-Key: ".utf8) + bytes()
-                _ = try await rawExchange(client.client.port!, request + Array("\r\n\r\n".utf8))
+                _ = try await rawExchange(client.port, request + Array("\r\n\r\n".utf8))
             }
         }
         log.write()

@@ -1,6 +1,5 @@
 import Formats
 import HTTPTypes
-import HummingbirdTesting
 import Leaderboards
 import NIOCore
 import NodeCalls

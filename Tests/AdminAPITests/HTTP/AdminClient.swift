@@ -1,8 +1,8 @@
 import ControlPlane
 import Formats
+import HTTPServing
+import HTTPSupport
 import HTTPTypes
-import Hummingbird
-import HummingbirdTesting
 import Logging
 import LoggingSupport
 import NIOCore
@@ -10,6 +10,7 @@ import Tenancy
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 /// The admin API over an `Office`, and a client of it.
@@ -30,16 +31,19 @@ struct AdminSite {
         office = try await Office(anomalies: anomalies, cluster: cluster, regions: regions)
     }
 
-    /// Runs the story over the router, without sockets.
+    /// Runs the story against the admin listener, on a free port.
     func run<Value>(_ story: @Sendable (Client) async throws -> Value) async throws -> Value {
-        let server = makeAdminServer(
-            configuration: configuration, administration: office.administration, token: Self.token,
-            logger: log.logger)
-        return try await server.test(.router) { try await story(Client(client: $0)) }
+        try await withListener {
+            makeAdminServer(
+                configuration: configuration, administration: office.administration, token: Self.token, onRunning: $0,
+                logger: log.logger)
+        } story: {
+            try await story(Client(client: $0))
+        }
     }
 
     struct Client {
-        let client: any TestClientProtocol
+        let client: TestClient
 
         /// The operator's token goes along unless the headers say otherwise.
         func send(
@@ -49,12 +53,9 @@ struct AdminSite {
             if fields[.authorization] == nil { fields[.authorization] = "Bearer \(AdminSite.token.text)" }
             if fields[.authorization] == "none" { fields[.authorization] = nil }
             if body != nil, fields[.contentType] == nil { fields[.contentType] = "application/json" }
-            return try await client.execute(
-                uri: path.hasPrefix("/") ? path : "/admin/v1/\(path)", method: method, headers: fields,
-                body: body.map { ByteBuffer(string: $0) }
-            ) {
-                Answer(status: $0.status.code, headers: $0.headers, body: String(buffer: $0.body))
-            }
+            let response = try await client.send(
+                method, path.hasPrefix("/") ? path : "/admin/v1/\(path)", fields, body.map { ByteBuffer(string: $0) })
+            return Answer(status: response.status.code, headers: response.headers, body: String(buffer: response.body))
         }
 
         func get(_ path: String) async throws -> Answer { try await send(.get, path) }

@@ -5,6 +5,7 @@ import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 @Suite struct RefusalTests {
@@ -38,6 +39,9 @@ import Testing
         Case("no such path", .get, "/admin/v1/nothing", 404, .notFound),
         Case("the root", .get, "/", 404, .notFound),
         Case("another method", .put, "tenants", 405, .methodNotAllowed),
+        Case("a fixed segment beside a variable one", .get, "shards/rebalance", 405, .methodNotAllowed),
+        Case("a method that no route has", .options, "tenants", 404, .notFound),
+        Case("empty segments, which are ignored", .get, "tenants//none/", 404, .unknownTenant),
         Case("an impossible id", .get, "tenants/ACME", 400, .invalidPath),
         Case("an escaped slash", .get, "tenants/a%2Fb", 400, .invalidPath),
         Case("an unknown parameter", .get, "tenants?limits=1", 400, .unknownParameter),

@@ -1,0 +1,135 @@
+"""The public listener's limits and timeouts hold on the admin, dashboard and metrics listeners too."""
+
+import http.client
+import select
+import socket
+import time
+
+from ports import free_port
+from secure import SecureTest
+from stage import PATIENCE
+
+PAGES = {"http": "/docs/", "admin": "/docs/", "dashboard": "/docs/", "telemetry": "/metrics"}
+NEVER_IDLE = "http-idle-seconds=3600"
+
+
+def is_readable(client: socket.socket, within: float) -> bool:
+    return bool(select.select([client], [], [], within)[0])
+
+
+def status(client: socket.socket) -> int:
+    with http.client.HTTPResponse(client) as response:
+        response.begin()
+        response.read()
+        return response.status
+
+
+class ListenerLimits(SecureTest):
+    def start(self, *settings: str, **variables: str) -> None:
+        port = free_port()
+        super().start(*settings, f"dashboard=127.0.0.1:{port}", **variables)
+        self.ports["dashboard"] = port
+
+    def send(self, listener: str, text: str = "") -> socket.socket:
+        client = self.enterContext(socket.create_connection(("127.0.0.1", self.ports[listener]), PATIENCE))
+        client.sendall(text.encode())
+        return client
+
+    def get(self, listener: str, lines: str = "") -> socket.socket:
+        return self.send(listener, f"GET {PAGES[listener]} HTTP/1.1\r\nHost: localhost\r\n{lines}\r\n")
+
+    def post(self, listener: str, path: str, length: int, lines: str = "") -> socket.socket:
+        """Sends only the head."""
+        key = self.key if listener == "http" else self.node.secret("operator.key")
+        return self.send(listener, f"POST {path} HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer {key}\r\n"
+                                   f"Content-Type: application/json\r\nContent-Length: {length}\r\n{lines}\r\n")
+
+    def repeat_until_closed(self, client: socket.socket, text: str) -> None:
+        with self.assertRaises(ConnectionError):
+            for _ in range(PATIENCE * 10):
+                client.sendall(text.encode())
+                time.sleep(0.1)
+
+    def test_large_and_ambiguous_heads_are_refused(self) -> None:
+        self.start(NEVER_IDLE)
+        for listener in PAGES:
+            with self.subTest(listener):
+                self.assertEqual(status(self.get(listener, f"X-A: {'a' * 15_000}\r\n")), 200)
+                for lines in (f"X-A: {'a' * 17_000}\r\n", "X-A: a\r\n" * 101, "Host: other\r\n"):
+                    client = self.get(listener, lines)
+                    self.assertEqual((status(client), client.recv(1)), (400, b""))
+
+    def test_a_response_to_head_has_no_body(self) -> None:
+        self.start(NEVER_IDLE)
+        for listener in PAGES:
+            client = self.send(listener, "HEAD /nothing HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+            with self.subTest(listener), client.makefile("rb") as response:
+                self.assertRegex(response.read(), rb"(?si)^HTTP/1.1 404 .*\r\ndate: .*\r\n\r\n$")
+
+    def test_a_trickling_head_and_unread_responses_time_out(self) -> None:
+        self.start("http-idle-seconds=1")
+        for listener, path in PAGES.items():
+            with self.subTest(listener):
+                self.repeat_until_closed(self.send(listener, f"GET {path} HTTP/1.1\r\nX-A: "), "a")
+                large = path if listener == "telemetry" else "/docs/openapi.yaml"
+                self.repeat_until_closed(self.send(listener), f"GET {large} HTTP/1.1\r\nHost: localhost\r\n\r\n" * 50)
+
+    def test_a_slow_body_is_refused_while_a_steady_one_continues(self) -> None:
+        self.start(NEVER_IDLE, "http-body-rate-min=20")
+        body = b'{"name":"Steady"}'.rjust(250_000)
+        steady = self.post("admin", "/admin/v1/tenants", len(body))
+        paths = {"http": "/v1/leaderboards", "admin": "/admin/v1/tenants", "dashboard": "/sign-in", "telemetry": "/metrics"}
+        slow = {listener: self.post(listener, path, 1000) for listener, path in paths.items()}
+        deadline = time.monotonic() + PATIENCE
+        while not is_readable(slow["admin"], within=0.5):
+            self.assertLess(time.monotonic(), deadline)
+            steady.sendall(body[:400])
+            body = body[400:]
+        steady.sendall(body)
+        self.assertEqual(status(steady), 201)
+        for listener, client in slow.items():
+            with self.subTest(listener):
+                self.assertEqual((status(client), client.recv(1)), (404 if listener == "telemetry" else 408, b""))
+
+    def test_a_browser_can_finish_a_large_upload_and_read_the_refusal(self) -> None:
+        self.start(NEVER_IDLE)
+        for listener in ("admin", "dashboard"):
+            client = self.post(listener, "/p/default/leaderboards/race/import", 32 << 20)
+            client.sendall(bytes(32 << 20))
+            self.assertEqual(status(client), 413)
+
+    def test_a_handshake_has_a_deadline(self) -> None:
+        self.serve(NEVER_IDLE, "admin-tls=on", "dashboard-tls=on")
+        for client in [self.send(listener) for listener in ("http", "admin", "dashboard")]:
+            self.assertEqual(client.recv(1), b"")
+
+    def test_a_full_listener_delays_only_its_own_clients(self) -> None:
+        self.start(NEVER_IDLE, "http-connections-max=5")
+        for listener, limit in (("http", 5), ("admin", 100), ("telemetry", 64)):
+            with self.subTest(listener):
+                # A listener accepts up to four connections at once.
+                held = [self.send(listener) for _ in range(limit + 4)]
+                waiting = self.get(listener)
+                for other in sorted(PAGES.keys() - {listener}):
+                    self.assertEqual(status(self.get(other)), 200)
+                self.assertFalse(is_readable(waiting, within=0.2))
+                for client in held:
+                    client.close()
+                self.assertEqual(status(waiting), 200)
+
+    def test_a_stopping_node_closes_idle_connections_and_finishes_requests(self) -> None:
+        self.start(NEVER_IDLE, "http-body-rate-min=0", "shutdown-seconds=300")
+        idle = {listener: self.get(listener) for listener in PAGES}
+        self.assertEqual({status(client) for client in idle.values()}, {200})
+        # In the order in which the listeners stop.
+        requests = [("dashboard", "/sign-in", b"token=wrong", 403), ("admin", "/admin/v1/tenants", b'{"name":"Late"}', 201)]
+        busy = {listener: self.post(listener, path, len(body), "Expect: 100-continue\r\n") for listener, path, body, _ in requests}
+        for client in busy.values():
+            self.assertRegex(client.recv(1000), b"^HTTP/1.1 100 ")
+        self.node.process.terminate()
+        for listener, _, body, expected in requests:
+            self.assertEqual(idle[listener].recv(1), b"")
+            busy[listener].sendall(body)
+            self.assertEqual(status(busy[listener]), expected)
+        self.assertEqual(idle["telemetry"].recv(1), b"")
+        self.assertEqual(self.node.process.wait(PATIENCE), 0)

@@ -15,8 +15,7 @@ let libraries: [(repository: String, version: Version, products: [String])] = [
     ("apple/swift-argument-parser", "1.8.2", ["ArgumentParser"]),
     ("apple/swift-http-types", "1.8.0", ["HTTPTypes"]),
     ("swift-server/swift-service-lifecycle", "2.13.0", ["ServiceLifecycle", "UnixSignals"]),
-    ("swift-server/async-http-client", "1.37.0", ["AsyncHTTPClient"]),
-    ("hummingbird-project/hummingbird", "2.28.1", ["Hummingbird", "HummingbirdCore", "HummingbirdTesting"]),
+    ("hummingbird-project/hummingbird", "2.28.1", ["HummingbirdCore"]),
     ("jpsim/Yams", "6.2.2", ["Yams"]),
     ("HdrHistogram/hdrhistogram-swift", "0.2.0", ["Histogram"]),
 ]
@@ -25,7 +24,8 @@ let libraries: [(repository: String, version: Version, products: [String])] = [
 let system: [Target] = [
     headers("CExpat"), headers("CLibcrypto"), headers("CNghttp2"), headers("CPasswords"), headers("CPostgres"),
     headers("CQREncode"), headers("CRocksDB"), headers("CSQLite"), headers("CZip"), headers("CZlib"),
-    shim("CCommit"), shim("CCurl", links: "curl"), shim("CIntrinsics"), shim("CLua", links: "lua5.4", "crypto", "m"),
+    shim("CCommit"), shim("CCurl", links: "curl", "ssl", "crypto"), shim("CIntrinsics"),
+    shim("CLua", links: "lua5.4", "crypto", "m"),
     shim("CPages"), shim("CThreads", links: "z"), shim("CUring", links: "uring"),
 ]
 
@@ -50,18 +50,21 @@ let modules: [Target] = [
         "RankTrees", "ShardModel"),
     target("Sources/Core/ShardModel", "CIntrinsics", "Cryptography", "Leaderboards"),
 
-    target("Sources/Ports/AsyncIO", "NIOCore", "NIOPosix"),
+    target("Sources/Ports/AsyncIO", "Admission", "NIOCore", "NIOPosix"),
     target("Sources/Ports/ControlPlane", "Billing", "Cryptography", "Leaderboards"),
     target("Sources/Ports/EventHistories", "Events", "Formats", "Leaderboards", "ShardModel"),
     target("Sources/Ports/StoragePorts", "Formats", "Leaderboards", "ShardModel"),
     target("Sources/Ports/Telemetry", "CThreads", "Randomness"),
 
     target(
-        "Sources/Adapters/BackupStorage", "Admission", "AsyncHTTPClient", "AsyncIO", "CIntrinsics", "Cryptography",
-        "Leaderboards", "NIOCore", "NIOHTTP1", "NIOPosix", "NIOSSL", "Randomness", "ShardEngine", "ShardModel",
-        "StoragePorts"),
-    target("Sources/Adapters/ControlDatabase", "CLibcrypto", "CPasswords", "ControlPlane"),
-    target("Sources/Adapters/CurlClients", "CCurl", "ControlPlane"),
+        "Sources/Adapters/BackupStorage", "Admission", "AsyncIO", "CIntrinsics", "Cryptography", "CurlClients",
+        "Leaderboards", "NIOPosix", "Randomness", "ShardEngine", "ShardModel", "StoragePorts"),
+    target(
+        "Sources/Adapters/ControlDatabase", "Billing", "CLibcrypto", "CPasswords", "ControlPlane", "Leaderboards",
+        "SQLDatabases"),
+    target(
+        "Sources/Adapters/CurlClients", "Admission", "AsyncIO", "CCurl", "Codecs", "ControlPlane", "Formats",
+        "Leaderboards", "Logging", "Randomness", "ServiceLifecycle", "Telemetry"),
     target("Sources/Adapters/HostProcess", "CCommit", "CThreads", "Leaderboards", "Logging", "NIOCore"),
     target(
         "Sources/Adapters/Importers", "AsyncIO", "CExpat", "CZip", "Codecs", "Cryptography", "Formats", "Leaderboards",
@@ -74,25 +77,26 @@ let modules: [Target] = [
         "Leaderboards", "Logging", "NIOCore", "NIOPosix", "NIOSSL", "NIOTLS", "Randomness", "ShardModel", "StoragePorts"
     ),
     target(
-        "Sources/Adapters/OTLPExport", "Admission", "AsyncHTTPClient", "Codecs", "Formats", "Leaderboards", "Logging",
-        "NIOCore", "NIOHTTP1", "NIOSSL", "Randomness", "ServiceLifecycle", "Telemetry"),
-    target(
-        "Sources/Adapters/SQLDatabases", "Billing", "CPostgres", "CSQLite", "Codecs", "ControlPlane", "Cryptography",
+        "Sources/Adapters/SQLDatabases", "CPostgres", "CSQLite", "Codecs", "ControlPlane", "Cryptography",
         "DequeModule", "EventHistories", "Events", "Formats", "Leaderboards", "NIOCore", "Randomness", "ShardModel",
         "Telemetry"),
     target(
         "Sources/Adapters/Sockets", "AsyncIO", "CUring", "ClusterTopology", "Cryptography", "Logging", "NIOCore",
         "NIOPosix", "NIOSSL", "ServiceLifecycle"),
     target(
-        "Sources/Adapters/StripePayments", "AsyncHTTPClient", "Billing", "ControlPlane", "Cryptography", "Formats",
-        "Leaderboards", "NIOCore", "NIOHTTP1", "NIOSSL"),
+        "Sources/Adapters/StripePayments", "AsyncIO", "Billing", "ControlPlane", "Cryptography", "Formats",
+        "Leaderboards"),
 
     target(
-        "Sources/Runtime/HTTPServing", "Admission", "AsyncHTTPClient", "HummingbirdCore", "Logging", "NIOCore",
-        "NIOHTTP1", "NIOHTTPTypes", "NIOHTTPTypesHTTP1", "NIOPosix", "NIOSSL"),
+        "Sources/Runtime/AdminUseCases", "Admission", "Billing", "ClusterTopology", "ControlPlane", "Cryptography",
+        "EventHistories", "Events", "Formats", "Leaderboards", "Logging", "NameRules", "NodeCalls", "ShardModel",
+        "StoragePorts", "Tenancy", "UseCases"),
     target(
-        "Sources/Runtime/IdentityProviders", "Admission", "AsyncHTTPClient", "Cryptography", "HTTPServing",
-        "Leaderboards", "NIOCore", "NIOHTTP1", "NIOPosix", "PageParts", "Tenancy"),
+        "Sources/Runtime/HTTPServing", "Formats", "HTTPTypes", "HummingbirdCore", "Logging", "NIOCore", "NIOHTTP1",
+        "NIOHTTPTypes", "NIOHTTPTypesHTTP1", "NIOPosix", "NIOSSL", "NIOTLS", "NodeCalls", "ServiceLifecycle"),
+    target(
+        "Sources/Runtime/IdentityProviders", "Admission", "AsyncIO", "Cryptography", "Leaderboards", "PageParts",
+        "Tenancy"),
     target(
         "Sources/Runtime/Jobs", "Billing", "ControlPlane", "Cryptography", "EventHistories", "Events", "Formats",
         "Leaderboards", "Logging", "NodeCalls", "ServiceLifecycle", "ShardModel"),
@@ -111,28 +115,24 @@ let modules: [Target] = [
         "Sources/Runtime/Tenancy", "Admission", "ControlPlane", "Cryptography", "Formats", "Leaderboards", "Logging",
         "NIOCore", "NameRules", "ServiceLifecycle", "ShardModel", "Telemetry"),
     target(
-        "Sources/Runtime/UseCases", "Admission", "Billing", "ClusterTopology", "ControlPlane", "Cryptography",
-        "EventHistories", "Events", "Formats", "Leaderboards", "Logging", "NameRules", "NodeCalls", "ServiceLifecycle",
-        "ShardModel", "StoragePorts", "Tenancy"),
-    target(
-        "Sources/Runtime/Watching", "Leaderboards", "Logging", "NIOCore", "NodeCalls", "ServiceLifecycle", "ShardModel"),
+        "Sources/Runtime/UseCases", "Admission", "ControlPlane", "Cryptography", "EventHistories", "Events", "Formats",
+        "Leaderboards", "Logging", "NIOCore", "NameRules", "NodeCalls", "ServiceLifecycle", "ShardModel", "Tenancy"),
 
     target(
-        "Sources/Services/AdminAPI", "Admission", "Billing", "ClusterTopology", "Codecs", "ControlPlane",
-        "Cryptography", "Documentation", "EventHistories", "Events", "Formats", "HTTPServing", "HTTPTypes",
-        "Hummingbird", "HummingbirdCore", "Leaderboards", "Logging", "NIOCore", "NIOSSL", "NodeCalls", "PageParts",
+        "Sources/Services/AdminAPI", "AdminUseCases", "Admission", "Billing", "ClusterTopology", "Codecs",
+        "ControlPlane", "Cryptography", "Documentation", "EventHistories", "Events", "Formats", "HTTPServing",
+        "HTTPTypes", "HummingbirdCore", "Leaderboards", "Logging", "NIOCore", "NodeCalls", "PageParts",
         "ServiceLifecycle", "ShardModel", "StoragePorts", "Telemetry", "Tenancy", "UseCases"),
     target(
-        "Sources/Services/Dashboard", "Admission", "AsyncIO", "Billing", "ClusterTopology", "Codecs", "ControlPlane",
-        "Cryptography", "EventHistories", "Events", "Formats", "HTTPTypes", "HummingbirdCore", "IdentityProviders",
-        "Leaderboards", "Logging", "NIOCore", "NodeCalls", "PageParts", "ShardModel", "StoragePorts", "Telemetry",
-        "Tenancy", "UseCases"),
+        "Sources/Services/Dashboard", "AdminUseCases", "Admission", "AsyncIO", "Billing", "ClusterTopology", "Codecs",
+        "ControlPlane", "Cryptography", "EventHistories", "Events", "Formats", "HTTPServing", "HTTPTypes",
+        "HummingbirdCore", "IdentityProviders", "Leaderboards", "Logging", "NIOCore", "NodeCalls", "PageParts",
+        "ShardModel", "StoragePorts", "Telemetry", "Tenancy", "UseCases"),
     target(
         "Sources/Services/HTTPGateway", "Admission", "AsyncIO", "Codecs", "ControlPlane", "Cryptography",
-        "Documentation", "EventHistories", "Events", "Formats", "HTTPServing", "HTTPTypes", "Hummingbird",
-        "HummingbirdCore", "Leaderboards", "Logging", "NIOCore", "NIOHTTP1", "NIOHTTPTypes", "NIOHTTPTypesHTTP1",
-        "NIOPosix", "NIOSSL", "NIOTLS", "NameRules", "NodeCalls", "ServiceLifecycle", "ShardEngine", "ShardModel",
-        "Telemetry", "Tenancy", "UseCases", "Watching"),
+        "Documentation", "EventHistories", "Events", "Formats", "HTTPServing", "HTTPTypes", "HummingbirdCore",
+        "Leaderboards", "Logging", "NIOCore", "NIOHTTP1", "NIOPosix", "NIOSSL", "NameRules", "NodeCalls",
+        "ServiceLifecycle", "ShardEngine", "ShardModel", "Telemetry", "Tenancy", "UseCases"),
     target(
         "Sources/Services/NodeLink", "AsyncIO", "ClusterTopology", "Leaderboards", "Logging", "NIOCore", "NIOExtras",
         "NIOPosix", "NIOSSL", "NodeCalls", "Randomness", "RedisProtocol", "ServiceLifecycle", "ShardModel"),
@@ -144,40 +144,43 @@ let modules: [Target] = [
         "NIOExtras", "NIOPosix", "NIOSSL", "NodeCalls", "Randomness", "RedisProtocol", "ServiceLifecycle",
         "ShardEngine", "ShardModel", "Telemetry", "Tenancy"),
     target(
-        "Sources/Services/Webhooks", "Admission", "AsyncHTTPClient", "ControlPlane", "DequeModule", "EventHistories",
-        "Events", "Formats", "HTTPServing", "HeapModule", "Jobs", "Leaderboards", "Logging", "NIOCore", "NIOHTTP1",
-        "NIOPosix", "NIOSSL", "NodeCalls", "ServiceLifecycle", "ShardModel", "Telemetry"),
+        "Sources/Services/Webhooks", "Admission", "AsyncIO", "ControlPlane", "DequeModule", "EventHistories", "Events",
+        "Formats", "HeapModule", "Jobs", "Leaderboards", "Logging", "NodeCalls", "ServiceLifecycle", "ShardModel",
+        "Telemetry"),
 
     target(
         "Sources/Assembly/BackupArchives", "AsyncIO", "BackupStorage", "ControlPlane", "Cryptography", "EventHistories",
         "HostProcess", "Jobs", "Leaderboards", "Logging", "NIOPosix", "NodeCalls", "NodeRuntime", "NodeSettings",
         "ServiceLifecycle", "ShardModel", "StoragePorts"),
     target(
-        "Sources/Assembly/BackupTools", "BackupArchives", "BackupStorage", "ControlPlane", "Cryptography",
-        "EventHistories", "Events", "Leaderboards", "LocalStorage", "Logging", "NATS", "NodeCalls", "NodeRuntime",
-        "NodeSettings", "NodeStartup", "SQLDatabases", "ShardEngine", "ShardModel", "StoragePorts", "Tenancy",
-        "UseCases"),
+        "Sources/Assembly/BackupTools", "AdminUseCases", "BackupArchives", "BackupStorage", "ControlDatabase",
+        "ControlPlane", "Cryptography", "EventHistories", "Events", "Leaderboards", "LocalStorage", "Logging", "NATS",
+        "NodeCalls", "NodeRuntime", "NodeSettings", "NodeStorage", "SQLDatabases", "ShardEngine", "ShardModel",
+        "StoragePorts", "Tenancy", "UseCases"),
+    target(
+        "Sources/Assembly/Clustering", "AdminUseCases", "ClusterTopology", "ControlPlane", "Cryptography",
+        "HostProcess", "Jobs", "Leaderboards", "Logging", "NIOPosix", "NodeCalls", "NodeRuntime", "NodeSettings",
+        "ServiceLifecycle", "ShardModel", "Sockets", "Tenancy", "UseCases"),
     target(
         "Sources/Assembly/NodeSettings", "Admission", "ClusterTopology", "ControlPlane", "HTTPTypes", "HostProcess",
         "Leaderboards", "Logging", "NATS", "StoragePorts", "Yams"),
     target(
-        "Sources/Assembly/NodeStartup", "ClusterTopology", "ControlPlane", "Cryptography", "EventHistories",
-        "HostProcess", "Jobs", "Leaderboards", "LocalStorage", "Logging", "NATS", "NIOPosix", "NodeCalls",
-        "NodeRuntime", "NodeSettings", "SQLDatabases", "ServiceLifecycle", "ShardModel", "Sockets", "StoragePorts",
-        "Tenancy", "UseCases"),
+        "Sources/Assembly/NodeStorage", "AdminUseCases", "ControlDatabase", "ControlPlane", "Cryptography",
+        "EventHistories", "Leaderboards", "LocalStorage", "Logging", "NATS", "NodeCalls", "NodeRuntime", "NodeSettings",
+        "SQLDatabases", "StoragePorts", "Tenancy", "UseCases"),
 
     target(
-        "Sources/Executables/laurel", "ArgumentParser", "AsyncHTTPClient", "AsyncIO", "BackupArchives", "BackupStorage",
-        "Cryptography", "Events", "Formats", "HostProcess", "Importers", "Leaderboards", "NATS", "NIOCore", "NIOHTTP1",
-        "NIOSSL", "NodeCalls", "NodeRuntime", "NodeSettings", "RedisFrontend", "SQLDatabases", "ShardModel"),
+        "Sources/Executables/laurel", "ArgumentParser", "AsyncIO", "BackupArchives", "BackupStorage", "ControlDatabase",
+        "Cryptography", "CurlClients", "Events", "Formats", "HostProcess", "Importers", "Leaderboards", "NATS",
+        "NIOCore", "NIOSSL", "NodeCalls", "NodeRuntime", "NodeSettings", "RedisFrontend", "SQLDatabases", "ShardModel"),
     target(
-        "Sources/Executables/laureld", "AdminAPI", "Admission", "ArgumentParser", "AsyncIO", "BackupArchives",
-        "BackupStorage", "BackupTools", "Billing", "ClusterTopology", "ControlDatabase", "ControlPlane", "CurlClients",
-        "Dashboard", "EventHistories", "HTTPGateway", "HTTPServing", "HostProcess", "Hummingbird", "IdentityProviders",
-        "Importers", "Jobs", "Leaderboards", "LocalStorage", "Logging", "NATS", "NIOCore", "NIOPosix", "NodeCalls",
-        "NodeLink", "NodeRuntime", "NodeSettings", "NodeStartup", "OTLPExport", "PublicPages", "RedisFrontend",
-        "Routing", "SQLDatabases", "ServiceLifecycle", "ShardEngine", "ShardModel", "Sockets", "StoragePorts",
-        "StripePayments", "Telemetry", "Tenancy", "UnixSignals", "UseCases", "Watching", "Webhooks"),
+        "Sources/Executables/laureld", "AdminAPI", "AdminUseCases", "Admission", "ArgumentParser", "AsyncIO",
+        "BackupArchives", "BackupStorage", "BackupTools", "Billing", "ClusterTopology", "Clustering", "ControlDatabase",
+        "ControlPlane", "CurlClients", "Dashboard", "EventHistories", "HTTPGateway", "HTTPServing", "HostProcess",
+        "IdentityProviders", "Importers", "Jobs", "Leaderboards", "LocalStorage", "Logging", "NATS", "NIOCore",
+        "NIOPosix", "NodeCalls", "NodeLink", "NodeRuntime", "NodeSettings", "NodeStorage", "PublicPages",
+        "RedisFrontend", "Routing", "SQLDatabases", "ServiceLifecycle", "ShardEngine", "ShardModel", "Sockets",
+        "StoragePorts", "StripePayments", "Telemetry", "Tenancy", "UnixSignals", "UseCases", "Webhooks"),
 ]
 
 let loadTools: [Target] = [
@@ -197,6 +200,9 @@ let tests: [Target] = [
         "Tests/Fuzzing/FuzzingSupport", "CZlib", "Codecs", "Cryptography", "Formats", "HTTPTypes", "Importers",
         "NIOCore", "NIOEmbedded", "NIOHTTP1", "Tenancy"),
     target("Tests/Fuzzing/ParserProperties", "NIOCore", "RedisProtocol", "TestSupport"),
+    target(
+        "Tests/HTTPSupport", "HTTPTypes", "Logging", "NIOCore", "NIOHTTP1", "NIOHTTPTypesHTTP1", "NIOPosix",
+        "ServiceLifecycle"),
     target("Tests/Histories"),
     target("Tests/InMemoryPorts", "EventHistories", "Events", "Leaderboards", "ShardModel", "StoragePorts"),
     target("Tests/JetStreamSupport", "Logging", "NATS", "NIOCore", "NIOPosix", "TestSupport"),
@@ -211,15 +217,16 @@ let tests: [Target] = [
     target("Tests/SigningSupport", "CLibcrypto", "Cryptography"),
     target("Tests/TestSupport", "Randomness"),
     target(
-        "Tests/AdminAPITests", "AdminAPI", "Admission", "Billing", "ClusterTopology", "ControlPlane", "EventHistories",
-        "Events", "Formats", "HTTPTypes", "Hummingbird", "HummingbirdTesting", "InMemoryPorts", "Leaderboards",
-        "Logging", "LoggingSupport", "NIOCore", "NodeCalls", "PortConformance", "ShardModel", "SigningSupport",
-        "StoragePorts", "Tenancy", "TestSupport", "UseCases"),
+        "Tests/AdminAPITests", "AdminAPI", "AdminUseCases", "Admission", "Billing", "ClusterTopology", "ControlPlane",
+        "EventHistories", "Events", "Formats", "HTTPServing", "HTTPSupport", "HTTPTypes", "InMemoryPorts",
+        "Leaderboards", "Logging", "LoggingSupport", "NIOCore", "NodeCalls", "PortConformance", "ShardModel",
+        "SigningSupport", "StoragePorts", "Tenancy", "TestSupport", "UseCases"),
     target("Tests/AdmissionTests", "Admission", "TestSupport"),
     target("Tests/ArchitectureTests", "NodeSettings", "TestSupport"),
+    target("Tests/AsyncIOTests", "AsyncIO"),
     target("Tests/BackupArchivesTests", "BackupArchives"),
     target(
-        "Tests/BackupFilesTests", "BackupStorage", "InMemoryPorts", "Leaderboards", "ShardModel", "StoragePorts",
+        "Tests/BackupStorageTests", "BackupStorage", "InMemoryPorts", "Leaderboards", "ShardModel", "StoragePorts",
         "TestSupport"),
     target(
         "Tests/BillingTests", "Billing", "ControlPlane", "EventHistories", "Formats", "Jobs", "Leaderboards", "Logging",
@@ -227,39 +234,38 @@ let tests: [Target] = [
     target(
         "Tests/CheckpointStoresTests", "InMemoryPorts", "Leaderboards", "LocalStorage", "PortConformance",
         "StoragePorts", "TestSupport"),
+    target("Tests/ClusterTopologyTests", "ClusterTopology", "GossipSimulation", "Leaderboards", "TestSupport"),
+    target("Tests/CodecsTests", "Codecs", "NIOCore", "TestSupport"),
     target(
         "Tests/CommitLogsTests", "InMemoryPorts", "Leaderboards", "LocalStorage", "PortConformance", "ShardModel",
         "StoragePorts", "TestSupport"),
     target("Tests/ControlPlaneTests", "ControlPlane", "Leaderboards", "PortConformance"),
     target("Tests/CryptographyTests", "Cryptography", "SigningSupport", "TestSupport"),
+    target("Tests/CurlClientsTests", "Admission", "AsyncIO", "CurlClients", "TestSupport"),
     target("Tests/DashboardTests", "Dashboard", "Leaderboards", "PageParts", "Randomness"),
     target("Tests/DocumentationTests", "Documentation"),
     target(
-        "Tests/FeedsTests", "EventHistories", "Events", "Formats", "InMemoryPorts", "Leaderboards", "PortConformance",
-        "ShardModel"),
+        "Tests/EventHistoriesTests", "EventHistories", "Events", "Formats", "InMemoryPorts", "Leaderboards",
+        "PortConformance", "ShardModel"),
+    target("Tests/FormatsTests", "Formats", "HTTPTypes", "Leaderboards", "NIOCore", "TestSupport"),
     target("Tests/FuzzingTests", "FuzzingSupport", "TestSupport"),
-    target("Tests/GossipTests", "ClusterTopology", "GossipSimulation", "Leaderboards", "TestSupport"),
-    target("Tests/GzipTests", "Codecs", "NIOCore", "TestSupport"),
-    target("Tests/HTTP2SessionsTests", "Codecs", "NIOCore"),
-    target("Tests/HTTPConventionsTests", "Formats", "HTTPTypes", "Leaderboards", "TestSupport"),
     target(
         "Tests/HTTPGatewayTests", "AccessSupport", "Admission", "Codecs", "ControlPlane", "Cryptography",
-        "EventHistories", "Events", "Formats", "HTTPGateway", "HTTPTypes", "Hummingbird", "HummingbirdTesting",
+        "EventHistories", "Events", "Formats", "HTTPGateway", "HTTPServing", "HTTPSupport", "HTTPTypes",
         "InMemoryPorts", "Leaderboards", "Logging", "LoggingSupport", "NIOCore", "NIOEmbedded", "NIOHTTP1",
-        "NIOHTTPTypes", "NIOPosix", "NIOTLS", "NodeCalls", "ServiceLifecycle", "ShardEngine", "ShardModel",
-        "SigningSupport", "Tenancy", "TestSupport", "UseCases"),
+        "NIOHTTPTypes", "NIOPosix", "NIOTLS", "NodeCalls", "ShardEngine", "ShardModel", "SigningSupport", "Tenancy",
+        "TestSupport", "UseCases"),
     target("Tests/HistoriesTests", "Histories", "TestSupport"),
     target("Tests/HostProcessTests", "HostProcess", "TestSupport"),
-    target("Tests/JSONTests", "Formats", "NIOCore", "TestSupport"),
+    target(
+        "Tests/IdentityProvidersTests", "Admission", "AsyncIO", "CurlClients", "IdentityProviders", "NIOCore",
+        "NIOHTTP1", "NIOPosix", "NIOSSL", "Tenancy", "TestSupport"),
     target(
         "Tests/JetStreamLogTests", "AsyncIO", "JetStreamSupport", "Leaderboards", "Logging", "NATS", "NIOCore",
         "NIOPosix", "PortConformance", "ShardModel", "StoragePorts", "TestSupport"),
     target(
         "Tests/JobsTests", "EventHistories", "Events", "InMemoryPorts", "Jobs", "Leaderboards", "Logging",
         "LoggingSupport", "NodeCalls", "ShardEngine", "ShardModel"),
-    target(
-        "Tests/KeyFetchingTests", "Admission", "HTTPServing", "IdentityProviders", "NIOCore", "NIOHTTP1", "NIOPosix",
-        "NIOSSL", "Tenancy", "TestSupport"),
     target(
         "Tests/LaureldTests", "Histories", "JetStreamSupport", "LogScanning", "NATS", "PostgresSupport", "Randomness",
         "TestSupport"),
@@ -273,40 +279,34 @@ let tests: [Target] = [
         "EventHistories", "Events", "Histories", "InMemoryPorts", "Leaderboards", "Logging", "LoggingSupport",
         "NIOCore", "NIOPosix", "NodeCalls", "NodeLink", "NodeRuntime", "RedisFrontend", "RedisProtocol", "Routing",
         "ServiceLifecycle", "ShardEngine", "ShardModel", "Sockets", "StoragePorts", "TestSupport"),
-    target("Tests/ObjectStorageTests", "BackupStorage", "Leaderboards", "NIOHTTP1", "StoragePorts", "TestSupport"),
     target("Tests/PagePartsTests", "Leaderboards", "PageParts"),
-    target("Tests/PlacementTests", "ClusterTopology", "Leaderboards", "TestSupport"),
     target("Tests/PublicPagesTests", "PublicPages", "TestSupport"),
-    target("Tests/RESPTests", "NIOCore", "ParserProperties", "RedisProtocol", "TestSupport"),
     target("Tests/RandomnessTests", "Randomness"),
     target("Tests/RankTreesTests", "RankTrees", "TestSupport"),
     target(
         "Tests/RedisFrontendTests", "AccessSupport", "AsyncIO", "ControlPlane", "Leaderboards", "Logging", "NIOCore",
         "NIOEmbedded", "NodeCalls", "NodeRuntime", "Randomness", "RedisFrontend", "RedisProtocol", "ShardEngine",
         "ShardModel", "Tenancy", "TestSupport"),
-    target("Tests/RegionsTests", "ClusterTopology", "Leaderboards", "TestSupport"),
+    target("Tests/RedisProtocolTests", "NIOCore", "ParserProperties", "RedisProtocol", "TestSupport"),
     target(
-        "Tests/SQLDatabasesTests", "Billing", "ControlDatabase", "ControlPlane", "Cryptography", "EventHistories",
-        "Events", "Formats", "Leaderboards", "PortConformance", "PostgresSupport", "Randomness", "SQLDatabases",
-        "ShardModel", "TestSupport", "UseCases"),
-    target("Tests/ScriptingTests", "NIOCore", "RedisProtocol"),
+        "Tests/SQLDatabasesTests", "AdminUseCases", "Billing", "ControlDatabase", "ControlPlane", "Cryptography",
+        "EventHistories", "Events", "Formats", "Leaderboards", "PortConformance", "PostgresSupport", "Randomness",
+        "SQLDatabases", "ShardModel", "TestSupport", "UseCases"),
     target(
         "Tests/ShardEngineTests", "Leaderboards", "NameRules", "Randomness", "RankTrees", "ShardEngine", "ShardModel",
         "TestSupport"),
+    target(
+        "Tests/SocketsTests", "AsyncIO", "ClusterTopology", "Leaderboards", "Logging", "NIOCore", "NIOPosix", "Sockets",
+        "TestSupport"),
     target("Tests/StuckThreadsTests", "HostProcess"),
-    target("Tests/TaskGroupsTests", "AsyncIO"),
-    target("Tests/TelemetryTests", "OTLPExport", "Telemetry"),
+    target("Tests/TelemetryTests", "CurlClients", "Telemetry"),
     target(
         "Tests/TenancyTests", "AccessSupport", "Admission", "ControlPlane", "Cryptography", "Leaderboards", "Logging",
         "LoggingSupport", "PortConformance", "ShardModel", "SigningSupport", "Tenancy"),
+    target("Tests/WatchingTests", "Leaderboards", "Logging", "NIOCore", "NodeCalls", "ShardModel", "UseCases"),
     target(
-        "Tests/UDPGossipTests", "ClusterTopology", "Leaderboards", "Logging", "NIOCore", "NIOPosix", "Sockets",
-        "TestSupport"),
-    target("Tests/UringSocketsTests", "AsyncIO", "Logging", "NIOCore", "NIOPosix", "Sockets", "TestSupport"),
-    target("Tests/WatchingTests", "Leaderboards", "Logging", "NIOCore", "NodeCalls", "ShardModel", "Watching"),
-    target(
-        "Tests/WebhooksTests", "Admission", "ControlPlane", "EventHistories", "Events", "Formats", "InMemoryPorts",
-        "Leaderboards", "Logging", "NIOCore", "NodeCalls", "ShardModel", "TestSupport", "Webhooks"),
+        "Tests/WebhooksTests", "Admission", "AsyncIO", "ControlPlane", "CurlClients", "EventHistories", "Events",
+        "Formats", "InMemoryPorts", "Leaderboards", "Logging", "NodeCalls", "ShardModel", "TestSupport", "Webhooks"),
 ]
 
 /// Files in a target's folder that aren't its sources.
@@ -324,7 +324,10 @@ let excluded: [String: [String]] = [
 
 /// Modules that aren't optimised, which saves four fifths of their build time (docs/decisions/0051). Work for each
 /// score, row or byte belongs elsewhere.
-let cold: Set<String> = ["AdminAPI", "Dashboard", "IdentityProviders", "NodeSettings", "StripePayments", "laurel"]
+let cold: Set<String> = [
+    "AdminAPI", "AdminUseCases", "Billing", "ControlDatabase", "Dashboard", "IdentityProviders", "NodeSettings",
+    "NodeStorage", "StripePayments", "laurel", "laurel-load", "laureld",
+]
 
 /// Modules that own raw memory: every unsafe expression is marked as such.
 let rawMemory: Set<String> = [
@@ -383,6 +386,7 @@ for target in modules + loadTools + tests {
 
 let others: [Target] = [
     .target(name: "LaurelClient", path: "sdks/swift/Sources/LaurelClient", swiftSettings: strict),
+    .target(name: "Programs", dependencies: ["laurel", "laureld"], path: "deploy/Programs"),
     .target(name: "CEpoll", path: "loadtest/CEpoll"),
     .plugin(name: "EmbedManual", capability: .buildTool(), path: "docs", sources: ["site/EmbedManual.swift"]),
 ]
@@ -406,7 +410,7 @@ let package = Package(
 
 // No test runs the benchmarks, and the SDK's tests build its package. So `make test` leaves both to `make check`.
 if Context.environment["LAUREL_BENCHMARKS"] == "0" {
-    let unused = ["laurel-bench", "laurel-gossip", "laurel-bare-handler", "LaurelClient"]
+    let unused = ["laurel-bench", "laurel-gossip", "laurel-bare-handler", "LaurelClient", "Programs"]
     package.targets.removeAll { unused.contains($0.name) }
     package.products.removeAll { unused.contains($0.name) }
 }

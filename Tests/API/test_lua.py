@@ -1,4 +1,4 @@
-"""The language of scripts and its libraries, compared byte for byte with a real Redis. ScriptingTests covers each limit."""
+"""The language of scripts and its libraries, compared byte for byte with a real Redis. RedisProtocolTests covers each limit."""
 
 import random
 import socket

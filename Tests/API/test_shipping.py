@@ -27,7 +27,7 @@ def header(file: Path) -> Document:
 
 
 def stored_kinds(source: str) -> dict[str, int]:
-    text = next(REPOSITORY.glob(f"Sources/*/*/{source}")).read_text().partition("enum Kind")[2].partition("\n    }")[0]
+    text = next(REPOSITORY.glob(f"Sources/**/{source}")).read_text().partition("enum Kind")[2].partition("\n    }")[0]
     return {name: int(number) for name, number in re.findall(r"case (\w+) = (\d+)", text)}
 
 

@@ -43,8 +43,8 @@ struct ArchitecturePageTests {
     @Test(
         "New code may go where the page says",
         arguments: [
-            ("Sources/Runtime/Jobs", "import ControlPlane\nimport Feeds\nimport Leaderboards"),
-            ("Sources/Services/Dashboard/Pages", "import ControlPlane\nimport Feeds\nimport NodeCalls"),
+            ("Sources/Runtime/Jobs", "import ControlPlane\nimport EventHistories\nimport Leaderboards"),
+            ("Sources/Services/Dashboard/Pages", "import ControlPlane\nimport EventHistories\nimport NodeCalls"),
             ("Sources/Core/Leaderboards/Windows", ""),
         ])
     func newCode(folder: String, imports: String) {

@@ -5,7 +5,8 @@ import Testing
 enum ParsedNumbers {
     private static let folders = [
         "Services/HTTPGateway", "Services/AdminAPI", "Services/Dashboard", "Services/PublicPages", "Services/Webhooks",
-        "Core/Formats/HTTP", "Core/PageParts", "Core/Formats/ScoreRows", "Adapters/Importers/Files", "Ports/EventHistories",
+        "Core/Formats/HTTP", "Core/PageParts", "Core/Formats/ScoreRows", "Adapters/Importers/Files",
+        "Ports/EventHistories", "Runtime/HTTPServing",
     ]
     /// Numbers that may have any size, because nothing calculates with them before they are clamped.
     private static let exceptions = ["integer(.fromRank, in:", "integer(.seed, in:", "value(of: .contentLength)"]

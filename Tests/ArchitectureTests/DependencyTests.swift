@@ -16,11 +16,10 @@ enum Dependencies {
     }
 
     static func targets(in manifest: String) -> [(name: String, folder: String, dependencies: [String])] {
-        manifest.split(separator: /\.(?:target|testTarget|executableTarget|systemLibrary)\(/).compactMap { text in
-            guard let name = text.prefixMatch(of: /\s*name: "([^"]+)"/)?.1 else { return nil }
-            let folder = text.firstMatch(of: /path: "([^"]+)"/)?.1 ?? "Tests/\(name)"
-            let list = text.firstMatch(of: /dependencies:\s*\[([^\]]*)\]/)?.1 ?? ""
-            return (String(name), String(folder), list.matches(of: /"([^"]+)"/).map { String($0.1) })
+        manifest.matches(of: /(target|headers|shim)\(\s*("[^)]*)\)/).map { call in
+            let words = call.2.matches(of: /"([^"]+)"/).map { String($0.1) }
+            guard call.1 == "target" else { return (words[0], "Sources/System/" + words[0], []) }
+            return (String(words[0].split(separator: "/").last!), words[0], Array(words.dropFirst()))
         }
     }
 }
@@ -36,10 +35,10 @@ struct DependencyTests {
     @Test("Canary: an import that isn't declared, and a dependency that isn't imported, are found")
     func canary() {
         func problems(declaring list: String, _ source: String) -> [String] {
-            let manifest = #".target(name: "Trees", path: "A"), .testTarget(name: "Tests", dependencies: [\#(list)])"#
+            let manifest = #"target("A/Trees"), target("Tests/Tests", \#(list))"#
             return Dependencies.problems(in: Repository(["Package.swift": manifest, "Tests/Tests/A.swift": source]))
         }
-        #expect(problems(declaring: #""Trees", logging"#, "import Logging\nimport Trees") == [])
+        #expect(problems(declaring: #""Trees", "Logging""#, "import Logging\nimport Trees") == [])
         #expect(problems(declaring: "", "import Trees") == ["Tests imports Trees without declaring it"])
         #expect(problems(declaring: #""Trees""#, "") == ["Tests declares Trees without importing it"])
     }

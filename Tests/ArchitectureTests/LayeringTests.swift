@@ -10,25 +10,22 @@ enum Layering {
         ("Adapters", ["System", "Core", "Ports"]),
         ("Runtime", ["Core", "Ports", "Runtime"]),
         ("Services", ["Core", "Ports", "Runtime"]),
-        ("Executables", ["Core", "Ports", "Adapters", "Runtime", "Services"]),
+        ("Assembly", ["Core", "Ports", "Adapters", "Runtime", "Assembly"]),
+        ("Executables", ["Core", "Ports", "Adapters", "Runtime", "Services", "Assembly"]),
     ]
     /// C code without input and output, which the core may use.
     static let pureSystemModules: Set<String> = [
         "CIntrinsics", "CZlib", "CPages", "CLibcrypto", "CLua", "CNghttp2", "CQREncode",
     ]
     /// Adapters that others are made of: clients of servers that serve more than one port.
-    static let sharedAdapters: Set<String> = ["NATSClient"]
-    /// Libraries beside the executables, for programs and tests that need a part of one.
-    static let executableLibraries: Set<String> = [
-        "BackupArchives", "BackupTools", "Clustering", "LaureldSettings", "NodeStorage",
-    ]
+    static let sharedAdapters: Set<String> = ["CurlClients", "SQLDatabases"]
 
     /// What a node is made of. Services reach it through the protocols of NodeCalls.
-    static let engines: Set<String> = ["NodeRuntime", "Routing", "RegionalServices"]
+    static let engines: Set<String> = ["NodeRuntime", "Routing"]
 
     /// The modules that run, restore or forward to a shard. All others import only `ShardModel`.
     static let shardEngineUsers = engines.union([
-        "BackupFiles", "BackupTools", "HTTPGateway", "NodeCalls", "RedisFrontend", "laureld",
+        "BackupStorage", "BackupTools", "HTTPGateway", "NodeCalls", "RedisFrontend", "laureld",
     ])
 
     static func problems(in repository: Repository) -> [String] {
@@ -52,8 +49,7 @@ enum Layering {
                 }
                 let isPure = layer.name == "Core" && pureSystemModules.contains(module)
                 let isShared = layer.name == "Adapters" && sharedAdapters.contains(module)
-                let isLibrary = layer.name == "Executables" && executableLibraries.contains(module)
-                if !layer.mayImport.contains(imported), !isPure, !isShared, !isLibrary {
+                if !layer.mayImport.contains(imported), !isPure, !isShared {
                     problems.append("\(path): \(layer.name) must not import \(module) of \(imported)")
                 }
                 if module == "ShardEngine", !shardEngineUsers.contains(parts[2]) {
@@ -93,23 +89,12 @@ enum Layering {
 enum TargetFolders {
     static func problems(in repository: Repository) -> [String] {
         guard let manifest = repository.texts["Package.swift"] else { return ["Package.swift is missing"] }
-        var folders: Set<String> = []
-        var problems: [String] = []
-        var name: Substring?
-        for match in manifest.matches(of: /(?:arget|Library)\(\s*name:\s*"([^"]+)"|path:\s*"(Sources\/[^"]*)"/) {
-            if let target = match.1 { name = target }
-            guard let folder = match.2 else { continue }
-            folders.insert(String(folder))
-            if folder.split(separator: "/").last != name {
-                problems.append("Package.swift: target \(name ?? "?") lies in \(folder)")
-            }
-        }
+        let folders = Set(Dependencies.targets(in: manifest).map(\.folder).filter { $0.hasPrefix("Sources/") })
         let modules = repository.paths.filter { path in
             path.hasPrefix("Sources/") && path.count { $0 == "/" } == 2 && !path.hasSuffix(".md")
         }
-        problems += modules.subtracting(folders).sorted().map { "\($0): is no target of Package.swift" }
-        problems += folders.subtracting(modules).sorted().map { "Package.swift: there is no folder \($0)" }
-        return problems
+        return modules.subtracting(folders).sorted().map { "\($0): isn't a target of Package.swift" }
+            + folders.subtracting(modules).sorted().map { "Package.swift: there is no folder \($0)" }
     }
 }
 
@@ -144,11 +129,12 @@ struct LayeringTests {
             ("Runtime/Node", "import FileLog"), ("Services/Gateway", "import struct FileLog.Options"),
             ("Services/Gateway", "import OtherGateway"), ("Core/Trees", "import CDisk"),
             ("Executables/server", "import CDisk"), ("Cellar/Trees", "import Swift"),
+            ("Runtime/Node", "import Startup"), ("Assembly/Startup", "import server"),
         ])
     func importCanary(module: String, line: String) {
         let everything = [
             "System/CDisk", "Core/Trees", "Ports/Logs", "Ports/Stores", "Adapters/FileLog", "Adapters/OtherLog",
-            "Runtime/Node", "Services/Gateway", "Services/OtherGateway", "Executables/server",
+            "Runtime/Node", "Services/Gateway", "Services/OtherGateway", "Assembly/Startup", "Executables/server",
         ]
         var files = Dictionary(uniqueKeysWithValues: everything.map { ("Sources/\($0)/A.swift", "import Swift\n") })
         #expect(Layering.problems(in: Repository(files)) == [])
@@ -166,7 +152,9 @@ struct LayeringTests {
 
     @Test("Canary: a port that imports the shard's engine is found")
     func shardEngineCanary() {
-        let files = ["Sources/Core/ShardEngine/A.swift": "", "Sources/Ports/EventHistories/A.swift": "import ShardEngine"]
+        let files = [
+            "Sources/Core/ShardEngine/A.swift": "", "Sources/Ports/EventHistories/A.swift": "import ShardEngine",
+        ]
         #expect(Layering.problems(in: Repository(files)).count == 1)
     }
 
@@ -177,15 +165,15 @@ struct LayeringTests {
         #expect(problems.count == 3)
     }
 
-    @Test("Canary: a folder that is no target, and a target in another's folder, are found")
+    @Test("Canary: a folder without a target, and a target without a folder, are found")
     func targetCanary() {
         func problems(_ manifest: String) -> [String] {
             TargetFolders.problems(in: Repository(["Package.swift": manifest, "Sources/Core/Trees/A.swift": ""]))
         }
-        #expect(problems(#".target(name: "Trees", dependencies: ["A", b], path: "Sources/Core/Trees")"#) == [])
+        #expect(problems(#"target("Sources/Core/Trees", "A")"#) == [])
         #expect(problems("").count == 1)
-        #expect(problems(#".target(name: "Bushes", dependencies: ["A"], path: "Sources/Core/Trees")"#).count == 1)
-        #expect(problems(#".target(name: "Trees", path: "Sources/Core/Trees"), (path: "Sources/A/Trees")"#).count == 1)
+        #expect(problems(#"target("Sources/Core/Bushes", "A")"#).count == 2)
+        #expect(problems(#"target("Sources/Core/Trees"), shim("CDisk", links: "disk")"#).count == 1)
     }
 
     @Test("Canary: a type of its module's name is found")

@@ -13,7 +13,7 @@ struct MakefileTests {
     func phony() throws {
         let text = try #require(Repository.here.texts["Makefile"])
         #expect(Self.unguarded(in: text).isEmpty)
-        #expect(text.contains("cluster: ##"))
+        #expect(text.contains("cluster: programs ##"))
     }
 
     @Test("Canary: one that is not declared is found")

@@ -35,6 +35,18 @@ struct ScriptTests {
         #expect(text.split(separator: "\n").count { $0 == "building" } == 1, "\(text)")
     }
 
+    @Test("A first build reports how many modules are built, and keeps its exit code")
+    func progress() throws {
+        defer { try? FileManager.default.removeItem(atPath: directory) }
+        let script = """
+            mkdir Modules && touch Modules/RankTrees.swiftmodule Modules/NIOCore.swiftmodule
+            PROGRESS_SECONDS=1 "$0" . bash -c 'until grep -q "are built" log; do sleep 0.1; done; exit 3' 2>log
+            echo "status $?" && cat log
+            """
+        let (_, text) = try run("retry", "/bin/bash", "-c", script, Repository.root.path() + ".ci/progress")
+        #expect(text.hasPrefix("status 3") && text.contains("min: 1 of Laurel's"), "\(text)")
+    }
+
     @Test("A stripped program keeps the names of its functions, and names the file with its debug information")
     func strip() throws {
         defer { try? FileManager.default.removeItem(atPath: directory) }

@@ -1,6 +1,6 @@
 import Admission
+import AsyncIO
 import Dispatch
-import OutgoingHTTP
 import Synchronization
 import Testing
 

@@ -1,5 +1,5 @@
+import AsyncIO
 import CurlClients
-import OutgoingHTTP
 import TestSupport
 import Testing
 

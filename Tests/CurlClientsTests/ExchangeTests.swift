@@ -1,5 +1,5 @@
+import AsyncIO
 import CurlClients
-import OutgoingHTTP
 import Testing
 
 @Suite("Outgoing requests and their responses", .timeLimit(.minutes(20)))

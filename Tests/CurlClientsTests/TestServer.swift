@@ -1,6 +1,6 @@
 import Admission
+import AsyncIO
 import CurlClients
-import OutgoingHTTP
 import TestSupport
 import Testing
 

@@ -13,7 +13,7 @@ from pathlib import Path
 from suites import ROOT, SOURCE_LOCATION, Suite
 
 # These test what reaches a disk. The others keep their files in memory, so that no suite waits for another's fsync.
-ON_DISK = re.compile("CommitLogs|CheckpointStores|BackupFiles|Torture|PowerCut|FullDisk|DamagedFiles|Golden|Quickstart|StartUp|Container")
+ON_DISK = re.compile("CommitLogs|CheckpointStores|BackupStorage|Torture|PowerCut|FullDisk|DamagedFiles|Golden|Quickstart|StartUp|Container")
 MEMORY = "/dev/shm"
 MEMORY_BYTES_MIN = 8 << 30
 

@@ -2,6 +2,7 @@ import ControlPlane
 import Leaderboards
 import Testing
 
+@testable import ControlDatabase
 @testable import SQLDatabases
 
 struct AuditStoreTests {

@@ -3,6 +3,7 @@ import PortConformance
 import PostgresSupport
 import Testing
 
+@testable import ControlDatabase
 @testable import SQLDatabases
 
 struct ConformanceTests {

@@ -5,6 +5,7 @@ import PortConformance
 import TestSupport
 import Testing
 
+@testable import ControlDatabase
 @testable import SQLDatabases
 
 struct DumpTests {

@@ -5,6 +5,7 @@ import PortConformance
 import TestSupport
 import Testing
 
+@testable import ControlDatabase
 @testable import SQLDatabases
 
 /// Databases of older versions of Laurel, one for each version of the schema, as text that both engines load.

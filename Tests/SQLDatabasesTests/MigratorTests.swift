@@ -2,6 +2,7 @@ import ControlPlane
 import Foundation
 import Testing
 
+@testable import ControlDatabase
 @testable import SQLDatabases
 
 @Suite(.timeLimit(.minutes(20)))

@@ -2,6 +2,7 @@ import ControlPlane
 import PostgresSupport
 import Testing
 
+@testable import ControlDatabase
 @testable import SQLDatabases
 
 /// Authentication and encryption.

@@ -4,6 +4,7 @@ import Leaderboards
 import PostgresSupport
 import Testing
 
+@testable import ControlDatabase
 @testable import SQLDatabases
 
 /// Uses its own server, which it kills.

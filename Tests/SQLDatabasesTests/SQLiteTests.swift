@@ -3,6 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
+@testable import ControlDatabase
 @testable import SQLDatabases
 
 struct SQLiteTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import OTLPExport
+@testable import CurlClients
 @testable import Telemetry
 
 struct SignalTests {

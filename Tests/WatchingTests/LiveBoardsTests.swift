@@ -6,7 +6,7 @@ import ShardModel
 import Synchronization
 import Testing
 
-@testable import Watching
+@testable import UseCases
 
 /// A ranking that a test changes.
 private final class Ranking: Sendable {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Watching
+@testable import UseCases
 
 struct LookPaceTests {
     @Test(

@@ -1,10 +1,10 @@
 import Admission
+import AsyncIO
 import CurlClients
 import EventHistories
 import Foundation
 import Leaderboards
 import NodeCalls
-import OutgoingHTTP
 import Synchronization
 import TestSupport
 import Testing

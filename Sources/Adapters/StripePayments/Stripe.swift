@@ -1,8 +1,8 @@
+package import AsyncIO
 package import Billing
 package import ControlPlane
 import Formats
 package import Leaderboards
-package import OutgoingHTTP
 
 /// Collects payments with Stripe Billing, Checkout and the customer portal.
 package struct Stripe: PaymentProvider {

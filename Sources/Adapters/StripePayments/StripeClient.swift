@@ -1,6 +1,6 @@
+import AsyncIO
 import ControlPlane
 import Foundation
-import OutgoingHTTP
 
 /// Sends requests to Stripe's API and turns their failures into `PaymentError`.
 struct StripeClient: Sendable {

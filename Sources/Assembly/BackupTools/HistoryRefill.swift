@@ -1,5 +1,6 @@
 import BackupArchives
 import BackupStorage
+import ControlDatabase
 import ControlPlane
 import Cryptography
 import EventHistories
@@ -10,7 +11,7 @@ import Logging
 import NodeCalls
 import NodeRuntime
 package import NodeSettings
-import NodeStartup
+import NodeStorage
 import SQLDatabases
 import ShardEngine
 import ShardModel

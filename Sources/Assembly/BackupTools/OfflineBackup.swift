@@ -1,10 +1,11 @@
 package import BackupStorage
+import ControlDatabase
 import Foundation
 import Leaderboards
 import LocalStorage
 import NodeCalls
 package import NodeSettings
-package import NodeStartup
+package import NodeStorage
 import SQLDatabases
 
 /// Backs up the data directory of a standalone node that isn't running.

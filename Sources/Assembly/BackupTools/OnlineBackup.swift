@@ -1,12 +1,14 @@
+package import AdminUseCases
 package import BackupStorage
+package import ControlDatabase
 import Foundation
 import Leaderboards
 import NodeCalls
 package import NodeRuntime
-package import SQLDatabases
+import SQLDatabases
 import ShardModel
 import StoragePorts
-package import UseCases
+import UseCases
 
 // Adapters that let the admin API stream a backup from a running node.
 

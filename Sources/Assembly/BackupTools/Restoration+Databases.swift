@@ -1,9 +1,10 @@
 import BackupStorage
+import ControlDatabase
 import ControlPlane
 import EventHistories
 import Leaderboards
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import SQLDatabases
 import ShardEngine
 import ShardModel

@@ -8,7 +8,7 @@ import Logging
 import NATS
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import SQLDatabases
 import ShardEngine
 import ShardModel

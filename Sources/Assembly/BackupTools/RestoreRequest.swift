@@ -3,7 +3,7 @@ import BackupStorage
 package import Leaderboards
 import NodeRuntime
 package import NodeSettings
-import NodeStartup
+import NodeStorage
 import ShardModel
 
 /// What `laureld restore` or the setting `restore-from` asks for.

@@ -1,5 +1,6 @@
 import BackupArchives
 import BackupStorage
+import ControlDatabase
 import ControlPlane
 import Foundation
 import Leaderboards
@@ -7,7 +8,7 @@ import Logging
 import NATS
 import NodeCalls
 package import NodeSettings
-import NodeStartup
+import NodeStorage
 import SQLDatabases
 
 /// Carries out `restore-from` before a node opens its data directory.

@@ -1,3 +1,4 @@
+import ControlDatabase
 import ControlPlane
 import Foundation
 import Jobs
@@ -8,7 +9,7 @@ import PublicPages
 import SQLDatabases
 import ServiceLifecycle
 import Tenancy
-import Watching
+import UseCases
 
 extension OpenNode {
     /// Nil unless the settings want one.

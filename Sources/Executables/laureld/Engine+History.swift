@@ -1,8 +1,8 @@
 import BackupTools
+import Clustering
 import LocalStorage
 import NATS
 import NodeRuntime
-import NodeStartup
 import SQLDatabases
 import StoragePorts
 

@@ -1,12 +1,14 @@
 import BackupArchives
 import BackupStorage
 import BackupTools
+import Clustering
+import ControlDatabase
 import Glibc
 import LocalStorage
 import NATS
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import SQLDatabases
 import StoragePorts
 

@@ -1,13 +1,15 @@
 import ArgumentParser
 import BackupStorage
 import BackupTools
+import Clustering
+import ControlDatabase
 import HostProcess
 import LocalStorage
 import NIOPosix
 import NodeCalls
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import RedisFrontend
 import SQLDatabases
 import ServiceLifecycle

@@ -1,10 +1,10 @@
 import Admission
+import Clustering
 import ControlPlane
 import Leaderboards
 import Logging
 import NodeCalls
 import NodeSettings
-import NodeStartup
 import ShardModel
 import Tenancy
 

@@ -1,11 +1,12 @@
 import Billing
+import ControlDatabase
 import ControlPlane
 import Foundation
 import HTTPGateway
 import Leaderboards
 import Logging
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import SQLDatabases
 import Tenancy
 import UseCases

@@ -6,7 +6,7 @@ import Logging
 import NATS
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import SQLDatabases
 import Tenancy
 

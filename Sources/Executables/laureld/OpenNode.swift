@@ -21,7 +21,7 @@ import SQLDatabases
 import ServiceLifecycle
 import Sockets
 import Tenancy
-import Watching
+import UseCases
 
 /// The open parts of a node, and the services that run them.
 struct OpenNode {

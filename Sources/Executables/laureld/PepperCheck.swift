@@ -1,7 +1,8 @@
+import ControlDatabase
 import ControlPlane
 import Leaderboards
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import SQLDatabases
 import Tenancy
 

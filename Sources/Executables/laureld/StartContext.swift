@@ -1,6 +1,6 @@
 import Logging
 import NodeSettings
-import NodeStartup
+import NodeStorage
 
 /// What every part of a node needs when it is opened.
 struct StartContext: Sendable {

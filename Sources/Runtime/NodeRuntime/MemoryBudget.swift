@@ -15,9 +15,10 @@ extension Housekeeping {
         guard used > budget else { return used }
         // A little more than necessary, or the next second would need the same again.
         var excess = used - budget + budget / 16
+        let wanted = Double(excess)
         for (shard, size) in zip(shards, sizes) {
-            excess -= await shard.evict(
-                byteCount: Int(Double(used - budget + budget / 16) * Double(size) / Double(used)) + 1)
+            let share: Double = wanted * Double(size) / Double(used)
+            excess -= await shard.evict(byteCount: Int(share) + 1)
         }
         if excess > budget / 16 {
             for shard in await shardsWorthStoring() where excess > 0 && !Task.isCancelled {

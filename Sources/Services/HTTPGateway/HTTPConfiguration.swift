@@ -4,7 +4,6 @@ package import HTTPServing
 package import HTTPTypes
 package import NodeCalls
 package import UseCases
-package import Watching
 
 /// How the gateway listens, and its limits. The nodes of a cluster may differ in all of it.
 package struct HTTPConfiguration: Sendable {

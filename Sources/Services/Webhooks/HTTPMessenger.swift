@@ -1,9 +1,9 @@
 import Admission
+import AsyncIO
 import EventHistories
 import Formats
 import Leaderboards
 import NodeCalls
-import OutgoingHTTP
 
 /// Sends messages over HTTP, to addresses that the rules allow.
 struct HTTPMessenger: Messenger {

@@ -1,4 +1,5 @@
 package import Admission
+package import AsyncIO
 package import ControlPlane
 package import EventHistories
 import Formats
@@ -6,7 +7,6 @@ import Jobs
 import Leaderboards
 package import Logging
 package import NodeCalls
-package import OutgoingHTTP
 import ServiceLifecycle
 import Synchronization
 package import Telemetry

@@ -10,6 +10,7 @@ import Synchronization
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 /// Every route with every kind of caller.

@@ -3,6 +3,7 @@ import HTTPTypes
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 @Suite struct BackupTests {

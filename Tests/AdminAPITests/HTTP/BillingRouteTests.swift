@@ -6,6 +6,7 @@ import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 @Suite struct BillingRouteTests {

@@ -11,6 +11,7 @@ import Synchronization
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 /// Nodes and shards, over HTTP.

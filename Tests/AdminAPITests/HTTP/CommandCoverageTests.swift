@@ -3,6 +3,7 @@ import HTTPTypes
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 /// The requests that the command `laurel` can send, read out of its source, since an executable can't be imported

@@ -7,6 +7,7 @@ import Synchronization
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 /// The consumers of a cluster's log, over HTTP.

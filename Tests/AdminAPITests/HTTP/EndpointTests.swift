@@ -9,6 +9,7 @@ import ShardModel
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 @Suite struct EndpointTests {

@@ -6,6 +6,7 @@ import ShardModel
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 @Suite struct FeedTests {

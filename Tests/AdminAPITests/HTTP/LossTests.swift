@@ -10,6 +10,7 @@ import Synchronization
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 /// Releasing shards without the lost end of their logs, over HTTP.

@@ -7,6 +7,7 @@ import NodeCalls
 import ShardModel
 import Testing
 
+@testable import AdminUseCases
 @testable import UseCases
 
 @Suite struct ProjectFeedTests {

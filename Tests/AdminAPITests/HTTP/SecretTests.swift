@@ -5,6 +5,7 @@ import LoggingSupport
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 /// Secrets must not leak into answers: they would end up in logs, tickets and screenshots.

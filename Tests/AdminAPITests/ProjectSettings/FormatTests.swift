@@ -2,6 +2,7 @@ import Admission
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 @Suite struct FormatTests {

@@ -6,6 +6,7 @@ import SigningSupport
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 @Suite struct SettingsTests {

@@ -15,6 +15,7 @@ import Tenancy
 import TestSupport
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 /// An administration over a database in memory, with a clock that only tests move and seeded randomness.

@@ -4,6 +4,7 @@ import Leaderboards
 import Testing
 
 @testable import AdminAPI
+@testable import AdminUseCases
 @testable import UseCases
 
 @Suite struct MemberTests {

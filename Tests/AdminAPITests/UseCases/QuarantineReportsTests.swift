@@ -1,4 +1,5 @@
 import AdminAPI
+import AdminUseCases
 import ControlPlane
 import Leaderboards
 import PortConformance

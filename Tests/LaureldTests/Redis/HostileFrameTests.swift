@@ -3,7 +3,7 @@ import Testing
 import TestSupport
 
 extension RealProcess {
-    /// Frames that announce or hold too much, over a real socket; what is a frame at all is `RESPTests`' matter.
+    /// Frames that announce or hold too much, over a real socket; what is a frame at all is `RedisProtocolTests`' matter.
     @Suite("Hostile Redis frames")
     final class HostileFrameTests {
         private struct Case {

@@ -6,6 +6,7 @@ import SQLDatabases
 import Synchronization
 import Testing
 
+@testable import AdminUseCases
 @testable import UseCases
 
 /// Accounts on a real database, with a manual clock, a mailbox, and a signed-in owner of the tenant Acme.

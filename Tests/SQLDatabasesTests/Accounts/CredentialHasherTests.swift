@@ -3,6 +3,7 @@ import Dispatch
 import Leaderboards
 import Testing
 
+@testable import AdminUseCases
 @testable import ControlDatabase
 @testable import UseCases
 

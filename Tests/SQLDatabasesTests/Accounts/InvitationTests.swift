@@ -3,6 +3,7 @@ import Leaderboards
 import SQLDatabases
 import Testing
 
+@testable import AdminUseCases
 @testable import UseCases
 
 struct InvitationTests {

@@ -3,6 +3,7 @@ import Leaderboards
 import Synchronization
 import Testing
 
+@testable import AdminUseCases
 @testable import UseCases
 
 struct SignInTests {

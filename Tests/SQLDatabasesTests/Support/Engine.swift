@@ -1,10 +1,11 @@
 import ControlPlane
-import PortConformance
 import Leaderboards
+import PortConformance
 import PostgresSupport
 import TestSupport
 import Testing
 
+@testable import ControlDatabase
 @testable import SQLDatabases
 
 /// The database engines. The same tests run on both.

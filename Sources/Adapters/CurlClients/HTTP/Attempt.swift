@@ -1,7 +1,7 @@
 import Admission
+import AsyncIO
 import CCurl
 import Glibc
-import OutgoingHTTP
 
 /// A transfer's request to one address, as libcurl runs it. Releasing it aborts the request.
 @safe final class Attempt {

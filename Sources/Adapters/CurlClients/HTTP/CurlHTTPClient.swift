@@ -1,5 +1,5 @@
 package import Admission
-package import OutgoingHTTP
+package import AsyncIO
 
 /// An HTTP/1.1 client on libcurl, with its own connections and its own thread.
 ///

@@ -1,4 +1,4 @@
-package import OutgoingHTTP
+package import AsyncIO
 
 /// A response whose body one task reads in parts. Releasing it ends the transfer.
 package final class Download {

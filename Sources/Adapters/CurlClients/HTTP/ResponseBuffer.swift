@@ -1,5 +1,5 @@
+import AsyncIO
 import CCurl
-import OutgoingHTTP
 import Synchronization
 
 /// Hands a response from the client's thread to one task, and wakes that task only for the event that it waits for.

@@ -1,5 +1,5 @@
 import Admission
-import OutgoingHTTP
+import AsyncIO
 
 /// A validated request on its way through a client.
 ///

@@ -1,6 +1,6 @@
 import Admission
+import AsyncIO
 import CCurl
-import OutgoingHTTP
 import Synchronization
 
 /// A client's thread and its inbox.

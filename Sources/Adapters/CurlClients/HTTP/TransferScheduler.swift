@@ -1,5 +1,5 @@
 import Admission
-import OutgoingHTTP
+import AsyncIO
 
 /// Takes each transfer through its origin's queue, the address policy and its attempts, and enforces its timeouts.
 ///

@@ -1,13 +1,13 @@
 /// A table whose rows are merged with those that have the same key.
-struct MergedTable: Sendable {
+package struct MergedTable: Sendable {
     /// What becomes of a stored value.
-    enum Merge: Sendable { case replaced, added, greatest }
+    package enum Merge: Sendable { case replaced, added, greatest }
 
     private let head: String
     private let tail: String
 
     /// Rows have the columns of the key, then the others.
-    init(_ name: String, key: [String], _ others: KeyValuePairs<String, Merge>) {
+    package init(_ name: String, key: [String], _ others: KeyValuePairs<String, Merge>) {
         let changes = others.map { column, merge in
             let (old, new) = ("\(name).\(column)", "excluded.\(column)")
             return switch merge {
@@ -21,9 +21,9 @@ struct MergedTable: Sendable {
     }
 
     /// Precondition: no two rows have the same key.
-    func merge(_ rows: [[SQLValue]], _ connection: any SQLConnection) throws(SQLError) {
+    package func merge(_ rows: [[SQLValue]], _ connection: any SQLConnection) throws(SQLError) {
         try connection.run(each: rows) { statement(for: $0) }
     }
 
-    func statement(for places: String) -> String { head + places + tail }
+    package func statement(for places: String) -> String { head + places + tail }
 }

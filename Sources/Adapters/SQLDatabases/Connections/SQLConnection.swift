@@ -1,10 +1,10 @@
-internal import ControlPlane
+package import ControlPlane
 
 /// A connection to a database inside one transaction, used by one thread at a time.
 ///
 /// Statements use the SQL that SQLite and Postgres share: parameters are `$1`, `$2`, … in the order of their first
 /// appearance, and columns are BIGINT, TEXT or BYTEA.
-protocol SQLConnection {
+package protocol SQLConnection {
     /// Runs a statement that will be run again, and returns its rows.
     @discardableResult
     func run(_ statement: String, _ values: [SQLValue]) throws(SQLError) -> [SQLRow]
@@ -17,9 +17,9 @@ protocol SQLConnection {
 }
 
 extension SQLConnection {
-    var isPostgres: Bool { self is PostgresConnection }
+    package var isPostgres: Bool { self is PostgresConnection }
 
-    func insert(_ rows: [[SQLValue]], into table: String, _ columns: [String]) throws(SQLError) {
+    package func insert(_ rows: [[SQLValue]], into table: String, _ columns: [String]) throws(SQLError) {
         try run(each: rows) { "INSERT INTO \(table) (\(columns.joined(separator: ", "))) VALUES \($0)" }
     }
 
@@ -29,7 +29,7 @@ extension SQLConnection {
     ///   - values: the parameters in front of the rows
     ///   - statement: gets the places of rows, such as `($1, $2), ($3, $4)`
     @discardableResult
-    func run(
+    package func run(
         _ values: [SQLValue] = [], each rows: [[SQLValue]], _ statement: (_ places: String) -> String
     ) throws(SQLError) -> [SQLRow] {
         var (rest, results) = (rows[...], [SQLRow]())
@@ -49,13 +49,15 @@ extension SQLConnection {
     }
 
     @discardableResult
-    func run(_ statement: String, _ values: SQLValue...) throws(SQLError) -> [SQLRow] { try run(statement, values) }
+    package func run(_ statement: String, _ values: SQLValue...) throws(SQLError) -> [SQLRow] {
+        try run(statement, values)
+    }
 }
 
 /// A database that runs transactions. A body may run more than once, so it must do nothing but use the connection.
 ///
 /// Calls don't block their caller's thread.
-protocol SQLDatabase: Sendable {
+package protocol SQLDatabase: Sendable {
     /// A read-only transaction: all its statements see one state of the database.
     func read<Value: Sendable>(
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
@@ -75,7 +77,7 @@ protocol SQLDatabase: Sendable {
     func close() async
 }
 
-enum SQLError: Error, Equatable {
+package enum SQLError: Error, Equatable {
     /// A unique index already has this value.
     case exists
     /// A foreign key refers to nothing.
@@ -91,14 +93,14 @@ enum SQLError: Error, Equatable {
     case refused(ControlError)
 
     /// For the operator.
-    var reason: String {
+    package var reason: String {
         switch self {
         case .lost(let reason), .unavailable(let reason), .failed(let reason): reason
         case .exists, .ownerMissing, .collision, .refused: ""
         }
     }
 
-    var forCallers: ControlError {
+    package var forCallers: ControlError {
         switch self {
         case .exists: .exists("the same")
         case .ownerMissing: .notFound("what it belongs to")

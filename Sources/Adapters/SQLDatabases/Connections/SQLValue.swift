@@ -1,22 +1,23 @@
 internal import Glibc
 
 /// The value of a column or of a parameter.
-enum SQLValue: Hashable, Sendable {
+package enum SQLValue: Hashable, Sendable {
     case null
     case integer(Int64)
     case text(String)
     case bytes([UInt8])
 
-    init(_ text: String?) { self = text.map(SQLValue.text) ?? .null }
-    init(_ number: Int64?) { self = number.map(SQLValue.integer) ?? .null }
-    init(_ flag: Bool) { self = .integer(flag ? 1 : 0) }
+    package init(_ text: String?) { self = text.map(SQLValue.text) ?? .null }
+    package init(_ number: Int64?) { self = number.map(SQLValue.integer) ?? .null }
+    package init(_ flag: Bool) { self = .integer(flag ? 1 : 0) }
 
-    static func number(_ number: Int) -> SQLValue { .integer(Int64(number)) }
+    package static func number(_ number: Int) -> SQLValue { .integer(Int64(number)) }
+    package static func count(_ limit: Int) -> SQLValue { .integer(Int64(max(0, limit))) }
 }
 
 extension Sequence<SQLValue> {
     /// Postgres can't store a zero byte in text, and SQLite sometimes cuts the text there.
-    func refuseZeroBytes() throws(SQLError) {
+    package func refuseZeroBytes() throws(SQLError) {
         for case .text(let text) in self where unsafe strlen(text) != text.utf8.count {
             throw .failed("a text contains a zero byte")
         }
@@ -24,20 +25,20 @@ extension Sequence<SQLValue> {
 }
 
 /// A row of a result, read from its first column to its last.
-struct SQLRow: Hashable, Sendable {
+package struct SQLRow: Hashable, Sendable {
     private let values: [SQLValue]
     private var next = 0
 
-    init(_ values: [SQLValue]) { self.values = values }
+    package init(_ values: [SQLValue]) { self.values = values }
 
-    var count: Int { values.count }
+    package var count: Int { values.count }
 
-    mutating func text() throws(SQLError) -> String {
+    package mutating func text() throws(SQLError) -> String {
         guard let text = try optionalText() else { throw unexpected("null") }
         return text
     }
 
-    mutating func optionalText() throws(SQLError) -> String? {
+    package mutating func optionalText() throws(SQLError) -> String? {
         switch try value() {
         case .null: nil
         case .text(let text): text
@@ -46,7 +47,7 @@ struct SQLRow: Hashable, Sendable {
         }
     }
 
-    mutating func bytes() throws(SQLError) -> [UInt8] {
+    package mutating func bytes() throws(SQLError) -> [UInt8] {
         let value = try value()
         if case .bytes(let bytes) = value { return bytes }
         guard case .text(let text) = value, let bytes = PostgresBytes.bytes(of: text) else {
@@ -55,12 +56,12 @@ struct SQLRow: Hashable, Sendable {
         return bytes
     }
 
-    mutating func integer() throws(SQLError) -> Int64 {
+    package mutating func integer() throws(SQLError) -> Int64 {
         guard let number = try optionalInteger() else { throw unexpected("null") }
         return number
     }
 
-    mutating func optionalInteger() throws(SQLError) -> Int64? {
+    package mutating func optionalInteger() throws(SQLError) -> Int64? {
         switch try value() {
         case .null: return nil
         case .integer(let number): return number
@@ -72,8 +73,8 @@ struct SQLRow: Hashable, Sendable {
         }
     }
 
-    mutating func number() throws(SQLError) -> Int { Int(try integer()) }
-    mutating func flag() throws(SQLError) -> Bool { try integer() != 0 }
+    package mutating func number() throws(SQLError) -> Int { Int(try integer()) }
+    package mutating func flag() throws(SQLError) -> Bool { try integer() != 0 }
 
     private mutating func value() throws(SQLError) -> SQLValue {
         next += 1

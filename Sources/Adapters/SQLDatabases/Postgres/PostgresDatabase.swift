@@ -2,11 +2,11 @@ import Randomness
 private import Synchronization
 
 /// Postgres: a few connections, each on its own thread, opened on demand and again after they are lost.
-final class PostgresDatabase: SQLDatabase {
+package final class PostgresDatabase: SQLDatabase {
     private let configuration: PostgresConfiguration
     private let pool: SessionPool
 
-    init(_ configuration: PostgresConfiguration) {
+    package init(_ configuration: PostgresConfiguration) {
         self.configuration = configuration
         let server = PostgresServer(configuration)
         let sessions = (0..<max(1, configuration.connectionCount)).map { number in
@@ -19,7 +19,7 @@ final class PostgresDatabase: SQLDatabase {
     /// Calls that wait for a connection.
     var waiterCount: Int { pool.waiterCount }
 
-    func read<Value: Sendable>(
+    package func read<Value: Sendable>(
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
         try await measuring(isWrite: false) { () async throws(SQLError) -> Value in
@@ -38,7 +38,7 @@ final class PostgresDatabase: SQLDatabase {
 
     // READ COMMITTED: each statement sees everything committed before it. Since writers first lock what they change, a
     // transaction sees all earlier ones, and none fails with a serialization error.
-    func write<Value: Sendable>(
+    package func write<Value: Sendable>(
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
         try await measuring(isWrite: true) { () throws(SQLError) in
@@ -46,7 +46,7 @@ final class PostgresDatabase: SQLDatabase {
         }
     }
 
-    func migrate<Value: Sendable>(
+    package func migrate<Value: Sendable>(
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
         let patience = configuration.migrationTimeout
@@ -60,7 +60,7 @@ final class PostgresDatabase: SQLDatabase {
         }
     }
 
-    func close() async {
+    package func close() async {
         for session in await pool.close() { await session.disconnect() }
     }
 

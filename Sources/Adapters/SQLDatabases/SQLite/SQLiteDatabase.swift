@@ -4,7 +4,7 @@ private import Synchronization
 /// A database in a file: one writer and several readers, each on its own thread.
 ///
 /// Uses a write-ahead log and syncs every commit. Other processes may have the file open, too.
-final class SQLiteDatabase: SQLDatabase {
+package final class SQLiteDatabase: SQLDatabase {
     private let writer: SQLiteSession
     private let readers: [SQLiteSession]
     private let calls: Mutex<Calls>
@@ -28,7 +28,7 @@ final class SQLiteDatabase: SQLDatabase {
     }
 
     /// - Parameter patienceSeconds: how long a transaction waits for another process's
-    static func open(path: String, patienceSeconds: Double = 5) async throws(SQLError) -> SQLiteDatabase {
+    package static func open(path: String, patienceSeconds: Double = 5) async throws(SQLError) -> SQLiteDatabase {
         try makeFile(path)
         // The first one makes the other two files.
         let writer = try await SQLiteSession(
@@ -52,7 +52,7 @@ final class SQLiteDatabase: SQLDatabase {
     }
 
     /// The use of a file that nobody else has open.
-    enum PrivateUse {
+    package enum PrivateUse {
         /// Filling it. The caller syncs it at the end, and discards it after a crash.
         case loading
         /// Keeping rows that another database has checked. They may arrive before the rows that they refer to.
@@ -60,7 +60,7 @@ final class SQLiteDatabase: SQLDatabase {
     }
 
     /// One session both reads and writes.
-    static func open(path: String, for use: PrivateUse) async throws(SQLError) -> SQLiteDatabase {
+    package static func open(path: String, for use: PrivateUse) async throws(SQLError) -> SQLiteDatabase {
         try makeFile(path)
         let pragmas =
             switch use {
@@ -89,7 +89,7 @@ final class SQLiteDatabase: SQLDatabase {
     /// One at a time: closing the new file drops all locks that this process holds on it (POSIX locks).
     private static let making = Mutex(())
 
-    func read<Value: Sendable>(
+    package func read<Value: Sendable>(
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
         try begin()
@@ -106,7 +106,7 @@ final class SQLiteDatabase: SQLDatabase {
         }
     }
 
-    func write<Value: Sendable>(
+    package func write<Value: Sendable>(
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
         try begin()
@@ -116,14 +116,14 @@ final class SQLiteDatabase: SQLDatabase {
         }
     }
 
-    func migrate<Value: Sendable>(
+    package func migrate<Value: Sendable>(
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
         // Over all processes, only one immediate transaction runs at a time.
         try await write(body)
     }
 
-    func close() async {
+    package func close() async {
         calls.withLock { $0.isClosed = true }
         for reader in readers { await reader.close() }
         // The last connection that is closed empties the write-ahead log.

@@ -13,16 +13,16 @@ extension Endpoint {
     }
 
     private static func resolve(_ host: String, _ port: Int) -> [Endpoint] {
-        var hints = addrinfo()
-        hints.ai_socktype = Int32(SOCK_DGRAM.rawValue)
+        var hints = unsafe addrinfo()
+        unsafe hints.ai_socktype = Int32(SOCK_DGRAM.rawValue)
         var found: UnsafeMutablePointer<addrinfo>?
-        guard getaddrinfo(host, String(port), &hints, &found) == 0, let found else { return [] }
-        defer { freeaddrinfo(found) }
-        return sequence(first: found) { $0.pointee.ai_next }.compactMap { entry in
-            let address = UnsafeRawPointer(entry.pointee.ai_addr!)
-            switch entry.pointee.ai_family {
-            case AF_INET: return Endpoint(SocketAddress(address.loadUnaligned(as: sockaddr_in.self)))
-            case AF_INET6: return Endpoint(SocketAddress(address.loadUnaligned(as: sockaddr_in6.self)))
+        guard unsafe getaddrinfo(host, String(port), &hints, &found) == 0, let found = unsafe found else { return [] }
+        defer { unsafe freeaddrinfo(found) }
+        return unsafe sequence(first: found) { unsafe $0.pointee.ai_next }.compactMap { entry in
+            let address = unsafe UnsafeRawPointer(entry.pointee.ai_addr!)
+            switch unsafe entry.pointee.ai_family {
+            case AF_INET: return unsafe Endpoint(SocketAddress(address.loadUnaligned(as: sockaddr_in.self)))
+            case AF_INET6: return unsafe Endpoint(SocketAddress(address.loadUnaligned(as: sockaddr_in6.self)))
             default: return nil
             }
         }

@@ -11,8 +11,8 @@ extension Endpoint {
         case .v6: place = 8..<24
         case .unixDomainSocket: return nil
         }
-        let bytes = address.withSockAddr { start, count in
-            Array(UnsafeRawBufferPointer(start: start, count: count)[place])
+        let bytes = unsafe address.withSockAddr { start, count in
+            unsafe Array(UnsafeRawBufferPointer(start: start, count: count)[place])
         }
         let port = UInt16(address.port ?? 0)
         func number(_ bytes: ArraySlice<UInt8>) -> UInt64 { bytes.reduce(0) { $0 << 8 | UInt64($1) } }

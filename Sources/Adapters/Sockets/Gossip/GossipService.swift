@@ -10,7 +10,9 @@ internal import ServiceLifecycle
 /// If the socket is lost, a new one is opened.
 package actor GossipService: Service {
     package nonisolated let eventLoop: any EventLoop
-    package nonisolated var unownedExecutor: UnownedSerialExecutor { eventLoop.executor.asUnownedSerialExecutor() }
+    package nonisolated var unownedExecutor: UnownedSerialExecutor {
+        unsafe eventLoop.executor.asUnownedSerialExecutor()
+    }
 
     private let configuration: UDPGossipConfiguration
     private let cluster: [UInt8]

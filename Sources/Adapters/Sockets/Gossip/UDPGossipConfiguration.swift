@@ -34,7 +34,7 @@ package struct UDPGossipConfiguration: Sendable {
     /// Milliseconds since 1970.
     package static var currentMilliseconds: UInt64 {
         var time = timespec()
-        clock_gettime(CLOCK_REALTIME, &time)
+        unsafe clock_gettime(CLOCK_REALTIME, &time)
         return UInt64(time.tv_sec) * 1000 + UInt64(time.tv_nsec) / 1_000_000
     }
 }

@@ -1,5 +1,6 @@
 import BackupArchives
 package import BackupStorage
+package import ControlDatabase
 import ControlPlane
 package import EventHistories
 import Foundation
@@ -8,8 +9,8 @@ import Logging
 import NodeCalls
 import NodeRuntime
 package import NodeSettings
-package import NodeStartup
-package import SQLDatabases
+package import NodeStorage
+import SQLDatabases
 import ShardEngine
 package import ShardModel
 package import StoragePorts

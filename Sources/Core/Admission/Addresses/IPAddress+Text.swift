@@ -90,7 +90,10 @@ extension IPAddress: CustomStringConvertible {
         if let v4 {
             return [24, 16, 8, 0].map { String((v4 >> $0) & 0xFF) }.joined(separator: ".")
         }
-        let groups = (0..<8).map { UInt16(truncatingIfNeeded: ($0 < 4 ? high : low) >> UInt64(48 - $0 % 4 * 16)) }
+        let groups = (0..<8).map { (index: Int) -> UInt16 in
+            let shift: Int = 48 - index % 4 * 16
+            return UInt16(truncatingIfNeeded: (index < 4 ? high : low) >> shift)
+        }
         var longest = 0..<0
         var start = 0
         for index in 0...8 where index == 8 || groups[index] != 0 {

@@ -35,7 +35,10 @@ package struct IPAddress: Hashable, Sendable, Comparable {
 
     /// All 16 bytes in network order, also for version 4. Hashes are made of them.
     package var bytes: [UInt8] {
-        (0..<16).map { UInt8(truncatingIfNeeded: ($0 < 8 ? high : low) >> UInt64(56 - $0 % 8 * 8)) }
+        (0..<16).map { (index: Int) -> UInt8 in
+            let shift: Int = 56 - index % 8 * 8
+            return UInt8(truncatingIfNeeded: (index < 8 ? high : low) >> shift)
+        }
     }
 
     /// The address that a rate limit counts: the address itself, or in version 6 its /64, since a subscriber gets a /64

@@ -1,8 +1,8 @@
+import AsyncIO
 import BackupStorage
 import CurlClients
 import Foundation
 import Leaderboards
-import OutgoingHTTP
 
 /// A running node as the source of a backup, over its admin API.
 struct RemoteOrigin: BackupOrigin {

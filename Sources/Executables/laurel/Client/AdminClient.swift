@@ -1,7 +1,7 @@
+import AsyncIO
 import CurlClients
 import Formats
 import Foundation
-import OutgoingHTTP
 
 /// A client of a node's admin API, or of its HTTP API.
 struct AdminClient {

@@ -4,7 +4,6 @@ import Foundation
 import HostProcess
 import NIOSSL
 import NodeSettings
-import OutgoingHTTP
 
 /// The checks of a node's machine: ports, disk space, certificates, and its clock against those of the other nodes.
 struct MachineChecks {

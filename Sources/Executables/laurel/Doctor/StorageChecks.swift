@@ -1,4 +1,5 @@
 import AsyncIO
+import ControlDatabase
 import Foundation
 import HostProcess
 import Leaderboards

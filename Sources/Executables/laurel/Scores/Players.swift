@@ -1,8 +1,8 @@
 import ArgumentParser
+import AsyncIO
 import CurlClients
 import Formats
 import Foundation
-import OutgoingHTTP
 
 struct Players: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,10 +1,10 @@
 import AsyncIO
 import ClusterTopology
+import Clustering
 import Jobs
 import Logging
 import NodeCalls
 import NodeRuntime
-import NodeStartup
 import ServiceLifecycle
 import ShardModel
 

@@ -1,7 +1,7 @@
 import ClusterTopology
+import Clustering
 import NIOCore
 import NodeCalls
-import NodeStartup
 import ServiceLifecycle
 import Tenancy
 

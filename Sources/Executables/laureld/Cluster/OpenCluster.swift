@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterTopology
+import Clustering
 import HostProcess
 import NATS
 import NIOCore
@@ -7,7 +8,7 @@ import NIOPosix
 import NodeCalls
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import ServiceLifecycle
 import Sockets
 import StoragePorts

@@ -6,7 +6,7 @@ import NIOPosix
 import NodeCalls
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import ServiceLifecycle
 import StoragePorts
 

@@ -1,4 +1,5 @@
 import ClusterTopology
+import Clustering
 import Logging
 import NIOCore
 import NIOPosix
@@ -6,7 +7,6 @@ import NodeCalls
 import NodeLink
 import NodeRuntime
 import NodeSettings
-import NodeStartup
 import RedisFrontend
 import Routing
 import ServiceLifecycle

@@ -1,8 +1,8 @@
+import Clustering
 import Leaderboards
 import NodeCalls
 import NodeLink
 import NodeRuntime
-import NodeStartup
 import Routing
 import ShardModel
 

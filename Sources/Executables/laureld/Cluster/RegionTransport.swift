@@ -1,10 +1,10 @@
 import ClusterTopology
+import Clustering
 import NIOCore
 import NIOPosix
 import NodeLink
 import NodeRuntime
 import NodeSettings
-import NodeStartup
 import RedisFrontend
 import Routing
 import ServiceLifecycle

@@ -2,7 +2,7 @@ import ArgumentParser
 import BackupStorage
 import BackupTools
 import HostProcess
-import NodeStartup
+import NodeStorage
 
 /// `laureld backup`: backs up a standalone node that isn't running. `laurel backup --data-dir` runs it; a running node is asked over its
 /// admin API instead.

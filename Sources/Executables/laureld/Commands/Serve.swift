@@ -4,7 +4,7 @@ import HostProcess
 import Logging
 import NodeCalls
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import ServiceLifecycle
 import UnixSignals
 

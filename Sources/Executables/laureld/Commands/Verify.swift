@@ -1,5 +1,5 @@
 import ArgumentParser
-import NodeStartup
+import NodeStorage
 
 /// `laureld verify`: checks every record, every hash chain and every checkpoint of a node that isn't running.
 struct Verify: ParsableCommand {

@@ -1,5 +1,6 @@
 import AdminAPI
 import ArgumentParser
+import CurlClients
 import Foundation
 import HTTPServing
 import HostProcess
@@ -7,7 +8,6 @@ import Logging
 import NIOCore
 import NodeCalls
 import NodeSettings
-import OTLPExport
 import ServiceLifecycle
 import Telemetry
 
@@ -83,9 +83,8 @@ struct NodeTelemetry {
     private static func process(_ uptime: Stopwatch) -> [MetricFamily] {
         var usage = rusage()
         getrusage(RUSAGE_SELF.rawValue, &usage)
-        let times = [("user", usage.ru_utime), ("system", usage.ru_stime)].map {
-            ($0, Double($1.tv_sec) + Double($1.tv_usec) / 1e6)
-        }
+        func seconds(_ time: timeval) -> Double { Double(time.tv_sec) + Double(time.tv_usec) / 1e6 }
+        let times = [("user", seconds(usage.ru_utime)), ("system", seconds(usage.ru_stime))]
         let versions = [
             Attribute("version", Release.version), Attribute("tzdata", Laureld.timeZones.version),
         ]

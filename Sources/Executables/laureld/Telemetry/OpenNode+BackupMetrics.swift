@@ -1,4 +1,5 @@
 import AdminAPI
+import AdminUseCases
 import BackupArchives
 import Telemetry
 import Tenancy

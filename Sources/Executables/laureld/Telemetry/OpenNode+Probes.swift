@@ -5,13 +5,13 @@ import NIOPosix
 import NodeCalls
 import NodeRuntime
 import NodeSettings
-import NodeStartup
+import NodeStorage
 import SQLDatabases
 import ShardModel
 import Sockets
 import StoragePorts
 import Telemetry
-import Watching
+import UseCases
 
 extension OpenNode {
     /// What is asked for metrics now and then: one probe for each thing that may not answer.

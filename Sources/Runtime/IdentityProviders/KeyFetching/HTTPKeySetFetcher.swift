@@ -1,5 +1,5 @@
 import Admission
-package import OutgoingHTTP
+package import AsyncIO
 package import Tenancy
 
 /// Fetches key sets from the URLs that tenants choose, but only from public or allowed addresses: a tenant must not

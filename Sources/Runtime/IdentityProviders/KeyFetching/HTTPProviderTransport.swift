@@ -1,5 +1,5 @@
 package import Admission
-package import OutgoingHTTP
+package import AsyncIO
 
 /// Calls the provider for single sign-on. The operator chooses it, so it may have a private address.
 package struct HTTPProviderTransport: ProviderTransport {

@@ -1,4 +1,4 @@
-import OutgoingHTTP
+import AsyncIO
 
 extension OutgoingRequest {
     /// A request to an identity provider. Nothing retries it, so it gets a new connection.

@@ -14,7 +14,7 @@ extension AdminProblem {
         self.fields = fields
     }
 
-    init(unknown tenant: TenantID) { self.init(.unknownTenant, "There is no tenant \(tenant).") }
+    package init(unknown tenant: TenantID) { self.init(.unknownTenant, "There is no tenant \(tenant).") }
 
     /// A database's failure, as the client sees it.
     package init(_ error: ControlError, whileChanging: Bool) {

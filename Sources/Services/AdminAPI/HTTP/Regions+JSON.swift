@@ -1,3 +1,4 @@
+import AdminUseCases
 import ClusterTopology
 import Formats
 import Leaderboards

@@ -1,3 +1,4 @@
+import AdminUseCases
 import Codecs
 import ControlPlane
 import Formats

@@ -1,3 +1,4 @@
+import AdminUseCases
 import AsyncIO
 import ControlPlane
 import Leaderboards

@@ -1,3 +1,4 @@
+import AdminUseCases
 import HummingbirdCore
 import Leaderboards
 import NodeCalls

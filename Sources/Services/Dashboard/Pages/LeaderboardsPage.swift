@@ -1,3 +1,4 @@
+import AdminUseCases
 import Leaderboards
 import PageParts
 import ShardModel

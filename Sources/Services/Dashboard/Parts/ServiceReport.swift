@@ -1,3 +1,4 @@
+import AdminUseCases
 import Admission
 import Formats
 import NodeCalls

@@ -3,7 +3,7 @@ import HTTPServing
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
-import Watching
+import UseCases
 
 /// The request on one HTTP/2 stream. One that arrives whole goes to an `Exchange`, like a plain HTTP/1 request, and
 /// needs no task. Uploads, documents and streamed responses get one.

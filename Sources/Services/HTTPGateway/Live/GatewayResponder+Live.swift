@@ -7,7 +7,7 @@ import NIOCore
 import NodeCalls
 import ShardModel
 import Tenancy
-import Watching
+import UseCases
 
 /// Boards that move: pages of rankings as server-sent events.
 extension GatewayResponder {

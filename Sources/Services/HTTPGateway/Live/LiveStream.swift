@@ -5,7 +5,7 @@ import NIOCore
 import NodeCalls
 import ServiceLifecycle
 import Tenancy
-import Watching
+import UseCases
 
 /// The events of one connection that watches boards. The connection counts until this is given up.
 final class LiveStream: Sendable {

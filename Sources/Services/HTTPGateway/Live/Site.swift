@@ -7,7 +7,7 @@ package import NIOCore
 import NodeCalls
 import ShardModel
 import Tenancy
-import Watching
+import UseCases
 
 /// Pages that everybody may open, made by another service.
 package struct Site: Sendable {

@@ -1,4 +1,4 @@
-import OutgoingHTTP
+import AsyncIO
 import StoragePorts
 
 struct AWSResponse: Sendable {

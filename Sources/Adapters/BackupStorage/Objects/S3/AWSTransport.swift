@@ -1,6 +1,6 @@
 import Admission
+import AsyncIO
 import CurlClients
-import OutgoingHTTP
 import StoragePorts
 
 /// Sends single HTTP requests with time and size limits.

@@ -1,3 +1,4 @@
+import AdminUseCases
 import Formats
 import Leaderboards
 import StoragePorts

@@ -1,3 +1,4 @@
+import AdminUseCases
 import Formats
 import HTTPTypes
 import Leaderboards

@@ -1,3 +1,4 @@
+import AdminUseCases
 import ClusterTopology
 import ControlPlane
 import Formats

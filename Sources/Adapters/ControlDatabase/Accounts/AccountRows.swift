@@ -1,0 +1,66 @@
+internal import ControlPlane
+internal import Leaderboards
+import SQLDatabases
+
+extension UserAccount: StoredRecord {
+    static let table = RecordTable(
+        "accounts",
+        [
+            "id", "email", "created_at", "verified", "password_hash", "second_factor", "recovery_codes", "issuer",
+            "subject",
+        ])
+
+    var values: [SQLValue] {
+        [
+            .text(id.text), .text(email), .integer(createdAt.milliseconds), SQLValue(isVerified),
+            SQLValue(passwordHash),
+            SQLValue(secondFactor), .text(recoveryCodes.joined(separator: " ")), SQLValue(issuer), SQLValue(subject),
+        ]
+    }
+
+    init(from row: inout SQLRow) throws(SQLError) {
+        self.init(
+            id: AccountID(unchecked: try row.text()), email: try row.text(),
+            createdAt: Timestamp(milliseconds: try row.integer()))
+        isVerified = try row.flag()
+        passwordHash = try row.optionalText()
+        secondFactor = try row.optionalText()
+        recoveryCodes = try row.text().split(separator: " ").map(String.init)
+        issuer = try row.optionalText()
+        subject = try row.optionalText()
+    }
+}
+
+extension Ticket {
+    static let columns = [
+        "id", "kind", "digest", "email", "created_at", "expires_at", "used_at", "tenant", "role", "studio", "plan",
+        "inviter", "mailed", "address", "user_agent", "sponsors",
+    ]
+
+    var values: [SQLValue] {
+        [
+            .text(id.text), .text(kind.rawValue), .text(digest), .text(email), .integer(createdAt.milliseconds),
+            .integer(expiresAt.milliseconds), .integer(usedAt.milliseconds), SQLValue(tenant?.text),
+            SQLValue(role?.rawValue), SQLValue(studio), SQLValue(plan?.text), SQLValue(inviter?.text),
+            SQLValue(isMailed), .text(address), .text(userAgent), SQLValue(members: sponsors),
+        ]
+    }
+
+    init(row: SQLRow) throws(SQLError) {
+        var row = row
+        self.init(
+            id: TicketID(unchecked: try row.text()), kind: try StoredDocument.word(Kind.self, try row.text()),
+            digest: try row.text(), email: try row.text(), createdAt: Timestamp(milliseconds: try row.integer()),
+            expiresAt: Timestamp(milliseconds: try row.integer()))
+        usedAt = Timestamp(milliseconds: try row.integer())
+        tenant = try row.optionalText().map(TenantID.init(unchecked:))
+        if let word = try row.optionalText() { role = try StoredDocument.word(Member.Role.self, word) }
+        studio = try row.optionalText()
+        plan = try row.optionalText().map(PlanID.init(unchecked:))
+        inviter = try row.optionalText().map(MemberID.init(unchecked:))
+        isMailed = try row.flag()
+        address = try row.text()
+        userAgent = try row.text()
+        sponsors = try row.members()
+    }
+}

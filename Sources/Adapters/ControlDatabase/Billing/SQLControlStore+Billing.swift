@@ -1,0 +1,124 @@
+package import Billing
+package import ControlPlane
+package import Leaderboards
+import SQLDatabases
+
+extension SQLControlStore: BillingStore {
+    package func prices(of plans: Set<String>) async throws(ControlError) -> PriceList {
+        try await read { (connection) throws(SQLError) in
+            let rows = try connection.run(each: plans.map { [.text($0)] }) {
+                "SELECT document FROM billing_prices WHERE plan IN (\($0))"
+            }
+            return PriceList(try rows.documents())
+        }
+    }
+
+    package func add(_ version: PriceVersion, _ note: AuditNote, at now: Timestamp) async throws(ControlError) {
+        try await commit(note, at: now) { (connection, _) throws(SQLError) in
+            let added = try connection.run(
+                "INSERT INTO billing_prices (plan, version, document) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING RETURNING plan",
+                .text(version.plan), .number(version.number), .text(StoredDocument.text(version)))
+            if added.isEmpty { throw .refused(.conflict("plan \(version.plan)")) }
+        }
+    }
+
+    // MARK: Statements
+
+    package func firstOpenMonth() async throws(ControlError) -> Month? {
+        try await read { (connection) throws(SQLError) in
+            let closed = try connection.lastClosedMonth()?.days.upperBound ?? 0
+            var rows = try connection.run("SELECT MIN(day) FROM billing_days WHERE day > $1", .number(closed))
+            return try rows[0].optionalInteger().map { Month(day: Int($0)) }
+        }
+    }
+
+    package func add(_ statements: [Statement]) async throws(ControlError) {
+        let rows: [[SQLValue]] = statements.map {
+            [.text($0.tenant), .number($0.month.rawValue), .text(StoredDocument.text($0))]
+        }
+        try await addMissing(rows, to: "billing_statements (tenant, month, document)")
+    }
+
+    package func noteClosed(_ month: Month) async throws(ControlError) {
+        try await write { (connection) throws(SQLError) in
+            try connection.run(
+                "INSERT INTO billing_months (month) VALUES ($1) ON CONFLICT DO NOTHING", .number(month.rawValue))
+            try connection.run("DELETE FROM billing_warnings WHERE month <= $1", .number(month.rawValue))
+        }
+    }
+
+    package func statements(of tenants: [String], in months: ClosedRange<Month>) async throws(ControlError)
+        -> [Statement]
+    {
+        let bounds: [SQLValue] = [.number(months.lowerBound.rawValue), .number(months.upperBound.rawValue)]
+        return try await read { (connection) throws(SQLError) in
+            try connection.run(bounds, each: tenants.map { [.text($0)] }) {
+                "SELECT document FROM billing_statements WHERE month >= $1 AND month <= $2 AND tenant IN (\($0))"
+            }.documents()
+        }
+    }
+
+    // MARK: Budgets
+
+    private static let budgets = MergedTable("billing_budgets", key: ["tenant"], ["document": .replaced])
+
+    package func budgets(of tenants: [String]) async throws(ControlError) -> [String: [MonthlyBudget]] {
+        try await read { (connection) throws(SQLError) in
+            let rows = try connection.run(each: tenants.map { [.text($0)] }) {
+                "SELECT tenant, document FROM billing_budgets WHERE tenant IN (\($0)) AND document <> '[]'"
+            }
+            var found: [String: [MonthlyBudget]] = [:]
+            for var row in rows {
+                let tenant = try row.text()
+                found[tenant] = try StoredDocument.value([MonthlyBudget].self, try row.text())
+            }
+            return found
+        }
+    }
+
+    package func setBudgets(
+        _ budgets: [MonthlyBudget], of tenant: String, _ note: AuditNote, at now: Timestamp
+    ) async throws(ControlError) {
+        try await commit(note, at: now) { (connection, _) throws(SQLError) in
+            try Self.budgets.merge([[.text(tenant), .text(StoredDocument.text(budgets))]], connection)
+        }
+    }
+
+    package func givenWarnings(among ids: [String]) async throws(ControlError) -> Set<String> {
+        try await read { (connection) throws(SQLError) in
+            let rows = try connection.run(each: ids.map { [.text($0)] }) {
+                "SELECT id FROM billing_warnings WHERE id IN (\($0))"
+            }
+            var given: Set<String> = []
+            for var row in rows { given.insert(try row.text()) }
+            return given
+        }
+    }
+
+    package func noteWarnings(_ ids: Set<String>, in month: Month) async throws(ControlError) {
+        try await addMissing(
+            ids.sorted().map { [.text($0), .number(month.rawValue)] }, to: "billing_warnings (id, month)")
+    }
+
+    private func addMissing(_ rows: [[SQLValue]], to table: String) async throws(ControlError) {
+        if rows.isEmpty { return }
+        _ = try await write { (connection) throws(SQLError) in
+            try connection.run(each: rows) { "INSERT INTO \(table) VALUES \($0) ON CONFLICT DO NOTHING" }
+        }
+    }
+}
+
+extension SQLConnection {
+    func lastClosedMonth() throws(SQLError) -> Month? {
+        var rows = try run("SELECT MAX(month) FROM billing_months")
+        return try rows[0].optionalInteger().map { Month(rawValue: Int($0)) }
+    }
+}
+
+extension [SQLRow] {
+    func documents<Value: Decodable>() throws(SQLError) -> [Value] {
+        var values: [Value] = []
+        for var row in self { values.append(try StoredDocument.value(Value.self, try row.text())) }
+        return values
+    }
+}

@@ -1,0 +1,68 @@
+package import ControlPlane
+package import Leaderboards
+import SQLDatabases
+
+extension SQLControlStore: SubscriptionStore {
+    private static let offerTable = MergedTable("billing_offers", key: ["plan"], ["document": .replaced])
+
+    package func offers() async throws(ControlError) -> [Offer] {
+        try await read { (connection) throws(SQLError) in
+            try connection.run("SELECT document FROM billing_offers ORDER BY plan").documents()
+        }
+    }
+
+    package func save(_ offer: Offer, _ note: AuditNote, at now: Timestamp) async throws(ControlError) {
+        try await commit(note, at: now) { (connection, _) throws(SQLError) in
+            try Self.offerTable.merge([[.text(offer.plan.text), .text(StoredDocument.text(offer))]], connection)
+        }
+    }
+
+    package func subscription(of tenant: TenantID) async throws(ControlError) -> Subscription? {
+        try await subscriptions(where: "tenant = $1", [.text(tenant.text)]).first
+    }
+
+    package func subscription(ofCustomer customer: String) async throws(ControlError) -> Subscription? {
+        try await subscriptions(where: "customer = $1", [.text(customer)]).first
+    }
+
+    package func subscriptions(after tenant: String?, limit: Int) async throws(ControlError) -> [Subscription] {
+        try await subscriptions(where: "tenant > $1 ORDER BY tenant LIMIT $2", [.text(tenant ?? ""), .number(limit)])
+    }
+
+    package func save(_ subscription: Subscription) async throws(ControlError) {
+        try await write { (connection) throws(SQLError) in try connection.save(subscription) }
+    }
+
+    package func save(
+        _ subscription: Subscription, with writes: [ControlWrite], _ note: AuditNote, at now: Timestamp
+    ) async throws(ControlError) {
+        try await commit(note, at: now) { (connection, revision) throws(SQLError) in
+            try connection.save(subscription)
+            for write in writes { try connection.apply(write, revision) }
+        }
+    }
+
+    private func subscriptions(where condition: String, _ values: [SQLValue]) async throws(ControlError)
+        -> [Subscription]
+    {
+        try await read { (connection) throws(SQLError) in
+            try connection.run("SELECT document FROM billing_subscriptions WHERE \(condition)", values).documents()
+        }
+    }
+}
+
+extension SQLConnection {
+    fileprivate func save(_ subscription: Subscription) throws(SQLError) {
+        var next = subscription
+        next.version += 1
+        let saved = try run(
+            """
+            INSERT INTO billing_subscriptions (tenant, customer, version, document) VALUES ($1, $2, $3, $4)
+            ON CONFLICT (tenant) DO UPDATE
+            SET customer = excluded.customer, version = excluded.version, document = excluded.document
+            WHERE billing_subscriptions.version + 1 = excluded.version RETURNING tenant
+            """, .text(next.tenant.text), SQLValue(next.customer), .integer(next.version),
+            .text(StoredDocument.text(next)))
+        if saved.isEmpty { throw .refused(.conflict("The subscription of tenant \(next.tenant)")) }
+    }
+}

@@ -1,0 +1,43 @@
+package import ControlPlane
+package import Leaderboards
+import SQLDatabases
+
+extension SQLControlStore: AuditStore {
+    /// Selects the audit entries whose target ends with a player's id.
+    static let namesPlayer = """
+        (action LIKE 'player.%' OR action LIKE 'score.%' OR action LIKE 'reward.%'
+        OR action IN ('review.keep', 'review.hide', 'review.reopen'))
+        """
+
+    package func append(_ entries: [(note: AuditNote, at: Timestamp)]) async throws(ControlError) {
+        try await write { (connection) throws(SQLError) in
+            for (note, time) in entries {
+                let entry = AuditEntry(revision: try connection.nextRevision(), at: time, note: note)
+                try connection.run(AuditEntry.insert, entry.values)
+            }
+        }
+    }
+
+    package func auditEntries(during period: ClosedRange<Timestamp>) async throws(ControlError) -> [AuditEntry] {
+        let values = [period.lowerBound, period.upperBound].map { SQLValue.integer($0.milliseconds) }
+        return try await read { (connection) throws(SQLError) in
+            try connection.run(AuditEntry.period, values).map { row throws(SQLError) in try AuditEntry(row: row) }
+        }
+    }
+
+    package func redact(player: String, in project: ProjectID, of tenant: TenantID, until time: Timestamp)
+        async throws(ControlError)
+    {
+        let statement = """
+            UPDATE audit_log SET target = substr(target, 1, length(target) - length($1)) || $2
+            WHERE tenant = $3 AND \(Self.namesPlayer)
+            AND substr(target, 1, length($4)) = $4 AND substr(target, length(target) - length($1) + 1) = $1
+            AND at <= $5
+            """
+        let values =
+            ["/\(player)", "/\(AuditNote.erasedPlayer)", tenant.text, "\(project)/"].map(SQLValue.text) + [
+                SQLValue.integer(time.milliseconds)
+            ]
+        try await write { (connection) throws(SQLError) in _ = try connection.run(statement, values) }
+    }
+}

@@ -1,0 +1,86 @@
+package import ControlPlane
+package import Leaderboards
+import SQLDatabases
+
+extension SQLControlStore: RetentionStore {
+    package func deletedProjects() async throws(ControlError) -> [ProjectID: AuditEntry] {
+        let changes = try await lastChanges(in: "projects", where: "deleted <> 0")
+        return Dictionary(uniqueKeysWithValues: changes.map { (ProjectID(unchecked: $0), $1) })
+    }
+
+    package func deletedTenants() async throws(ControlError) -> [TenantID: AuditEntry] {
+        let changes = try await lastChanges(in: "tenants", where: "status = 'deleted'")
+        return Dictionary(uniqueKeysWithValues: changes.map { (TenantID(unchecked: $0), $1) })
+    }
+
+    private func lastChanges(in table: String, where condition: String) async throws(ControlError)
+        -> [String: AuditEntry]
+    {
+        let statement = """
+            SELECT id, audit_log.revision, at, actor, action, target, audit_log.tenant, request_id, detail
+            FROM \(table) JOIN audit_log ON audit_log.revision = \(table).revision WHERE \(condition)
+            """
+        return try await read { (connection) throws(SQLError) in
+            var changes: [String: AuditEntry] = [:]
+            for var row in try connection.run(statement) {
+                let id = try row.text()
+                changes[id] = try AuditEntry(row: row)
+            }
+            return changes
+        }
+    }
+
+    package func redactPlayers(
+        in project: Project, where isErased: (_ player: String, Timestamp) -> Bool
+    ) async throws(ControlError) {
+        var revision: Int64 = 0
+        while case let entries = try await playerEntries(of: project, after: revision), let last = entries.last {
+            revision = last.revision
+            let changes = entries.compactMap { entry -> [SQLValue]? in
+                // Earlier versions didn't escape slashes in ids, so the id may begin after any of them.
+                let target = entry.note.target.unicodeScalars
+                let starts = target.indices.filter { target[$0] == "/" }.map(target.index(after:))
+                return starts.first { isErased(String(target[$0...]), entry.at) }.map {
+                    [.text(String(target[..<$0]) + AuditNote.erasedPlayer), .integer(entry.revision)]
+                }
+            }
+            if changes.isEmpty { continue }
+            try await write { (connection) throws(SQLError) in
+                for values in changes {
+                    try connection.run("UPDATE audit_log SET target = $1 WHERE revision = $2", values)
+                }
+            }
+        }
+    }
+
+    private func playerEntries(of project: Project, after revision: Int64) async throws(ControlError) -> [AuditEntry] {
+        let statement = """
+            SELECT revision, at, actor, action, target, tenant, request_id, detail FROM audit_log
+            WHERE tenant = $1 AND revision > $2 AND \(Self.namesPlayer) AND substr(target, 1, length($3)) = $3
+            ORDER BY revision LIMIT 1000
+            """
+        let values: [SQLValue] = [.text(project.tenant.text), .integer(revision), .text("\(project.id)/")]
+        return try await read { (connection) throws(SQLError) in
+            try connection.run(statement, values).map { row throws(SQLError) in try AuditEntry(row: row) }
+        }
+    }
+
+    package func purge(_ tenant: Tenant, _ note: AuditNote, at now: Timestamp) async throws(ControlError) {
+        let id = SQLValue.text(tenant.id.text)
+        try await write { (connection) throws(SQLError) in
+            let revision = try connection.nextRevision()
+            let changed = try connection.run(
+                "UPDATE tenants SET revision = $1 WHERE id = $2 AND revision = $3 RETURNING id", .integer(revision), id,
+                .integer(tenant.version))
+            if changed.isEmpty { throw .refused(.conflict("tenant \(tenant.id)")) }
+            try connection.purgeAccounts(of: tenant.id, revision)
+            try connection.run(
+                "UPDATE members SET email = '', email_key = '', removed = 1, revision = $1 WHERE tenant = $2",
+                .integer(revision), id)
+            try connection.run(
+                "UPDATE audit_log SET detail = '' WHERE tenant = $1"
+                    + " AND (action LIKE 'member.%' OR action LIKE 'token.%')", id)
+            try connection.run(AuditEntry.insert, AuditEntry(revision: revision, at: now, note: note).values)
+        }
+    }
+}

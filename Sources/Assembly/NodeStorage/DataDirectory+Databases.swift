@@ -1,0 +1,72 @@
+package import ControlDatabase
+package import ControlPlane
+import Cryptography
+import EventHistories
+import Leaderboards
+import NodeCalls
+package import NodeSettings
+package import SQLDatabases
+
+extension DataDirectory {
+    package func openControlStore(_ settings: Settings) async throws -> SQLControlStore {
+        try await Self.openControlStore(settings, in: path)
+    }
+
+    package static func openControlStore(_ settings: Settings, in path: String) async throws -> SQLControlStore {
+        do {
+            guard let url = settings.controlURL else {
+                return try await SQLControlStore.sqlite(path: path + "/control.sqlite")
+            }
+            if url.hasPrefix("sqlite:") {
+                return try await SQLControlStore.sqlite(path: String(url.dropFirst("sqlite:".count)))
+            }
+            return try await SQLControlStore.postgres(try PostgresConfiguration(url: url))
+        } catch let error as ControlError {
+            throw StartError("the control database can't be opened: \(error.words)")
+        } catch let error as PostgresURLError {
+            throw StartError("control: \(error)")
+        }
+    }
+
+    /// - Parameter toleratesOutage: whether a Postgres that this node has reached before may be down. A new URL must work,
+    ///   so that a mistake in it is reported.
+    package func openHistory(_ settings: Settings, toleratesOutage: Bool = false, isLoading: Bool = false) async throws
+        -> SQLHistory
+    {
+        guard let place = settings.history else { throw StartError("history is off") }
+        let (days, clock) = (settings.historyDays, TurnClock { SystemClock().now() })
+        do {
+            if let file = historyFile(place) {
+                return try await .sqlite(path: file, keepingDays: days, clock: clock, isLoading: isLoading)
+            }
+            let (marker, digest) = (path + "/history.reached", SHA256.digest(of: Array(place.utf8)).bytes.hexadecimal)
+            let isKnown = try toleratesOutage && Self.read(marker) == digest
+            let history = try await SQLHistory.postgres(
+                try PostgresConfiguration(url: place), keepingDays: days, clock: clock, mayBeDown: isKnown)
+            // A full disk must not prevent the start. The next one writes the marker.
+            if toleratesOutage, !isKnown { try? Self.write(digest, to: marker, mode: 0o600) }
+            return history
+        } catch let error as FeedError {
+            throw StartError("the history can't be opened: \(error.reason). The setting history names another, or off")
+        } catch let error as PostgresURLError {
+            throw StartError("history: \(error)")
+        }
+    }
+
+    /// The SQLite file that a value of the `history` setting refers to, or nil for Postgres.
+    package func historyFile(_ place: String) -> String? {
+        if place == "sqlite" { return path + "/history.sqlite" }
+        return place.hasPrefix("sqlite:") ? String(place.dropFirst("sqlite:".count)) : nil
+    }
+}
+
+extension ControlError {
+    /// The database's message on one line.
+    package var words: String {
+        switch self {
+        case .exists(let words), .notFound(let words), .conflict(let words), .unavailable(let words),
+            .failed(let words):
+            words.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package import Admission
+package import ControlPlane
+package import EventHistories
+package import Events
+import Formats
+import Leaderboards
+package import UseCases
+
+/// What the admin API asks about webhooks.
+package struct WebhookHooks: Sendable {
+    package typealias Store = DeliveryStore & EventHistory
+
+    let store: any Store
+    /// Where messages may be sent.
+    let rules: TargetRules
+    /// The event that there would be if a season of the leaderboard ended now. Without a leaderboard it chooses one, and
+    /// returns nil if there is none.
+    let preview: @Sendable (_ project: String, _ leaderboard: String?) async throws -> EventDocument?
+
+    package init(
+        _ store: any Store, rules: TargetRules,
+        preview: @escaping @Sendable (_ project: String, _ leaderboard: String?) async throws -> EventDocument?
+    ) {
+        self.store = store
+        self.rules = rules
+        self.preview = preview
+    }
+}
+
+package struct EndpointReport: Sendable {
+    package var project: Project
+    package var endpoint: WebhookEndpoint
+    package var standing: EndpointStanding
+    /// Of the last seven days.
+    package var counts: [Delivery.State: Int]
+}
+
+extension Administration {
+    package var hasWebhooks: Bool { hooks.webhooks != nil }
+
+    package func endpoints(of id: ProjectID, _ call: AdminCall) async throws -> [EndpointReport] {
+        let project = try await project(id, call)
+        return try await asking { store in
+            let standings = try await store.standings(in: project.id.text)
+            var reports: [EndpointReport] = []
+            for endpoint in project.settings.endpoints {
+                reports.append(try await report(on: endpoint, of: project, standings, in: store))
+            }
+            return reports
+        }
+    }
+
+    package func endpoint(_ id: EndpointID, of project: ProjectID, _ call: AdminCall) async throws -> EndpointReport {
+        let project = try await self.project(project, call)
+        let endpoint = try project.endpoint(id)
+        return try await asking { store in
+            try await report(on: endpoint, of: project, try await store.standings(in: project.id.text), in: store)
+        }
+    }
+
+    private func report(
+        on endpoint: WebhookEndpoint, of project: Project, _ standings: [EndpointKey: EndpointStanding],
+        in store: any DeliveryStore
+    ) async throws -> EndpointReport {
+        let key = EndpointKey(project: project.id.text, id: endpoint.id.text)
+        let week = clock().advanced(by: .seconds(-7 * 86_400))
+        return EndpointReport(
+            project: project, endpoint: endpoint, standing: standings[key] ?? EndpointStanding(),
+            counts: try await store.deliveryCounts(for: key, since: week))
+    }
+
+    // MARK: Changing
+
+    /// The secret is shown this once.
+    package func createEndpoint(
+        _ new: EndpointEdit, in id: ProjectID, _ call: AdminCall
+    ) async throws -> (report: EndpointReport, secret: String) {
+        let hooks = try webhooks()
+        if let problem = hooks.rules.problem(withURL: new.url ?? "") { throw AdminProblem(url: problem) }
+        let secret = WebhookSecret(random: random(WebhookSecret.byteCount))
+        try checkFormat(of: new)
+        let endpoint = try new.applied(
+            to: WebhookEndpoint(id: newID(), url: "", secret: secret.text, createdAt: clock()))
+        _ = try await changeProject(id, .configure, call) { try $0.adding(endpoint) }
+        let created = try await self.endpoint(endpoint.id, of: id, call)
+        return (created, secret.text)
+    }
+
+    package func editEndpoint(
+        _ id: EndpointID, of project: ProjectID, _ edit: EndpointEdit, _ call: AdminCall
+    ) async throws -> EndpointReport {
+        if let url = edit.url, let problem = try webhooks().rules.problem(withURL: url) {
+            throw AdminProblem(url: problem)
+        }
+        try checkFormat(of: edit)
+        _ = try await changeProject(project, .configure, call) { try $0.changing(id, by: edit) }
+        return try await endpoint(id, of: project, call)
+    }
+
+    /// An older node would send the standard body, and drop the format when it next saves the project.
+    private func checkFormat(of edit: EndpointEdit) throws(AdminProblem) {
+        guard let format = edit.format, format != .standard, hooks.history?.areNodesCurrent() == false else { return }
+        throw AdminProblem(.notPossible, "Discord and Slack are available after all nodes have been upgraded.")
+    }
+
+    package func rotateEndpoint(
+        _ id: EndpointID, of project: ProjectID, overlapSeconds: Int64, _ call: AdminCall
+    ) async throws -> (report: EndpointReport, secret: String) {
+        let secret = WebhookSecret(random: random(WebhookSecret.byteCount))
+        _ = try await changeProject(project, .configure, call) { [clock] in
+            try $0.rotating(id, to: secret, overlapSeconds: overlapSeconds, at: clock())
+        }
+        let rotated = try await endpoint(id, of: project, call)
+        return (rotated, secret.text)
+    }
+
+    package func deleteEndpoint(_ id: EndpointID, of project: ProjectID, _ call: AdminCall) async throws {
+        _ = try await changeProject(project, .configure, call) { try $0.removing(id) }
+        try await asking { try await $0.remove(EndpointKey(project: project.text, id: id.text)) }
+    }
+
+    package func pauseEndpoint(
+        _ id: EndpointID, of project: ProjectID, _ call: AdminCall
+    ) async throws -> EndpointReport {
+        let pause = EndpointStanding.Pause(.asked, at: clock())
+        try await changeStanding(of: id, in: project, "endpoint.pause", call) { store, key in
+            try await store.setPause(pause, of: key, skipsWaiting: false)
+        }
+        return try await endpoint(id, of: project, call)
+    }
+
+    /// - Parameter skipsWaiting: what has waited is never sent
+    package func resumeEndpoint(
+        _ id: EndpointID, of project: ProjectID, skipsWaiting: Bool, _ call: AdminCall
+    ) async throws -> EndpointReport {
+        try await changeStanding(of: id, in: project, "endpoint.resume", call) { store, key in
+            try await store.setPause(nil, of: key, skipsWaiting: skipsWaiting)
+        }
+        return try await endpoint(id, of: project, call)
+    }
+
+    func changeStanding(
+        of id: EndpointID, in project: ProjectID, _ action: String, _ call: AdminCall,
+        _ body: (any WebhookHooks.Store, EndpointKey) async throws -> Void
+    ) async throws {
+        let project = try await self.project(project, call)
+        try call.administrator.check(.configure, in: project.tenant)
+        _ = try project.endpoint(id)
+        try await asking { try await body($0, EndpointKey(project: project.id.text, id: id.text)) }
+        try await note(action, "\(project.id)/\(id)", in: project.tenant, call)
+    }
+
+    // MARK: The store
+
+    func webhooks() throws(AdminProblem) -> WebhookHooks {
+        guard let webhooks = hooks.webhooks else {
+            throw AdminProblem(
+                .notPossible, "Webhooks need a history, and this node keeps none. The setting history turns it on.")
+        }
+        return webhooks
+    }
+
+    func asking<Value>(_ body: (any WebhookHooks.Store) async throws -> Value) async throws -> Value {
+        do { return try await body(try webhooks().store) } catch let error as FeedError {
+            throw AdminProblem(.unavailable, "The history can't be used now: \(error.reason)", retryAfter: 1)
+        }
+    }
+}
+
+extension AdminProblem {
+    fileprivate init(url problem: String) {
+        self.init(fields: [DefinitionProblem(field: "url", code: Findings.Code.value.rawValue, message: problem)])
+    }
+}

@@ -1,0 +1,65 @@
+package import ControlPlane
+package import EventHistories
+import Formats
+package import NodeCalls
+package import UseCases
+
+/// A node's history, and how far it is.
+package struct HistoryHooks: Sendable {
+    var history: any EventHistory
+    var status: @Sendable () async -> FeedStatus?
+    package var lag: @Sendable () async -> HistoryLag? = { nil }
+    package var areScoresPaused: @Sendable (_ project: String) -> Bool = { _ in false }
+    package var areNodesCurrent: @Sendable () -> Bool = { true }
+
+    package init(_ history: any EventHistory, status: @escaping @Sendable () async -> FeedStatus?) {
+        self.history = history
+        self.status = status
+    }
+}
+
+extension Administration {
+    /// What happened in a project, the oldest first.
+    package func events(of id: ProjectID, _ query: EventQuery, _ call: AdminCall) async throws -> EventPage {
+        try await reading {
+            try call.administrator.check(.look, in: try await existingProject(id, call).tenant)
+        }
+        return try await reading(history().history) { history throws(FeedError) in
+            try await history.events(query)
+        }
+    }
+
+    /// How far the history is, and what it lacks.
+    package func historyStatus(_ call: AdminCall) async throws -> (status: FeedStatus, gaps: [ShardGap]) {
+        try call.administrator.check(.operate, in: nil)
+        let hooks = try history()
+        guard let status = await hooks.status() else { throw Self.noHistory }
+        do throws(FeedError) {
+            let gaps = try await hooks.history.gaps()
+            return (status, gaps)
+        } catch {
+            var detail = "The history can't be read: \(error.reason)"
+            if let waiting = status.waitingBytes, let limit = status.heldBytesMax {
+                detail += " (the log holds \(waiting) of at most \(limit) bytes for it)"
+            }
+            throw AdminProblem(.unavailable, detail)
+        }
+    }
+
+    private func history() throws -> HistoryHooks {
+        guard let history = hooks.history else { throw Self.noHistory }
+        return history
+    }
+
+    static var noHistory: AdminProblem {
+        AdminProblem(.notPossible, "This node keeps no history. The setting history turns it on.")
+    }
+
+    private func reading<Value>(
+        _ history: any EventHistory, _ body: (any EventHistory) async throws(FeedError) -> Value
+    ) async throws -> Value {
+        do throws(FeedError) { return try await body(history) } catch {
+            throw AdminProblem(.unavailable, "The history can't be read: \(error.reason)")
+        }
+    }
+}

@@ -1,0 +1,55 @@
+import Admission
+package import ControlPlane
+import Formats
+import Leaderboards
+package import Tenancy
+package import UseCases
+
+/// Recently refused origins and tokens, newest first.
+package struct RefusalReport: Sendable {
+    package var refusals: [AccessRefusal] = []
+    /// Of requests that named no project. They may be any tenant's, so only the operator sees them.
+    package var unattributed: [AccessRefusal] = []
+    /// False if a node didn't respond.
+    package var isComplete = true
+
+    package init() {}
+}
+
+extension Administration {
+    package func refusals(of id: ProjectID, _ call: AdminCall) async throws -> RefusalReport {
+        let allowed = Set(try await project(id, call).settings.corsOrigins)
+        func isOpen(_ refusal: AccessRefusal) -> Bool {
+            guard refusal.kind == .origin else { return true }
+            return Origin.problem(with: refusal.text) == nil
+                && !OriginPatterns.allow(refusal.text) { allowed.contains($0) }
+        }
+        var report = await hooks.refusals(id)
+        report.refusals = AccessRefusal.merge(report.refusals.filter(isOpen))
+        report.unattributed =
+            call.administrator == .operator ? AccessRefusal.merge(report.unattributed.filter(isOpen)) : []
+        return report
+    }
+
+    func checkLogins(from old: ProjectSettings, to new: ProjectSettings) throws {
+        if !hooks.areNodesCurrent(), let feature = new.newerFeatures.subtracting(old.newerFeatures).min() {
+            throw AdminProblem(.notPossible, "You can use \(feature) once all nodes have been upgraded.")
+        }
+    }
+}
+
+extension ProjectSettings {
+    /// What older nodes would ignore, and drop when they change the project.
+    fileprivate var newerFeatures: Set<String> {
+        var features: Set<String> = []
+        if issuers != nil { features.insert("issuers") }
+        if steam != nil { features.insert("steam") }
+        if sessions != nil { features.insert("sessions") }
+        if names != nil { features.insert("names") }
+        if playerTokens?.keys.contains(where: { $0.algorithm == .rs256 }) == true { features.insert("RS256") }
+        for origin in corsOrigins where origin != "*" && WebAddress(origin) == nil {
+            features.insert("the origin \(origin)")
+        }
+        return features
+    }
+}

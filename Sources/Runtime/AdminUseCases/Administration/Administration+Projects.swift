@@ -1,0 +1,144 @@
+package import Admission
+package import ControlPlane
+package import Formats
+import Leaderboards
+import NodeCalls
+package import UseCases
+
+extension Administration {
+    package func createProject(
+        _ new: NewProject, in tenant: TenantID, _ call: AdminCall
+    ) async throws -> Project {
+        try call.administrator.check(.manage, in: tenant)
+        let id = new.id ?? newID()
+        // An older node would look for its keys in other shards.
+        if id.text.hasSuffix(ProjectID.ending), hooks.cluster?.hasOlderNodes == true {
+            throw AdminProblem(
+                .notPossible, "An id can end with \(ProjectID.ending) after all nodes have been upgraded.")
+        }
+        return try await carryOut(call) { now in
+            let owner = try await existingTenant(tenant, call)
+            let quota = try await existingPlan(owner.plan).quota
+            let change = try Project.create(
+                new, id: id, in: owner, existing: quota.projects == nil ? [] : try await allProjects(of: tenant),
+                quota: quota, at: now)
+            if new.id != nil, call.administrator != .operator { try await checkNoDataRemains(under: id) }
+            return change
+        }
+    }
+
+    /// A failover of the control database can lose a project's record. Only the operator knows whose data is left.
+    private func checkNoDataRemains(under id: ProjectID) async throws {
+        guard try await store.project(id) == nil else { return }
+        do {
+            if try await hooks.isInShards(id) { throw AdminProblem(.exists, "The project id \(id) is taken.") }
+        } catch let error as ServiceError {
+            throw AdminProblem(.unavailable, "Can't check whether the project id is free: \(error.text)", retryAfter: 1)
+        }
+    }
+
+    /// The projects of one tenant or of all. Deleted ones are included only on request.
+    package func projects(
+        of tenant: TenantID?, withDeleted: Bool = false, after id: ProjectID? = nil, limit: Int, _ call: AdminCall
+    ) async throws -> AdminPage<Project> {
+        let tenant = try call.administrator.scope(tenant)
+        return try await reading {
+            if let tenant { _ = try await existingTenant(tenant, call) }
+            let projects = try await store.projects(of: tenant, after: id, limit: limit)
+            return AdminPage(
+                items: projects.filter { withDeleted || !$0.isDeleted },
+                next: projects.count < limit ? nil : projects.last?.id.text)
+        }
+    }
+
+    package func project(_ id: ProjectID, _ call: AdminCall) async throws -> Project {
+        try await reading {
+            let project = try await existingProject(id, call)
+            try call.administrator.check(.look, in: project.tenant)
+            return project
+        }
+    }
+
+    package func renameProject(_ id: ProjectID, to name: String, _ call: AdminCall) async throws -> Project {
+        try await changeProject(id, .manage, call) { project in try project.renamed(name) }
+    }
+
+    package func deleteProject(_ id: ProjectID, _ call: AdminCall) async throws -> Project {
+        try await changeProject(id, .manage, call) { project in project.deleted() }
+    }
+
+    /// Applies a merge patch (RFC 7396) to the settings.
+    package func configureProject(_ id: ProjectID, by patch: JSONValue, _ call: AdminCall) async throws -> Project {
+        try await changeProject(id, .configure, call) { project in
+            let tenant = try await existingTenant(project.tenant, call)
+            let quota = try await existingPlan(tenant.plan).quota
+            let change = try project.configured(by: patch, quota: quota, loginRanges: hooks.loginRanges, at: clock())
+            try checkLogins(from: project.settings, to: change.record.settings)
+            try checkBackpressure(from: project.settings, to: change.record.settings)
+            if patch["public_boards"] != nil { try await checkSlugs(of: change.record) }
+            return change
+        }
+    }
+
+    /// Throws if another project has one of a project's public addresses.
+    private func checkSlugs(of project: Project) async throws {
+        let wanted = project.settings.publicBoards.map(\.slug)
+        for other in try await allProjects(of: nil) where other.id != project.id && !other.isDeleted {
+            for slug in other.settings.publicBoards.map(\.slug) {
+                guard let index = wanted.firstIndex(of: slug) else { continue }
+                throw AdminProblem(fields: [
+                    DefinitionProblem(
+                        field: "public_boards[\(index)].slug", code: Findings.Code.value.rawValue,
+                        message: "Another project has the address /b/\(slug).")
+                ])
+            }
+        }
+    }
+
+    /// The limits of a project: its plan and its rates, and how much of them it uses.
+    package func limits(of id: ProjectID, _ call: AdminCall) async throws -> ProjectLimits {
+        try await reading {
+            let project = try await existingProject(id, call)
+            try call.administrator.check(.look, in: project.tenant)
+            let plan = try await existingPlan(try await existingTenant(project.tenant, call).plan)
+            let now = clock()
+            var use = try await currentUse(of: id)
+            use["keys"] = Int64(try await allKeys(of: id).count { $0.isValid(at: now) && $0.replacedBy == nil })
+            use["projects"] = Int64(try await allProjects(of: project.tenant).count { !$0.isDeleted })
+            return ProjectLimits(project: project, plan: plan, use: use)
+        }
+    }
+
+    /// The settings of a project's request filter, and what it has found.
+    package func filter(of id: ProjectID, _ call: AdminCall) async throws -> FilterReport {
+        try await reading {
+            let project = try await existingProject(id, call)
+            try call.administrator.check(.look, in: project.tenant)
+            return FilterReport(project: project, counts: await hooks.filtered(id))
+        }
+    }
+
+    func changeProject(
+        _ id: ProjectID, _ right: Right, _ call: AdminCall, _ decide: (Project) async throws -> Change<Project>
+    ) async throws -> Project {
+        try await carryOut(call) { _ in
+            let project = try await existingProject(id, call)
+            try call.administrator.check(right, in: project.tenant)
+            try project.check(call.version)
+            return try await decide(project)
+        }
+    }
+}
+
+package struct ProjectLimits: Sendable {
+    package var project: Project
+    package var plan: Plan
+    /// By metric.
+    package var use: [String: Int64]
+}
+
+package struct FilterReport: Sendable {
+    package var project: Project
+    /// Rules that found nothing may be missing.
+    package var counts: [FilterRule: FilterCounts]
+}

@@ -1,0 +1,134 @@
+package import ControlPlane
+import Formats
+package import Leaderboards
+import UseCases
+
+/// The request for a new key.
+package struct NewKey: Sendable {
+    package var name: String
+    package var grant: KeyGrant
+    package var rate: Rate?
+    package var expiresAt: Timestamp?
+
+    package init(name: String, grant: KeyGrant, rate: Rate? = nil, expiresAt: Timestamp? = nil) {
+        self.name = name
+        self.grant = grant
+        self.rate = rate
+        self.expiresAt = expiresAt
+    }
+}
+
+/// A change of a key. Nil leaves a field as it is.
+package struct KeyEdit: Sendable {
+    package var name: String?
+    package var grant: KeyGrant?
+    /// `.some(nil)` removes the key's own rate.
+    package var rate: Rate??
+    package var expiresAt: Timestamp??
+
+    package init() {}
+}
+
+/// The random parts of a new key, made before the decision.
+struct KeyMaterial {
+    var id: KeyID
+    var key: APIKey
+    var digest: KeyDigest
+}
+
+extension KeyRecord {
+    /// - Parameter existing: the project's keys; may be empty if the quota doesn't limit them
+    static func create(
+        _ new: NewKey, _ material: KeyMaterial, in project: Project, of tenant: Tenant, existing: [KeyRecord],
+        quota: Quota, at now: Timestamp
+    ) throws(AdminProblem) -> Change<KeyRecord> {
+        try tenant.checkNotDeleted()
+        try project.checkNotDeleted()
+        try checkFuture(new.expiresAt, after: now)
+        let record = KeyRecord(
+            id: material.id, project: project.id, name: new.name, digest: material.digest, hint: material.key.hint,
+            grant: new.grant, rate: new.rate, createdAt: now, expiresAt: new.expiresAt)
+        var writes: [ControlWrite] = [.insert(.key(record))]
+        if let allowed = quota.keys {
+            let count = existing.count { $0.isValid(at: now) && $0.replacedBy == nil }
+            try checkRoom(count, below: allowed, "keys for each project", plan: tenant.plan)
+            // Replacing the project makes one of two simultaneous requests fail, so that they can't both take the last
+            // place.
+            writes.append(.replace(.project(project)))
+        }
+        return Change("key.create", record, of: project.tenant, writes: writes, detail: record.summary)
+    }
+
+    func edited(_ edit: KeyEdit, in project: Project, at now: Timestamp) throws(AdminProblem) -> Change<KeyRecord> {
+        try project.checkNotDeleted()
+        try checkValid(at: now)
+        try checkNotReplaced()
+        var record = self
+        if let name = edit.name { record.name = name }
+        if let grant = edit.grant { record.grant = grant }
+        guard record.grant.scopes.contains(.publishable) == grant.scopes.contains(.publishable) else {
+            let message = "A key can't change between publishable and secret. Create another."
+            throw AdminProblem(fields: [DefinitionProblem(field: "scopes", code: "invalid_value", message: message)])
+        }
+        if let rate = edit.rate { record.rate = rate }
+        if let expiresAt = edit.expiresAt {
+            try checkFuture(expiresAt, after: now)
+            record.expiresAt = expiresAt
+        }
+        guard record != self else { return .none(self) }
+        return Change(
+            "key.change", record, of: project.tenant, writes: [.replace(.key(record))],
+            detail: "\(summary) → \(record.summary)")
+    }
+
+    /// Makes a new key with the same name and rights. This one stays valid for `overlapSeconds`.
+    ///
+    /// The quota doesn't apply, since it must always be possible to replace a key. If the key expires, the new one has
+    /// the same lifetime.
+    func rotated(
+        to material: KeyMaterial, overlapSeconds: Int64, in project: Project, at now: Timestamp
+    ) throws(AdminProblem) -> Change<KeyRecord> {
+        try project.checkNotDeleted()
+        try checkValid(at: now)
+        try checkNotReplaced()
+        let record = KeyRecord(
+            id: material.id, project: self.project, name: name, digest: material.digest, hint: material.key.hint,
+            grant: grant, rate: rate, createdAt: now, expiresAt: successorExpiry(at: now))
+        let old = replaced(by: material.id, overlapSeconds: overlapSeconds, at: now)
+        var change = Change(
+            "key.rotate", record, of: project.tenant, writes: [.insert(.key(record)), .replace(.key(old))],
+            detail: "\(id) → \(record.id), the old one until \(old.expiresAt!)")
+        change.target = id.text
+        return change
+    }
+
+    /// Revokes the key, immediately and permanently.
+    func revoked(in project: Project, at now: Timestamp) -> Change<KeyRecord> {
+        guard revokedAt == nil else { return .none(self) }
+        var record = self
+        record.revokedAt = now
+        return Change("key.revoke", record, of: project.tenant, writes: [.replace(.key(record))], detail: "'\(name)'")
+    }
+
+    private func checkValid(at now: Timestamp) throws(AdminProblem) {
+        if let revokedAt { throw AdminProblem(.keyEnded, "Key \(id) was revoked at \(revokedAt).") }
+        if !isValid(at: now) { throw AdminProblem(.keyEnded, "Key \(id) expired at \(expiresAt!).") }
+    }
+
+    private func checkNotReplaced() throws(AdminProblem) {
+        if let replacedBy { throw AdminProblem(.keyEnded, "Key \(id) was already replaced by \(replacedBy).") }
+    }
+
+    private var summary: String {
+        var parts = ["'\(name)'", "scopes \(grant.scopes.names.joined(separator: "+"))"]
+        if let leaderboards = grant.leaderboards { parts.append("leaderboards \(leaderboards.joined(separator: " "))") }
+        if let rate { parts.append("rate \(rate.text)") }
+        if let expiresAt { parts.append("until \(expiresAt)") }
+        return parts.joined(separator: ", ")
+    }
+}
+
+extension Rate {
+    /// `100/1s, burst 200`.
+    var text: String { "\(requests)/\(seconds)s, burst \(burst)" }
+}

@@ -1,0 +1,49 @@
+import ClusterTopology
+import Formats
+import NodeCalls
+package import UseCases
+
+/// A node in a request: its number or its name.
+package struct NodeReference: Hashable, Sendable {
+    package let text: String
+
+    package static let rule = "Expected the number or the name of a node, as in the list of nodes."
+    /// Stands for a missing field, which is reported separately.
+    package static let none = NodeReference(text: "")
+
+    private init(text: String) { self.text = text }
+
+    /// Nil if no node can have such a name.
+    package init?(_ text: String) {
+        let isName = text.utf8.allSatisfy { byte in
+            switch byte {
+            case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"): true
+            case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "_"), UInt8(ascii: "."): true
+            default: false
+            }
+        }
+        guard isName, 1...64 ~= text.utf8.count else { return nil }
+        self.init(text: text)
+    }
+}
+
+extension ClusterState {
+    /// The number of the node. A known node's number takes precedence over a name with the same digits.
+    package func number(of reference: NodeReference) throws(AdminProblem) -> UInt64 {
+        let number = UInt64(reference.text)
+        if let number, nodes.contains(where: { $0.member.id.number == number }) { return number }
+        let found = nodes.filter { $0.member.name == reference.text }
+        // A replaced node stays in the list for a while, and its successor has the same name.
+        let present = found.filter(\.member.isPresent)
+        let meant = present.isEmpty ? found : present
+        if meant.count == 1 { return meant[0].member.id.number }
+        if let number { return number }
+        guard meant.isEmpty else {
+            let numbers = meant.map { "\($0.member.id)" }.joined(separator: ", ")
+            throw AdminProblem(
+                .notPossible,
+                "\(meant.count) nodes have the name \(reference.text). Use the number: \(numbers).")
+        }
+        throw AdminProblem(.unknownNode, "There is no node \(reference.text).")
+    }
+}

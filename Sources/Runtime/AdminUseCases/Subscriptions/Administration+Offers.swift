@@ -1,0 +1,97 @@
+package import Billing
+package import ControlPlane
+import Formats
+import Leaderboards
+package import UseCases
+
+/// A plan that owners can choose.
+package struct OfferedPlan: Sendable {
+    package let plan: Plan
+    /// This month's.
+    package let prices: Prices?
+    package let offer: Offer
+}
+
+extension Administration {
+    /// Cheapest first. If there are any, they include the plan `free`, to which every cancellation leads.
+    package func offeredPlans() async throws -> [OfferedPlan] {
+        try await reading {
+            var offers = try await billing.offers().filter { !$0.isWithdrawn }
+            if offers.isEmpty { return [] }
+            offers.insert(Offer(plan: Plan.free.id), at: 0)
+            var plans: [OfferedPlan] = []
+            for offer in offers { plans.append(try await describe(offer)) }
+            return plans.sorted { $0.prices.baseAmount < $1.prices.baseAmount }
+        }
+    }
+
+    /// Creates or replaces an offer. Existing subscriptions keep their prices.
+    package func offerPlan(_ id: PlanID, stripePrices: [String], _ call: AdminCall) async throws -> OfferedPlan {
+        try await checkOffering(id, call)
+        return try await paying {
+            var offer = Offer(plan: id)
+            for price in stripePrices { offer.prices.append(try await hooks.payments.existingProvider().price(price)) }
+            if let provider = hooks.payments.provider, let mismatch = try await mismatch(of: offer, at: provider) {
+                throw AdminProblem(.paymentRefused, mismatch)
+            }
+            let note = note(call, "plan.offer", id.text, detail: stripePrices.joined(separator: ", "))
+            try await billing.save(offer, note, at: clock())
+            return try await describe(offer)
+        }
+    }
+
+    /// Tenants that have the plan keep it.
+    package func withdrawOffer(of id: PlanID, _ call: AdminCall) async throws -> OfferedPlan {
+        try await checkOffering(id, call)
+        return try await paying {
+            let stored = try await billing.offers().first { $0.plan == id }
+            var offer = stored ?? Offer(plan: id)
+            offer.isWithdrawn = true
+            if stored?.isWithdrawn == false {
+                try await billing.save(offer, note(call, "plan.withdraw", id.text, detail: ""), at: clock())
+            }
+            return try await describe(offer)
+        }
+    }
+
+    func currentPrices(of id: PlanID) async throws -> Prices? {
+        try await billing.prices(of: [id.text]).version(of: id.text, in: thisMonth)?.prices
+    }
+
+    private func describe(_ offer: Offer) async throws -> OfferedPlan {
+        let plan = try await existingPlan(offer.plan)
+        let prices = try await currentPrices(of: offer.plan)
+        return OfferedPlan(plan: plan, prices: prices, offer: offer)
+    }
+
+    private func checkOffering(_ id: PlanID, _ call: AdminCall) async throws {
+        guard try await plan(id, call).id != Plan.free.id else {
+            throw AdminProblem(.paymentRefused, "The plan free is offered whenever another plan is.")
+        }
+    }
+
+    /// How the provider's prices differ from those that the dashboard shows. Tiers aren't compared.
+    func mismatch(of offer: Offer, at provider: any PaymentProvider) async throws -> String? {
+        guard let own = try await currentPrices(of: offer.plan) else {
+            return offer.prices.isEmpty ? nil : "Plan \(offer.plan) has no prices for this month. Set them first."
+        }
+        let fee = offer.prices.filter { $0.meterID == nil }.reduce(0) { $0 + ($1.amount ?? 0) }
+        guard fee == own.currency.minorUnits(of: own.base),
+            offer.prices.allSatisfy({ $0.currency == own.currency.rawValue })
+        else {
+            return "Plan \(offer.plan) needs Stripe prices in \(own.currency) with a flat fee of \(own.base)."
+        }
+        var meters: [Meter?] = []
+        for id in offer.prices.compactMap(\.meterID) { meters.append(try await provider.meter(id)) }
+        if meters.count == own.meters.count, own.meters.allSatisfy({ meters.contains($0.meter) }) { return nil }
+        let names = own.meters.map { "laurel_\($0.meter.rawValue)" }.joined(separator: ", ")
+        return names.isEmpty
+            ? "Plan \(offer.plan) doesn't charge for usage, so it can't have a metered Stripe price."
+            : "Plan \(offer.plan) needs one metered Stripe price for each of these meters, aggregated by sum: \(names)."
+    }
+}
+
+extension Prices? {
+    /// In minor units.
+    var baseAmount: Int64 { map { $0.currency.minorUnits(of: $0.base) } ?? 0 }
+}

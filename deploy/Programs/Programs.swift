@@ -1,0 +1,1 @@
+// This target depends on both programs, so that one `swift build` makes them side by side. `--product` takes only one.

@@ -1,4 +1,4 @@
-# Laurel's habits. `make` lists them.
+# `make` lists the everyday targets.
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 
@@ -14,19 +14,27 @@ deploy_packages := iproute2 lintian mmdebstrap nginx-light openssl postgresql pr
 
 # Also affects the code that Swift generates: without AVX2, counting and comparing in a tree's nodes takes twice as long.
 cpu := $(shell [ "$$(uname -m)" = x86_64 ] && grep -qm1 avx2 /proc/cpuinfo && echo -Xcc -march=x86-64-v3)
-# `none` builds the same code faster, and leaves backtraces without line numbers.
-DEBUG_INFO ?= dwarf
+# `lines` is enough for backtraces, and `dwarf` adds types and variables for a debugger. A change rebuilds everything.
+DEBUG_INFO ?= lines
+debug_info := -debug-info-format $(DEBUG_INFO:lines=none -Xswiftc -gline-tables-only)
 # Without NDEBUG, BoringSSL checks assertions in the inner loops of every handshake.
-release := --configuration release --scratch-path .build-release -debug-info-format $(DEBUG_INFO) $(cpu) -Xcxx -DNDEBUG
-strict := --scratch-path .build-check -debug-info-format $(DEBUG_INFO) --explicit-target-dependency-import-check error
-lint := --configuration .swift-format --recursive --parallel Sources Tests loadtest sdks/swift docs/site Package.swift
+boringssl := -Xcxx -DNDEBUG -Xcxx -fmodules -Xcxx -fno-implicit-module-maps -Xcxx -fmodules-cache-path="$(CURDIR)/.build-release/cxx" \
+	-Xcxx -fmodule-map-file="$(CURDIR)/.ci/cxx/module.modulemap" -Xcxx -include"$(CURDIR)/.ci/cxx/standard.h"
+# docs/decisions/0051 explains the flags that shorten the build.
+release := --configuration release --scratch-path .build-release $(debug_info) $(cpu) $(boringssl) \
+	-Xswiftc -use-ld=lld -Xswiftc -driver-use-frontend-path -Xswiftc "$(CURDIR)/.ci/frontend"
+strict := --scratch-path .build-check $(debug_info) --explicit-target-dependency-import-check error
+lint := --configuration .swift-format --recursive --parallel Sources Tests loadtest sdks/swift docs/site deploy/Programs Package.swift
 
 # The first try of a build sometimes fails: see .ci/retry.
 build := .ci/retry swift build
 # Programs as people run them: their debug information is beside them. Measurements use those in .build-release/release.
 bin := .build-release/bin
 steps := .build-release/steps
-twin := TMPDIR=$${TMPDIR:-/dev/shm} PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B -m twin
+python := PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B
+twin := TMPDIR=$${TMPDIR:-/dev/shm} $(python) -m twin
+# The release whose nodes run beside this version's during an upgrade.
+LAST_RELEASE := 0976356f
 # Timeout for all tests, in seconds.
 TEST_SECONDS ?= 5400
 ROUNDS ?= 1000
@@ -50,43 +58,44 @@ LINT :=
 # `make run` serves the dashboard, unless something says where, or that it shouldn't. As a URL, it is left out if the port is taken.
 dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(findstring --config,$(ARGS)),,LAUREL_ADMIN=http://127.0.0.1:8081)
 
-.PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
-.PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy test-godot sdks reference
-.PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
-.PHONY: test-long test-large-writes costs twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-tls bench-device bench-filter bench-follow dead-disks
-.PHONY: bench-neighbours fuzz-node fuzz-lua
+.PHONY: torture-cluster help programs run cli demo tree package install image chart sdks test-godot test-deploy settings reference
+.PHONY: test-tools test-build test test-long test-upgrade quick walkthrough sheets lint check format bench bench-engine costs
+.PHONY: bench-http bench-device bench-tls bench-tenants bench-filter bench-leaderboards bench-launch backup-tools bench-backup
+.PHONY: bench-log-reads bench-names bench-follow bench-neighbours dead-disks bench-tenfold bench-all bench-cluster bench-redis
+.PHONY: gossip-curves cluster load torture twin test-large-writes twin-cluster torture-webhooks torture-analytics drill fuzz
+.PHONY: fuzz-node fuzz-lua clean help-more
 
-help: ## List these targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+# Prints the targets whose line matches an awk pattern, with their comments. Three hashes mark the everyday ones.
+list = awk -F ':.*\#\# ' '/^[a-z-]+:.*\#\# / && $(1) { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-run: ## Install missing packages, build an optimised laureld, start it (ARGS="--http 0.0.0.0:8080")
-	.ci/install $(packages)
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
-	exec env $(dashboard) $(bin)/laureld $(ARGS)
+help:
+	@$(call list,/### /)
 
-demo: ## The same with a game that explains itself, for everybody to play (data in laurel-demo)
-	.ci/install $(packages)
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
+programs:
+	@.ci/install $(packages)
+	@.ci/progress .build-release/release $(build) $(release) --target Programs
+	@for program in laureld laurel; do .ci/strip .build-release/release/$$program $(bin); done
+
+run: cli ### Install missing packages, build laureld and laurel, and start a node (ARGS="--http 0.0.0.0:8080")
+	@exec env $(dashboard) $(bin)/laureld $(ARGS)
+
+cli: programs ## Build both programs into .build-release/bin without starting a node
+	@echo 'To use the laurel command, run:  export PATH="$(CURDIR)/$(bin):$$PATH"' >&2
+
+demo: programs ### The same with a game that explains itself, for everybody to play (data in laurel-demo)
 	exec env LAUREL_DEMO=on LAUREL_DATA_DIR=laurel-demo $(bin)/laureld $(ARGS)
-
-cli: ## Build the command laurel: .build-release/bin/laurel
-	.ci/install $(packages)
-	$(build) $(release) --product laurel
-	.ci/strip .build-release/release/laurel $(bin)
 
 tree:
 	.ci/install $(packages) patchelf python3
 	deploy/package/compile
 	deploy/package/assemble
 
-package: tree ## Build the Debian package, the tarball and their symbols in dist/ (CPU=x86-64-v3)
+package: tree ### Build the Debian package, the tarball and their symbols in dist/ (CPU=x86-64-v3)
 	.ci/install debhelper
 	deploy/package/debian
 	deploy/package/tarball
 
-install: tree ## Install the programs, their manual and a service below PREFIX=/usr/local (DESTDIR=…)
+install: tree ### Install the programs, their manual and a service below PREFIX=/usr/local (DESTDIR=…)
 	deploy/package/install .build-package/tree
 
 image: tree ## Build the container image and its list of components in dist/
@@ -101,11 +110,9 @@ sdks: ## Pack the SDKs for JavaScript, Python, Unity, Godot and Swift in dist/
 	.ci/install python3-pip python3-setuptools python3-wheel
 	sdks/pack
 
-test-godot: cli ## Test the Godot add-on in headless Godot, from Debian sid unless GODOT names your own
+test-godot: programs ## Test the Godot add-on in headless Godot, from Debian sid unless GODOT names your own
 	.ci/install python3-pip python3-setuptools python3-wheel curl openssl
 	$(if $(GODOT),,.ci/install-godot)
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
 	PYTHONPATH=Tests/SDKs .ci/contain 3600 /usr/bin/python3 -B -m unittest discover --verbose --start-directory Tests/Godot $(ARGS)
 
 test-deploy: package image chart sdks ## Install, run, upgrade and remove all of that (root; PREVIOUS=laureld_0.2.0_amd64.deb)
@@ -113,9 +120,7 @@ test-deploy: package image chart sdks ## Install, run, upgrade and remove all of
 	.ci/install-nats
 	.ci/contain 3600 /usr/bin/python3 -B -m unittest discover --verbose --start-directory Tests/Deployment $(ARGS)
 
-settings: ## Renew the generated parts of docs/reference/configuration.md
-	.ci/install $(packages)
-	$(build) $(release) --product laureld
+settings: programs ## Renew the generated parts of docs/reference/configuration.md
 	page=$$(.build-release/release/laureld settings --page docs/reference/configuration.md) && echo "$$page" >docs/reference/configuration.md
 
 reference: ## Renew docs/reference/http-api.md from docs/openapi.yaml
@@ -141,31 +146,34 @@ test-build:
 	exit $$status
 	for program in laureld laurel laurel-load; do .ci/strip .build-release/release/$$program $(bin); done
 
-test: test-build ## Install missing packages, build as `make run` does, run the tests (ARGS="--filter RankTrees")
+test: test-build ### Install missing packages, build as `make run` does, run the tests (ARGS="--filter RankTrees")
 	.ci/contain $(TEST_SECONDS) .ci/test --steps $(steps) $(ARGS)
 
-test-long: test-build ## Run the long tests that `make test` leaves out (Tests/Runner/long-runs.txt)
+test-long: test-build ### Run the endurance tests (Tests/Runner/long-runs.txt)
 	.ci/contain $(TEST_SECONDS) .ci/test --steps $(steps) --long $(ARGS)
 
-quick: test-tools ## Build and run only the unit tests of one module (MODULE=RankTrees)
+test-upgrade: programs ### Build the last release from git, and upgrade a serving cluster of it node by node
+	.ci/install postgresql python3 python3-pip python3-yaml
+	.ci/install-nats
+	env -u MAKEFLAGS -u DEBUG_INFO .ci/build-release $(LAST_RELEASE)
+	.ci/contain 1800 env $(python) Tests/Golden/upgrade.py .build-earlier/$(LAST_RELEASE)/laureld $(bin)/laureld .build-nats/nats-server
+	.ci/contain 1800 env LAUREL_EARLIER_LAURELD=$(CURDIR)/.build-earlier/$(LAST_RELEASE)/laureld $(python) -m unittest upgraded_jobs
+
+quick: test-tools ### Build and run only the unit tests of one module (MODULE=RankTrees)
 	tests=$$(.ci/tests-of "$(MODULE)") && LAUREL_TESTS=$$tests $(build) $(release) --product laurelPackageTests
 	.ci/test --swift-only $(ARGS)
 
 browser_python = PYTHONPATH=.build-clients/python:Tests/API:Tests/SDKs:Tests/LaureldTests/Dashboard:cluster /usr/bin/python3 -B
 
-walkthrough: ## Film a studio's first day in a browser, and take the pictures of live boards (docs/)
-	.ci/install $(packages) $(test_packages) ffmpeg fonts-noto-cjk fonts-noto-core
+walkthrough: programs ## Film a studio's first day in a browser, and take the pictures of live boards (docs/)
+	.ci/install $(test_packages) ffmpeg fonts-noto-cjk fonts-noto-core
 	.ci/install-clients
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
 	$(browser_python) Tests/Walkthrough/film.py docs/first-day.mp4
 	$(browser_python) Tests/Walkthrough/pictures.py $(bin)/laureld docs
 
-sheets: ## Picture each kind of page in light, dark and on a phone, into .build-release/sheets (ARGS="public review")
-	.ci/install $(packages) $(test_packages) fonts-noto-cjk fonts-noto-core
+sheets: programs ## Picture each kind of page in light, dark and on a phone, into .build-release/sheets (ARGS="public review")
+	.ci/install $(test_packages) fonts-noto-cjk fonts-noto-core
 	.ci/install-clients
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
 	$(browser_python) Tests/Walkthrough/sheets.py $(bin)/laureld .build-release/sheets $(ARGS)
 
 lint: ## Formatting of the Swift files; ruff and mypy for the Python programs; tsc for JavaScript
@@ -174,107 +182,87 @@ lint: ## Formatting of the Swift files; ruff and mypy for the Python programs; t
 	.ci/lint-python
 	tsc --project Tests/SDKs
 
-check: lint test-tools ## Lint, warnings as errors, explicit imports, and the unit tests with a debug build's checks
+check: lint test-tools ### Lint, warnings as errors, explicit imports, and the unit tests with a debug build's checks
 	LAUREL_STRICT=1 $(build) $(strict) --build-tests
 	.ci/test --build .build-check/debug --swift-only --skip '^LaureldTests' $(ARGS)
 
-format: ## Format every Swift file in place
+format: ### Format every Swift file in place
 	swift format --in-place $(lint)
 
-bench: ## Measure the engine and simple references (ARGS="--members 1000000")
+bench: ### List the benchmarks
+	@$(call list,/^bench-/)
+
+bench-engine: ## Measure the engine and simple references (ARGS="--members 1000000")
 	.ci/install $(packages)
 	$(build) $(release) --product laurel-bench
 	.build-release/release/laurel-bench $(ARGS)
 
-costs: ## Count allocations and system calls per request, or instructions (ARGS="--only score --profile FOLDER")
-	.ci/install $(packages) gcc python3 strace valgrind
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
-	PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B -m costs $(ARGS)
+costs: programs ## Count allocations and system calls per request, or instructions (ARGS="--only score --profile FOLDER")
+	.ci/install gcc python3 strace valgrind
+	$(python) -m costs $(ARGS)
 
-bench-http: ## Measure HTTP, compared with Node in front of Redis and a bare handler, and restarts (MEMBERS=1000000)
-	.ci/install $(packages) wrk nodejs python3 redis-server
-	$(build) $(release) --product laureld
+bench-http: programs ## Measure HTTP, compared with Node in front of Redis and a bare handler, and restarts (MEMBERS=1000000)
+	.ci/install wrk nodejs python3 redis-server
 	$(build) $(release) --product laurel-bare-handler
 	python3 loadtest/http/compare.py .build-release/release/laureld .build-release/release/laurel-bare-handler
 	python3 loadtest/restart/restart.py .build-release/release/laureld --members $(MEMBERS)
 
-bench-device: ## Measure a score from a player's device, compared with a plain score (ARGS="--runs 3")
-	.ci/install $(packages) wrk python3
-	$(build) $(release) --product laureld
+bench-device: programs ## Measure a score from a player's device, compared with a plain score (ARGS="--runs 3")
+	.ci/install wrk python3
 	python3 loadtest/http/device.py .build-release/release/laureld $(ARGS)
 
-bench-tls: ## Measure TLS, HTTP/2 and new connections, compared with nginx in front of Node and Redis
-	.ci/install $(packages) golang-go nghttp2-client nginx-light nodejs openssl procps python3 redis-server wrk
-	$(build) $(release) --product laureld
+bench-tls: programs ## Measure TLS, HTTP/2 and new connections, compared with nginx in front of Node and Redis
+	.ci/install golang-go nghttp2-client nginx-light nodejs openssl procps python3 redis-server wrk
 	python3 loadtest/http/tls.py .build-release/release/laureld $(ARGS)
 
-bench-tenants: ## Measure the cost of limits, and the effect of one tenant's flood on another (ARGS="--runs 3")
-	.ci/install $(packages) wrk python3
-	$(build) $(release) --product laureld
-	$(build) $(release) --product laurel
+bench-tenants: programs ## Measure the cost of limits, and the effect of one tenant's flood on another (ARGS="--runs 3")
+	.ci/install wrk python3
 	$(build) $(release) --product laurel-load
 	python3 loadtest/http/tenants.py .build-release/release/laureld .build-release/release/laurel \
 		.build-release/release/laurel-load $(ARGS)
 
-bench-filter: ## Measure what the request filter adds to a score with prose (ARGS="--runs 3")
-	.ci/install $(packages) wrk python3
-	$(build) $(release) --product laureld
+bench-filter: programs ## Measure what the request filter adds to a score with prose (ARGS="--runs 3")
+	.ci/install wrk python3
 	python3 loadtest/leaderboards/prose.py .build-release/release/laureld $(ARGS)
 
-bench-leaderboards: ## Measure a node with many small leaderboards (ARGS="--count 1000000")
-	.ci/install $(packages) python3
-	$(build) $(release) --product laureld
+bench-leaderboards: programs ## Measure a node with many small leaderboards (ARGS="--count 1000000")
+	.ci/install python3
 	python3 loadtest/leaderboards/measure.py .build-release/release/laureld $(ARGS)
 
-bench-launch: ## Run a launch day with every feature on (ARGS="--rate 10000 --seconds 1200", or "--cluster --rate 2000")
-	.ci/install $(packages) python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
-	$(build) $(release) --product laureld
+bench-launch: programs ## Run a launch day with every feature on (ARGS="--rate 10000 --seconds 1200", or "--cluster --rate 2000")
+	.ci/install python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
 	$(build) $(release) --product laurel-load
-	TEST_PROGRAMS=$(CURDIR)/.build-release/release PYTHONPATH=Tests/API:Tests/SDKs:cluster \
-		/usr/bin/python3 -B loadtest/launch/launch_day.py $(ARGS)
+	TEST_PROGRAMS=$(CURDIR)/.build-release/release $(python) loadtest/launch/launch_day.py $(ARGS)
 
-backup-tools: cli
+backup-tools: programs
 	.ci/install python3
 	.ci/install-s3
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
 
 bench-backup: backup-tools ## Measure the cost of shipping to S3, and the restore of 10 million members
-	PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B loadtest/backups/costs.py $(ARGS)
+	$(python) loadtest/backups/costs.py $(ARGS)
 
-.PHONY: bench-log-reads
-bench-log-reads: ## Count the log bytes that 3, 6 and 12 nodes read under the same load (ARGS=--record updates the scale model)
-	.ci/install $(packages) postgresql python3 python3-pip
+bench-log-reads: programs ## Count the log bytes that 3, 6 and 12 nodes read under the same load (ARGS=--record updates the scale model)
+	.ci/install postgresql python3 python3-pip
 	.ci/install-nats
-	$(build) $(release) --product laureld
-	TEST_PROGRAMS=$(CURDIR)/.build-release/release PYTHONPATH=Tests/API:Tests/SDKs:cluster \
-		/usr/bin/python3 -B loadtest/scale/log_reads.py $(ARGS)
+	TEST_PROGRAMS=$(CURDIR)/.build-release/release $(python) loadtest/scale/log_reads.py $(ARGS)
 
-bench-names: ## Measure memory, reads and renames with a million profiles (ARGS=--cluster)
-	.ci/install $(packages) python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
-	$(build) $(release) --product laureld
-	TEST_PROGRAMS=$(CURDIR)/.build-release/release PYTHONPATH=Tests/API:Tests/SDKs:cluster \
-		/usr/bin/python3 -B loadtest/players/names.py $(ARGS)
+bench-names: programs ## Measure memory, reads and renames with a million profiles (ARGS=--cluster)
+	.ci/install python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
+	TEST_PROGRAMS=$(CURDIR)/.build-release/release $(python) loadtest/players/names.py $(ARGS)
 
-bench-follow: cli ## Move a million members from Redis and Valkey under 2,000 writes a second (ARGS="--rate 10000")
+bench-follow: programs ## Move a million members from Redis and Valkey under 2,000 writes a second (ARGS="--rate 10000")
 	.ci/install python3 python3-hiredis python3-redis redis-server
 	.ci/install-valkey
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
-	SDK_PATIENCE=600 PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B loadtest/migration/follow.py $(ARGS)
+	SDK_PATIENCE=600 $(python) loadtest/migration/follow.py $(ARGS)
 
-bench-neighbours: cli ## Measure how long another project waits during slow scripts and large Redis writes
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
-	PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B loadtest/migration/neighbours.py $(ARGS)
+bench-neighbours: programs ## Measure how long another project waits during slow scripts and large Redis writes
+	$(python) loadtest/migration/neighbours.py $(ARGS)
 
 dead-disks: backup-tools ## Destroy a loaded node 20 times, restore it from S3, and check it against a ledger
-	PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B loadtest/backups/dead_disks.py $(ARGS)
+	$(python) loadtest/backups/dead_disks.py $(ARGS)
 
-bench-tenfold: ## Compare ten times the usual sizes with the usual ones, and check that nothing is lost (ARGS="--only year")
-	.ci/install $(packages) python3 gcc
-	$(build) $(release) --product laureld
+bench-tenfold: programs ## Compare ten times the usual sizes with the usual ones, and check that nothing is lost (ARGS="--only year")
+	.ci/install python3 gcc
 	PYTHONPATH=loadtest/leaderboards python3 loadtest/tenfold/compare.py .build-release/release/laureld $(ARGS)
 
 bench-all: ## Take the measurements of docs/reference/performance.md in one sitting, into .build-release/figures (ARGS="http restart")
@@ -283,10 +271,9 @@ bench-all: ## Take the measurements of docs/reference/performance.md in one sitt
 	for product in laureld laurel laurel-load laurel-bench laurel-bare-handler; do $(build) $(release) --product $$product; done
 	loadtest/all .build-release/figures $(ARGS)
 
-bench-cluster: ## Measure three nodes with three log servers, and forwarding (ARGS="--runs 1 --only updates")
-	.ci/install $(packages) python3 python3-pip
+bench-cluster: programs ## Measure three nodes with three log servers, and forwarding (ARGS="--runs 1 --only updates")
+	.ci/install python3 python3-pip
 	.ci/install-nats
-	$(build) $(release) --product laureld
 	$(build) $(release) --product laurel-load
 	python3 loadtest/cluster/measure.py .build-release/release/laureld .build-nats/nats-server \
 		.build-release/release/laurel-load $(ARGS)
@@ -301,9 +288,8 @@ durable := --appendonly yes --appendfsync always
 durable_members := $(shell [ $(MEMBERS) -lt 1000000 ] && echo $(MEMBERS) || echo 1000000)
 compare := .build-release/release/laurel-load compare --repeats $(REPEATS) --key laurel=@{dir}/admin.key
 
-bench-redis: $(valkey) ## Compare with Redis and Valkey (MEMBERS=100000 REPEATS=2)
-	.ci/install $(packages) redis-server redis-tools util-linux
-	$(build) $(release) --product laureld
+bench-redis: programs $(valkey) ## Compare with Redis and Valkey (MEMBERS=100000 REPEATS=2)
+	.ci/install redis-server redis-tools util-linux
 	$(build) $(release) --product laurel-load
 	status=0; \
 	$(compare) --table loadtest/tables/redis.yaml --members $(MEMBERS) \
@@ -328,10 +314,9 @@ gossip-curves: ## Simulate clusters of gossiping nodes, write docs/internals/gos
 	$(build) $(release) --product laurel-gossip
 	.build-release/release/laurel-gossip $(ARGS)
 
-cluster: ## Run three nodes with NATS, Postgres and every feature on this machine (ARGS="--nodes 5")
-	.ci/install $(packages) postgresql python3 python3-pip
+cluster: programs ### Run three nodes with NATS, Postgres and every feature on this machine (ARGS="--nodes 5")
+	.ci/install postgresql python3 python3-pip
 	.ci/install-nats
-	$(build) $(release) --product laureld
 	exec python3 cluster/launch.py .build-release/release/laureld .build-nats/nats-server --all-features --telemetry 9464 $(ARGS)
 
 load: ## Load a running server (ARGS="run steady-game --target http://127.0.0.1:8080 --key @laurel-data/admin.key")
@@ -342,22 +327,18 @@ load: ## Load a running server (ARGS="run steady-game --target http://127.0.0.1:
 torture: test-build ## Run kill -9 on laureld under load ROUNDS times, and compare its data with a separate ledger
 	LAUREL_TORTURE_ROUNDS=$(ROUNDS) .ci/test --timeout 86400 --filter Torture
 
-twin: cli ## Compare 2,000 random histories on one node with a model (ARGS="--seeds 7 --full")
+twin: programs ## Compare 2,000 random histories on one node with a model (ARGS="--seeds 7 --full")
 	.ci/install python3
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
 	$(twin) --seeds 0-1999 $(ARGS)
 
 test-large-writes: test-build ## Send pipelines of 200,000 commands, and transactions and ZADDs of 50,000 members
-	LARGE_WRITES=full PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B -m unittest test_large_writes
+	LARGE_WRITES=full $(python) -m unittest test_large_writes
 
-twin-cluster: cli ## The same for 100 histories on three nodes with NATS and Postgres
+twin-cluster: programs ## The same for 100 histories on three nodes with NATS and Postgres
 	.ci/install postgresql python3 python3-pip python3-redis redis-server
 	.ci/install-nats
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
 	$(twin) --cluster --workers 1 --seeds 0-99 --move 5 $(ARGS)
-	TWIN_CLUSTER=1 PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B -m unittest test_adoption.RandomHistory
+	TWIN_CLUSTER=1 $(python) -m unittest test_adoption.RandomHistory
 
 torture-webhooks: test-build ## Deliver 100,000 events while receiver and node are killed ten times each
 	LAUREL_TORTURE_ROUNDS=10 LAUREL_TORTURE_EVENTS=5000 .ci/test --timeout 86400 --filter WebhookTests/kills
@@ -365,10 +346,9 @@ torture-webhooks: test-build ## Deliver 100,000 events while receiver and node a
 torture-analytics: test-build ## Compare analytics with a plain count of ten million generated scores
 	LAUREL_PLAYS=10000000 .ci/test --timeout 86400 --filter AnalyticsTests
 
-torture-cluster: cli ## Inject faults into a cluster under load (root): ROUNDS=100 kills of owners, LOG_ROUNDS=20 of log leaders, POWER_CUTS=5
-	.ci/install $(packages) e2fsprogs iproute2 mount nftables openssl postgresql python3 python3-pip python3-yaml util-linux
+torture-cluster: programs ## Inject faults into a cluster under load (root): ROUNDS=100 kills of owners, LOG_ROUNDS=20 of log leaders, POWER_CUTS=5
+	.ci/install e2fsprogs iproute2 mount nftables openssl postgresql python3 python3-pip python3-yaml util-linux
 	.ci/install-nats
-	$(build) $(release) --product laureld
 	python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--pause-limit 1.5 --rounds $(ROUNDS) --log-rounds $(LOG_ROUNDS) --power-cuts $(POWER_CUTS) \
 		$(or $(ARGS),$(further_faults))
@@ -377,11 +357,9 @@ torture-cluster: cli ## Inject faults into a cluster under load (root): ROUNDS=1
 	$(if $(ARGS),,python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--shards 64 --boards 256 --pause-limit 1.5 --set cluster-hot-reads=2 --schedule cluster/faults/growing.yaml)
 
-drill: ## Play a fault for each alert on three nodes that Prometheus watches, and mend it by its runbook (root)
-	.ci/install $(packages) openssl postgresql prometheus python3 python3-pip util-linux
+drill: programs ## Play a fault for each alert on three nodes that Prometheus watches, and mend it by its runbook (root)
+	.ci/install openssl postgresql prometheus python3 python3-pip util-linux
 	.ci/install-nats
-	$(build) $(release) --product laureld
-	$(build) $(release) --product laurel
 	PYTHONPATH=cluster python3 -B Tests/LaureldTests/Telemetry/drill.py .build-release/release .build-nats/nats-server
 
 fuzz: ## Feed random bytes to each parser of untrusted input (SECONDS=600 PARSERS="resp json")
@@ -396,16 +374,17 @@ fuzz: ## Feed random bytes to each parser of untrusted input (SECONDS=600 PARSER
 			-artifact_prefix=$$parser- -timeout=20 -max_total_time=$(SECONDS) -print_final_stats=1; \
 	done
 
-fuzz-node: ## Fuzz a whole node with sequences of valid, extreme requests (SECONDS=600 ARGS="--seed 7 --keep-going")
-	.ci/install $(packages) python3 python3-yaml
-	$(build) $(release) --product laureld
-	.ci/strip .build-release/release/laureld $(bin)
-	TMPDIR=$${TMPDIR:-/dev/shm} PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B -m fuzzer --seconds $(SECONDS) $(ARGS)
+fuzz-node: programs ## Fuzz a whole node with sequences of valid, extreme requests (SECONDS=600 ARGS="--seed 7 --keep-going")
+	.ci/install python3 python3-yaml
+	TMPDIR=$${TMPDIR:-/dev/shm} $(python) -m fuzzer --seconds $(SECONDS) $(ARGS)
 
 fuzz-lua: ## Fuzz the C code of the Lua sandbox (SECONDS=600)
 	.ci/install $(packages) python3
 	/usr/bin/python3 -B Tests/Fuzzing/Lua/fuzz.py --seconds $(SECONDS) $(ARGS)
 
-clean: ## Remove all build products; data stays
+clean: ### Remove all build products; data stays
 	rm -rf .build .build-release .build-check .build-clients .build-fuzz .build-nats .build-peers .build-python \
-		.build-deploy .build-package .build-valkey dist
+		.build-deploy .build-earlier .build-package .build-valkey dist
+
+help-more: ### List the other targets: fuzzers, fault injection, packaging and generated documents
+	@$(call list,!/### / && !/^bench-/)

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [.ci/run, make test-long DEBUG_INFO=none]
+        command: [.ci/run, make test-long]
     runs-on: ubuntu-latest
     timeout-minutes: 100
     container:
@@ -35,6 +35,24 @@ jobs:
       - uses: actions/checkout@v4
       - run: make check
 
+  upgrade:
+    runs-on: ubuntu-latest
+    timeout-minutes: 100
+    container: swift:6.3-bookworm
+    steps:
+      - run: apt-get update -q && apt-get install -q -y --no-install-recommends git make
+      - uses: actions/checkout@v4
+        with: {fetch-depth: 0}
+      # The checkout belongs to another user than the container's.
+      - run: git config --global --add safe.directory "$PWD"
+      - id: release
+        run: sed -n 's/^LAST_RELEASE := /commit=/p' Makefile >>"$GITHUB_OUTPUT"
+      - uses: actions/cache@v4
+        with:
+          path: .build-earlier
+          key: programs-${{ steps.release.outputs.commit }}
+      - run: make test-upgrade
+
   deploy:
     runs-on: ubuntu-latest
     timeout-minutes: 100
@@ -54,12 +72,8 @@ jobs:
           last=$(gh release list --exclude-drafts --limit 1)
           [ -n "$last" ] || exit 0
           gh release download --dir .build-previous --pattern 'laureld_*.deb' --pattern 'laurel-[0-9]*.tgz'
-          dpkg-deb --extract .build-previous/*.deb .build-previous/root
           echo "PREVIOUS=$(realpath .build-previous/*.deb)" >>"$GITHUB_ENV"
           echo "PREVIOUS_CHART=$(realpath .build-previous/*.tgz)" >>"$GITHUB_ENV"
       - run: make test-deploy
-      - name: Upgrade a serving cluster of the last release
-        if: env.PREVIOUS != ''
-        run: python3 Tests/Golden/upgrade.py .build-previous/root/usr/bin/laureld .build-package/tree/bin/laureld .build-nats/nats-server
       - uses: actions/upload-artifact@v4
         with: {name: dist, path: dist, retention-days: 7}

@@ -1,3 +1,4 @@
+import AdminUseCases
 import Billing
 import ControlPlane
 import Formats

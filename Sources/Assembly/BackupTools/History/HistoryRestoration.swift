@@ -17,7 +17,7 @@ package import StoragePorts
 import Synchronization
 import Tenancy
 
-/// Restores the history of a backup, and brings it to the same point as the shards (decision 0063).
+/// Restores the history of a backup, and brings it to the same point as the shards (docs/internals/backups.md).
 ///
 /// Call `load`, `advance` and `finish` in this order. Until the last has returned, nodes refuse the database.
 package final class HistoryRestoration: Sendable {

@@ -24,7 +24,7 @@ indirect enum Handover: Sendable {
     case handled(Caller, RateFigures?, Progress)
 }
 
-/// One whole request, from its bytes to its response, in memory that the next request reuses (docs/decisions/0073).
+/// One whole request, from its bytes to its response, in memory that the next request reuses (docs/internals/http.md).
 ///
 /// Single scores, ranks and pages take the short path: the exchange reads them, is itself the work that their shard
 /// runs, and writes the reply. Other requests and all errors are handed over to the general path, `PublicResponder`.

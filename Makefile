@@ -73,7 +73,7 @@ help:
 
 programs:
 	@.ci/install $(packages)
-	@.ci/progress .build-release/release $(build) $(release) --target Programs
+	@.ci/progress .build-release $(build) $(release) --target Programs
 	@for program in laureld laurel; do .ci/strip .build-release/release/$$program $(bin); done
 
 run: cli ### Install missing packages, build laureld and laurel, and start a node (ARGS="--http 0.0.0.0:8080")

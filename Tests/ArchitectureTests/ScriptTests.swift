@@ -39,7 +39,7 @@ struct ScriptTests {
     func progress() throws {
         defer { try? FileManager.default.removeItem(atPath: directory) }
         let script = """
-            mkdir Modules && touch Modules/RankTrees.swiftmodule Modules/NIOCore.swiftmodule
+            mkdir -p linux/release/Modules && touch linux/release/Modules/{RankTrees,NIOCore}.swiftmodule
             PROGRESS_SECONDS=1 "$0" . bash -c 'until grep -q "are built" log; do sleep 0.1; done; exit 3' 2>log
             echo "status $?" && cat log
             """

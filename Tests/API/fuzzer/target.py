@@ -7,9 +7,10 @@ import signal
 import subprocess
 import tempfile
 from pathlib import Path
-from typing import Any, Self
+from typing import Self
 
-from stage import PATIENCE, PROGRAMS, eventually
+from laureld import Laureld
+from stage import PATIENCE, PROGRAMS
 from sweep.clients import HTTPClient, NoResponseError
 
 SETTINGS = ["http=127.0.0.1:0", "admin=127.0.0.1:0", "redis=127.0.0.1:0", "shards=2", "webhook-allow=127.0.0.1",
@@ -29,7 +30,7 @@ class Target:
     def __init__(self, settings: list[str], environment: dict[str, str]) -> None:
         self.resources = contextlib.ExitStack()
         self.folder = Path(self.resources.enter_context(tempfile.TemporaryDirectory(prefix="laurel-fuzz-")))
-        self.data, self.log = self.folder / "laurel-data", self.folder / "log"
+        self.data = self.folder / "laurel-data"
         self.options = [word for setting in SETTINGS + settings for word in ("--set", setting)]
         self.body_bytes_max = 96 << 10 if SMALL in settings else 1 << 20
         self.environment = os.environ | environment
@@ -47,29 +48,21 @@ class Target:
         self.resources.close()
 
     def start(self) -> None:
-        with self.log.open("w") as log:
-            self.process = subprocess.Popen(
-                [PROGRAMS / "laureld", *self.options], cwd=self.folder, env=self.environment, stdout=log, stderr=log)
-        self.running.enter_context(self.process)
-        self.running.callback(self.process.kill)
-        self.redis_port = self.port("Redis")
+        self.node = Laureld(self.folder, program=[PROGRAMS / "laureld", *self.options], environment=self.environment)
+        self.process = self.node.process
+        try:
+            self.running.enter_context(self.node)
+        except EOFError:
+            raise crash(self.process.returncode, self.node.output()) from None
+        self.redis_port, self.operator = self.node.port("redis"), self.node.secret("operator.key")
         self.public, self.admin = (
-            self.running.enter_context(contextlib.closing(HTTPClient(self.port(word)))) for word in ("listens", "administered"))
-        eventually(lambda: self.require_alive() and self.is_serving())
-        self.operator = (self.data / "operator.key").read_text().strip()
+            self.running.enter_context(contextlib.closing(HTTPClient(self.node.port(name)))) for name in ("http", "admin"))
         self.loops = [self.running.enter_context((thread / "schedstat").open("rb", 0)) for thread in self.threads("NIO-SGLTN")]
 
     def threads(self, prefix: str) -> list[Path]:
         found = [thread for thread in Path(f"/proc/{self.process.pid}/task").iterdir() if name_of(thread).startswith(prefix)]
         assert found, f"The node has no thread named {prefix}."
         return found
-
-    def port(self, word: str) -> int:
-        def find() -> Any:
-            self.require_alive()
-            return re.search(rf"{word}\D*127.0.0.1:(\d+)\D", self.log.read_text(errors="replace"), re.IGNORECASE)
-
-        return int(eventually(find)[1])
 
     def loop_seconds(self) -> float:
         """The CPU time of the event loops, which run all shards and connections: while one works, other tenants wait."""
@@ -81,7 +74,7 @@ class Target:
 
     def require_alive(self) -> bool:
         if self.process.poll() is not None:
-            raise crash(self.process.returncode, self.log.read_text(errors="replace"))
+            raise crash(self.process.returncode, self.node.output())
         return True
 
     def is_serving(self) -> bool:
@@ -93,9 +86,9 @@ class Target:
     def explain_silence(self, request: str) -> FindingError:
         """A node that has crashed first writes its backtrace."""
         try:
-            return crash(self.process.wait(PATIENCE / 4), self.log.read_text(errors="replace"))
+            return crash(self.process.wait(PATIENCE / 4), self.node.output())
         except subprocess.TimeoutExpired:
-            return FindingError("no response", f"{request}\n{self.log.read_text(errors='replace')[-4000:]}")
+            return FindingError("no response", f"{request}\n{self.node.output()[-4000:]}")
 
     def stop(self, how: signal.Signals) -> None:
         self.require_alive()
@@ -103,12 +96,12 @@ class Target:
         try:
             code = self.process.wait(PATIENCE)
         except subprocess.TimeoutExpired:
-            raise FindingError("the node doesn't stop", self.log.read_text(errors="replace")[-4000:]) from None
+            raise FindingError("the node doesn't stop", self.node.output()[-4000:]) from None
         if code != (-how if how == signal.SIGKILL else 0):
-            raise crash(code, self.log.read_text(errors="replace"))
+            raise crash(code, self.node.output())
         self.running.close()
         # The node survives this, by reading the shard again.
-        if overflow := re.search(r".*overflowed its record.*", self.log.read_text(errors="replace")):
+        if overflow := re.search(r".*overflowed its record.*", self.node.output()):
             raise FindingError("a step overflows its record", overflow[0])
 
     def verify(self) -> None:

@@ -22,7 +22,9 @@ PIP = [sys.executable, "-m", "pip", "install", "--no-index", "--no-build-isolati
 MCS = ["mcs", "-warnaserror", "-warn:4"]
 UNITY = ["-define:UNITY_5_3_OR_NEWER", "-r:UnityEngine.dll"]
 # A process that makes only a few requests spends much of its time in the JIT compiler.
-QUICK_START = {"csharp": ["--interpreter"], "javascript": ["--liftoff-only"], "python": ["-S"]}
+QUICK_START = {"csharp": ["--interpreter"], "python": ["-S"]}
+# Otherwise each process optimises the WebAssembly of its HTTP parser.
+NODE = ["node", "--liftoff-only"]
 WORK = Path(tempfile.mkdtemp(prefix="laurel-sdks-"))
 atexit.register(shutil.rmtree, WORK)
 # Indexing and compiling the system's modules would be most of each project's first build.
@@ -88,7 +90,7 @@ def program(language: str, source: str, folder: Path | None = None) -> Command:
     if language in ("csharp", "unity"):
         run(*MCS, "-r:Laurel.dll", *(UNITY if language == "unity" else []), f"-out:{file}.exe", file, SHUTDOWN, cwd=folder)
         return ["mono", f"{file}.exe"]
-    return [*{"bash": ["bash", "-e"], "javascript": ["node"], "python": [sys.executable, "-u"]}[language], file]
+    return [*{"bash": ["bash", "-e"], "javascript": NODE, "python": [sys.executable, "-u"]}[language], file]
 
 
 def examples(language: str, start: str, cases: list[str], folder: Path | None = None) -> Command:

@@ -12,18 +12,7 @@ test_packages := $(packages) btrfs-progs chromium-headless-shell e2fsprogs fonts
 	golang-github-mna-redisc-dev golang-go nghttp2-client nghttp2-proxy node-redis zxing-cpp-tools python3-aiosmtpd python3-django-oauth-toolkit
 deploy_packages := iproute2 lintian mmdebstrap nginx-light openssl postgresql procps prometheus python3-yaml systemd-container util-linux
 
-# Also affects the code that Swift generates: without AVX2, counting and comparing in a tree's nodes takes twice as long.
-cpu := $(shell [ "$$(uname -m)" = x86_64 ] && grep -qm1 avx2 /proc/cpuinfo && echo -Xcc -march=x86-64-v3)
-# `lines` is enough for backtraces, and `dwarf` adds types and variables for a debugger. A change rebuilds everything.
-DEBUG_INFO ?= lines
-debug_info := -debug-info-format $(DEBUG_INFO:lines=none -Xswiftc -gline-tables-only)
-# Without NDEBUG, BoringSSL checks assertions in the inner loops of every handshake.
-boringssl := -Xcxx -DNDEBUG -Xcxx -fmodules -Xcxx -fno-implicit-module-maps -Xcxx -fmodules-cache-path="$(CURDIR)/.build-release/cxx" \
-	-Xcxx -fmodule-map-file="$(CURDIR)/.ci/cxx/module.modulemap" -Xcxx -include"$(CURDIR)/.ci/cxx/standard.h"
-# docs/decisions/0051 explains the flags that shorten the build.
-release := --configuration release --scratch-path .build-release $(debug_info) $(cpu) $(boringssl) \
-	-Xswiftc -use-ld=lld -Xswiftc -driver-use-frontend-path -Xswiftc "$(CURDIR)/.ci/frontend"
-strict := --scratch-path .build-check $(debug_info) --explicit-target-dependency-import-check error
+strict := --scratch-path .build-check -debug-info-format $(or $(DEBUG_INFO:lines=),dwarf) --explicit-target-dependency-import-check error
 lint := --configuration .swift-format --recursive --parallel Sources Tests loadtest sdks/swift docs/site deploy/Programs Package.swift
 
 # The first try of a build sometimes fails: see .ci/retry.
@@ -73,7 +62,7 @@ help:
 
 programs:
 	@.ci/install $(packages)
-	@.ci/progress .build-release $(build) $(release) --target Programs
+	@.ci/progress .build-release .ci/build --target Programs
 	@for program in laureld laurel; do .ci/strip .build-release/release/$$program $(bin); done
 
 run: cli ### Install missing packages, build laureld and laurel, and start a node (ARGS="--http 0.0.0.0:8080")
@@ -141,7 +130,7 @@ test-build:
 	.ci/timed $(steps) "install libraries" .ci/install $(packages)
 	(for step in test-tools $(LINT); do .ci/timed $(steps) "make $$step" $(MAKE) $$step; done) >.build-release/tools.log 2>&1 & \
 	status=0; \
-	LAUREL_BENCHMARKS=0 .ci/timed $(steps) build $(build) $(release) --build-tests || status=1; \
+	LAUREL_BENCHMARKS=0 .ci/timed $(steps) build .ci/build --build-tests || status=1; \
 	wait $$! || { cat .build-release/tools.log; status=1; }; \
 	exit $$status
 	for program in laureld laurel laurel-load; do .ci/strip .build-release/release/$$program $(bin); done
@@ -155,12 +144,12 @@ test-long: test-build ### Run the endurance tests (Tests/Runner/long-runs.txt)
 test-upgrade: programs ### Build the last release from git, and upgrade a serving cluster of it node by node
 	.ci/install postgresql python3 python3-pip python3-yaml
 	.ci/install-nats
-	env -u MAKEFLAGS -u DEBUG_INFO .ci/build-release $(LAST_RELEASE)
+	env -u MAKEFLAGS -u DEBUG_INFO .ci/build-earlier $(LAST_RELEASE)
 	.ci/contain 1800 env $(python) Tests/Golden/upgrade.py .build-earlier/$(LAST_RELEASE)/laureld $(bin)/laureld .build-nats/nats-server
 	.ci/contain 1800 env LAUREL_EARLIER_LAURELD=$(CURDIR)/.build-earlier/$(LAST_RELEASE)/laureld $(python) -m unittest upgraded_jobs
 
 quick: test-tools ### Build and run only the unit tests of one module (MODULE=RankTrees)
-	tests=$$(.ci/tests-of "$(MODULE)") && LAUREL_TESTS=$$tests $(build) $(release) --product laurelPackageTests
+	tests=$$(.ci/tests-of "$(MODULE)") && LAUREL_TESTS=$$tests .ci/build --product laurelPackageTests
 	.ci/test --swift-only $(ARGS)
 
 browser_python = PYTHONPATH=.build-clients/python:Tests/API:Tests/SDKs:Tests/LaureldTests/Dashboard:cluster /usr/bin/python3 -B
@@ -194,7 +183,7 @@ bench: ### List the benchmarks
 
 bench-engine: ## Measure the engine and simple references (ARGS="--members 1000000")
 	.ci/install $(packages)
-	$(build) $(release) --product laurel-bench
+	.ci/build --product laurel-bench
 	.build-release/release/laurel-bench $(ARGS)
 
 costs: programs ## Count allocations and system calls per request, or instructions (ARGS="--only score --profile FOLDER")
@@ -203,7 +192,7 @@ costs: programs ## Count allocations and system calls per request, or instructio
 
 bench-http: programs ## Measure HTTP, compared with Node in front of Redis and a bare handler, and restarts (MEMBERS=1000000)
 	.ci/install wrk nodejs python3 redis-server
-	$(build) $(release) --product laurel-bare-handler
+	.ci/build --product laurel-bare-handler
 	python3 loadtest/http/compare.py .build-release/release/laureld .build-release/release/laurel-bare-handler
 	python3 loadtest/restart/restart.py .build-release/release/laureld --members $(MEMBERS)
 
@@ -217,7 +206,7 @@ bench-tls: programs ## Measure TLS, HTTP/2 and new connections, compared with ng
 
 bench-tenants: programs ## Measure the cost of limits, and the effect of one tenant's flood on another (ARGS="--runs 3")
 	.ci/install wrk python3
-	$(build) $(release) --product laurel-load
+	.ci/build --product laurel-load
 	python3 loadtest/http/tenants.py .build-release/release/laureld .build-release/release/laurel \
 		.build-release/release/laurel-load $(ARGS)
 
@@ -231,7 +220,7 @@ bench-leaderboards: programs ## Measure a node with many small leaderboards (ARG
 
 bench-launch: programs ## Run a launch day with every feature on (ARGS="--rate 10000 --seconds 1200", or "--cluster --rate 2000")
 	.ci/install python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
-	$(build) $(release) --product laurel-load
+	.ci/build --product laurel-load
 	TEST_PROGRAMS=$(CURDIR)/.build-release/release $(python) loadtest/launch/launch_day.py $(ARGS)
 
 backup-tools: programs
@@ -268,13 +257,13 @@ bench-tenfold: programs ## Compare ten times the usual sizes with the usual ones
 bench-all: ## Take the measurements of docs/reference/performance.md in one sitting, into .build-release/figures (ARGS="http restart")
 	.ci/install $(packages) nginx-light nodejs python3 python3-pip redis-server redis-tools wrk
 	.ci/install-nats
-	for product in laureld laurel laurel-load laurel-bench laurel-bare-handler; do $(build) $(release) --product $$product; done
+	for product in laureld laurel laurel-load laurel-bench laurel-bare-handler; do .ci/build --product $$product; done
 	loadtest/all .build-release/figures $(ARGS)
 
 bench-cluster: programs ## Measure three nodes with three log servers, and forwarding (ARGS="--runs 1 --only updates")
 	.ci/install python3 python3-pip
 	.ci/install-nats
-	$(build) $(release) --product laurel-load
+	.ci/build --product laurel-load
 	python3 loadtest/cluster/measure.py .build-release/release/laureld .build-nats/nats-server \
 		.build-release/release/laurel-load $(ARGS)
 
@@ -290,7 +279,7 @@ compare := .build-release/release/laurel-load compare --repeats $(REPEATS) --key
 
 bench-redis: programs $(valkey) ## Compare with Redis and Valkey (MEMBERS=100000 REPEATS=2)
 	.ci/install redis-server redis-tools util-linux
-	$(build) $(release) --product laurel-load
+	.ci/build --product laurel-load
 	status=0; \
 	$(compare) --table loadtest/tables/redis.yaml --members $(MEMBERS) \
 		--server 'laurel=$(laurel_command) $(RELAXED)' \
@@ -311,7 +300,7 @@ $(valkey): loadtest/peers/requirements.txt
 
 gossip-curves: ## Simulate clusters of gossiping nodes, write docs/internals/gossip/*.csv and *.svg (ARGS="--scale 0.2 --nodes 10,100")
 	.ci/install $(packages)
-	$(build) $(release) --product laurel-gossip
+	.ci/build --product laurel-gossip
 	.build-release/release/laurel-gossip $(ARGS)
 
 cluster: programs ### Run three nodes with NATS, Postgres and every feature on this machine (ARGS="--nodes 5")
@@ -321,7 +310,7 @@ cluster: programs ### Run three nodes with NATS, Postgres and every feature on t
 
 load: ## Load a running server (ARGS="run steady-game --target http://127.0.0.1:8080 --key @laurel-data/admin.key")
 	.ci/install $(packages)
-	$(build) $(release) --product laurel-load
+	.ci/build --product laurel-load
 	.build-release/release/laurel-load $(if $(ARGS),$(ARGS),scenarios)
 
 torture: test-build ## Run kill -9 on laureld under load ROUNDS times, and compare its data with a separate ledger

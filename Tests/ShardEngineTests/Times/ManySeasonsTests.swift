@@ -67,6 +67,24 @@ struct ManySeasonsTests {
         #expect(counts[0] > 0 && counts[1] == counts[0])
     }
 
+    @Test("A ban watches the leaders of the player's own seasons, and of none for a new player")
+    func watchedLeaders() throws {
+        let harness = harness()
+        try backfill(1...90, harness)
+        let leaderboard = try leaderboard(harness)
+        let counts = ["m7", "new"].map { harness.shard.leaders(of: leaderboard, watching: $0.utf8)?.rankings.count }
+        #expect(counts == [3, 1])
+    }
+
+    @Test("A small season that is loaded looks for hidden players among its own")
+    func hiddenCandidates() throws {
+        let harness = harness()
+        try backfill(1...90, harness)
+        let board = try #require(try leaderboard(harness).seasons.last?.board)
+        let everybody = Dictionary(uniqueKeysWithValues: (0..<UInt32(90)).map { ($0, true) })
+        #expect(board.candidates(among: everybody) == [board.member(of: 0)])
+    }
+
     @Test("Closings in a row log the same bytes as single ones, also with seasons on disk", arguments: [1, 7, 40])
     func runs(kept: Int) throws {
         var random = SplitMix64(seed: UInt64(kept))

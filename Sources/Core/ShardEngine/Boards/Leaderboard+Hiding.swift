@@ -45,7 +45,15 @@ extension Leaderboard {
 
     /// Hides the entries of hidden members in a board that was loaded.
     func hideMarked(in board: Board) {
-        for member in members.marks.keys.sorted() { board.setHidden(true, member) }
+        for member in board.candidates(among: members.marks) { board.setHidden(true, member) }
+    }
+}
+
+extension Board {
+    /// The keys that may have an entry here, ascending. Walks the smaller side, because each of thousands of seasons asks.
+    func candidates<Value>(among members: [UInt32: Value]) -> [UInt32] {
+        if isAllTime || members.count <= slotCount { return members.keys.sorted() }
+        return (0..<slotCount).map(member).filter { members[$0] != nil }.sorted()
     }
 }
 

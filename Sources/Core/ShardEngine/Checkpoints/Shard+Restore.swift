@@ -107,7 +107,7 @@ extension Shard {
 extension Leaderboard {
     /// Takes a board from disk, without those who were removed or hidden since.
     func setSealedBoard(_ board: Board, at index: Int) {
-        for member in members.withdrawn.keys.sorted() { board.leaveOut(member) }
+        for member in board.candidates(among: members.withdrawn) { board.leaveOut(member) }
         hideMarked(in: board)
         setBoard(board, at: index)
     }

@@ -6,7 +6,7 @@ import ShardModel
 struct Leaders {
     fileprivate let leaderboard: Leaderboard
     fileprivate let user: [UInt8]
-    fileprivate var rankings: [(board: Board, first: UInt32?, wasLedByUser: Bool)] = []
+    fileprivate(set) var rankings: [(board: Board, first: UInt32?, wasLedByUser: Bool)] = []
 }
 
 // A submission's outcome shows when its own player takes the lead. Every other change of the lead is logged here.
@@ -18,8 +18,12 @@ extension Shard {
     {
         guard usesCurrentLog, !leaderboard.isPlainSet, !leaderboard.isPart, !leaderboard.isTrashed else { return nil }
         var leaders = Leaders(leaderboard: leaderboard, user: Array(user))
-        let member = mayEnter || leaders.user.isEmpty ? nil : leaders.user.withUnsafeBytes(leaderboard.findMember)
-        let slots = member.map { leaderboard.slots(withEntryOf: $0) } ?? leaderboard.seasons.filter { !$0.isClosed }
+        var slots: [Leaderboard.SeasonSlot] = []
+        if mayEnter || leaders.user.isEmpty {
+            slots = leaderboard.seasons.filter { !$0.isClosed }
+        } else if let member = leaders.user.withUnsafeBytes(leaderboard.findMember) {
+            slots = leaderboard.slots(withEntryOf: member)
+        }
         for board in [leaderboard.allTime] + slots.compactMap({ $0.isDraft ? nil : $0.board }) {
             leaders.rankings.append((board, board.firstSlot, board.leadingSlot(of: leaders.user) != nil))
         }

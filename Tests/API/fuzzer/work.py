@@ -4,6 +4,7 @@ The unit is the CPU time of a plain batch on the same node, so that the verdict 
 """
 
 from dataclasses import dataclass
+from http import HTTPStatus
 from itertools import pairwise
 
 from stage import Document
@@ -33,8 +34,9 @@ class Work:
         before = game.target.loop_seconds()
         outcome = game.play(step)
         if isinstance(step, Call) and step.operation == "fill":
-            # It stands for batches with that many scores.
-            outcome.sent_bytes += step.parameters.get("players", 0) * SCORE_BYTES * outcome.has_succeeded
+            # It stands for batches with that many scores. If the shard refuses each of them, the last refusal is the response.
+            has_submitted = outcome.has_succeeded or outcome.problem.get("status") in (HTTPStatus.CONFLICT, HTTPStatus.UNPROCESSABLE_ENTITY)
+            outcome.sent_bytes += step.parameters.get("players", 0) * SCORE_BYTES * has_submitted
         return Work(outcome, game.target.loop_seconds() - before, pass_count(step))
 
     @property

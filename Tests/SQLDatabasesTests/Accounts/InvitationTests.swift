@@ -1,3 +1,4 @@
+import ControlDatabase
 import ControlPlane
 import Leaderboards
 import SQLDatabases

@@ -57,7 +57,7 @@ struct ExchangeTests {
         defer { server.end() }
         let cases: [String: OutgoingError] = [
             "/drop": .connectionClosed, "/half": .connectionClosed, "/cut": .connectionClosed, "/junk": .notHTTP,
-            "/headers": .responseTooLong,
+            "/headers": .responseTooLong, "/huge-status": .notHTTP, "/huge-header": .notHTTP,
         ]
         for (path, error) in cases { #expect(await server.client().failure(server.request(path)) == error, "\(path)") }
     }

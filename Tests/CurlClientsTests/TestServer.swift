@@ -58,6 +58,8 @@ final class TestServer: Sendable {
         LAST = {
             "/drop": b"", "/junk": b"SSH-2.0\r\n", "/half": OK + b"A: b\r\n", "/until-close": OK + b"\r\nall",
             "/cut": OK + b"Content-Length: 9\r\n\r\nabc", "/headers": OK + b"A: b\r\n" * 20000 + b"\r\n",
+            "/huge-status": b"HTTP/2 2147483647\r\nContent-Length: 0\r\n\r\n",
+            "/huge-header": OK + b"A: " + b"b" * 200000 + b"\r\n\r\n",
         }
         RAW = {
             "/silent": b"", "/stalled": OK + b"Content-Length: 9\r\n\r\nabc",

@@ -183,6 +183,8 @@ laurel_outcome laurel_transfer_outcome(laurel_transfer *transfer) {
         return strstr(transfer->reason, " alert ") ? laurel_outcome_handshake : laurel_outcome_closed;
     case CURLE_UNSUPPORTED_PROTOCOL:
     case CURLE_WEIRD_SERVER_REPLY: return laurel_outcome_malformed;
+    // libcurl also returns this for a header line of more than 100 KiB.
+    case CURLE_OUT_OF_MEMORY: return transfer->is_sent ? laurel_outcome_malformed : laurel_outcome_other;
     default: return laurel_outcome_other;
     }
 }

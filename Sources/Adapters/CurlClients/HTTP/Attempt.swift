@@ -94,6 +94,7 @@ import Glibc
         if hasHead { return .proceed }
         if line.first == UInt8(ascii: "\r") || line.first == UInt8(ascii: "\n") {
             let status = unsafe laurel_transfer_status(handle)
+            guard 100...999 ~= status else { return abort(.notHTTP) }
             hasHead = status >= 200
             if hasHead { transfer.buffer.begin(OutgoingResponse(status: status, headers: headers)) }
             headers = []

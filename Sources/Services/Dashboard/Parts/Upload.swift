@@ -55,14 +55,9 @@ struct Upload {
         form = Form(queryString(fields))
     }
 
-    /// Removes everything up to the end of a marker, and returns what came before it.
-    private static func take(_ rest: inout ArraySlice<UInt8>, until text: String) throws -> ArraySlice<UInt8> {
-        let (all, marker) = (rest, Array(text.utf8))
-        guard let start = all.indices.first(where: { all[$0] == marker[0] && all[$0...].starts(with: marker) }) else {
-            throw malformed
-        }
-        rest = all[(start + marker.count)...]
-        return all[..<start]
+    private static func take(_ rest: inout ArraySlice<UInt8>, until marker: String) throws -> ArraySlice<UInt8> {
+        guard let part = rest.removePrefix(through: marker) else { throw malformed }
+        return part
     }
 
     private static func parameter(_ name: String, in header: String) -> String? {

@@ -1,7 +1,5 @@
-import Formats
-
 /// Why a body was refused before its fields were looked at.
-enum BodyError: Error, Hashable {
+package enum BodyError: Error, Hashable {
     /// It isn't valid JSON in UTF-8.
     case malformed
     /// Fields of these paths occur more than once. Programs disagree about which one counts, so none does.
@@ -10,12 +8,12 @@ enum BodyError: Error, Hashable {
 
 extension JSONValue {
     /// How deep arrays and objects may be nested. No request comes near it.
-    static let bodyDepthMax = 65
+    package static let bodyDepthMax = 65
 
     /// Reads a whole body.
     ///
     /// Members are sorted by name, so that errors and answers have the same order however the client wrote them.
-    init(body: [UInt8]) throws(BodyError) {
+    package init(body: [UInt8]) throws(BodyError) {
         let value = body.withUnsafeBytes { bytes -> JSONValue? in
             // The RFC lets a reader refuse a byte order mark.
             if hasByteOrderMark(bytes) { return nil }

@@ -76,6 +76,10 @@ extension Shard {
         let hasParts = !leaderboard.form.definition.runDimensions.isEmpty && missingParts(of: leaderboard).isEmpty
         // Each part is asked for the player.
         if hasParts { record.work += partNumbers(of: leaderboard).count / 32 }
+        // So is each crowded season, twice.
+        if let seasons = leaderboard.seasonsByMember {
+            record.work += seasons.crowded.count / 16 + (leaders?.rankings.count ?? 0)
+        }
         setMarks(marks, of: user, on: leaderboard, includingParts: hasParts, into: &record)
         announceLeaders(since: leaders, into: &record)
     }

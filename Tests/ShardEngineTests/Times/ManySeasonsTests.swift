@@ -76,6 +76,24 @@ struct ManySeasonsTests {
         #expect(counts == [3, 1])
     }
 
+    @Test("A batch pauses if a rule hides its players among many crowded seasons")
+    func hidingPause() throws {
+        let harness = harness()
+        for day in 1...100 {
+            let time = Examples.start.advanced(by: .seconds(-86_400 * day))
+            let crowd = (0...SeasonsByMember.listedCountMax).map {
+                Entrant(user: "m\($0)", score: [.integer(1)], at: time)
+            }
+            _ = try harness.submit(SubmissionBatch(crowd))
+            harness.commit()
+        }
+        try harness.command { shard, record throws(Refusal) in
+            try shard.setReviewRules([ReviewRule(.beyond, 9, .hide)], of: Examples.key, into: &record)
+        }.get()
+        let cheaters = (0..<500).map { Entrant(user: "c\($0)", score: [.integer(10)]) }
+        #expect(try 200..<400 ~= harness.submit(SubmissionBatch(cheaters)).count)
+    }
+
     @Test("A small season that is loaded looks for hidden players among its own")
     func hiddenCandidates() throws {
         let harness = harness()

@@ -19,8 +19,9 @@ struct SwiftCode {
 
     /// The modules that the file imports, in order.
     var imports: [String] {
-        text.lines(throughLast: "import ").matches(of: /(?m)^ *(?:(?:@\w+|\w+) +)*import +(?:[a-z]+ +)?([A-Z]\w*)/).map
-        { String($0.1) }
+        text.lines(throughLast: "import ").matches(of: /(?m)^ *(?:(?:@\w+|\w+) +)*import +(?:[a-z]+ +)?(\w+)/).map {
+            String($0.1)
+        }
     }
 
     /// The types that the file declares, nested ones as well.

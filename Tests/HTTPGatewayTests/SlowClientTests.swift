@@ -21,6 +21,7 @@ import Testing
         init(rate: Int = 500) throws {
             var limits = ClientLimits()
             limits.bodyBytesPerSecondMin = rate
+            limits.idleTimeout = .seconds(60)
             channel = EmbeddedChannel(handler: SlowClientGuard(limits: limits), loop: loop)
             try channel.connect(to: SocketAddress(ipAddress: "127.0.0.1", port: 1)).wait()
         }

@@ -85,7 +85,7 @@ class RealProvider(SignOnTest):
             sys.executable, "-B", openid_providers.__file__, key, certificate, f"{DASHBOARD}/sso/callback", stderr=subprocess.STDOUT))
         self.issuer, self.trust = provider.line("https://localhost").strip(), ssl.create_default_context(cafile=certificate)
         self.configure()
-        self.assert_logged(self.new_visitor().get("/sso"), "CERTIFICATE_VERIFY_FAILED")
+        self.assert_logged(self.new_visitor().get("/sso"), "isn't signed by a trusted authority")
 
         self.configure(f"outbound-authority={certificate}", "oidc-name=R&D <ID>")
         self.assert_refused(self.sign_in(), "invitation")
@@ -156,7 +156,8 @@ class Protocol(StandInTest):
             self.assert_logged(self.new_visitor().get("/sso"), reason)
         self.provider.metadata = {}
         for response, reason in [
-            ((401, {"error": "invalid_client"}), "invalid_client"), ((200, {}), "has no id_token"), ((200, "x" * 300_000), "TooManyBytes"),
+            ((401, {"error": "invalid_client"}), "invalid_client"), ((200, {}), "has no id_token"),
+            ((200, "x" * 300_000), "its response is too long"),
         ]:
             self.provider.responses["/token"] = response
             self.assert_logged(self.sign_in(), reason)

@@ -10,7 +10,8 @@ import Testing
     private func actionsInSources() throws -> Set<String> {
         var actions: Set<String> = []
         let action = /"([a-z]+\.(?:[a-z_-]+|\\\([^"]*))"/
-        for folder in ["Runtime/UseCases", "Runtime/Jobs", "Services/Dashboard", "Executables"] {
+        let runtime = ["Runtime/UseCases", "Runtime/AdminUseCases", "Runtime/Jobs"]
+        for folder in runtime + ["Services/Dashboard", "Assembly", "Executables"] {
             let root = Self.sources + "/" + folder
             for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
                 let isChange = ["Accounts/", "Decisions/", "Administration/", "Leaderboards/"].contains {

@@ -322,7 +322,7 @@ let excluded: [String: [String]] = [
     ],
 ]
 
-/// Modules that aren't optimised, which saves four fifths of their build time (docs/decisions/0051). Work for each
+/// Modules that aren't optimised, which saves most of their build time (docs/decisions/0051). Work for each
 /// score, row or byte belongs elsewhere.
 let cold: Set<String> = [
     "AdminAPI", "AdminUseCases", "Billing", "ControlDatabase", "Dashboard", "IdentityProviders", "NodeSettings",

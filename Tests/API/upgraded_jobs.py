@@ -28,7 +28,7 @@ class Upgrade(JobsTest):
             self.settle(3)
             self.play(3)
             nodes = set(self.check_senders().values())
-            self.assertEqual(len(nodes) > 1, index == 2, "jobs spread only after the last old node has left")
+            self.assertGreater(len(nodes), 1, "old and new nodes share the jobs")
             for project in PROJECTS:
                 self.check_meters(project)
 

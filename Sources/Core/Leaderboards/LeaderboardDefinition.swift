@@ -171,17 +171,6 @@ extension LeaderboardDefinition {
         return problems + expiry.problems() + contest.problems(in: self) + displayProblems()
     }
 
-    /// The first field in use that nodes with an older log revision can't read.
-    package var fieldNeedingCurrentLog: String? {
-        if let index = columns.firstIndex(where: { $0.decimals != nil }) { return "columns[\(index)].decimals" }
-        if let index = contest.rewards.firstIndex(where: { $0.minimumScore != nil }) {
-            return "rewards[\(index)].min_score"
-        }
-        if contest.tournament?.leagues?.minimumScore != nil { return "tournament.leagues.min_score" }
-        if contest.tournament?.closesAfterDuration == true { return "tournament.close_after_duration" }
-        return contest.claimHold == nil ? firstDisplayField : "hold_claims"
-    }
-
     func isName(_ name: String) -> Bool {
         (1...Self.nameByteCountMax).contains(name.utf8.count) && name.utf8.allSatisfy(isNameByte)
     }

@@ -7,7 +7,7 @@ import ShardModel
 /// Part of the shard's state: changes only when records are applied, so it survives a restart or fail-over. An outcome
 /// is stored for the horizon (24 hours), or until `countMax` later ones have been added.
 ///
-/// It takes a shard's first few keys, and all of them while older nodes follow the log. The others go to the
+/// It takes a shard's first few keys, and all keys of older logs. The others go to the
 /// `RequestArchive`. Outcomes are stored in order in blocks of bytes, and a block is released with its last outcome.
 /// Invariant: `table` has the slots of all outcomes that aren't void, and `places` has the place of each.
 struct RequestTable: ~Copyable {

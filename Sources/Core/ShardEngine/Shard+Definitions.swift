@@ -12,11 +12,6 @@ extension Shard {
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
         try requireRoomForLeaderboard()
-        if !definition.runDimensions.isEmpty, !mayUseNewOperations {
-            let message = "Dimensions of runs are available after all nodes have been upgraded."
-            throw .invalidDefinition([DefinitionProblem(field: "dimensions", code: "upgrade", message: message)])
-        }
-        try checkUpgrade(definition)
         try requireBudget(forLeaderboard: key)
         try requireNoExcess(in: key.project)
         var definition = definition
@@ -49,7 +44,6 @@ extension Shard {
         try checkReturning(definition, leaderboard)
         try checkEvents(addedBy: definition, to: leaderboard, at: record.time)
         try checkWindows(removedBy: definition, from: leaderboard)
-        try checkUpgrade(definition)
         try reserveRoom(toRedefine: leaderboard, as: definition, moving: moved, &record)
         try keepLadder(of: leaderboard, before: definition, into: &record)
         keepGroupRules(of: leaderboard, before: definition, into: &record)
@@ -183,23 +177,6 @@ extension Shard {
         dropScratch(of: residency.key)
         recent.removeAll()
         isDirty = true
-    }
-
-    /// Older nodes would take such a definition for damage.
-    func checkUpgrade(_ definition: LeaderboardDefinition) throws(Refusal) {
-        func refusal(_ field: String, _ what: String) -> Refusal {
-            let message = "\(what) after all nodes have been upgraded."
-            return .invalidDefinition([DefinitionProblem(field: field, code: "upgrade", message: message)])
-        }
-        if !usesCurrentLog, let field = definition.fieldNeedingCurrentLog {
-            throw refusal(field, "The option \(field) is available")
-        }
-        if mayUseNewOperations { return }
-        if !definition.contest.isEmpty { throw refusal("", "Tournaments, rewards, groups and builds are available") }
-        if !definition.expiry.isEmpty { throw refusal("expire", "Entries and seasons can expire") }
-        guard definition.windows.allSatisfy({ $0.snapshotsKept == nil }) else {
-            throw refusal("windows", "Snapshots are available")
-        }
     }
 
     /// A window that was removed and comes back must have the same seasons as before, because they are still stored

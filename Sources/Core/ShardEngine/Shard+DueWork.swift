@@ -83,8 +83,7 @@ extension Shard {
         count += settleResults(of: leaderboard, into: &record)
         var run = ClosingRun()
         for slot in leaderboard.seasons where !slot.isClosed {
-            let closing = usesCurrentLog ? leaderboard.closing(of: slot) : slot.closesAt
-            guard closing <= leaderboard.time(at: record.time) else { continue }
+            guard leaderboard.closing(of: slot) <= leaderboard.time(at: record.time) else { continue }
             if !record.hasRoomForDueWork { return count }
             close(slot, of: leaderboard, &run, into: &record)
             count += 1

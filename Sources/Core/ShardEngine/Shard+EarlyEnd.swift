@@ -16,7 +16,6 @@ extension Shard {
             throw .unknownWindow
         }
         if window.snapshotsKept != nil { throw Self.cannotEnd("Snapshots are taken when their time has come.") }
-        if !mayUseNewOperations { throw Self.cannotEnd("This is possible after all nodes have been upgraded.") }
         guard let index = leaderboard.index(ofSeasonAt: leaderboard.time(at: record.time), window: name),
             !leaderboard.seasons[index].isClosed, id.map({ $0 == leaderboard.seasons[index].season.id }) ?? true
         else { throw .unknownSeason }

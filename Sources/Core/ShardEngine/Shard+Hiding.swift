@@ -19,14 +19,11 @@ extension Shard {
         if leaderboard.isPlainSet {
             throw Self.cannotHide("The members of a sorted set can't be hidden until you adopt it.")
         }
-        if !mayUseNewOperations {
-            throw Self.cannotHide("Members can be hidden after all nodes have been upgraded.")
-        }
         let (marks, ban) = (leaderboard.localMarks(of: user), HidingReason.leaderboard.rawValue)
         if isHidden, marks == 0, leaderboard.members.marks.count >= Self.hiddenCountMax { throw Self.tooManyHidden }
         if user.withUnsafeBytes({ leaderboard.members.table.find($0) }) == nil {
             // A removal forgets the name, and the ban must still cover the player's next score.
-            guard isHidden, usesCurrentLog, 1...LeaderboardDefinition.userByteCountMax ~= user.count else {
+            guard isHidden, 1...LeaderboardDefinition.userByteCountMax ~= user.count else {
                 throw .unknownUser
             }
             try leaderboard.account?.require(Holdings(storedBytes: StoredBytes.ofMember(nameByteCount: user.count)))
@@ -84,7 +81,7 @@ extension Shard {
         announceLeaders(since: leaders, into: &record)
     }
 
-    /// Sets all reasons but the project's. Precondition: `usesCurrentLog`, or the leaderboard has reviews.
+    /// Sets all reasons but the project's.
     func setMarks(
         _ marks: UInt8, of user: [UInt8], on leaderboard: Leaderboard, includingParts: Bool = false,
         into record: inout RecordBuilder

@@ -10,7 +10,7 @@ extension Shard {
         let leaderboard = try resident(key, at: record.time)
         if leaderboard.form.hasParts { try reserveRoom(toWithdraw: user, from: leaderboard, &record) }
         var wasThere = user.withUnsafeBytes { bytes in
-            mayUseNewOperations && !leaderboard.isPlainSet
+            !leaderboard.isPlainSet
                 ? withdraw(bytes, from: leaderboard, into: &record)
                 : removeFromOpenBoards(bytes, of: leaderboard, into: &record)
         }
@@ -63,7 +63,7 @@ extension Shard {
         if leaderboard.isShelf { return removeExpiredValues(from: leaderboard, into: &record) }
         let now = leaderboard.time(at: record.time)
         var whole: Leaderboard?
-        if usesCurrentLog, leaderboard.isPart, leaderboard.form.expires,
+        if leaderboard.isPart, leaderboard.form.expires,
             let number = numbers[self.whole(of: leaderboard.key)]
         {
             guard case .resident(let loaded)? = leaderboards[number] else { return 0 }

@@ -39,7 +39,6 @@ extension Shard {
         }
         if isFinal { throw refusal("immutable_field", "The event is over, so its dates are final.") }
         if end <= now { throw refusal("range", "The new end must be in the future.") }
-        if !usesCurrentLog { throw refusal("upgrade", "Events can be moved after all nodes have been upgraded.") }
         // Undoing the replay of an older version would bring the old dates back.
         if numbers[leaderboard.key.draft] != nil {
             throw refusal("immutable_field", "Drop the leaderboard's replay before you move an event.")

@@ -13,7 +13,7 @@ extension Shard {
     ///   member's. All-time values become the member's own.
     /// - Parameter earlierTieCount: its place among entries with the same score and time. Nil for the last to arrive.
     ///
-    /// Precondition: `usesCurrentLog`, and the ranking is in memory. When the command ends, a member with an entry in an
+    /// Precondition: the ranking is in memory. When the command ends, a member with an entry in an
     /// open season has an all-time entry.
     func rewriteEntry(
         of user: [UInt8], in season: SeasonName?, of leaderboard: Leaderboard, to entry: StoredEntry?,

@@ -129,7 +129,7 @@ extension Shard {
     ) throws(Refusal) {
         try record.requireCapacity(rest + each)
         let count = rest + each * parts.count
-        if record.hasRoom(for: count) || !mayUseNewOperations { return try record.reserve(count) }
+        if record.hasRoom(for: count) { return try record.reserve(count) }
         let end = record.batchEnd
         for part in parts.dropLast() where record.isBefore(end) && !record.isFull { change(part, &record) }
         throw record.putOff()

@@ -36,7 +36,7 @@ extension Shard {
         for slot in leaderboard.surplus(after: closed, keeping: kept, includingEarlier: isFirst)
         where record.hasSpareRoom && !leaderboard.isHeld(slot) {
             let (key, end) = (Note.lastDropped(of: slot.window), slot.season.end ?? .never)
-            if usesCurrentLog, leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true {
+            if leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true {
                 note(key, Milestone(reviewCount: leaderboard.reviewCount, at: end), in: leaderboard, &record)
             }
             var operation = DropSeasonOperation(

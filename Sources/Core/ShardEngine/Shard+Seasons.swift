@@ -4,8 +4,6 @@ import ShardModel
 // A season opens with its first score, and closes exactly once after its end. Both are operations in a record, so that
 // all replicas agree on the moment.
 extension Shard {
-    var usesCurrentLog: Bool { mayUseNewOperations && areNodesCurrent }
-
     /// Seals an open season.
     func close(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
         var run = ClosingRun()
@@ -24,10 +22,10 @@ extension Shard {
         var operation = CloseSeasonOperation(
             leaderboard: leaderboard.number, window: slot.window, season: slot.season.id,
             entryCount: board?.count ?? 0, content: board?.content ?? .zero)
-        // Nobody is told of parts.
-        if mayUseNewOperations, !leaderboard.isPart { operation.first = board.map(leaderboard.firstEntries) ?? [] }
         let isBackfill = leaderboard.isBackfill(slot)
-        if usesCurrentLog, operation.first != nil {
+        // Nobody is told of parts.
+        if !leaderboard.isPart {
+            operation.first = board.map(leaderboard.firstEntries) ?? []
             (operation.isBackfill, operation.identity) = (isBackfill, leaderboard.identity(of: slot))
         }
         begin(operation.tag, in: &record)
@@ -106,7 +104,7 @@ extension Shard {
         if isFinal { closesAt = now.advanced(by: settings.backfillGrace) }
         let operation = OpenSeasonOperation(
             leaderboard: leaderboard.number, window: window.name, season: season.id, start: season.start,
-            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && usesCurrentLog && !leaderboard.isPart)
+            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && !leaderboard.isPart)
         let name = SeasonName(window: window.name, id: season.id).encoded
         let outer = setCause(EventCause(.opening, in: leaderboard, number: closesAt.milliseconds, name: name), &record)
         begin(operation.tag, in: &record)

@@ -15,7 +15,7 @@ extension Shard {
             // A player's upload may have begun when all uploads of a project shared their names.
             let (shared, own) = ("\(project)/\(upload)", "\(project)/\(batch.storedName(ofUpload: upload))")
             let covered = max(uploads.line(of: shared, at: record.time), uploads.line(of: own, at: record.time))
-            attempt = UploadAttempt(name: usesCurrentLog ? own : shared, covered: covered, at: record.time)
+            attempt = UploadAttempt(name: own, covered: covered, at: record.time)
         }
         batch.bytes.withUnsafeBytes { bytes in
             var lookahead = Lookahead(in: bytes)
@@ -146,8 +146,6 @@ extension Shard {
             leaderboard: leaderboard.number, version: leaderboard.form.definition.version,
             at: submission.at ?? now, user: bytes[submission.user], score: score)
         if let age = submission.ageMilliseconds {
-            // Older nodes couldn't read the transaction's promise.
-            if passage == .trial, !usesCurrentLog { throw .objection(.busy) }
             operation.at = Timestamp(milliseconds: max(0, now.milliseconds - age))
         }
         operation.metadata = bytes[submission.metadata]
@@ -162,7 +160,7 @@ extension Shard {
         if mayHaveNotes, submission.at != nil, passage.isChecked, leaderboard.isStruck(operation) {
             throw .objection(.scoreStruck)
         }
-        guard let offlineSecondsMax, operation.at < now, usesCurrentLog, !leaderboard.isPlainSet else {
+        guard let offlineSecondsMax, operation.at < now, !leaderboard.isPlainSet else {
             return try submit(&operation, to: leaderboard, known: known, passage, outcome: &outcome, into: &record)
         }
         let late = leaderboard.limitTime(of: &operation, toSecondsAgo: offlineSecondsMax, now: now)
@@ -232,7 +230,7 @@ extension Shard {
             return try enter(operation, into: leaderboard, under: overlay, outcome: &outcome, &record)
         }
         let hasParts = leaderboard.form.hasParts
-        if mayUseNewOperations, !leaderboard.isOrderedByTime, !leaderboard.isPlainSet {
+        if !leaderboard.isOrderedByTime, !leaderboard.isPlainSet {
             orderByTime(leaderboard, into: &record)
         }
         if hasParts { try closeDueSeasons(of: leaderboard, at: operation.at, into: &record) }

@@ -65,11 +65,6 @@ package final class Shard {
     package var budgets: (@Sendable (_ project: String) -> Budget?)?
     /// Returns the tally of a project whose plan caps its entries or stored bytes. Set by the owner of the shard.
     package var tallies: (@Sendable (_ project: String) -> ProjectTally)?
-    /// Whether records may contain operations that version 1 doesn't support. False while nodes with that version
-    /// follow the shard. Set by the owner of the shard.
-    package var mayUseNewOperations = true
-    /// Whether all nodes read operations from 35 on, and their notes. Set by the owner of the shard.
-    package var areNodesCurrent = true
     /// True during a read for a player, who can't look up other hidden members by name.
     var isReadByPlayer = false
     /// Number of leaderboards that are only on disk.

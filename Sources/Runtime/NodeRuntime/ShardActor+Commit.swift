@@ -85,11 +85,8 @@ extension ShardActor {
         commits.tail.isClaimed = true
     }
 
-    /// Makes a record of the operations that all nodes which may follow the shard can read.
     func makeRecord() -> RecordBuilder {
         let (shard, now) = (shard, environment.clock.now())
-        shard.mayUseNewOperations = !isShared || environment.ownership?.forms.mayBeNew == true
-        shard.areNodesCurrent = !isShared || environment.ownership?.forms.areNodesCurrent == true
         var record =
             if let spare = committer.memory.takeBuilder() { shard.makeRecord(at: now, reusing: spare) } else {
                 shard.makeRecord(at: now)

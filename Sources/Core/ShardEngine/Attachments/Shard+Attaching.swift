@@ -75,7 +75,6 @@ extension Shard {
     {
         let trial = try submitOnlyScore(of: batch, project: whole.key.project, .trial, &record)
         if trial.isReplay { return trial }
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         let submission = batch.submissions[0]
         let (user, attachment) = (Array(batch.text(submission.user)), batch.text(submission.attachment))
         let parts = batch.text(submission.attributes).withUnsafeBytes { whole.parts(of: $0) }

@@ -53,7 +53,7 @@ extension Shard {
     /// Stores the rules for groups with a season that closes.
     func fixGroupRules(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let scorings = leaderboard.presentScorings
-        guard usesCurrentLog, !leaderboard.isPart, scorings != leaderboard.earlyScorings else { return }
+        guard !leaderboard.isPart, scorings != leaderboard.earlyScorings else { return }
         note(slot.note.groupScorings, scorings, in: leaderboard, &record)
     }
 
@@ -61,7 +61,7 @@ extension Shard {
     func keepGroupRules(
         of leaderboard: Leaderboard, before definition: LeaderboardDefinition, into record: inout RecordBuilder
     ) {
-        guard usesCurrentLog, leaderboard.definition.contest.groups != definition.contest.groups,
+        guard leaderboard.definition.contest.groups != definition.contest.groups,
             leaderboard[Note.earlyGroupScorings] == nil, leaderboard.seasons.contains(where: \.isClosed)
         else { return }
         note(Note.earlyGroupScorings, leaderboard.earlyScorings, in: leaderboard, &record)

@@ -70,7 +70,7 @@ extension Shard {
         guard leaderboard.hasNotes else { return }
         let (old, new) = (leaderboard.definition.contest.tournament, definition.contest.tournament?.leagues)
         let stored = leaderboard[Note.ladder]
-        guard old?.leagues != new, areNodesCurrent || stored != nil,
+        guard old?.leagues != new,
             let ladder = leaderboard.ladder ?? stored ?? new.map({ Ladder(leagues: $0) })
         else { return }
         if let new, ladder.changed(to: new).addedCount > Ladder.addedCountMax {

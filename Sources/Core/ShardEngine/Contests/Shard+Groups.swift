@@ -72,7 +72,7 @@ extension Shard {
                 at: membership.at ?? leaderboard.time(at: record.time)),
             into: &record)
         // An expired player who joins a group is back, and must not be forgotten with their last season.
-        guard usesCurrentLog, let member = membership.user.withUnsafeBytes({ leaderboard.members.table.find($0) }),
+        guard let member = membership.user.withUnsafeBytes({ leaderboard.members.table.find($0) }),
             leaderboard.allTime.slot(of: member) == nil, leaderboard.members.days[Int(member)] != 0
         else { return }
         // One whom a replay leaves out hasn't expired, and needs their day after an undo.
@@ -91,7 +91,7 @@ extension Shard {
     )
         throws(Refusal)
     {
-        guard !leaderboard.form.definition.contest.groups.isEmpty, usesCurrentLog, !leaderboard.isPart,
+        guard !leaderboard.form.definition.contest.groups.isEmpty, !leaderboard.isPart,
             let member = leaderboard.members.table.find(operation.user)
         else { return }
         let changes = leaderboard.groupChanges(by: operation, of: member)
@@ -110,7 +110,7 @@ extension Shard {
     ///
     /// Older logs have no marks, and so replay as they ran.
     func lockGroupsAtEnd(in leaderboard: Leaderboard, into record: inout RecordBuilder) throws(Refusal) {
-        guard usesCurrentLog, !leaderboard.form.definition.contest.groups.isEmpty else { return }
+        guard !leaderboard.form.definition.contest.groups.isEmpty else { return }
         let (now, slots) = (leaderboard.time(at: record.time), leaderboard.seasons)
         var checked = (count: 0, until: Timestamp.never)
         if let known = leaderboard.seasonIndex?.checkedLocks, now < known.until { checked = known }
@@ -127,7 +127,7 @@ extension Shard {
     func lockGroups(
         afterOpening season: Season, of window: String, in leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
-        guard usesCurrentLog, !leaderboard.form.definition.contest.groups.isEmpty else { return }
+        guard !leaderboard.form.definition.contest.groups.isEmpty else { return }
         for instant in [leaderboard.time(at: record.time), season.start] {
             guard let index = leaderboard.index(ofSeasonAt: instant, window: window) else { continue }
             let slot = leaderboard.seasons[index]

@@ -66,7 +66,6 @@ extension Shard {
         else { throw .objection(.noReward) }
         guard place.isUpgradable else { throw .objection(.alreadyClaimed) }
         if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
         let upgrade = ClaimUpgrade(claim, replacing: replaced)
         carryOut(

@@ -74,13 +74,13 @@ extension Shard {
 
     private func store(_ seating: Round.Seating, of user: [UInt8], in round: Round, _ record: inout RecordBuilder) {
         let leaderboard = round.leaderboard
-        if let (last, move) = seating.move, usesCurrentLog || leaderboard[last.result] != nil {
+        if let (last, move) = seating.move {
             note(last.move(of: user), move, in: leaderboard, &record)
         }
         note(Note.seat(of: user), seating.seat, in: leaderboard, &record)
         guard seating.isNew else { return }
         var field = round.field
-        if round.rules.capacity != nil, areNodesCurrent, let banned = leaderboard.account?.banned,
+        if round.rules.capacity != nil, let banned = leaderboard.account?.banned,
             user.withUnsafeBytes({ banned.contains($0) })
         {
             note(Note.uncountedSeat(of: user), seating.seat, in: leaderboard, &record)

@@ -11,7 +11,6 @@ extension Shard {
     ) throws(Refusal) {
         let leaderboard = try resident(key, at: record.time)
         if leaderboard.draft?.state.id == id { return }
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         let base = plan.base ?? leaderboard.definition
         let (old, new) = plan.adoptedAt == nil ? (base, plan.rules) : (plan.rules, base)
         guard !leaderboard.isPlainSet, [old, new].allSatisfy(leaderboard.definition.hasSameShape) else {

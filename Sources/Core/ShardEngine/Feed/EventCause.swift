@@ -42,7 +42,7 @@ extension Shard {
     @discardableResult
     func setCause(_ cause: EventCause?, _ record: inout RecordBuilder) -> EventCause {
         let previous = record.cause
-        guard let cause, cause != previous, usesCurrentLog else { return previous }
+        guard let cause, cause != previous else { return previous }
         begin(.cause, in: &record)
         cause.write(to: &record.writer)
         record.cause = cause

@@ -16,7 +16,7 @@ extension Shard {
     func leaders(of leaderboard: Leaderboard, watching user: some Sequence<UInt8> = [UInt8](), mayEnter: Bool = false)
         -> Leaders?
     {
-        guard usesCurrentLog, !leaderboard.isPlainSet, !leaderboard.isPart, !leaderboard.isTrashed else { return nil }
+        guard !leaderboard.isPlainSet, !leaderboard.isPart, !leaderboard.isTrashed else { return nil }
         var leaders = Leaders(leaderboard: leaderboard, user: Array(user))
         var slots: [Leaderboard.SeasonSlot] = []
         if mayEnter || leaders.user.isEmpty {
@@ -41,7 +41,7 @@ extension Shard {
 
     /// Announces the new leaders where a score has cost its player the lead.
     func announceLeaders(after outcome: SubmissionOutcome, in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        guard usesCurrentLog, !outcome.isHidden, !leaderboard.isPlainSet, !leaderboard.isPart else { return }
+        guard !outcome.isHidden, !leaderboard.isPlainSet, !leaderboard.isPart else { return }
         if isFall(from: outcome.previousRank, to: outcome.rank) {
             announce(leaderboard.allTime.firstSlot, in: leaderboard.allTime, of: leaderboard, &record)
         }

@@ -55,7 +55,6 @@ extension Shard {
         _ operation: MoveOperation, _ preparation: MovePreparation = MovePreparation(), into record: inout RecordBuilder
     ) throws(MoveOutOfTurn) {
         guard try isNews(operation, at: record.time) else { return }
-        if preparation.unpacked?.parcel.arrivedRequests.isEmpty == false, !usesCurrentLog { throw MoveOutOfTurn() }
         // A relay can fail, so it is applied before it is logged.
         let relayed: [UInt8]?
         let loader = preparation.loader

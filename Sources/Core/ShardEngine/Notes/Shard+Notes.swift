@@ -64,7 +64,6 @@ extension Shard {
     func defined(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
         let leaderboard = try resident(key, at: now)
         if leaderboard.isPlainSet { throw .objection(.plainSet) }
-        if !mayUseNewOperations { throw .objection(.olderNodes) }
         return leaderboard
     }
 }

@@ -44,7 +44,6 @@ extension Shard {
         _ step: RestoreStep, of key: LeaderboardKey, unpacked parcel: RestoreParcel?, seed: UInt64,
         into record: inout RecordBuilder
     ) throws(Refusal) -> [UInt8] {
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         switch step {
         case .listErasure(let user): try listErasure(of: user, in: key.project, into: &record)
         case .readErasures(let first): return erasures(of: key.project, from: first).encoded

@@ -40,7 +40,7 @@ extension Shard {
 
     /// Call this when a leaderboard is deleted, whether or not it has gone into the trash.
     func keepTombstone(of number: UInt32, into record: inout RecordBuilder) {
-        guard usesCurrentLog, case .resident(let whole)? = leaderboards[number], !whole.isPlainSet, !whole.isPart
+        guard case .resident(let whole)? = leaderboards[number], !whole.isPlainSet, !whole.isPart
         else { return }
         var commitments = Commitments(of: whole)
         if commitments.isEmpty { return }

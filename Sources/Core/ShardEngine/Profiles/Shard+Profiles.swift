@@ -10,7 +10,6 @@ extension Shard {
         _ changes: [(user: [UInt8], name: Nickname?)], in project: String, from source: NameSource, areUnique: Bool,
         into record: inout RecordBuilder
     ) throws(Refusal) -> [NamingOutcome] {
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         if changes.contains(where: { $0.user.contains(0) }) { throw .unknownUser }
         // Players who have a name can change it, even in a project that is over its limit.
         var growth = 0

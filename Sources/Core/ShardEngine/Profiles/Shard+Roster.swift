@@ -16,7 +16,6 @@ extension Shard {
     ) throws(Refusal) {
         var roster = roster(of: project)
         if notes.contains(where: { $0.value != nil }) {
-            guard usesCurrentLog else { throw .objection(.olderNodes) }
             if !ignoresPlan { try account(of: project).require(Holdings(storedBytes: growth(by: notes, in: roster))) }
             if roster == nil { roster = try makeRoster(of: project, into: &record) }
         }

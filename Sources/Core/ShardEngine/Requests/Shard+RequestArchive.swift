@@ -8,7 +8,7 @@ extension Shard {
 
     /// Call this before a keyed submission is logged.
     func prepareArchive(into record: inout RecordBuilder) {
-        guard archive.byteCountMax != settings.requestByteCountMax, usesCurrentLog,
+        guard archive.byteCountMax != settings.requestByteCountMax,
             archive.isInUse || requests.count >= Self.tableCountMax
         else { return }
         changeArchive(.limit(byteCount: settings.requestByteCountMax), into: &record)

@@ -24,21 +24,20 @@ extension Shard {
         let (sent, user) = (bytes[submission.requestKey], bytes[submission.user])
         let scoped = isFromPlayer ? digester.scope(sent, of: user) : nil
         let own = scoped.map { UnsafeRawBufferPointer($0) } ?? sent
-        var key = SubmittedKey(logged: usesCurrentLog ? own : sent, fingerprint: fingerprint(of: submission, in: bytes))
+        var key = SubmittedKey(logged: own, fingerprint: fingerprint(of: submission, in: bytes))
         let mayBeKnown =
             requests.mayHave(sent) || (isFromPlayer && requests.mayHave(own))
             || archive[leaderboard.key.project]?.mayHave(digester.digests(of: own)) == true
         if mayBeKnown, passage.isChecked {
-            // Older nodes remember a player's keys among the project's, so a retry may be known in either form.
-            let other = usesCurrentLog ? sent : own
+            // Older logs have a player's keys among the project's, so a retry may be known in either form.
             if isFromPlayer {
-                key.use = try use(of: other, by: user, key.fingerprint, in: leaderboard, at: now, &earlier)
+                key.use = try use(of: sent, by: user, key.fingerprint, in: leaderboard, at: now, &earlier)
             }
             if key.use != .retry {
                 key.use = try use(of: key.logged, by: user, key.fingerprint, in: leaderboard, at: now, &earlier)
             }
         }
-        if let scoped, key.use == .first, usesCurrentLog, PlayerScope.sharesWithServer(user),
+        if let scoped, key.use == .first, PlayerScope.sharesWithServer(user),
             !mayBeKnown || isUnused(sent, in: leaderboard, at: now)
         {
             scoped[PlayerScope.separatorIndex] = PlayerScope.sharingSeparator

@@ -8,7 +8,7 @@ extension Shard {
     /// Call this before erasing a member and their reviews. It loads no season.
     func keepPlaces(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
         let members = leaderboard.members
-        guard usesCurrentLog, let member = user.withUnsafeBytes({ members.table.find($0) }),
+        guard let member = user.withUnsafeBytes({ members.table.find($0) }),
             leaderboard.seasons.contains(where: leaderboard.keepsPlaces)
         else { return }
         let erased = ErasedMember(hiddenSince: leaderboard.hidingByOpenReviews(of: member))

@@ -41,8 +41,6 @@ extension Shard {
         }
         let (rewards, hold) = (leaderboard.pendingRewards(of: slot), leaderboard.claimHold(of: slot.window))
         if !rewards.isEmpty { note(slot.note.rewards, rewards, in: leaderboard, &record) }
-        // A hold applies even while the versions of the other nodes are unknown.
-        guard usesCurrentLog || hold != nil else { return }
         let now = leaderboard.time(at: record.time)
         if leaderboard.reviewCount > 0 {
             note(slot.note.closing, Milestone(reviewCount: leaderboard.reviewCount, at: now), in: leaderboard, &record)

@@ -13,7 +13,6 @@ extension Shard {
         if selected.state == .open { throw .objection(.seasonNotFinal) }
         guard let index = selected.index else { throw .unknownSeason }
         guard selected.state == .held else { return false }
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         settleResult(ofSeasonAt: index, by: .moderator, in: selected.leaderboard, into: &record)
         return true
     }
@@ -34,7 +33,7 @@ extension Shard {
     ) {
         let slot = leaderboard.seasons[index]
         var wait = ReviewWait(window: slot.window, season: slot.season.id)
-        if slot.board != nil, usesCurrentLog {
+        if slot.board != nil {
             if leaderboard.countOpenReviews(of: slot, atMost: 1) == 0 {
                 return settleResult(ofSeasonAt: index, by: cause, in: leaderboard, into: &record)
             }

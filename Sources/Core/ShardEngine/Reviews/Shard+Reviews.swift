@@ -109,12 +109,10 @@ extension Shard {
         if !key.isTrashed { reviewed[key.project, default: []].insert(key) }
     }
 
-    /// A leaderboard that already has rules keeps them if an older node returns, which can't read its log anyway.
     private func reviewable(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
         let leaderboard = try resident(key, at: now)
         if leaderboard.isPlainSet { throw .objection(.plainSet) }
         if leaderboard.isPart { throw .unknownLeaderboard }
-        guard usesCurrentLog || leaderboard.members.reviews != nil else { throw .objection(.olderNodes) }
         return leaderboard
     }
 }

@@ -111,7 +111,7 @@ extension Shard {
         of leaderboard: Leaderboard, before new: LeaderboardDefinition, into record: inout RecordBuilder
     ) {
         for name in leaderboard.form.windowNames
-        where usesCurrentLog && leaderboard.showsAllTime(name) && !new.windows.contains(where: { $0.name == name }) {
+        where leaderboard.showsAllTime(name) && !new.windows.contains(where: { $0.name == name }) {
             let taken = leaderboard.seasons.filter { $0.window == name && $0.isClosed }
             guard let last = taken.map(\.closesAt).max() else { continue }
             note(

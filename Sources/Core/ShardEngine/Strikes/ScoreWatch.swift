@@ -27,7 +27,6 @@ extension Shard {
         throws(Refusal) -> LogMark?
     {
         let leaderboard = try defined(key, at: record.time)
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         if let mark = scoreWatches.first(where: { $0.token == token })?.mark { return mark.record == 0 ? nil : mark }
         let mark = LogMark(shard: id, record: 0, operation: record.operationCount, time: record.time)
         begin(.feedBarrier, in: &record)

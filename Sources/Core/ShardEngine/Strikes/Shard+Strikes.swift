@@ -29,7 +29,6 @@ extension Shard {
         throws(Refusal) -> StrikeResult
     {
         let (whole, user) = (try defined(key, at: record.time), command.user)
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         guard let index = scoreWatches.firstIndex(where: { $0.mark == command.mark }) else { throw .objection(.busy) }
         let watch = scoreWatches.remove(at: index)
         guard watch.leaderboard == whole.number, watch.user == user, !whole.isHeld(user) else {

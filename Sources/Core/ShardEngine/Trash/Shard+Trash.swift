@@ -68,7 +68,6 @@ extension Shard {
         guard let deleted = copies(of: key, deletedAt: deletedAt, at: record.time).last,
             let whole = numbers[deleted.trashKey].map(residentLeaderboard)
         else { throw .unknownLeaderboard }
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         deleteIfExpired(key, into: &record)
         let all = numbers.trash.numbers(of: deleted).map(residentLeaderboard)
         if value(key, at: record.time) != nil || all.contains(where: { contains($0.key.untrashed) }) {
@@ -132,7 +131,7 @@ extension Shard {
     }
 
     private func trashable(_ key: LeaderboardKey) -> Leaderboard? {
-        guard settings.trashRetention > .zero, usesCurrentLog, !key.isPart, let number = numbers[key],
+        guard settings.trashRetention > .zero, !key.isPart, let number = numbers[key],
             case .resident(let whole)? = leaderboards[number], !whole.isPlainSet
         else { return nil }
         return whole

@@ -34,8 +34,6 @@ extension Shard {
         throws(Refusal) -> LeaderboardKey?
     {
         guard let key = next(in: walk, of: project) else { return nil }
-        // Otherwise closed results would lose the player's place.
-        guard usesCurrentLog else { throw .objection(.busy) }
         let live: [LeaderboardKey] = undeleted(in: walk, of: project).contains(key) ? [key] : []
         for target in numbers.trash.copies(of: key).map(\.trashKey) + live {
             guard let whole = numbers[target].map(residentLeaderboard), !whole.isPlainSet else { continue }

@@ -13,7 +13,6 @@ extension Shard {
     package func setBanned(
         _ isBanned: Bool, project: String, user: [UInt8], isTold: Bool, into record: inout RecordBuilder
     ) throws(Refusal) {
-        try requireNewOperations()
         let banned = usage[project]?.banned
         if user.withUnsafeBytes({ banned?.contains($0) ?? false }) == isBanned { return }
         if isBanned, banned?.count ?? 0 >= Self.bannedCountMax {
@@ -41,7 +40,6 @@ extension Shard {
         _ key: LeaderboardKey, user: [UInt8], kind: ErasureKind = .complete, into record: inout RecordBuilder
     ) throws(Refusal) -> Bool {
         let leaderboard = try resident(key, at: record.time)
-        if kind != .complete, !usesCurrentLog { throw .objection(.olderNodes) }
         if leaderboard.isPlainSet {
             let leader = leaderboard.adopted?.leader?.user
             let wasThere = user.withUnsafeBytes {
@@ -51,7 +49,6 @@ extension Shard {
             if wasThere, leaderboard.allTime.count == 0 { delete(SortedSet(leaderboard: leaderboard), into: &record) }
             return wasThere
         }
-        try requireNewOperations()
         return try erase(user, fromWhole: leaderboard, kind, into: &record)
     }
 
@@ -69,12 +66,7 @@ extension Shard {
     package func forget(
         project: String, user: [UInt8], isTold: Bool, into record: inout RecordBuilder
     ) throws(Refusal) {
-        try requireNewOperations()
         write(.erase, project, user, isTold, into: &record)
-    }
-
-    private func requireNewOperations() throws(Refusal) {
-        if !mayUseNewOperations { throw Self.cannotHide("This is possible after all nodes have been upgraded.") }
     }
 
     private func write(

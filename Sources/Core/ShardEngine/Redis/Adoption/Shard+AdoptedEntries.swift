@@ -29,7 +29,7 @@ extension Shard {
         if isEvent { try screen(operation.score.value(0).double, of: user, in: set, &record) }
         let before = set.adoptedStanding(of: user)
         try enter(operation, into: set, outcome: &outcome, &record)
-        if set.members.hasMarks, usesCurrentLog { carryOut(UnmarkOperation(leaderboard: set.number), into: &record) }
+        if set.members.hasMarks { carryOut(UnmarkOperation(leaderboard: set.number), into: &record) }
         if isEvent { logChange(of: user, from: before, in: set, &record) }
         let current = overlay.standing(of: user, in: .ascending)
         (outcome.rank, outcome.previousRank) = (current?.rank, previous?.rank)

@@ -10,7 +10,6 @@ extension Shard {
     package func adopt(_ adoption: SetAdoption, in project: String, into record: inout RecordBuilder) throws(Refusal) {
         let all = adoptions(of: project)
         if all.contains(adoption) { return }
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         guard all.count(where: { $0.pattern != adoption.pattern }) < SetAdoption.countMax else {
             throw .limitReached(what: "adopted patterns of a project", limit: SetAdoption.countMax)
         }

@@ -22,7 +22,6 @@ extension Shard {
     {
         let new = users.filter { !playerCase(of: $0, in: key).isBanned }
         if new.isEmpty { return [] }
-        guard usesCurrentLog else { throw .objection(.olderNodes) }
         try makeRoom(for: new.count, in: \.inheritedCount, beside: key, &record)
         // The command has reserved no room for them, and may still need all of its own.
         let room = settings.records.byteCountMax - settings.records.commandByteCountMax

@@ -8,7 +8,7 @@ import ShardModel
 // reported as overdue, then the commands. Its deadline is when it is reported next. A *footprint* is a hash with a field for each
 // step that was done to a key, and the beginning of that step's reply.
 //
-// Preconditions: everything that `missing(for:)` returns is loaded, and `mayUseNewOperations` for what changes something.
+// Precondition: everything that `missing(for:)` returns is loaded.
 extension Shard {
     /// After this long, somebody else finishes a crossing.
     static let intentPatience = Duration.seconds(3)

@@ -44,16 +44,11 @@ extension Shard {
                     let outcome = board.place(
                         slot, named: member, key: coding.key(ofBits: bits))
                 else { continue }
-                if changeCount == 0, usesCurrentLog {
+                if changeCount == 0 {
                     begin(.setEntries, in: &record)
                     operation = SetEntriesOperation.Writer(leaderboard: leaderboard.number, to: &record.writer)
                 }
-                if operation != nil {
-                    operation!.add(member, bits: bits, rank: Int(outcome.newRank), to: &record.writer)
-                } else {
-                    let single = SetEntryOperation(leaderboard: leaderboard.number, member: member, bits: bits)
-                    log(single, outcome, &record)
-                }
+                operation!.add(member, bits: bits, rank: Int(outcome.newRank), to: &record.writer)
                 if outcome.oldRank == nil { added |= 1 &<< UInt32(index) }
                 changeCount += 1
             }

@@ -170,11 +170,8 @@ extension Shard {
         return residentLeaderboard(operation.leaderboard)
     }
 
-    /// Whether a plain set can have a member of this length. Older nodes know only the lengths of users' names.
-    package func admits(memberOf byteCount: Int) -> Bool {
-        1...LeaderboardDefinition.userByteCountMax ~= byteCount
-            || (mayUseNewOperations && byteCount <= MemberTable.nameBytesMax)
-    }
+    /// Whether a plain set can have a member of this length.
+    package func admits(memberOf byteCount: Int) -> Bool { byteCount <= MemberTable.nameBytesMax }
 
     /// Submits a score to a leaderboard, whose rules decide about the result.
     package func submit(

@@ -5,7 +5,7 @@ import ShardModel
 // RENAME, the stores and the removal of ranges, for sets of any size: the log has what was asked, and a replay works it out again
 // (docs/decisions/0049).
 //
-// Preconditions: everything that `missing(for:)` returns is loaded, and `mayUseNewOperations`.
+// Precondition: everything that `missing(for:)` returns is loaded.
 extension Shard {
     /// Gives what a key has, with its deadline, to another one of this shard. O(1) for a sorted set.
     ///

@@ -209,7 +209,6 @@ extension Shard {
         }
         // An expired set has the same fingerprint as after its deletion, which clients can't distinguish.
         let lastDeleted = numbers[key] ?? deletions.last(of: key)
-        guard mayUseNewOperations else { return .absent(lastDeleted: lastDeleted) }
         let value = value(key, at: now)
         return .present(
             number: lastDeleted, changeCount: watches.stamp(of: key, record: recordInTheMaking),

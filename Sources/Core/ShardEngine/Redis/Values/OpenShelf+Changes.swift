@@ -100,7 +100,7 @@ extension OpenShelf {
 
     /// Whether the record and the plan have room even if all bytes are new.
     private func hasRoom(for byteCount: Int) -> Bool {
-        guard shard.mayUseNewOperations, byteCount + 32 <= shard.settings.records.commandByteCountMax,
+        guard byteCount + 32 <= shard.settings.records.commandByteCountMax,
             let account = shelf.account
         else { return false }
         return account.charged.storedBytes + byteCount + 16 <= account.ceiling.storedBytes

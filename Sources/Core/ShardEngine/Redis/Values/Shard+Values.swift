@@ -14,9 +14,8 @@ extension Shard {
         return StoredValue(shelf: shelf, head: head)
     }
 
-    /// Throws if the plan has no room for `byteCount` more bytes in a key's value, or the shard can't have values yet.
+    /// Throws if the plan has no room for `byteCount` more bytes in a key's value.
     package func requireRoom(forValue key: LeaderboardKey, growingBy byteCount: Int) throws(Refusal) {
-        guard mayUseNewOperations else { throw .objection(.olderNodes) }
         var growth = Holdings(storedBytes: max(byteCount, 0))
         if numbers[key.shelf] == nil {
             try requireRoomForLeaderboard()

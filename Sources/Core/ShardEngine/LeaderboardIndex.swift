@@ -7,7 +7,7 @@ import ShardModel
 ///
 /// Each order is a single tree for all projects, because a tree for every project with a few leaderboards would take
 /// too much memory.
-/// Invariant: a slot with an entry is in `table` and, unless it's a part, in both trees.
+/// Invariant: a slot with an entry is in `table` and, if its kind is listed, in both trees.
 struct LeaderboardIndex: ~Copyable {
     private struct Entry {
         let key: LeaderboardKey
@@ -34,18 +34,8 @@ struct LeaderboardIndex: ~Copyable {
             + byID.memoryBytes + byHash.memoryBytes + projects.capacity * 32
     }
 
-    /// The number of a key. O(1) to read, O(log n) to add or remove.
-    subscript(key: LeaderboardKey) -> UInt32? {
-        get { slot(of: key).flatMap { entries[Int($0)]?.number } }
-        set {
-            switch (slot(of: key), newValue) {
-            case (let slot?, let number?): entries[Int(slot)]?.number = number
-            case (nil, let number?): insert(key, number)
-            case (let slot?, nil): remove(slot)
-            case (nil, nil): break
-            }
-        }
-    }
+    /// The number of a key. O(1).
+    subscript(key: LeaderboardKey) -> UInt32? { slot(of: key).flatMap { entries[Int($0)]?.number } }
 
     /// The same for the UTF-8 of a key's id.
     func number(of id: UnsafeRawBufferPointer, project: String) -> UInt32? {
@@ -68,7 +58,9 @@ struct LeaderboardIndex: ~Copyable {
         }
     }
 
-    private mutating func insert(_ key: LeaderboardKey, _ number: UInt32) {
+    /// Adds or replaces a key. O(log n).
+    mutating func insert(_ key: LeaderboardKey, _ kind: KeyKind, number: UInt32) {
+        remove(key)
         let project = self.number(ofProject: key.project)
         let slot = freeSlots.popLast() ?? UInt32(entries.count)
         if Int(slot) == entries.count { entries.append(nil) }
@@ -80,9 +72,8 @@ struct LeaderboardIndex: ~Copyable {
             table.grow(at: key.tableHash, slots: slots, hashes: slots.map { entries[Int($0)]!.key.tableHash })
         }
         hashBits |= 1 &<< key.tableHash
-        trash.insert(key, number: number)
-        // Parts are neither listed nor counted.
-        if key.isPart { return }
+        trash.insert(key, kind, number: number)
+        guard kind.policy.isListed else { return }
         byID.insert(slot, key: UInt64(project), in: 0) { entries[Int($0)]!.key.id < key.id }
         let position = (key.scanPlace, key.id)
         byHash.insert(slot, key: Self.hashKey(project, key.scanPlace), in: 0) { existing in
@@ -91,9 +82,10 @@ struct LeaderboardIndex: ~Copyable {
         }
     }
 
-    private mutating func remove(_ slot: UInt32) {
-        table.remove(slot, hash: entries[Int(slot)]!.key.tableHash)
-        trash.remove(entries[Int(slot)]!.key, number: entries[Int(slot)]!.number)
+    mutating func remove(_ key: LeaderboardKey) {
+        guard let slot = slot(of: key) else { return }
+        table.remove(slot, hash: key.tableHash)
+        trash.remove(key, number: entries[Int(slot)]!.number)
         byID.remove(slot)
         byHash.remove(slot)
         entries[Int(slot)] = nil

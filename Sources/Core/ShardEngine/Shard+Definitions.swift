@@ -93,10 +93,10 @@ extension Shard {
     package func delete(
         _ key: LeaderboardKey, ifVersion version: UInt32? = nil, into record: inout RecordBuilder
     ) throws(Refusal) {
-        guard let number = numbers[key], !key.isTrashed, !key.isRoster, !isExpired(key, at: record.time) else {
+        guard let number = numbers[key], leaderboards[number]!.kind.isAddressable, !isExpired(key, at: record.time)
+        else {
             throw .unknownLeaderboard
         }
-        if case .resident(let shelf)? = leaderboards[number], shelf.isShelf { throw .unknownLeaderboard }
         if let version {
             let current = residentLeaderboard(number).definition.version
             if current != version { throw .versionConflict(current: current) }
@@ -108,7 +108,7 @@ extension Shard {
         let isTrashed = try moveToTrash(key, into: &record)
         keepTombstone(of: number, into: &record)
         if isTrashed { return }
-        if inMemory(key)?.isPlainSet == true { announce(.deleted, of: key, &record) }
+        if inMemory(key)?.kind.policy.events == .ifAdopted { announce(.deleted, of: key, &record) }
         deleteParts(of: number, into: &record)
         begin(.deleteLeaderboard, in: &record)
         record.writer.writeVarint(UInt64(number))
@@ -124,13 +124,10 @@ extension Shard {
         let leaderboard = Leaderboard(
             number: operation.leaderboard, key: key, seed: operation.seed, definition: operation.definition,
             createdAt: time, updatedAt: time, limits: limits)
-        if !operation.key.isPart {
-            account.counters.leaderboardsCreated &+= 1
-            account.holdings.leaderboards += 1
-        }
+        account.countCreation(of: key, leaderboard.kind)
         leaderboard.join(account)
         leaderboards[operation.leaderboard] = .resident(leaderboard)
-        numbers[key] = operation.leaderboard
+        numbers.insert(key, leaderboard.kind, number: leaderboard.number)
         addedKeyCount &+= 1
         recent.removeAll()
         changed(leaderboard)
@@ -139,7 +136,7 @@ extension Shard {
     func apply(_ operation: RedefineOperation) {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         // Outcomes belong to the whole leaderboard. Searching them for each of up to 1000 parts would take long.
-        if !leaderboard.key.isPart {
+        if leaderboard.kind.policy.isListed {
             requests.rewrite(
                 of: leaderboard.number, types: leaderboard.definition.columns.map(\.type),
                 windows: leaderboard.definition.windows, to: operation.definition.windows)
@@ -153,7 +150,7 @@ extension Shard {
     /// - Parameter isCounted: false if the leaderboard goes on in another shard
     func applyDeletion(of number: UInt32, isCounted: Bool = true) {
         guard let residency = leaderboards.removeValue(forKey: number) else { return }
-        numbers[residency.key] = nil
+        numbers.remove(residency.key)
         deletions.add(residency.key, number: number)
         deadlines[number] = nil
         let size: LeaderboardSize
@@ -168,12 +165,13 @@ extension Shard {
             size = stored.size
         }
         let account = usage.account(of: residency.key.project)
-        if !residency.key.isPart {
-            if isCounted { account.counters.leaderboardsDeleted &+= 1 }
-            account.holdings.leaderboards -= 1
+        if isCounted {
+            account.countDeletion(of: residency.key, residency.kind)
+        } else {
+            account.count(residency.kind, -1)
         }
-        if !residency.key.isTrashed { account.count(LeaderboardSize(), insteadOf: size) }
-        if residency.key == residency.key.shelf { account.scratch = ScratchSpace() }
+        if residency.kind.policy.counted != .nothing { account.count(LeaderboardSize(), insteadOf: size) }
+        if residency.kind == .valueStore { account.scratch = ScratchSpace() }
         dropScratch(of: residency.key)
         recent.removeAll()
         isDirty = true

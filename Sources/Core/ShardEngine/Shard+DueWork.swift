@@ -13,7 +13,7 @@ extension Shard {
     private func nextDue(of residency: Residency) -> Timestamp? {
         guard let due = residency.nextDue else { return nil }
         guard !pausedProjects.isEmpty, pausedProjects.contains(residency.key.project) else { return due }
-        return residency.key.isTrashed ? due : nil
+        return residency.kind.isInTrash ? due : nil
     }
 
     /// Whether `doDueWork` has something to do. O(1), except for the first call and after something was due.
@@ -71,7 +71,7 @@ extension Shard {
     }
 
     func doDueWork(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
-        if leaderboard.isTrashed {
+        if leaderboard.kind.isInTrash {
             discard([leaderboard.number], into: &record)
             return 1
         }

@@ -29,7 +29,7 @@ extension Shard {
             try leaderboard.account?.require(Holdings(storedBytes: StoredBytes.ofMember(nameByteCount: user.count)))
             setMarks(ban, of: user, on: leaderboard, into: &record)
         }
-        if marks & ~ban != 0, !leaderboard.isPart {
+        if marks & ~ban != 0, !leaderboard.kind.isPart {
             if !isHidden { liftReviews(of: user, isBanned: marks & ban != 0, in: leaderboard, &record) }
             updateHiding(of: user, isBanned: isHidden, in: leaderboard, &record)
         }

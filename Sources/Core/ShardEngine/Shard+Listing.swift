@@ -37,8 +37,8 @@ extension Shard {
             counts.byDatabase[database] += numbers.count(of: project, database: database)
         }
         for number in deadlines.due(at: max(now, time)) {
-            guard let key = leaderboards[number]?.key, key.project == project, !key.isPart else { continue }
-            counts.byDatabase[key.database] -= 1
+            guard let due = leaderboards[number], due.key.project == project, due.kind.policy.isListed else { continue }
+            counts.byDatabase[due.key.database] -= 1
         }
         return counts
     }

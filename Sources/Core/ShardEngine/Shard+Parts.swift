@@ -142,8 +142,8 @@ extension Shard {
 
     /// The leaderboards of all parts and of the draft, by number. Precondition: the whole is in memory.
     func partNumbers(of whole: Leaderboard) -> [UInt32] {
-        if whole.isPlainSet || whole.isPart { return [] }
-        guard whole.form.hasParts else { return numbers[whole.key.draft].map { [$0] } ?? [] }
+        guard whole.kind.mayOwnParts else { return [] }
+        guard whole.form.hasParts else { return partNumber(whole.key.draft).map { [$0] } ?? [] }
         let valueCount = (0..<whole.members.dimensionCount).reduce(0) { $0 + whole.members.valueCount(dimension: $1) }
         if let known = whole.members.parts, known.keysVersion == keysVersion, known.valueCount == valueCount {
             return known.numbers
@@ -156,14 +156,14 @@ extension Shard {
         {
             let leading = earlier?[dimension] ?? []
             let rest = whole.members.valueNames(dimension: index).dropFirst(leading.count).map {
-                numbers[
+                partNumber(
                     LeaderboardPart(whole: whole.key, dimension: dimension, value: String(decoding: $0, as: UTF8.self))
-                        .key]
+                        .key)
             }
             known.numbers += leading + rest.compactMap(\.self)
             known.leading[dimension] = leading + rest.prefix { $0 != nil }.compactMap(\.self)
         }
-        if let draft = numbers[whole.key.draft] { known.numbers.append(draft) }
+        if let draft = partNumber(whole.key.draft) { known.numbers.append(draft) }
         whole.members.parts = known
         return known.numbers
     }
@@ -199,7 +199,12 @@ extension Shard {
         guard let dimension = whole.definition.dimensions.firstIndex(of: part.dimension),
             whole.members.number(of: Array(part.value.utf8), dimension: dimension) != nil
         else { return nil }
-        return numbers[part.key]
+        return partNumber(part.key)
+    }
+
+    /// The number of a part or a legacy draft. Nil if a Redis client has taken its key.
+    func partNumber(_ key: LeaderboardKey) -> UInt32? {
+        numbers[key].flatMap { leaderboards[$0]?.kind.policy.isListed == false ? $0 : nil }
     }
 }
 

@@ -60,10 +60,10 @@ extension Shard {
 
     /// Removes entries of members who have sent no score for long, until the record is large enough. Returns how many.
     func removeExpired(from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
-        if leaderboard.isShelf { return removeExpiredValues(from: leaderboard, into: &record) }
+        if leaderboard.kind.holdsValues { return removeExpiredValues(from: leaderboard, into: &record) }
         let now = leaderboard.time(at: record.time)
         var whole: Leaderboard?
-        if leaderboard.isPart, leaderboard.form.expires,
+        if leaderboard.kind.isPart, leaderboard.form.expires,
             let number = numbers[self.whole(of: leaderboard.key)]
         {
             guard case .resident(let loaded)? = leaderboards[number] else { return 0 }

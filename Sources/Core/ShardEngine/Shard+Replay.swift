@@ -174,7 +174,7 @@ extension Shard {
         case .changeValue:
             let operation = try ValueOperation(from: &reader)
             try require(operation.shelf, load)
-            guard residentLeaderboard(operation.shelf).isShelf else {
+            guard residentLeaderboard(operation.shelf).kind.holdsValues else {
                 throw ReplayError.outcomeDiffers("value in a leaderboard that isn't a shelf")
             }
             apply(operation)

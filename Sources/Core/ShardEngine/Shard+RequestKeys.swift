@@ -29,7 +29,7 @@ extension Shard {
 
     /// Whether the score went to this leaderboard. After a replay, its draft is the one that took it.
     func took(_ known: KnownRequest, _ leaderboard: Leaderboard) -> Bool {
-        [leaderboard.number, numbers[leaderboard.key.draft]].contains(known.leaderboard)
+        [leaderboard.number, partNumber(leaderboard.key.draft)].contains(known.leaderboard)
     }
 
     private func knownRequest(_ key: [UInt8], in leaderboard: Leaderboard, at now: Timestamp) throws(Refusal)
@@ -66,7 +66,7 @@ extension Shard {
     /// Nil if the leaderboard was deleted. Leaves out the windows that it no longer has.
     func outcome(of known: KnownRequest) throws(Refusal) -> SubmissionOutcome? {
         guard let number = known.leaderboard, case .resident(let leaderboard)? = leaderboards[number],
-            !leaderboard.isTrashed
+            !leaderboard.kind.isInTrash
         else { return nil }
         let current = leaderboard.form.windowNames
         let names = known.windows ?? current

@@ -40,7 +40,7 @@ extension Shard {
         if isFinal { throw refusal("immutable_field", "The event is over, so its dates are final.") }
         if end <= now { throw refusal("range", "The new end must be in the future.") }
         // Undoing the replay of an older version would bring the old dates back.
-        if numbers[leaderboard.key.draft] != nil {
+        if partNumber(leaderboard.key.draft) != nil {
             throw refusal("immutable_field", "Drop the leaderboard's replay before you move an event.")
         }
     }

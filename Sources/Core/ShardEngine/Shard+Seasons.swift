@@ -24,7 +24,7 @@ extension Shard {
             entryCount: board?.count ?? 0, content: board?.content ?? .zero)
         let isBackfill = leaderboard.isBackfill(slot)
         // Nobody is told of parts.
-        if !leaderboard.isPart {
+        if !leaderboard.kind.isPart {
             operation.first = board.map(leaderboard.firstEntries) ?? []
             (operation.isBackfill, operation.identity) = (isBackfill, leaderboard.identity(of: slot))
         }
@@ -51,7 +51,7 @@ extension Shard {
         var run = ClosingRun()
         for slot in leaderboard.dueSlots(at: now, inWindows: { closingOthers || leaderboard.showsAllTime($0) }) {
             // A part names no winners, so its closing is short. By then the whole has taken the score.
-            if !leaderboard.isPart { try record.requireRoomForClosing() }
+            if !leaderboard.kind.isPart { try record.requireRoomForClosing() }
             close(slot, of: leaderboard, &run, into: &record)
         }
     }
@@ -104,7 +104,7 @@ extension Shard {
         if isFinal { closesAt = now.advanced(by: settings.backfillGrace) }
         let operation = OpenSeasonOperation(
             leaderboard: leaderboard.number, window: window.name, season: season.id, start: season.start,
-            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && !leaderboard.isPart)
+            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && !leaderboard.kind.isPart)
         let name = SeasonName(window: window.name, id: season.id).encoded
         let outer = setCause(EventCause(.opening, in: leaderboard, number: closesAt.milliseconds, name: name), &record)
         begin(operation.tag, in: &record)

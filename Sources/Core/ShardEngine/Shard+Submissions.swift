@@ -185,7 +185,7 @@ extension Shard {
             return
         }
         if !operation.requestKey.isEmpty { prepareArchive(into: &record) }
-        if leaderboard.form.isTournament, !leaderboard.isPart, passage != .promised {
+        if leaderboard.form.isTournament, !leaderboard.kind.isPart, passage != .promised {
             try play(operation, in: leaderboard, outcome: &outcome, into: &record)
         } else {
             try admit(&operation, to: leaderboard, known: known, outcome: &outcome, into: &record)
@@ -204,7 +204,7 @@ extension Shard {
         if !operation.terms.isEmpty || leaderboard.form.definition.contest.builds.isRequired {
             try defined(leaderboard.key, at: now).checkTerms(of: operation)
         }
-        if !leaderboard.isPart { try requireBudget(for: operation, in: leaderboard) }
+        if !leaderboard.kind.isPart { try requireBudget(for: operation, in: leaderboard) }
         if leaderboard.form.hasParts { try requireParts(for: operation, of: leaderboard) }
     }
 
@@ -242,7 +242,7 @@ extension Shard {
         let work: Int? = operation.attributes.isEmpty ? nil : leaderboard.members.seasonWork
         defer { if let work { record.work += leaderboard.members.seasonWork &- work } }
         if !operation.attributes.isEmpty { try changeGroups(before: operation, in: leaderboard, into: &record) }
-        if mayHaveNotes, !leaderboard.isPart, let checker = leaderboard.members.reviews?.checker {
+        if mayHaveNotes, !leaderboard.kind.isPart, let checker = leaderboard.members.reviews?.checker {
             try enter(operation, checkedBy: checker, into: leaderboard, known: known, outcome: &outcome, &record)
         } else {
             try enter(operation, into: leaderboard, known: known, outcome: &outcome, &record)
@@ -309,7 +309,7 @@ extension Shard {
         try leaderboard.apply(operation, known: known, outcome: &outcome)
         advanceTime(to: recordTime)
         leaderboard.noteScore(of: operation.user, at: time)
-        if leaderboard.isPart {
+        if leaderboard.kind.isPart {
             // The run was already counted for the whole.
         } else if outcome.isAccepted {
             leaderboard.account?.counters.scoresAccepted &+= 1

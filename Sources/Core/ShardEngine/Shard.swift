@@ -109,6 +109,13 @@ package final class Shard {
             }
         }
 
+        var kind: KeyKind {
+            switch self {
+            case .resident(let leaderboard): leaderboard.kind
+            case .stored(let stored): stored.kind
+            }
+        }
+
         /// When a season may be sealed or an entry expires.
         var nextDue: Timestamp? {
             switch self {
@@ -137,8 +144,7 @@ package final class Shard {
         } else {
             guard let number = numbers[key] else { throw .unknownLeaderboard }
             leaderboard = residentLeaderboard(number)
-            if leaderboard.isShelf || leaderboard.isTrashed { throw .unknownLeaderboard }
-            if leaderboard.isPart, key.isRoster { throw .unknownLeaderboard }
+            guard leaderboard.kind.isAddressable else { throw .unknownLeaderboard }
             recent.add(leaderboard)
         }
         if leaderboard.isExpired(at: now) { throw .unknownLeaderboard }
@@ -188,6 +194,8 @@ package final class Shard {
 package struct StoredLeaderboard: Hashable, Sendable {
     package let number: UInt32
     package let key: LeaderboardKey
+    /// Checkpoints don't store it. See `Shard.identifyParts`.
+    var kind: KeyKind
     /// Serial of its manifest.
     package let manifest: UInt64
     /// When a season may be sealed or an entry expires.

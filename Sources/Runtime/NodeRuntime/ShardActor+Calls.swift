@@ -89,7 +89,7 @@ extension ShardActor {
             return nil
         }
         guard !state.isReloading, shard.isMissing(.leaderboard(stored)) else { return nil }
-        if description.definition.isShelf || key.isTrashed || key.isRoster { throw .refused(.unknownLeaderboard) }
+        guard KeyKind(key, description.definition).isAddressable else { throw .refused(.unknownLeaderboard) }
         return try await read(key, relaxed: false) { _ in description }
     }
 }

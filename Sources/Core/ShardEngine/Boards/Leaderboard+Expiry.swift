@@ -1,5 +1,6 @@
 import Leaderboards
 import RankTrees
+import ShardModel
 
 // Entries that expire, because their members have sent no score for some days.
 //
@@ -48,7 +49,7 @@ extension Leaderboard {
     func findNextExpiry() {
         let slots = form.expires ? openSeasonsWithGrace : []
         nextExpiry = form.expires ? players.map { expiry(of: $0, waitingFor: slots) }.min() : nil
-        guard isShelf, isPart else { return }
+        guard kind == .valueStore else { return }
         members.notes.forEachDeadline { deadline, _ in
             nextExpiry = deadline
             return false

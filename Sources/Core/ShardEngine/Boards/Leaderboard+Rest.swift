@@ -30,7 +30,7 @@ extension Leaderboard {
         guard let (members, allTime) = awake else { return true }
         // Contests, long names and removed or hidden members are rare, so they aren't folded.
         guard members.table.slotCapacity <= Self.restingSlotsMax, members.withdrawn.isEmpty, !members.hasMarks,
-            members.notes.pageCount <= (isShelf && !isPart ? 1 : 0), members.notes.byteCount <= NotePage.byteCountMax,
+            members.notes.pageCount <= (kind == .legacyValue ? 1 : 0), members.notes.byteCount <= NotePage.byteCountMax,
             !members.table.hasUnusualNames, allTime.overlay?.checker?.pace == nil,
             (0..<rules.dimensionCount).allSatisfy({ members.valueCount(dimension: $0) <= Self.restingSlotsMax })
         else { return false }
@@ -69,7 +69,7 @@ extension Leaderboard {
 
     /// Doesn't unfold a part that lacks the member, because a ban or an erasure asks each of thousands.
     func findMember(_ name: UnsafeRawBufferPointer) -> UInt32? {
-        if isResting, isPart, folded.withUnsafeBytes({ try? mayHave(name, inFolded: $0) }) == false { return nil }
+        if isResting, kind.isPart, folded.withUnsafeBytes({ try? mayHave(name, inFolded: $0) }) == false { return nil }
         return members.table.find(name)
     }
 

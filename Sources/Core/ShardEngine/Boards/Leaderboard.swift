@@ -17,14 +17,9 @@ final class Leaderboard {
     private(set) var form: LeaderboardForm
     /// Equal scores are ordered by time, and submissions use the second record format.
     private(set) var isOrderedByTime = false
-    /// Created by its first entry, over the Redis protocol.
+    /// Has Redis data, and no rules. Cached from the definition.
     let isPlainSet: Bool
-    /// Has strings, hashes or sets instead of entries. It counts as a plain set, too.
-    let isShelf: Bool
-    /// Contains the runs with one dimension value of another leaderboard, which counts as the whole.
-    private(set) var isPart: Bool
-    /// Deleted, but kept for an undeletion. It counts towards no quota, and only its expiry is ever due.
-    private(set) var isTrashed: Bool
+    private(set) var kind: KeyKind
     /// Members and the all-time board. Both are nil while the leaderboard is folded into `folded`: see
     /// `Leaderboard+Rest.swift`. Two properties instead of a tuple, because reading one element of a tuple counts
     /// references to both.
@@ -75,9 +70,7 @@ final class Leaderboard {
         self.updatedAt = updatedAt
         lastUse = createdAt
         isPlainSet = definition.isPlainSet
-        isShelf = definition.isShelf
-        isPart = key.untrashed.isPart
-        isTrashed = key.isTrashed
+        kind = KeyKind(key, definition)
         let members = Members(seed: seed, dimensionCount: definition.dimensions.count)
         members.size.storedBytes = StoredBytes.ofLeaderboard(key)
         awake = (
@@ -96,9 +89,7 @@ final class Leaderboard {
         updatedAt = original.updatedAt
         isOrderedByTime = original.isOrderedByTime
         isPlainSet = original.isPlainSet
-        isShelf = original.isShelf
-        isPart = original.isPart
-        isTrashed = original.isTrashed
+        kind = original.kind
         folded = original.folded
         seasonSlots = original.seasonSlots
         deadline = original.deadline
@@ -190,8 +181,7 @@ final class Leaderboard {
         allTime.overlay = nil
         self.key = key
         self.createdAt = createdAt
-        isPart = key.untrashed.isPart
-        isTrashed = key.isTrashed
+        kind = KeyKind(key, form.definition)
         members.seasonIndex?.checkedLocks = nil
         forgetCachedSeasons()
     }
@@ -304,7 +294,7 @@ final class Leaderboard {
 
     /// The real time at which a season may be sealed, an entry expires, a promise is overdue or a result may settle.
     var nextDue: Timestamp? {
-        if isTrashed { return DeletedLeaderboard(trashKey: key)?.expiresAt }
+        if kind.isInTrash { return DeletedLeaderboard(trashKey: key)?.expiresAt }
         if !seasonsToCheck.isEmpty { return createdAt }
         let own = min(nextClosing ?? .never, nextExpiry ?? .never).orNil
         let real = own.map { form.definition.realTime(of: $0) }

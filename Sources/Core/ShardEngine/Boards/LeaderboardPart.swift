@@ -32,5 +32,5 @@ extension LeaderboardDefinition {
 
 extension Leaderboard {
     /// Whether it ranks the scores of another leaderboard by other rules.
-    var isLegacyDraft: Bool { isPart && key.id.hasSuffix(LeaderboardKey.draftEnding) }
+    var isLegacyDraft: Bool { kind.isPart && key.id.hasSuffix(LeaderboardKey.draftEnding) }
 }

@@ -17,7 +17,7 @@ extension ShardManifest {
         for stored in self.leaderboards {
             leaderboards.append(
                 StoredLeaderboard(
-                    number: stored.number, key: stored.key,
+                    number: stored.number, key: stored.key, kind: stored.kind,
                     manifest: try raise(stored.manifest, below: nextSerial, by: offset),
                     nextDue: stored.nextDue, deadline: stored.deadline, size: stored.size, reviews: stored.reviews))
         }

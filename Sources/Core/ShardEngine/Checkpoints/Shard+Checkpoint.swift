@@ -191,8 +191,8 @@ extension Shard {
 extension Leaderboard {
     func entry(manifest: UInt64) -> StoredLeaderboard {
         StoredLeaderboard(
-            number: number, key: key, manifest: manifest, nextDue: nextDue, deadline: deadline,
-            size: countedSize, reviews: reviewSummary)
+            number: number, key: key, kind: kind.policy.isListed ? .clientKey : kind, manifest: manifest,
+            nextDue: nextDue, deadline: deadline, size: countedSize, reviews: reviewSummary)
     }
 
     /// Pieces of an abandoned checkpoint. Some may already be stored, but nothing will refer to them.

@@ -15,12 +15,12 @@ extension Shard {
         retiredByLast = manifest.retired
         for stored in manifest.leaderboards {
             leaderboards[stored.number] = .stored(stored)
-            numbers[stored.key] = stored.number
+            numbers.insert(stored.key, stored.kind, number: stored.number)
             if stored.reviews != nil { listAsReviewed(stored.key) }
             deadlines[stored.number] = stored.deadline
             let account = usage.account(of: stored.key.project)
-            if !stored.key.isPart { account.holdings.leaderboards += 1 }
-            if !stored.key.isTrashed { account.count(stored.size, insteadOf: LeaderboardSize()) }
+            account.count(stored.kind)
+            if stored.kind.policy.counted != .nothing { account.count(stored.size, insteadOf: LeaderboardSize()) }
         }
         storedCount = manifest.leaderboards.count
         let problem = manifest.tables.withUnsafeBytes { bytes -> ByteReader.Problem? in
@@ -47,6 +47,23 @@ extension Shard {
         if let problem { throw .malformed(problem) }
     }
 
+    /// Finds the Redis keys among the stored keys that are named like parts, which takes their definitions. Call this
+    /// before serving a restored shard. An unreadable key is identified when it's loaded.
+    package func identifyParts(definition: (StoredLeaderboard) -> LeaderboardDefinition?) {
+        for case .stored(let stored) in leaderboards.values where stored.kind.isPart && stored.kind.mayBeClientKey {
+            if let definition = definition(stored) { identify(stored, as: KeyKind(stored.key, definition)) }
+        }
+    }
+
+    private func identify(_ stored: StoredLeaderboard, as kind: KeyKind) {
+        guard stored.kind.isPart, !kind.isPart else { return }
+        var stored = stored
+        stored.kind = .clientKey
+        leaderboards[stored.number] = .stored(stored)
+        numbers.insert(stored.key, kind, number: stored.number)
+        usage.account(of: stored.key.project).count(kind)
+    }
+
     /// Pieces with this serial or a higher one may be left over from an unfinished checkpoint.
     package var firstUnusedSerial: UInt64 { nextSerial }
 
@@ -54,6 +71,7 @@ extension Shard {
     package func install(_ loaded: LoadedLeaderboard) {
         let number = loaded.leaderboard.number
         guard case .stored(let stored)? = leaderboards[number], stored.manifest == loaded.manifest else { return }
+        identify(stored, as: loaded.leaderboard.kind)
         loaded.leaderboard.lastUse = time
         loaded.leaderboard.countedSize = stored.size
         loaded.leaderboard.join(usage.account(of: stored.key.project))

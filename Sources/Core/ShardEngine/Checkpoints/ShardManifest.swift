@@ -146,9 +146,9 @@ extension StoredLeaderboard {
 
     /// - Parameter version: of the manifest's layout
     init(from reader: inout ByteReader, version: UInt8 = 3) throws(ByteReader.Problem) {
+        let (number, key) = try (UInt32(truncatingIfNeeded: reader.readVarint()), reader.readKey())
         self.init(
-            number: UInt32(truncatingIfNeeded: try reader.readVarint()), key: try reader.readKey(),
-            manifest: try reader.readVarint(),
+            number: number, key: key, kind: key.kind, manifest: try reader.readVarint(),
             nextDue: Timestamp(milliseconds: try reader.read()).orNil,
             deadline: version < 2 ? nil : try reader.readDeadline(),
             size: LeaderboardSize(isExact: false))

@@ -53,7 +53,7 @@ extension Shard {
     /// Stores the rules for groups with a season that closes.
     func fixGroupRules(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let scorings = leaderboard.presentScorings
-        guard !leaderboard.isPart, scorings != leaderboard.earlyScorings else { return }
+        guard !leaderboard.kind.isPart, scorings != leaderboard.earlyScorings else { return }
         note(slot.note.groupScorings, scorings, in: leaderboard, &record)
     }
 

@@ -60,7 +60,7 @@ extension Shard {
             !definition.isCohort(dimension)
         else { throw .unknownDimension }
         if leaderboard.value(of: membership.user, dimension: dimension) == membership.group { return }
-        if !leaderboard.isPart, membership.user.withUnsafeBytes({ leaderboard.members.table.find($0) }) == nil {
+        if !leaderboard.kind.isPart, membership.user.withUnsafeBytes({ leaderboard.members.table.find($0) }) == nil {
             try leaderboard.account?.require(
                 Holdings(storedBytes: StoredBytes.ofMember(nameByteCount: membership.user.count)))
         }
@@ -91,7 +91,7 @@ extension Shard {
     )
         throws(Refusal)
     {
-        guard !leaderboard.form.definition.contest.groups.isEmpty, !leaderboard.isPart,
+        guard !leaderboard.form.definition.contest.groups.isEmpty, !leaderboard.kind.isPart,
             let member = leaderboard.members.table.find(operation.user)
         else { return }
         let changes = leaderboard.groupChanges(by: operation, of: member)

@@ -37,7 +37,7 @@ extension Shard {
         of key: LeaderboardKey, _ ranking: DraftRanking?, from offset: Int, now: Timestamp
     ) throws(Refusal) -> DraftComparison? {
         let leaderboard = try resident(key, at: max(now, time))
-        guard leaderboard.draft == nil ? numbers[key.draft] != nil : leaderboard.isDraftReady else { return nil }
+        guard leaderboard.draft == nil ? partNumber(key.draft) != nil : leaderboard.isDraftReady else { return nil }
         let views = sides(of: ranking, in: leaderboard, now: now).map { owner, name in
             let board = owner.board(named: name)
             return BoardView(board: board, season: nil, sharesRanks: board?.rules.ranksAreUnique == false)

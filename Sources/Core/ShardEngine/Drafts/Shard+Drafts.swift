@@ -169,7 +169,7 @@ extension Shard {
     /// Has a user's entries in the draft recomputed, after something other than a new score has changed the real ones.
     func refreshDraft(of user: [UInt8], in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         guard
-            leaderboard.draftSlotCount > 0 || numbers[leaderboard.key.draft] != nil
+            leaderboard.draftSlotCount > 0 || partNumber(leaderboard.key.draft) != nil
                 || leaderboard.draft.map({ $0.fill != nil || !$0.ownWindows.isEmpty }) == true
         else { return }
         if leaderboard.draft?.state.isFilled == true { leaderboard.draft?.fill?.forget(user) }

@@ -10,11 +10,11 @@ extension Shard {
 
     /// Precondition: the leaderboard's parts are in memory.
     func legacyDraft(of leaderboard: Leaderboard) -> Leaderboard? {
-        numbers[leaderboard.key.draft].map(residentLeaderboard)
+        partNumber(leaderboard.key.draft).map(residentLeaderboard)
     }
 
     func deleteLegacyDraft(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        guard let number = numbers[leaderboard.key.draft] else { return }
+        guard let number = partNumber(leaderboard.key.draft) else { return }
         begin(.deleteLeaderboard, in: &record)
         record.writer.writeVarint(UInt64(number))
         applyDeletion(of: number)
@@ -47,7 +47,7 @@ extension Shard {
         let (key, draftKey, createdAt) = (leaderboard.key, draft.key, leaderboard.createdAt)
         leaderboard.rename(to: draftKey, createdAt: draft.createdAt)
         draft.rename(to: key, createdAt: createdAt)
-        (numbers[key], numbers[draftKey]) = (draft.number, leaderboard.number)
+        for side in [draft, leaderboard] { numbers.insert(side.key, side.kind, number: side.number) }
         var definition = draft.definition
         definition.version = operation.version
         draft.redefine(definition, at: time)

@@ -12,7 +12,7 @@ extension LeaderboardLoader {
     /// Loads the leaderboard, unless it can't have a draft.
     package func draft(of stored: StoredLeaderboard) throws(LoadError) -> StoredDraft? {
         // A draft expires, so its leaderboard always has due work.
-        guard stored.nextDue != nil, !stored.key.isPart else { return nil }
+        guard stored.nextDue != nil, stored.kind == .clientKey else { return nil }
         let leaderboard = try load(stored).leaderboard
         let replays = leaderboard.replays
         guard let state = replays.draft else { return nil }

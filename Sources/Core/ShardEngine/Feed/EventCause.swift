@@ -22,7 +22,7 @@ struct EventCause: Hashable, Sendable, ByteCoded {
     /// - Parameters:
     ///   - number: with `name`, tells the work from all other work of its kind on the leaderboard
     init?(_ kind: Kind, in leaderboard: Leaderboard, number: Int64, name: [UInt8] = []) {
-        if leaderboard.isPlainSet || leaderboard.isPart { return nil }
+        guard leaderboard.kind.mayOwnParts else { return nil }
         var writer = ByteWriter()
         writer.write(kind.rawValue)
         writer.write(leaderboard.incarnation)

@@ -16,7 +16,7 @@ extension Shard {
     func leaders(of leaderboard: Leaderboard, watching user: some Sequence<UInt8> = [UInt8](), mayEnter: Bool = false)
         -> Leaders?
     {
-        guard !leaderboard.isPlainSet, !leaderboard.isPart, !leaderboard.isTrashed else { return nil }
+        guard leaderboard.kind.policy.events == .always else { return nil }
         var leaders = Leaders(leaderboard: leaderboard, user: Array(user))
         var slots: [Leaderboard.SeasonSlot] = []
         if mayEnter || leaders.user.isEmpty {
@@ -41,7 +41,7 @@ extension Shard {
 
     /// Announces the new leaders where a score has cost its player the lead.
     func announceLeaders(after outcome: SubmissionOutcome, in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        guard !outcome.isHidden, !leaderboard.isPlainSet, !leaderboard.isPart else { return }
+        guard !outcome.isHidden, leaderboard.kind.policy.events == .always else { return }
         if isFall(from: outcome.previousRank, to: outcome.rank) {
             announce(leaderboard.allTime.firstSlot, in: leaderboard.allTime, of: leaderboard, &record)
         }
@@ -75,7 +75,9 @@ extension Shard {
     func leaders(ofProject project: String, watching user: [UInt8]) -> [Leaders] {
         var found: [Leaders] = []
         for case .resident(let leaderboard) in leaderboards.values
-        where !leaderboard.isPlainSet && leaderboard.key.project == project && !moves.isAway(leaderboard.key) {
+        where leaderboard.kind.policy.events == .always && leaderboard.key.project == project
+            && !moves.isAway(leaderboard.key)
+        {
             guard user.withUnsafeBytes({ leaderboard.findMember($0) }) != nil else { continue }
             if let leaders = leaders(of: leaderboard, watching: user) { found.append(leaders) }
         }

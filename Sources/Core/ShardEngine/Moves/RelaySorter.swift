@@ -52,7 +52,8 @@ package struct RelaySorter: Sendable {
     }
 
     private func addFingerprints(of parent: Shard, to relays: inout [Int: Relay]) throws(RelayError) {
-        for (number, residency) in parent.leaderboards where residency.key.isPart || changed.contains(number) {
+        for (number, residency) in parent.leaderboards
+        where residency.key.kind != .clientKey || changed.contains(number) {
             // A set whose name looks like that of a part changes sides when that leaderboard is created or deleted.
             let heirs = heirs(of: residency.key, in: parent)
             guard heirs == destinations[number] ?? [] else { throw Self.crossing }

@@ -119,8 +119,9 @@ extension Shard {
 
     /// The leaderboard that a part or a draft belongs to, and goes with. Otherwise the key itself.
     func whole(of key: LeaderboardKey) -> LeaderboardKey {
+        // By the id alone, because every release must replay a division alike.
+        guard key.kind.policy.moved == .withOwner else { return key }
         if let deleted = DeletedLeaderboard(trashKey: key) { return deleted.key }
-        guard key.isPart, !key.isHidden else { return key }
         let whole = LeaderboardKey(
             project: key.project, id: String(decoding: key.id.utf8.prefix { $0 != 1 }, as: UTF8.self))
         return contains(whole) ? whole : key
@@ -288,11 +289,11 @@ extension Shard {
         nextNumber = max(nextNumber, number + 1)
         leaderboard.number = number
         let account = usage.account(of: leaderboard.key.project)
-        if !leaderboard.key.isPart { account.holdings.leaderboards += 1 }
+        account.count(leaderboard.kind)
         leaderboard.join(account)
         leaderboard.followBans()
         leaderboards[number] = .resident(leaderboard)
-        numbers[leaderboard.key] = number
+        numbers.insert(leaderboard.key, leaderboard.kind, number: number)
         if leaderboard.reviewSummary != nil { listAsReviewed(leaderboard.key) }
         deadlines[number] = leaderboard.deadline
         if leaderboard.hasNotes { mayHaveNotes = true }

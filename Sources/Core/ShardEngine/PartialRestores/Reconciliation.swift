@@ -24,7 +24,7 @@ struct Reconciliation {
     /// The copies of this very leaderboard, as opposed to others that were created with its id.
     var ownCopies: [Copy] { copies.filter { $0.commitments.incarnation == whole.incarnation } }
     var wholeAndParts: [Leaderboard] {
-        [whole] + shard.partNumbers(of: whole).map(shard.residentLeaderboard).filter { !$0.isPlainSet }
+        [whole] + shard.partNumbers(of: whole).map(shard.residentLeaderboard)
     }
 
     init(_ whole: Leaderboard, in shard: Shard, with survey: RestoreSurvey) throws(ByteReader.Problem) {

@@ -57,7 +57,7 @@ package struct RestoreParcel: Sendable {
     func matches(_ batch: RestoreBatch) -> Bool {
         let keys = boards.leaderboards.map(\.key)
         guard Set(keys).count == keys.count,
-            boards.leaderboards.allSatisfy({ $0.isPlainSet != batch.isDefined && !$0.isShelf })
+            boards.leaderboards.allSatisfy({ $0.isPlainSet != batch.isDefined && !$0.kind.holdsValues })
         else { return false }
         if batch.isDefined {
             guard values.isEmpty, let whole = boards.leaderboards.first, whole.key == batch.keys[0] else {

@@ -41,11 +41,12 @@ package struct RestoreSource {
     {
         var batches: [RestoreBatch] = []
         var open: [Int: (index: Int, byteCount: Int)] = [:]
-        for stored in only.map({ [$0] }) ?? allKeys
-        where !stored.isInternal || (stored.isRoster && destination != project) {
+        for stored in only.map({ [$0] }) ?? allKeys where stored.mayBeRestored {
+            let policy = stored.kind.policy.restored
+            if policy == .intoOtherProject, destination == project { continue }
             guard let (isDefined, byteCount) = try describe(stored, at: now) else { continue }
             let key = LeaderboardKey(project: destination, id: stored.id)
-            if isDefined, key.isPart, !key.isRoster { continue }
+            if isDefined, policy == .withOwner || policy == .never { continue }
             if !isDefined, let shardCount {
                 let (place, size) = (ShardMap.place(of: key, among: shardCount), byteCount + key.id.utf8.count)
                 if let last = open[place], last.byteCount + size <= Self.batchByteCount,
@@ -125,7 +126,7 @@ package struct RestoreSource {
             batch.keys.removeAll { !shard.contains(own($0)) && shard.value(own($0), at: shard.time) == nil }
             return []
         }
-        if whole.key.isRoster { return [] }
+        if whole.kind == .playerDirectory { return [] }
         var reconciliation = try Reconciliation(whole, in: shard, with: survey)
         reconciliation.committed = committed
         return reconciliation.run(erasing: erased(in: all, erasures), &record)
@@ -218,9 +219,11 @@ package struct RestoreSource {
         var all: [Leaderboard] = []
         for key in batch.keys.map(own) {
             while case let missing = shard.missing(for: key), !missing.isEmpty { try load(missing) }
-            guard let whole = shard.numbers[key].map(shard.residentLeaderboard), !whole.isShelf else { continue }
+            guard let whole = shard.numbers[key].map(shard.residentLeaderboard), !whole.kind.holdsValues else {
+                continue
+            }
             let parts = shard.partNumbers(of: whole).map(shard.residentLeaderboard)
-            all += [whole] + parts.filter { !$0.isPlainSet && $0.key != key.draft }
+            all += [whole] + parts.filter { $0.kind.policy.restored == .withOwner }
         }
         for leaderboard in all {
             for slot in leaderboard.seasons where slot.board == nil {

@@ -72,7 +72,7 @@ extension RestoreBatch: ByteCoded {
         self.init(keys: keys, isDefined: try reader.readFlag(), moment: try reader.readTime())
         let limit = isDefined ? 1 : Self.countMax
         guard (1...limit).contains(keys.count), Set(keys).count == keys.count,
-            keys.allSatisfy({ !$0.isInternal || $0.isRoster })
+            keys.allSatisfy(\.mayBeRestored)
         else { throw .invalid("keys of a batch") }
     }
 }
@@ -133,8 +133,8 @@ extension RestoreOutcome: ByteCoded {
 }
 
 extension LeaderboardKey {
-    /// Whether no client can name it.
-    var isInternal: Bool { isHidden || isTrashed || self == shelf }
+    /// Whether a batch of a partial restore can have a key with this id.
+    var mayBeRestored: Bool { kind.mayBeClientKey || [.always, .intoOtherProject].contains(kind.policy.restored) }
 }
 
 extension ByteWriter {

@@ -88,7 +88,8 @@ extension Shard {
         let present = survey(batch, at: record.time)
         guard present.isComplete, present.fingerprint == commit.fingerprint else { return .newCommitments }
         var operation = RestoreOperation(label: commit.label)
-        for key in batch.keys where (commit.replaces && !key.isRoster) || !present.existing.contains(key) {
+        for key in batch.keys where (commit.replaces && key.kind != .playerDirectory) || !present.existing.contains(key)
+        {
             let old = numbers[key].map(residentLeaderboard)
             if let old, !old.isPlainSet, !batch.isDefined { continue }
             if batch.isDefined { try requireFreeParts(of: parcel, replacing: old) }

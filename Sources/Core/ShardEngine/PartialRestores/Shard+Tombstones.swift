@@ -40,8 +40,7 @@ extension Shard {
 
     /// Call this when a leaderboard is deleted, whether or not it has gone into the trash.
     func keepTombstone(of number: UInt32, into record: inout RecordBuilder) {
-        guard case .resident(let whole)? = leaderboards[number], !whole.isPlainSet, !whole.isPart
-        else { return }
+        guard case .resident(let whole)? = leaderboards[number], whole.kind.mayOwnParts else { return }
         var commitments = Commitments(of: whole)
         if commitments.isEmpty { return }
         let key = whole.key.untrashed

@@ -161,9 +161,9 @@ extension Shard {
     /// The inverse of `applyDeletion`.
     fileprivate func reinstate(_ set: Leaderboard) {
         leaderboards[set.number] = .resident(set)
-        numbers[set.key] = set.number
+        numbers.insert(set.key, set.kind, number: set.number)
         deadlines[set.number] = set.deadline
-        if !set.key.isPart { set.account?.holdings.leaderboards += 1 }
+        set.account?.count(set.kind)
         set.account?.count(set.countedSize, insteadOf: LeaderboardSize())
         set.hasLeft = false
         set.settle()

@@ -68,7 +68,8 @@ struct ArrivedRequests: Sendable {
 extension Shard {
     /// The archived keys for each destination. Precondition: the shard was just restored, so all pages are stored.
     func shipments(by destination: (LeaderboardKey) -> Int?) -> [Int: [RequestShipment]] {
-        let keys = Dictionary(grouping: leaderboards.values.map(\.key.untrashed).filter { !$0.isPart }, by: \.project)
+        let keys = Dictionary(
+            grouping: leaderboards.values.map(\.key.untrashed).filter { $0.kind == .clientKey }, by: \.project)
         var shipments: [Int: [RequestShipment]] = [:]
         for (project, archived) in archive.sorted {
             let all = archived.expectedIDs.union(keys[project]?.map(\.id) ?? [])

@@ -36,7 +36,8 @@ extension Shard {
     /// Stores the rules of a season that has just closed, and settles its result unless claims are held.
     func storeResult(ofSeasonAt index: Int, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let slot = leaderboard.seasons[index]
-        guard !leaderboard.isPart, leaderboard.definition.windows.contains(where: { $0.name == slot.window }) else {
+        guard !leaderboard.kind.isPart, leaderboard.definition.windows.contains(where: { $0.name == slot.window })
+        else {
             return
         }
         let (rewards, hold) = (leaderboard.pendingRewards(of: slot), leaderboard.claimHold(of: slot.window))
@@ -121,7 +122,8 @@ extension Leaderboard {
 
     /// When a season closes because its tournament's duration is over. Nil if the window's schedule decides.
     func earlyClosing(of season: Season, window: String) -> Timestamp? {
-        guard form.isTournament, !isPart, let rules = form.definition.contest.tournament, rules.closesAfterDuration,
+        guard form.isTournament, !kind.isPart, let rules = form.definition.contest.tournament,
+            rules.closesAfterDuration,
             rules.window == window
         else { return nil }
         return rules.endOfPlay(in: season)

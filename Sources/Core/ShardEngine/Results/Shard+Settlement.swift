@@ -67,7 +67,7 @@ extension Shard {
 extension Leaderboard {
     /// The indices of the seasons that wait for reviews, where something has changed since the last check.
     var seasonsToCheck: [Int] {
-        guard hasNotes, !isShelf else { return [] }
+        guard hasNotes, !kind.holdsValues else { return [] }
         return members.notes.values(withPrefix: Note.reviewWaits).compactMap { bytes in
             let wait: ReviewWait = Note.value(validated: bytes)
             guard let index = index(ofSeason: wait.season, window: wait.window) else { return nil }

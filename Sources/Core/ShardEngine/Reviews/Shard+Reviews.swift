@@ -106,13 +106,13 @@ extension Shard {
     }
 
     func listAsReviewed(_ key: LeaderboardKey) {
-        if !key.isTrashed { reviewed[key.project, default: []].insert(key) }
+        if !key.kind.isInTrash { reviewed[key.project, default: []].insert(key) }
     }
 
     private func reviewable(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
         let leaderboard = try resident(key, at: now)
         if leaderboard.isPlainSet { throw .objection(.plainSet) }
-        if leaderboard.isPart { throw .unknownLeaderboard }
+        if leaderboard.kind.isPart { throw .unknownLeaderboard }
         return leaderboard
     }
 }

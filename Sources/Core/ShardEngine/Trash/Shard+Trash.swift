@@ -131,8 +131,8 @@ extension Shard {
     }
 
     private func trashable(_ key: LeaderboardKey) -> Leaderboard? {
-        guard settings.trashRetention > .zero, !key.isPart, let number = numbers[key],
-            case .resident(let whole)? = leaderboards[number], !whole.isPlainSet
+        guard settings.trashRetention > .zero, let number = numbers[key],
+            case .resident(let whole)? = leaderboards[number], whole.kind == .leaderboard
         else { return nil }
         return whole
     }

@@ -36,7 +36,9 @@ extension Shard {
         guard let key = next(in: walk, of: project) else { return nil }
         let live: [LeaderboardKey] = undeleted(in: walk, of: project).contains(key) ? [key] : []
         for target in numbers.trash.copies(of: key).map(\.trashKey) + live {
-            guard let whole = numbers[target].map(residentLeaderboard), !whole.isPlainSet else { continue }
+            guard let whole = numbers[target].map(residentLeaderboard), !whole.isPlainSet,
+                whole.kind.policy.erased == .byKey
+            else { continue }
             _ = try erase(user, fromWhole: whole, walk.kind, into: &record)
         }
         return key

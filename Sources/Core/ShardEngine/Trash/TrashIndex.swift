@@ -7,9 +7,9 @@ struct TrashIndex {
     /// By project. See `MemoKind`.
     private var memos: [String: Set<DeletedLeaderboard>] = [:]
 
-    mutating func insert(_ key: LeaderboardKey, number: UInt32) {
+    mutating func insert(_ key: LeaderboardKey, _ kind: KeyKind, number: UInt32) {
         guard let deleted = DeletedLeaderboard(trashKey: key) else { return }
-        if deleted.entryCount < 0 {
+        if kind == .tombstone {
             memos[key.project, default: []].insert(deleted)
         } else {
             projects[key.project, default: [:]][deleted, default: []].insert(number)

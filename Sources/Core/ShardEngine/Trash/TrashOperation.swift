@@ -38,23 +38,22 @@ extension Shard {
     func apply(_ operation: TrashOperation) -> Bool {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         let (old, new) = (leaderboard.key, operation.newKey(for: leaderboard.key))
-        guard !leaderboard.isPlainSet, old.isTrashed != new.isTrashed, numbers[new] == nil else { return false }
-        let account = usage.account(of: old.project)
-        if new.isTrashed { account.count(LeaderboardSize(), insteadOf: leaderboard.countedSize) }
+        guard !leaderboard.isPlainSet, old.kind.isInTrash != new.kind.isInTrash, numbers[new] == nil else {
+            return false
+        }
+        let (account, oldKind) = (usage.account(of: old.project), leaderboard.kind)
+        if oldKind.policy.counted != .nothing { account.count(LeaderboardSize(), insteadOf: leaderboard.countedSize) }
         leaderboard.draft?.abandonFill()
         leaderboard.rename(to: new, createdAt: leaderboard.createdAt)
-        if old.isTrashed { account.count(leaderboard.countedSize, insteadOf: LeaderboardSize()) }
-        numbers[new] = leaderboard.number
-        numbers[old] = nil
-        if !old.isPart {
-            account.holdings.leaderboards -= 1
-            account.counters.leaderboardsDeleted &+= 1
-            deletions.add(old, number: leaderboard.number)
-        } else if !new.isPart {
-            account.holdings.leaderboards += 1
-            account.counters.leaderboardsCreated &+= 1
-            if leaderboard.reviewSummary != nil { listAsReviewed(new) }
+        if leaderboard.kind.policy.counted != .nothing {
+            account.count(leaderboard.countedSize, insteadOf: LeaderboardSize())
         }
+        numbers.insert(new, leaderboard.kind, number: leaderboard.number)
+        numbers.remove(old)
+        account.countDeletion(of: old, oldKind)
+        account.countCreation(of: new, leaderboard.kind)
+        if oldKind == .leaderboard { deletions.add(old, number: leaderboard.number) }
+        if leaderboard.kind == .leaderboard, leaderboard.reviewSummary != nil { listAsReviewed(new) }
         recent.removeAll()
         changed(leaderboard)
         leaderboard.enlist()

@@ -36,7 +36,7 @@ extension Shard {
 
     @inline(__always)
     func noteScratch(of set: Leaderboard) {
-        guard set.account?.tally != nil, set.key.isHidden else { return }
+        guard set.account?.tally != nil, set.kind == .scratch else { return }
         noteScratch(Holdings(entries: set.members.size.entries, storedBytes: set.members.size.storedBytes), of: set.key)
     }
 

@@ -70,6 +70,22 @@ extension Shard {
 }
 
 extension UsageAccount {
+    /// Counts a key that enters the shard, or leaves it if `change` is -1.
+    func count(_ kind: KeyKind, _ change: Int = 1) {
+        if kind.policy.counted == .keyAndSize { holdings.leaderboards += change }
+    }
+
+    /// The lifetime counters go by the id alone, so that a replay agrees with the checkpoints of earlier releases.
+    func countCreation(of key: LeaderboardKey, _ kind: KeyKind) {
+        count(kind)
+        if key.kind == .clientKey { counters.leaderboardsCreated &+= 1 }
+    }
+
+    func countDeletion(of key: LeaderboardKey, _ kind: KeyKind) {
+        count(kind, -1)
+        if key.kind == .clientKey { counters.leaderboardsDeleted &+= 1 }
+    }
+
     @inline(__always)
     func count(_ size: LeaderboardSize, insteadOf old: LeaderboardSize) {
         holdings.entries += size.entries - old.entries
@@ -85,7 +101,7 @@ extension Leaderboard {
         if size == countedSize { return }
         // The memory may have changed, too. Small leaderboards are listed as long as they aren't folded.
         enlist()
-        if !isTrashed { account?.count(size, insteadOf: countedSize) }
+        if kind.policy.counted != .nothing { account?.count(size, insteadOf: countedSize) }
         countedSize = size
     }
 }

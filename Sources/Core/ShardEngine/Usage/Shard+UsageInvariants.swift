@@ -26,9 +26,10 @@ extension Shard {
             where kept != size {
                 problems.append("\(counter) of \(leaderboard.key): \(kept), not \(size)")
             }
-            if leaderboard.isTrashed { continue }
+            if leaderboard.kind.policy.counted == .nothing { continue }
             counted[leaderboard.key.project, default: Holdings()] += Holdings(
-                leaderboards: leaderboard.key.isPart ? 0 : 1, entries: size.entries, storedBytes: size.storedBytes)
+                leaderboards: leaderboard.kind.policy.counted == .keyAndSize ? 1 : 0, entries: size.entries,
+                storedBytes: size.storedBytes)
         }
         for account in usage.sorted {
             let expected = counted.removeValue(forKey: account.project) ?? Holdings()

@@ -14,13 +14,13 @@ extension Shard {
     /// Precondition: the pieces returned by `missing(toExport:)` are loaded.
     package func data(of user: [UInt8], in source: PlayerData.Source, at now: Timestamp) throws(Refusal) -> PlayerData {
         let leaderboard: Leaderboard
-        if source.key.isTrashed, let number = numbers[source.key] {
+        if source.key.kind.isInTrash, let number = numbers[source.key] {
             leaderboard = residentLeaderboard(number)
         } else {
             leaderboard = try resident(source.key, at: now)
         }
         // A folded leaderboard has no notes about players.
-        if leaderboard.isResting, leaderboard.isPart, !leaderboard.isPlainSet,
+        if leaderboard.isResting, leaderboard.kind.isPart,
             user.withUnsafeBytes(leaderboard.findMember) == nil
         {
             return PlayerData()
@@ -40,7 +40,7 @@ extension Shard {
 extension Leaderboard {
     fileprivate func notes(about user: [UInt8]) -> PlayerData {
         var data = PlayerData()
-        if isTrashed { data.reviews = members.notes.reviews(of: user) }
+        if kind.isInTrash { data.reviews = members.notes.reviews(of: user) }
         (data.strikes, data.excludedUntil) = (strikes(of: user), excludedUntil(user))
         if let seat = self[Note.seat(of: user)] {
             var copy = PlayerData.Seat(season: seat.season, joinedAt: seat.joinedAt)
@@ -81,7 +81,7 @@ extension Leaderboard {
             BoardView.entry(slot, rank: board.rank(of: slot), true, in: board))
         (row.isClosed, row.isDraft) = (season?.isClosed ?? false, board.isDraft || isLegacyDraft)
         row.dimensions = dimensions { board.slices[$0].forest.tree(of: slot) ?? 0 }
-        if isPart, !isLegacyDraft {
+        if kind.isPart, !isLegacyDraft {
             // The key of a `LeaderboardPart`.
             let names = key.id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }
             (row.board.dimension, row.board.value) = (names.dropFirst().first, names.last)

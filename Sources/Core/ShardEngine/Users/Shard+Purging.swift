@@ -36,7 +36,8 @@ extension Shard {
 
     /// Parts and drafts come first, so that none outlives its leaderboard.
     private func nextPurged(of project: String) -> [UInt32] {
-        var candidates = leaderboards.compactMap { $1.key.project == project && $1.key.isPart ? $0 : nil }.sorted()
+        var candidates = leaderboards.compactMap { $1.key.project == project && !$1.kind.policy.isListed ? $0 : nil }
+            .sorted()
         numbers.forEach(of: project, from: .behind(id: nil)) { _, number in
             candidates.append(number)
             return candidates.count < Self.purgedLeaderboardCountMax

@@ -20,7 +20,7 @@ extension LeaderboardLoader {
     package func leaders(of stored: StoredLeaderboard) throws(LoadError) -> StoredLeaders {
         let manifest = try manifest(of: stored)
         var leaders = StoredLeaders()
-        if manifest.definition.isPlainSet || manifest.definition.isShelf { return leaders }
+        if manifest.definition.isPlainSet { return leaders }
         let rules = LeaderboardForm(manifest.definition, limits: .full).rules
         let seasons = manifest.seasons.filter { !$0.isClosed && !$0.window.isDraftWindow }
         var members: Set<UInt32> = []

@@ -48,7 +48,7 @@ package struct FeedBoard: Hashable, Sendable {
     }
 
     /// Whether its events are told. Parts of leaderboards have none of their own: the whole has them.
-    package var hasEvents: Bool { !key.isPart }
+    package var hasEvents: Bool { key.kind.policy.events != .never }
 }
 
 /// The leaderboards of a shard as of a place in its log, as far as they were looked up.

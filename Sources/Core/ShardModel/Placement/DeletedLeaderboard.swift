@@ -74,7 +74,7 @@ extension Sequence<DeletedLeaderboard> {
 }
 
 extension LeaderboardKey {
-    package var isTrashed: Bool {
+    var isTrashed: Bool {
         id.utf8.first == 0xF4 && id.utf8.count > DeletedLeaderboard.prefixByteCount
             && id.utf8.starts(with: DeletedLeaderboard.marker.utf8)
     }

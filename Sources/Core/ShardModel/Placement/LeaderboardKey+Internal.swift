@@ -62,15 +62,6 @@ extension LeaderboardKey {
         LeaderboardKey(project: project, id: String(id.dropLast(Self.draftEnding.count)))
     }
     package static let draftEnding = "\u{1}\u{1}draft"
-
-    /// Whether the leaderboard belongs to another one. If so, it isn't listed and doesn't count as a leaderboard. Keys
-    /// of plain sets can contain any bytes, so one with the form of a part's key is treated as a part. So are shelves,
-    /// hidden keys and deleted leaderboards.
-    package var isPart: Bool {
-        if isHidden || isTrashed { return true }
-        guard let end = id.utf8.firstIndex(of: 1) else { return id.utf8.elementsEqual(Self.shelfID.utf8) }
-        return LeaderboardDefinition.isID(id.utf8[..<end]) && id.utf8[end...].dropFirst().contains(1)
-    }
 }
 
 extension LeaderboardKey {

@@ -27,5 +27,5 @@ extension LeaderboardKey {
 
     package init(rosterOf project: String) { self.init(project: project, id: Self.rosterID) }
 
-    package var isRoster: Bool { id.utf8.elementsEqual(Self.rosterID.utf8) }
+    var isRoster: Bool { id.utf8.elementsEqual(Self.rosterID.utf8) }
 }

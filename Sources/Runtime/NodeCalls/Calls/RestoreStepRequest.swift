@@ -105,7 +105,8 @@ extension LeaderboardService {
         }
         _ = try? await apply(unlocking)
         let isRestored = commit.batch.isDefined && bytes == RestoreOutcome.done(restored: commit.batch.keys).encoded
-        return RestoreReply(bytes: bytes, restored: isRestored && !request.key.isRoster ? commit.batch.keys[0] : nil)
+        return RestoreReply(
+            bytes: bytes, restored: isRestored && request.key.kind != .playerDirectory ? commit.batch.keys[0] : nil)
     }
 }
 

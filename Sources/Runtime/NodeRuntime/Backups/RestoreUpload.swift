@@ -112,13 +112,13 @@ package struct RestoreUpload {
 
     private mutating func restore(batch: RestoreBatch, from source: RestoreSource) async throws {
         var (batch, warnings) = (batch, [String]())
-        let (id, isRoster) = (batch.keys[0].id, batch.keys[0].isRoster)
+        let (id, isDirectory) = (batch.keys[0].id, batch.keys[0].kind == .playerDirectory)
         let committed = try source.settle(batch, decided: Set(decisions.values.joined()))
         for _ in 0..<Self.attemptCountMax {
             var survey: RestoreSurvey = try await ask(.survey(batch), of: batch.keys[0])
             let existing = survey.existing
             // A roster can be neither merged nor reconciled.
-            if isRoster, erasureCount > 0 || !existing.isEmpty {
+            if isDirectory, erasureCount > 0 || !existing.isEmpty {
                 return warn(
                     "names and linked accounts aren't restored, because \(project) has some, or has erased players")
             }
@@ -133,7 +133,7 @@ package struct RestoreUpload {
             warnings += try source.reconcile(&batch, with: survey, erasures, committed: committed)
             if batch.keys.isEmpty { return }
             guard let restored = try await deliver(batch, from: source, survey) else { continue }
-            if isRoster { return }
+            if isDirectory { return }
             skip(batch.keys.filter { !restored.contains($0) })
             report.replacedCount += restored.count { existing.contains($0) }
             if batch.isDefined {
@@ -167,7 +167,10 @@ package struct RestoreUpload {
             let outcome: RestoreOutcome = try await ask(.commit(commit), of: key)
             if case .done(let restored) = outcome { return restored }
             let new = try await readNewErasures()
-            if try outcome == .newCommitments || key.isRoster || source.hasErasedPlayers(in: batch, new) { break }
+            if try outcome == .newCommitments || key.kind == .playerDirectory || source.hasErasedPlayers(in: batch, new)
+            {
+                break
+            }
         }
         _ = try await send(.discard(label), of: key)
         return nil

@@ -35,7 +35,7 @@ struct AttachmentExport: Sendable {
                 $0.member("value", row.board.value)
             }
             if row.isDraft { $0.member("replay", true) }
-            if row.holder?.isTrashed == true { $0.member("deleted", true) }
+            if row.holder?.kind.isInTrash == true { $0.member("deleted", true) }
             $0.member("data", data)
         }
         defer { separator = "," }

@@ -106,7 +106,7 @@ package final class SetOverlay {
 extension Leaderboard {
     /// Nil unless this is a plain set of a project that has had bans or has adoptions.
     var overlay: SetOverlay? {
-        guard isPlainSet, !isShelf, let account, account.banned != nil || !account.adoptions.isEmpty else { return nil }
+        guard kind.holdsSortedSet, let account, account.banned != nil || !account.adoptions.isEmpty else { return nil }
         if let known = allTime.overlay, known.version == account.overlayVersion { return known }
         allTime.overlay = SetOverlay(self, account)
         return allTime.overlay

@@ -46,7 +46,7 @@ extension Shard {
     /// False if it doesn't suit the set. After a submission it finds the score in place.
     func apply(_ operation: AdoptedEntryOperation) -> Bool {
         let set = residentLeaderboard(operation.leaderboard)
-        guard set.isPlainSet, !set.isShelf else { return false }
+        guard set.kind.holdsSortedSet else { return false }
         let found = SortedSet(leaderboard: set).score(of: operation.member)?.bitPattern
         guard let bits = operation.new?.score[0] else {
             return found == operation.old?.score[0]

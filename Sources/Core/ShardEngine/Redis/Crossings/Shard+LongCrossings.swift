@@ -45,7 +45,7 @@ extension Shard {
 
     /// Does nothing unless the key is a shelf's.
     package func holdIfInterrupted(afterLoading key: LeaderboardKey) {
-        if key == key.shelf { holdInterrupted([key.project]) }
+        if key.kind == .valueStore { holdInterrupted([key.project]) }
     }
 
     private func holdInterrupted(_ projects: [String]) {

@@ -22,7 +22,7 @@ extension Shard {
             guard manifest.number == stored.number, manifest.key == stored.key else {
                 throw .invalid("manifest of another leaderboard")
             }
-            guard manifest.definition.isPlainSet else {
+            guard KeyKind(manifest.key, manifest.definition).policy.isFlushed else {
                 definedManifests.insert(stored.manifest)
                 return
             }
@@ -50,12 +50,14 @@ extension Shard {
 
     /// With the shelf in place of its values, and sets on their way between shards.
     private func flushedKeys(of project: String, database: Int?, at now: Timestamp) -> [LeaderboardKey] {
-        let sets =
-            keys(of: project, from: .behind(id: nil), countMax: .max, at: now)
-            + leaderboards.values.map(\.key).filter { $0.isHidden && $0.project == project }.sorted()
-        let shelf = LeaderboardKey(project: project, id: LeaderboardKey.shelfID)
-        guard let database else { return sets + [shelf] }
-        return sets.filter { $0.database == database } + (sharedShelf(of: project, database) == nil ? [shelf] : [])
+        let unlisted = leaderboards.values.filter {
+            $0.kind.policy.isFlushed && !$0.kind.policy.isListed && $0.key.project == project
+        }
+        let all = keys(of: project, from: .behind(id: nil), countMax: .max, at: now) + unlisted.map(\.key).sorted()
+        guard let database else { return all }
+        return all.filter {
+            $0.kind == .valueStore ? sharedShelf(of: project, database) == nil : $0.database == database
+        }
     }
 
     /// The project's shelf if it has values of other databases, so that it can't be deleted whole.
@@ -103,7 +105,7 @@ extension Shard {
             guard let number = numbers[key] else { continue }
             let stored: StoredPieces?
             switch leaderboards[number] {
-            case .resident(let leaderboard)? where leaderboard.isPlainSet: stored = nil
+            case .resident(let leaderboard)? where leaderboard.kind.policy.isFlushed: stored = nil
             case .stored(let leaderboard)?:
                 guard let pieces = kinds.pieces[leaderboard.manifest] else { continue }
                 stored = pieces

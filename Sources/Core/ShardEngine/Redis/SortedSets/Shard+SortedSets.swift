@@ -14,7 +14,7 @@ extension Shard {
         guard let number = numbers[key] else { return nil }
         let leaderboard = residentLeaderboard(number)
         // Clients have access to a part only through its leaderboard.
-        if leaderboard.isExpired(at: now) || leaderboard.isShelf || (leaderboard.isPart && !leaderboard.isPlainSet) {
+        guard leaderboard.kind.holdsSortedSet || leaderboard.kind.mayOwnParts, !leaderboard.isExpired(at: now) else {
             return nil
         }
         leaderboard.lastUse = now
@@ -180,7 +180,7 @@ extension Shard {
         guard 1...LeaderboardDefinition.userByteCountMax ~= member.count else { throw .unknownUser }
         // A tournament may need sealed seasons, which nobody has loaded for this command.
         if set.leaderboard.form.isTournament { throw .leaderboardExists }
-        if set.leaderboard.isTrashed { throw .unknownLeaderboard }
+        if set.leaderboard.kind.isInTrash { throw .unknownLeaderboard }
         try submit(score, of: member, to: set.leaderboard, into: &record)
         guard spareOutcome.isAccepted else { return .unchanged }
         guard let previous = spareOutcome.previousScore else { return .added }

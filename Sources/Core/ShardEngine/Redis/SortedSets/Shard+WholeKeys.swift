@@ -102,23 +102,22 @@ extension Shard {
     func apply(_ operation: RenameOperation) -> Bool {
         let set = residentLeaderboard(operation.leaderboard)
         let (old, new) = (set.key, LeaderboardKey(project: set.key.project, id: operation.id))
-        guard set.isPlainSet, !set.isShelf, operation.newNumber == nextNumber, numbers[new] == nil else { return false }
+        guard set.kind.holdsSortedSet, operation.newNumber == nextNumber, numbers[new] == nil else { return false }
         savepoint?.willRename(set)
         // With a new number it is a new set to WATCH, to blocked clients and to divisions.
         leaderboards[set.number] = nil
-        numbers[old] = nil
+        numbers.remove(old)
         deadlines[set.number] = nil
         deletions.add(old, number: set.number)
+        let account = usage.account(of: new.project)
+        account.countDeletion(of: old, set.kind)
         set.rename(to: new, createdAt: time)
         set.number = nextNumber
         nextNumber += 1
         leaderboards[set.number] = .resident(set)
-        numbers[new] = set.number
+        numbers.insert(new, set.kind, number: set.number)
         deadlines[set.number] = set.deadline
-        let account = usage.account(of: new.project)
-        account.holdings.leaderboards += (new.isPart ? 0 : 1) - (old.isPart ? 0 : 1)
-        if !new.isPart { account.counters.leaderboardsCreated &+= 1 }
-        if !old.isPart { account.counters.leaderboardsDeleted &+= 1 }
+        account.countCreation(of: new, set.kind)
         recent.removeAll()
         changed(set)
         dropScratch(of: old)
@@ -141,11 +140,11 @@ extension Shard {
             members = hidingMembers(of: ids.map(key), except: target.key.visible, at: time) {
                 algebra.result(of: ids.map { source(key($0), at: time) ?? .nothing })
             }
-            if target.isShelf { making = .makingSet(of: members) }
+            if target.kind.holdsValues { making = .makingSet(of: members) }
         }
-        if target.isShelf, let making {
+        if target.kind.holdsValues, let making {
             apply(ValueOperation(shelf: target.number, id: operation.id, change: making))
-        } else if target.isPlainSet, !target.isShelf {
+        } else if target.kind.holdsSortedSet {
             fill(target, with: members)
         }
         return target.plainContent == operation.content
@@ -168,5 +167,5 @@ extension Shard {
 
 extension Leaderboard {
     /// Of a plain set or a shelf.
-    var plainContent: ContentHash { isShelf ? members.notes.content : allTime.content }
+    var plainContent: ContentHash { kind.holdsValues ? members.notes.content : allTime.content }
 }

@@ -4,7 +4,7 @@ import ShardModel
 // A project that spreads its keys has a shelf in each shard. When shards are divided or joined, such a shelf goes to every shard that
 // may get one of its values, and each keeps what belongs to it.
 extension LeaderboardKey {
-    var isSpreadShelf: Bool { id.utf8.elementsEqual(Self.shelfID.utf8) && !liesTogether }
+    var isSpreadShelf: Bool { kind.policy.moved == .byValue && !liesTogether }
 }
 
 extension Shard {

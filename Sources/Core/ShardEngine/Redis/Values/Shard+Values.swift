@@ -48,11 +48,12 @@ extension Shard {
     /// The project's shelf. Creates it if necessary.
     func makeShelf(of project: String, seed: UInt64, into record: inout RecordBuilder) -> Leaderboard {
         let key = LeaderboardKey(project: project, id: LeaderboardKey.shelfID)
-        return residentShelf(key) ?? definePlain(key, .shelf, seed: seed, into: &record)
+        return residentShelf(key) ?? definePlain(key, .valueStore, seed: seed, into: &record)
     }
 
     func residentShelf(_ key: LeaderboardKey) -> Leaderboard? {
-        guard let number = numbers[key], case .resident(let shelf)? = leaderboards[number], shelf.isShelf else {
+        guard let number = numbers[key], case .resident(let shelf)? = leaderboards[number], shelf.kind.holdsValues
+        else {
             return nil
         }
         return shelf
@@ -87,9 +88,9 @@ extension Shard {
         }
         savepoint?.willChangeValues(on: shelf)
         let byteCount = shelf.members.notes.byteCount
-        shelf.changeNotes { $0.apply(operation.change, to: operation.id, listsDeadlines: shelf.isPart) }
+        shelf.changeNotes { $0.apply(operation.change, to: operation.id, listsDeadlines: shelf.kind == .valueStore) }
         noteScratch(after: operation.change, of: key, growth: shelf.members.notes.byteCount - byteCount)
-        if shelf.isPart, case .setDeadline(let deadline?) = operation.change {
+        if shelf.kind == .valueStore, case .setDeadline(let deadline?) = operation.change {
             shelf.nextExpiry = min(shelf.nextExpiry ?? deadline, deadline)
         }
         switch key.purpose {

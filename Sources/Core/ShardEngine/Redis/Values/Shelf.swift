@@ -1,14 +1,5 @@
-package import Leaderboards
+import Leaderboards
 import ShardModel
-
-extension LeaderboardDefinition {
-    /// That of shelves. They are plain sets in all that concerns whole keys.
-    static let shelf = LeaderboardDefinition(
-        columns: [Column(name: "shelf", type: .decimal, order: .ascending, operator: .latest)], tie: .member, version: 0
-    )
-
-    package var isShelf: Bool { isPlainSet && columns.first?.name == "shelf" }
-}
 
 // The keys on a shelf. Precondition: `missingShelf` returns nothing.
 extension Shard {

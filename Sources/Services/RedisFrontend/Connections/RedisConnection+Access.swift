@@ -8,11 +8,11 @@ extension RedisConnection {
         if let charge = earlyCharge.take() { return allow(charge) }
         guard let pass = session.pass else { return allow((count, nil)) }
         if let charge = shared.gatekeeper.chargeAtOnce(pass, upTo: count) { return allow(charge) }
-        isBusy = shared.background.run { [self] in
+        let isStarted = shared.background.run { [self] in
             let charge = await shared.gatekeeper.acquire(pass, upTo: count)
             eventLoop.execute { self.chargeArrived(charge) }
         }
-        if !isBusy { allow((0, .unavailable)) }
+        if isStarted { state.activity = .charging } else { allow((0, .unavailable)) }
     }
 
     /// Counts direct reads and errors, and those that the session has counted.

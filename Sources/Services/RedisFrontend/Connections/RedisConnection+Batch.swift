@@ -6,7 +6,7 @@ internal import Tenancy
 extension RedisConnection {
     /// Whether the next command is MULTI, or the EXEC of an open transaction, on a standalone node.
     var isAtTransaction: Bool {
-        let arguments = batch.contents[next]
+        let arguments = batch.contents[state.next]
         guard arguments.count == 1, shared.forwarder == nil else { return false }
         return TransactionReader.says(session.transaction.isOpen ? "exec" : "multi", arguments, in: batch.bytes)
     }

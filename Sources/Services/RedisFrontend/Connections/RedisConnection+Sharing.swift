@@ -20,7 +20,7 @@ extension RedisConnection: DirectReader {
             let request = sharedRuns.parse(bytes, parser.limits), let subject = admit(request)
         else { return false }
         progressTimeout.noteProgress()
-        isBusy = true
+        state.activity = .coalesced
         beginFlight()
         var named = NamedCommands()
         for command in request.commands { named.name(command, command.memberCommandName, in: inFlight) }
@@ -48,7 +48,7 @@ extension RedisConnection: DirectReader {
 
     func sharedRunEnded(_ replies: UnsafeRawBufferPointer, errorCount: Int) {
         if errorCount > 0 { note(errors: errorCount) }
-        isBusy = false
+        becomeIdle()
         if isAtRest, socket?.send(replies) == true { return }
         output.writeBytes(replies)
         resume()

@@ -35,15 +35,10 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     var session: ClientSession
     let batch = CommandBatch()
     let inFlight = RequestInFlight()
-    /// Index of the batch's next command, and whether there is one.
-    private(set) var next = 0
-    private var isBatchLeft = false
-    /// The rate limits allow the batch's commands up to this index. The others get `refusal`.
-    private var allowedCount = 0
-    private var isCharged = false
+    var state = ConnectionState()
+    /// The reply to commands beyond the rate limits.
     private var refusal = ByteBuffer()
     private let run: CommandRun
-    private var isRunning = false
     private lazy var transactions = TransactionRun(batch, shared, on: eventLoop)
     /// The batch's transactions before this index were declined, so the session queues their commands.
     private var declinedEnd = 0
@@ -52,22 +47,10 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     /// Replies that haven't been sent yet.
     var output = ByteBuffer()
     private(set) var context: ChannelHandlerContext?
-    /// A run or a task is in progress.
-    var isBusy = false { didSet { if !isBusy { inFlight.end() } } }
-    private(set) var isInTask = false
     var listening: Listening?
-    /// The run continues once the client has read enough replies.
-    private var isRunPaused = false
+    /// `work` is on the stack.
     private var isWorking = false
-    private var isReadWanted = false
-    /// The socket accepts more data. Cached, because asking the channel is expensive.
-    private var isWritable = true
-    /// The connection closes once everything is sent.
-    private var isEnding = false
     var progressTimeout = ProgressTimeout()
-    /// The client exceeded its rate limit, so reading pauses briefly. Otherwise the node would be busy refusing
-    /// commands.
-    private var isReadingPaused = false
 
     init(_ shared: SessionContext, on eventLoop: any EventLoop) {
         self.shared = shared
@@ -99,7 +82,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
             watch()
         } catch {
             output.writeImmutableBuffer(ByteBuffer(error))
-            isEnding = true
+            state.input = .ended
             send()
         }
         context.fireChannelActive()
@@ -108,16 +91,16 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     func channelInactive(context: ChannelHandlerContext) {
         self.context = nil
         blockedPop?.cancel()
-        if !isInTask { updateListening() }
+        if state.activity != .task { updateListening() }
         shared.clients.leave()
         progressTimeout.end()
         context.fireChannelInactive()
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        if isEnding { return }
+        if state.input == .ended { return }
         parser.append(unwrapInboundIn(data))
-        if !isBusy { work() }
+        if state.isIdle { work() }
     }
 
     func channelReadComplete(context: ChannelHandlerContext) { send(soon: true) }
@@ -125,26 +108,28 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     /// While commands are in progress, reads once more but not further. Turning reads off and on for each command would
     /// cost more than the memory for one read.
     func read(context: ChannelHandlerContext) {
-        if mayRead { context.read() } else { isReadWanted = true }
+        if mayRead { context.read() } else { state.isReadWanted = true }
     }
 
     private var mayRead: Bool {
-        !isEnding && isWritable && !isReadingPaused && (!isBusy || (!isBatchLeft && parser.pendingByteCount == 0))
+        state.input == .open && state.isWritable
+            && (state.isIdle || (!state.isBatchLeft && parser.pendingByteCount == 0))
     }
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
         progressTimeout.noteProgress()
-        isWritable = context.channel.isWritable
-        if !isWritable { startReadingAhead(context) }
-        if isWritable {
+        state.isWritable = context.channel.isWritable
+        if state.isWritable {
             if listening != nil { pushMessagesSoon() }
-            if isRunPaused {
-                isRunPaused = false
+            if state.activity == .stalled {
+                state.activity = .running
                 run.startRound(shared.service)
-            } else if !isBusy {
+            } else if state.isIdle {
                 work()
                 send()
             }
+        } else {
+            startReadingAhead(context)
         }
         watch()
         context.fireChannelWritabilityChanged()
@@ -166,9 +151,9 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     /// Closes the connection after the commands in progress. A wait for entries is cancelled, since it could last
     /// forever.
     private func end() {
-        isEnding = true
+        state.input = .ended
         blockedPop?.cancel()
-        if !isBusy { send() }
+        if state.isIdle { send() }
     }
 
     // MARK: Sending
@@ -178,14 +163,14 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     /// - Parameter soon: batch them with the replies to other clients that are ready now
     private func send(soon: Bool = false) {
         guard let context else { return }
-        if !soon || isEnding {
+        if !soon || state.input == .ended {
             sendOutput()
         } else if output.readableBytes > 0, !isInOutbox {
             isInOutbox = true
             outbox.add(self, byteCount: output.readableBytes)
         }
         watch()
-        if !isBusy, isEnding {
+        if state.isIdle, state.input == .ended {
             // Completes when the kernel has everything that was written before.
             return context.writeAndFlush(wrapOutboundOut(ByteBuffer())).whenComplete { [self] _ in
                 self.context?.close(promise: nil)
@@ -195,8 +180,8 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     }
 
     private func readIfWanted(_ context: ChannelHandlerContext) {
-        guard isReadWanted, mayRead else { return }
-        isReadWanted = false
+        guard state.isReadWanted, mayRead else { return }
+        state.isReadWanted = false
         context.read()
     }
 
@@ -220,18 +205,19 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     /// Starts the timeout if the client owes something.
     private func watch() {
         guard context != nil else { return }
-        let owes = !isAuthenticated || !isWritable || (!isBusy && (isEnding || parser.pendingByteCount > 0))
+        let owes =
+            !isAuthenticated || !state.isWritable
+            || (state.isIdle && (state.input == .ended || parser.pendingByteCount > 0))
         progressTimeout.watch(owes: owes, seconds: shared.configuration.patienceSeconds, on: eventLoop) { [self] in
             if progressTimeout.isOver { self.context?.close(promise: nil) } else { watch() }
         }
     }
 
-    var takesMessages: Bool { isWritable && !isEnding }
     private var isAuthenticated: Bool { parser.limits.isAuthenticated }
 
     /// Whether nothing is left to run or to send, and the connection reads on.
     var isAtRest: Bool {
-        !isBusy && !isBatchLeft && !isReadWanted && mayRead && parser.pendingByteCount == 0
+        state.isIdle && !state.isBatchLeft && !state.isReadWanted && mayRead && parser.pendingByteCount == 0
             && output.readableBytes == 0 && context != nil && readAhead?.isEmpty != false
     }
 
@@ -241,24 +227,27 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     private func work() {
         isWorking = true
         defer { isWorking = false }
-        while !isBusy, !isEnding, isWritable, let context {
+        while state.isIdle, state.takesOutput, let context {
             if output.readableBytes >= ShardPart.roundByteCount {
-                isBusy = true  // A write can change writability, whose handler would start this loop again.
+                state.activity = .replying
                 write(context)
-                isBusy = false
+                becomeIdle()
                 continue
             }
-            if isBatchLeft {
-                if isCharged { takeCommands() } else { charge(batch.count - next) }
+            if state.isBatchLeft {
+                if let end = state.allowedEnd {
+                    takeCommands(allowedUpTo: end)
+                } else {
+                    charge(state.batchEnd - state.next)
+                }
                 continue
             }
             // A violation stays among the pending bytes.
             if parser.pendingByteCount == 0 { return }
             var problem: ProtocolError?
             do throws(ProtocolError) { _ = try parser.next(into: batch) } catch { problem = error }
-            (next, declinedEnd, isCharged) = (0, 0, false)
-            isBatchLeft = !batch.isEmpty
-            if !isBatchLeft {
+            (state.next, state.batchEnd, state.allowedEnd, declinedEnd) = (0, batch.count, nil, 0)
+            if !state.isBatchLeft {
                 if let problem { fail(problem) }
                 return
             }
@@ -268,26 +257,27 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     /// Takes the commands that waited for their charge, as `work` would have, even if the client has since closed.
     func chargeArrived(_ charge: CommandCharge) {
         allow(charge)
-        (isBusy, isWorking) = (false, true)
-        takeCommands()
+        becomeIdle()
+        isWorking = true
+        takeCommands(allowedUpTo: state.next + charge.count)
         isWorking = false
-        if isEnding || context == nil { blockedPop?.cancel() }
+        if state.input == .ended || context == nil { blockedPop?.cancel() }
         work()
         send()
     }
 
     func allow(_ charge: CommandCharge) {
-        (allowedCount, isCharged) = (next + charge.count, true)
+        state.allowedEnd = state.next + charge.count
         guard let denial = charge.denial else { return }
         refusal = ByteBuffer(CommandError(denial))
         if case .rateLimited = denial { pauseReading() }
     }
 
     private func pauseReading() {
-        guard !isReadingPaused, let time = shared.holdingTimes.next() else { return }
-        isReadingPaused = true
+        guard state.input == .open, let time = shared.holdingTimes.next() else { return }
+        state.input = .throttled
         eventLoop.scheduleTask(in: TimeAmount(time)) { [self] in
-            isReadingPaused = false
+            if state.input == .throttled { state.input = .open }
             if let context { readIfWanted(context) }
         }
     }
@@ -297,11 +287,11 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         writer.error(problem)
         note(errors: writer.errorCount)
         output.writeImmutableBuffer(writer.buffer)
-        isEnding = true
+        state.input = .ended
     }
 
     /// Takes the batch's commands up to one that must run alone, and starts them.
-    private func takeCommands() {
+    private func takeCommands(allowedUpTo allowedEnd: Int) {
         if isAuthenticated {
             progressTimeout.noteProgress()
             // Checked each time, because the previous commands may have taken long.
@@ -310,48 +300,47 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         }
         keyCache.refresh()
         beginFlight()
-        defer { if !isBusy { inFlight.end() } }
-        if isAtTransaction, startTransactions() { return }
+        defer { if state.isIdle { inFlight.end() } }
+        if isAtTransaction, startTransactions(allowedUpTo: allowedEnd) { return }
         run.begin(
             project: session.pass?.caller.project.text ?? "", version: session.version,
             ageMax: session.isReadOnly ? session.ageMax : nil)
         var alone: ClientSession.Routed?
-        let count = batch.count
-        let first = next
+        let count = state.batchEnd
+        let first = state.next
         var readCount = 0
         batch.withContents { bytes, contents in
             // Read once for many commands: the session is large, and each access to a computed property copies it.
             var (rights, named) = (directRights, NamedCommands())
-            while next < count {
-                if next >= allowedCount {
+            while state.next < count {
+                if state.next >= allowedEnd {
                     session.transaction.fail()
                     answer(refusal)
-                    next += 1
+                    state.next += 1
                     continue
                 }
-                if rights.any, let (command, key) = PipelineCommand.parse(contents[next], in: bytes),
+                if rights.any, let (command, key) = PipelineCommand.parse(contents[state.next], in: bytes),
                     rights.allow(command),
-                    run.add(command, at: next, key: UnsafeRawBufferPointer(rebasing: bytes[key.range]), keyCache)
+                    run.add(command, at: state.next, key: UnsafeRawBufferPointer(rebasing: bytes[key.range]), keyCache)
                 {
-                    named.name(command, bytes[contents[next][0]], in: inFlight)
+                    named.name(command, bytes[contents[state.next][0]], in: inFlight)
                     if !command.isDirectWrite { readCount += 1 }
-                    next += 1
+                    state.next += 1
                     continue
                 }
-                if next > first, isAtTransaction { break }
+                if state.next > first, isAtTransaction { break }
                 let routedReadCount = session.readCount
-                alone = take(Arguments(batch[next]))
+                alone = take(Arguments(batch[state.next]))
                 // A command that must run alone is routed again after the current run.
-                if alone == nil || run.isEmpty { next += 1 } else { session.readCount = routedReadCount }
+                if alone == nil || run.isEmpty { state.next += 1 } else { session.readCount = routedReadCount }
                 if alone != nil || session.isClosing { break }
                 if output.readableBytes + run.answeredByteCount >= ShardPart.roundByteCount { break }
                 rights = directRights
             }
         }
-        isBatchLeft = next < count
         note(reads: readCount)
-        shared.clients.noteCommands(next - first)
-        if session.isClosing { isEnding = true }
+        shared.clients.noteCommands(state.next - first)
+        if session.isClosing { state.input = .ended }
         if run.isEmpty {
             endRun()
             switch alone {
@@ -360,11 +349,10 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
                 // Only authenticated clients get here.
                 let pass = session.pass!
                 start(BlockedPop(command, timeout, at: place, shared, pass: pass, version: session.version))
-            default: if session.transaction.isOpen { pause(afterQueuing: next - first) }
+            default: if session.transaction.isOpen { pause(afterQueuing: state.next - first) }
             }
         } else {
-            isBusy = true
-            isRunning = true
+            state.activity = .running
             // Calls back before it returns if there is nothing to wait for.
             run.start(shared.service, for: self, on: eventLoop)
         }
@@ -389,39 +377,40 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
 
     /// Called when some or all commands of the run are answered.
     func roundEnded() {
-        guard isRunning else { return }
+        guard state.activity == .running else { return }
         run.takeReplies(into: &output)
         if run.hasScripts { session.note(run.takeReceipt()) }
         if let context, output.readableBytes >= Self.outputByteCountMax { write(context) }
         if run.isDone {
-            isRunning = false
             note(errors: run.errorCount)
             run.measure()
             endRun()
             return session.receipt.publications.isEmpty ? resume() : startTask(nil)
         }
         guard context != nil else { return }
-        if isWritable { run.startRound(shared.service) } else { isRunPaused = true }
+        if state.isWritable { run.startRound(shared.service) } else { state.activity = .stalled }
     }
 
     private func endRun() {
         run.end()
-        if !isBatchLeft { batch.removeAll(keepingCapacity: true) }
+        if !state.isBatchLeft { batch.removeAll(keepingCapacity: true) }
     }
 
     /// False if the session must take the next command.
-    private func startTransactions() -> Bool {
-        guard next < allowedCount, session.transaction.isPlain, let caller = session.pass?.caller else { return false }
+    private func startTransactions(allowedUpTo allowedEnd: Int) -> Bool {
+        guard state.next < allowedEnd, session.transaction.isPlain, let caller = session.pass?.caller else {
+            return false
+        }
         inFlight.add(command: "multi")
         let transactions = transactions
         let isTaken =
             session.transaction.isOpen
             ? transactions.take(session.transaction, by: caller, version: session.version)
-            : next >= declinedEnd && session.allowsDirectCommands
-                && transactions.take(next..<allowedCount, by: caller, version: session.version)
+            : state.next >= declinedEnd && session.allowsDirectCommands
+                && transactions.take(state.next..<allowedEnd, by: caller, version: session.version)
         guard isTaken else { return false }
-        isBusy = true
-        isBatchLeft = next + transactions.commandCount < batch.count
+        state.activity = .transaction
+        state.next += transactions.commandCount
         transactions.start(for: self)
         return true
     }
@@ -430,22 +419,19 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         if transactions.hasRun {
             note(reads: transactions.readCount, errors: transactions.takeReplies(into: &output))
             shared.clients.noteCommands(transactions.commandCount)
-            next += transactions.commandCount
             if transactions.isQueued { session.transaction.end() }
-        } else if transactions.isQueued {
-            session.transaction.isDeclined = true
         } else {
-            declinedEnd = next + transactions.commandCount
+            if transactions.isQueued { session.transaction.isDeclined = true } else { declinedEnd = state.next }
+            state.next -= transactions.commandCount
         }
         transactions.end()
-        isBatchLeft = next < batch.count
-        if !isBatchLeft { batch.removeAll(keepingCapacity: true) }
+        if !state.isBatchLeft { batch.removeAll(keepingCapacity: true) }
         if let context, output.readableBytes >= Self.outputByteCountMax { write(context) }
         resume()
     }
 
     private func start(_ pop: BlockedPop) {
-        isBusy = true
+        state.activity = .blocked
         blockedPop = pop
         pop.start(on: eventLoop) { [self] reply in
             blockedPop = nil
@@ -457,7 +443,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
 
     /// - Parameter arguments: nil only to publish the messages of scripts
     private func startTask(_ arguments: Arguments?) {
-        (isBusy, isInTask) = (true, true)
+        state.activity = .task
         let session = session
         // The task frees the commands of a large transaction, not the event loop.
         self.session.transaction.end()
@@ -468,28 +454,33 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
             await session.settleScripts()
             eventLoop.execute { [session] in self.taskEnded(session, replies) }
         }
-        if !isStarted { isEnding = true }
+        if !isStarted { state.input = .ended }
     }
 
     private func taskEnded(_ session: ClientSession, _ replies: ByteBuffer) {
         let isOther = session.caller !== self.session.caller
-        (self.session, isInTask) = (session, false)
+        (self.session, state.activity) = (session, .replying)
         updateListening()
         note()
         output.writeImmutableBuffer(replies)
         parser.limits.isAuthenticated = session.isAuthenticated
         if session.isAuthenticated { progressTimeout.noteProgress() }
         // Commands after AUTH in the same batch count towards the limits of the new API key.
-        if isOther { isCharged = false }
-        if session.isClosing { isEnding = true }
+        if isOther { state.allowedEnd = nil }
+        if session.isClosing { state.input = .ended }
         resume()
     }
 
     /// Called when whatever the connection waited for is complete. Inside `work`, its loop continues by itself.
     func resume() {
-        isBusy = false
+        becomeIdle()
         if isWorking { return }
         work()
         send()
+    }
+
+    func becomeIdle() {
+        state.activity = .idle
+        inFlight.end()
     }
 }

@@ -35,7 +35,8 @@ extension RedisConnection {
     /// Sends one portion, so that other connections get their turn.
     private func pushMessages() {
         // A task has a copy of the session, and may be about to confirm a subscription or to change the protocol.
-        guard !isInTask, let subscriber = listening?.subscriber, keepsListening(), takesMessages else { return }
+        guard state.activity != .task, let subscriber = listening?.subscriber, keepsListening(), state.takesOutput
+        else { return }
         var writer = ReplyWriter(version: session.version)
         if subscriber.drain(into: &writer, byteCountMax: 1 << 16) { pushMessagesSoon() }
         output.writeImmutableBuffer(writer.buffer)

@@ -50,7 +50,7 @@ extension RedisConnection {
     func pause(afterQueuing count: Int) {
         let total = session.transaction.commands.count
         guard total / 1024 > (total - count) / 1024, total > count else { return }
-        isBusy = true
+        state.activity = .yielding
         eventLoop.scheduleTask(in: .microseconds(200)) { self.resume() }
     }
 }

@@ -26,7 +26,7 @@ struct MemberCommandsTests {
         return MemberCommands(builder, project: "p", version: .v3)
     }
 
-    private func run(_ commands: MemberCommands, on shards: HandShards) throws -> ShardPart {
+    private func run(_ commands: MemberCommands, on shards: HandShards) throws -> ShardBatch {
         let part = try commands.part(RedisConfiguration(), KeyCache(service: shards))
         shards.enqueue(part, at: part.place)
         return part

@@ -109,7 +109,7 @@ final class SessionContext: Sendable {
     let configuration: RedisConfiguration
     let logger: Logger
     let keyCaches: PerEventLoop<KeyCache>
-    let sharedRuns: PerEventLoop<SharedRuns>
+    let coalescers: PerEventLoop<CommandCoalescer>
     let outboxes = PerEventLoop { Outbox($0, byteCountMax: SessionContext.outboxByteCountMax) }
     let clients: ClientCount
     let holdingTimes: HoldingTimes
@@ -131,7 +131,9 @@ final class SessionContext: Sendable {
         forwarder = CommandForwarder(service, configuration, background)
         holdingTimes = HoldingTimes(configuration.holdingBack)
         keyCaches = PerEventLoop { _ in KeyCache(service: service) }
-        sharedRuns = PerEventLoop { SharedRuns(service, on: $0, replyByteCountMax: configuration.replyByteCountMax) }
+        coalescers = PerEventLoop {
+            CommandCoalescer(service, on: $0, replyByteCountMax: configuration.replyByteCountMax)
+        }
     }
 
     var execution: CommandExecution { CommandExecution(service: service, configuration: configuration) }

@@ -95,7 +95,8 @@ struct KeyCacheTests {
         var spare = SpareParts()
         let place = shards.place(of: LeaderboardKey(project: "p", id: "a"))
         for _ in 0...SpareParts.countMax {
-            let part = ShardPart(at: place, project: "p", CommandBatch(), replies: ReplyWriter(), replyByteCountMax: 64)
+            let part = ShardBatch(
+                at: place, project: "p", CommandBatch(), replies: ReplyWriter(), replyByteCountMax: 64)
             part.add(answer: ByteBuffer(string: "+OK\r\n"))
             spare.put(part)
         }

@@ -52,7 +52,7 @@ struct RoundTests {
             received += try await client.received()
             #expect(received == expected.joined())
             #expect(roundCount > 4)
-            #expect(greatest < 2 * (ShardPart.roundByteCount + whole.0.utf8.count))
+            #expect(greatest < 2 * (ShardBatch.roundByteCount + whole.0.utf8.count))
             #expect(try await client.onLoop { shards.handedOverCount } - before >= roundCount)
         }
     }
@@ -97,7 +97,7 @@ struct RoundTests {
                 try await client.send(command)
                 expected += try await client.received()
             }
-            #expect(expected.utf8.count > 6 * ShardPart.roundByteCount)
+            #expect(expected.utf8.count > 6 * ShardBatch.roundByteCount)
             let before = try await client.onLoop { shards.handedOverCount }
             try await client.send(commands)
             #expect(try await client.received() == expected)

@@ -32,7 +32,7 @@ final class TwinShard {
         parser.append(ByteBuffer(bytes: commands.flatMap(multibulk)))
         let isWhole = try? parser.next(into: batch)
         #expect(isWhole == true && batch.count == commands.count)
-        let part = ShardPart(
+        let part = ShardBatch(
             at: ShardPlace(index: 0), project: "p", batch, replies: ReplyWriter(version: version),
             replyByteCountMax: replyByteCountMax)
         batch.withContents { bytes, contents in
@@ -48,7 +48,7 @@ final class TwinShard {
 
     private func add(
         _ index: Int, of batch: CommandBatch, _ ranges: UnsafeBufferPointer<ArgumentRange>,
-        _ bytes: UnsafeRawBufferPointer, to part: ShardPart
+        _ bytes: UnsafeRawBufferPointer, to part: ShardBatch
     ) {
         if isDirect, let (command, key) = PipelineCommand.parse(ranges, in: bytes),
             let reference = cache.reference(UnsafeRawBufferPointer(rebasing: bytes[key.range]), project: "p")

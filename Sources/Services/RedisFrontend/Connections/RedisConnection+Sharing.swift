@@ -5,7 +5,7 @@ internal import RedisProtocol
 internal import Telemetry
 internal import Tenancy
 
-// The commonest reads of a busy event loop go from the socket straight into a `SharedRun`, and their replies straight
+// The commonest reads of a busy event loop go from the socket straight into a `CoalescedBatch`, and their replies straight
 // back. Every error that arises before the shard is left to the connection's own run.
 extension RedisConnection: DirectReader {
     func requestSocket(_ context: ChannelHandlerContext) {
@@ -17,19 +17,19 @@ extension RedisConnection: DirectReader {
 
     func take(_ bytes: UnsafeRawBufferPointer) -> Bool {
         guard isAtRest, !session.transaction.isOpen, !session.isReadOnly, session.allowsDirectCommands,
-            let request = sharedRuns.parse(bytes, parser.limits), let subject = admit(request)
+            let request = coalescer.parse(bytes, parser.limits), let subject = admit(request)
         else { return false }
         progressTimeout.noteProgress()
         state.activity = .coalesced
         beginFlight()
         var named = NamedCommands()
         for command in request.commands { named.name(command, command.memberCommandName, in: inFlight) }
-        sharedRuns.add(request, about: subject, of: self)
+        coalescer.add(request, about: subject, of: self)
         return true
     }
 
     /// Checks the API key, its rights and its limits, and counts the commands. Nil unless all of them may run.
-    private func admit(_ request: SharedRuns.Request) -> SharedRun.Subject? {
+    private func admit(_ request: CommandCoalescer.Request) -> CoalescedBatch.Subject? {
         let (first, count) = (request.commands[0], request.commands.count)
         session.revalidate()
         keyCache.refresh()
@@ -43,10 +43,10 @@ extension RedisConnection: DirectReader {
         }
         if !first.isDirectWrite { shared.gatekeeper.note(reads: count, of: pass) }
         shared.clients.noteCommands(count)
-        return SharedRun.Subject(reference: reference, isChanging: first.isDirectWrite, version: session.version)
+        return CoalescedBatch.Subject(reference: reference, isChanging: first.isDirectWrite, version: session.version)
     }
 
-    func sharedRunEnded(_ replies: UnsafeRawBufferPointer, errorCount: Int) {
+    func coalescedBatchEnded(_ replies: UnsafeRawBufferPointer, errorCount: Int) {
         if errorCount > 0 { note(errors: errorCount) }
         becomeIdle()
         if isAtRest, socket?.send(replies) == true { return }

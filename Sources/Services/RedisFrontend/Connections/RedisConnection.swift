@@ -25,10 +25,10 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     let eventLoop: any EventLoop
     let keyCache: KeyCache
     private let outbox: Outbox
-    let sharedRuns: SharedRuns
+    let coalescer: CommandCoalescer
     var socket: (any DirectSocket)?
     var readAhead: ReadAhead?
-    /// The result of a charge for commands that then couldn't join a shared run.
+    /// The result of a charge for commands that then couldn't join a coalesced batch.
     var earlyCharge: CommandCharge?
     private var isInOutbox = false
     private(set) var parser: CommandParser
@@ -58,7 +58,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         keyCache = shared.keyCaches[eventLoop]
         run = CommandRun(batch, replyByteCountMax: shared.configuration.replyByteCountMax, shared.forwarder)
         outbox = shared.outboxes[eventLoop]
-        sharedRuns = shared.sharedRuns[eventLoop]
+        coalescer = shared.coalescers[eventLoop]
         session = ClientSession(context: shared)
         var limits = CommandParser.Limits()
         limits.bulkBytesMax = shared.configuration.argumentByteCountMax
@@ -228,7 +228,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         isWorking = true
         defer { isWorking = false }
         while state.isIdle, state.takesOutput, let context {
-            if output.readableBytes >= ShardPart.roundByteCount {
+            if output.readableBytes >= ShardBatch.roundByteCount {
                 state.activity = .replying
                 write(context)
                 becomeIdle()
@@ -334,7 +334,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
                 // A command that must run alone is routed again after the current run.
                 if alone == nil || run.isEmpty { state.next += 1 } else { session.readCount = routedReadCount }
                 if alone != nil || session.isClosing { break }
-                if output.readableBytes + run.answeredByteCount >= ShardPart.roundByteCount { break }
+                if output.readableBytes + run.answeredByteCount >= ShardBatch.roundByteCount { break }
                 rights = directRights
             }
         }

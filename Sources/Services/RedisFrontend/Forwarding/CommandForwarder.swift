@@ -7,7 +7,7 @@ internal import ShardEngine
 /// Has commands run by the node that owns their keys, after this node has found that it doesn't.
 final class CommandForwarder: Sendable {
     let routing: any ShardRouting
-    let jointRequests = PerEventLoop { JointRequests(on: $0) }
+    let coalescers = PerEventLoop { RequestCoalescer(on: $0) }
     private let background: BackgroundTasks
     let execution: CommandExecution
 

@@ -15,12 +15,12 @@ final class ForwardedWork: ShardWork, @unchecked Sendable {
     let isChanging: Bool
     let pipelinedCount: Int
     /// Nil once only the replies are left.
-    private var part: ShardPart?
+    private var part: ShardBatch?
     private var replies: CommandReplies?
     private let service: any SortedSetService
     private let ended: Ended
 
-    init(_ part: ShardPart, _ service: any SortedSetService, _ ended: @escaping Ended) {
+    init(_ part: ShardBatch, _ service: any SortedSetService, _ ended: @escaping Ended) {
         (project, isChanging, pipelinedCount) = (part.project, part.isChanging, part.pipelinedCount)
         self.service = service
         self.part = part
@@ -50,11 +50,11 @@ extension CommandsRequest {
     /// Prepares the commands for the shard of their keys; nil if none has a key.
     func part(
         _ service: any SortedSetService, _ configuration: RedisConfiguration, _ keys: KeyCache
-    ) throws(ServiceError) -> ShardPart? {
+    ) throws(ServiceError) -> ShardBatch? {
         let batch = try batch(configuration)
         var replies = ReplyWriter(version: version)
         replies.buffer.reserveCapacity(8 * batch.count)
-        let part = ShardPart(
+        let part = ShardBatch(
             at: ShardPlace(index: 0), project: project, batch, replies: replies,
             replyByteCountMax: configuration.replyByteCountMax)
         part.keepsEnds = true

@@ -118,7 +118,7 @@ struct MemberCommands: PeerMessage {
 
     /// Prepares the commands for the shard of the first key. They end before a key of another shard, since the sender may
     /// not have heard of a division.
-    func part(_ configuration: RedisConfiguration, _ cache: KeyCache) throws(ServiceError) -> ShardPart {
+    func part(_ configuration: RedisConfiguration, _ cache: KeyCache) throws(ServiceError) -> ShardBatch {
         cache.refresh()
         var table = KeyTable()
         var indices: [Int32] = []
@@ -137,7 +137,7 @@ struct MemberCommands: PeerMessage {
         if commands.isEmpty { throw .keysAreScattered }
         var replies = ReplyWriter(version: version)
         replies.buffer = ByteBufferAllocator().buffer(capacity: 4 * commands.count + 32)
-        let part = ShardPart(
+        let part = ShardBatch(
             at: table[0].place, project: project, CommandBatch(bytes: texts), replies: replies,
             replyByteCountMax: configuration.replyByteCountMax)
         part.fill(with: commands, on: table)

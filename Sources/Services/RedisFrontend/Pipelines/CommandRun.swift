@@ -12,28 +12,28 @@ internal import Telemetry
 ///
 /// A connection has one run at a time and reuses one object for all of them: with a single command per run, allocations
 /// would be a significant part of its cost.
-final class CommandRun: Deliverable, @unchecked Sendable {
+final class CommandRun: BatchOwner, Deliverable, @unchecked Sendable {
     private var project = ""
     private var version = ProtocolVersion.v2
     private var ageMax: Duration?
     private let batch: CommandBatch
     private let replyByteCountMax: Int
     private let forwarder: CommandForwarder?
-    private var parts: [ShardPart] = []
+    private var parts: [ShardBatch] = []
     /// Those of the parts.
     private var places: [ShardPlace] = []
-    private var spare: ShardPart?
+    private var spare: ShardBatch?
     /// While a short pipeline has only direct commands on values, they wait here, and there are no parts.
     private var values: [(command: PipelineCommand, place: ShardPlace, key: UnsafeRawPointer?)] = []
     /// Likewise while a long pipeline may share its requests with others.
-    private var joint = JointRun()
-    private var mayJoin = false
-    private var jointErrorCount = 0
+    private var coalesced = CoalescedPipeline()
+    private var mayCoalesce = false
+    private var coalescedErrorCount = 0
     /// The size of the session's replies that wait for their turn among the commands.
     private(set) var answeredByteCount = 0
-    /// For each part, the tour that takes it to its shards. Empty if the run has no tours.
-    private var tours: [Tour?] = []
-    /// Has lent the tours, and all parts but the first.
+    /// For each part, what takes it to its shards if it has several. Empty if none has.
+    private var spanning: [MultiShardBatch?] = []
+    /// Has lent those, and all parts but the first.
     private var lender: KeyCache?
     /// With several parts: the part of each command in order, and the number of commands whose replies were taken.
     private var order: [Int32] = []
@@ -59,8 +59,9 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         self.version = version
         self.ageMax = ageMax
         answeredByteCount = 0
-        mayJoin =
-            batch.count >= JointRun.commandCountMin && ageMax == nil && forwarder?.routing.areNodesCurrent == true
+        mayCoalesce =
+            batch.count >= CoalescedPipeline.commandCountMin && ageMax == nil
+            && forwarder?.routing.areNodesCurrent == true
             && batch.bytes.count <= ForwardedCommands.byteCountMax
     }
 
@@ -74,13 +75,13 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     /// Releases everything except a little memory for the next run.
     func end() {
         connection = nil
-        if mayJoin { (joint, jointErrorCount) = (JointRun(), 0) }
+        if mayCoalesce { (coalesced, coalescedErrorCount) = (CoalescedPipeline(), 0) }
         if let lender = lender.take() {
-            for case let tour? in tours where lender.spareTours.count < Tour.spareCountMax {
-                tour.reset()
-                lender.spareTours.append(tour)
+            for case let multiShard? in spanning where lender.spareMultiShard.count < MultiShardBatch.spareCountMax {
+                multiShard.reset()
+                lender.spareMultiShard.append(multiShard)
             }
-            if !tours.isEmpty { tours.removeAll(keepingCapacity: true) }
+            if !spanning.isEmpty { spanning.removeAll(keepingCapacity: true) }
             while parts.count > 1 { lender.spareParts.put(parts.removeLast()) }
             order.removeAll(keepingCapacity: order.capacity <= 256)
         }
@@ -93,7 +94,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         lastKey = UnsafeRawBufferPointer(start: nil, count: 0)
     }
 
-    var isEmpty: Bool { parts.isEmpty && values.isEmpty && joint.entries.isEmpty }
+    var isEmpty: Bool { parts.isEmpty && values.isEmpty && coalesced.entries.isEmpty }
 
     // MARK: Filling
 
@@ -105,7 +106,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         command.index = Int32(truncatingIfNeeded: index)
         if command.kind == .value {
             let place = cache.place(of: key, project: project)
-            if parts.isEmpty, mayTour, cache.spreadsValues {
+            if parts.isEmpty, maySpanShards, cache.spreadsValues {
                 if values.isEmpty { lender = cache }
                 values.append((command, place, key.baseAddress))
                 return true
@@ -116,8 +117,8 @@ final class CommandRun: Deliverable, @unchecked Sendable {
             add(to: part).add(command, nil)
             return true
         }
-        if mayJoin, let reference = cache.reference(key, project: project), !cache.hasMixedPlaces,
-            joint.add(command, on: reference, of: batch)
+        if mayCoalesce, let reference = cache.reference(key, project: project), !cache.hasMixedPlaces,
+            coalesced.add(command, on: reference, of: batch)
         {
             if lender == nil { lender = cache }
             return true
@@ -146,12 +147,12 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     /// Precondition: the run isn't empty.
     func add(answer: ByteBuffer) {
         if !values.isEmpty { distributeValues(among: nil) }
-        if mayJoin { distributeJointRun() }
+        if mayCoalesce { distributeCoalesced() }
         answeredByteCount += answer.readableBytes
         add(to: current).add(answer: answer)
     }
 
-    private func add(to part: Int) -> ShardPart {
+    private func add(to part: Int) -> ShardBatch {
         current = part
         if parts.count > 1 { order.append(Int32(part)) }
         return parts[part]
@@ -159,7 +160,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
 
     private func part(at place: ShardPlace, _ cache: KeyCache) -> Int? {
         if !values.isEmpty { distributeValues(among: nil) }
-        if mayJoin { distributeJointRun() }
+        if mayCoalesce { distributeCoalesced() }
         if let part = existingPart(at: place) { return part }
         // A key with two places would be in two parts, and its commands could overtake each other.
         return !parts.isEmpty && cache.isStale ? nil : addPart(at: place, cache)
@@ -183,9 +184,9 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         return parts.count - 1
     }
 
-    private func makePart(at place: ShardPlace, _ cache: KeyCache) -> ShardPart {
+    private func makePart(at place: ShardPlace, _ cache: KeyCache) -> ShardBatch {
         guard let part = parts.isEmpty ? spare.take() : cache.spareParts.take() else {
-            return ShardPart(
+            return ShardBatch(
                 at: place, project: project, batch, replies: ReplyWriter(version: version),
                 replyByteCountMax: replyByteCountMax, forwarder)
         }
@@ -194,65 +195,67 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         return part
     }
 
-    // MARK: Tours
+    // MARK: Multi-shard batches
 
     /// In a longer pipeline, most shards get several commands.
-    private var mayTour: Bool { Tour.commandCountMin...128 ~= batch.count && forwarder == nil && ageMax == nil }
+    private var maySpanShards: Bool {
+        MultiShardBatch.commandCountMin...128 ~= batch.count && forwarder == nil && ageMax == nil
+    }
 
-    /// Moves `values` into parts. A command that is alone in its shard joins the tour of that shard's event loop.
+    /// Moves `values` into parts. A command that is alone in its shard joins the batch of that shard's event loop.
     private func distributeValues(among shards: LocalShards?) {
         guard let cache = lender else { preconditionFailure("values have a lender") }
-        // Shards with the same counter only miss the tour.
+        // Shards with the same counter only get parts of their own.
         var counts = InlineArray<1024, UInt8>(repeating: 0)
         for value in values { counts[value.place.index & 1023] += 1 }
         let singleCount = values.count { counts[$0.place.index & 1023] == 1 }
-        let shards = shards.flatMap { singleCount >= Tour.commandCountMin * $0.eventLoops.count ? $0 : nil }
+        let shards = shards.flatMap { singleCount >= MultiShardBatch.commandCountMin * $0.eventLoops.count ? $0 : nil }
         for (command, place, key) in values {
             let loop = counts[place.index & 1023] == 1 ? shards?.loopIndices[place.index] : nil
-            // A tour's part has a place that no shard has.
+            // A multi-shard part has a place that no shard has.
             let partPlace = loop.map { ShardPlace(index: -1 - $0) } ?? place
             let index = existingPart(at: partPlace) ?? addPart(at: partPlace, cache)
             let part = add(to: index)
             part.keyAddress = key
             part.add(command, nil)
-            if index == tours.count, let shards {
-                tours.append(loop == nil ? nil : cache.spareTours.popLast() ?? Tour())
-                tours[index]?.prepare(part, among: shards)
+            if index == spanning.count, let shards {
+                spanning.append(loop == nil ? nil : cache.spareMultiShard.popLast() ?? MultiShardBatch())
+                spanning[index]?.prepare(part, among: shards)
             }
-            if loop != nil { tours[index]?.add(place) }
+            if loop != nil { spanning[index]?.add(place) }
         }
         values.removeAll(keepingCapacity: values.count <= 32)
     }
 
-    // MARK: Joint requests
+    // MARK: Coalesced requests
 
-    /// Moves the commands of `joint` into parts. If they were sent, adds their replies, and returns each part's request.
+    /// Moves the commands of `coalesced` into parts. If they were sent, adds their replies, and returns each part's request.
     @discardableResult
-    private func distributeJointRun() -> [JointRequest] {
-        let joint = exchange(&joint, with: JointRun())
-        mayJoin = false
+    private func distributeCoalesced() -> [CoalescedRequest] {
+        let coalesced = exchange(&coalesced, with: CoalescedPipeline())
+        mayCoalesce = false
         guard let cache = lender else { return [] }
         var lastKey: KeyReference?
-        for entry in joint.entries {
+        for entry in coalesced.entries {
             let index = existingPart(at: entry.key.place) ?? addPart(at: entry.key.place, cache)
             add(to: index).add(entry.command, entry.key === lastKey ? nil : entry.key)
             lastKey = entry.key
         }
-        var requests: [JointRequest] = []
-        for (entry, part) in zip(joint.entries, order) where !joint.requests.isEmpty {
-            let (request, reply) = (joint.requests[Int(entry.request)], Int(entry.reply))
+        var requests: [CoalescedRequest] = []
+        for (entry, part) in zip(coalesced.entries, order) where !coalesced.requests.isEmpty {
+            let (request, reply) = (coalesced.requests[Int(entry.request)], Int(entry.reply))
             if part == requests.count { requests.append(request) }
             if reply < request.replies.count { parts[Int(part)].add(request.replies, reply..<reply + 1) }
         }
         return requests
     }
 
-    private func sendJointly(_ forwarder: CommandForwarder, _ cache: KeyCache, on eventLoop: any EventLoop) {
-        let (open, project, version) = (forwarder.jointRequests[eventLoop], project, version)
-        joint.send(for: self, from: batch.bytes, in: open) {
-            open.request(to: JointRequest.Target(place: $0, project: project, version: version), forwarder, cache)
+    private func sendCoalesced(_ forwarder: CommandForwarder, _ cache: KeyCache, on eventLoop: any EventLoop) {
+        let (open, project, version) = (forwarder.coalescers[eventLoop], project, version)
+        coalesced.send(for: self, from: batch.bytes, in: open) {
+            open.request(to: CoalescedRequest.Target(place: $0, project: project, version: version), forwarder, cache)
         }
-        pendingCount.store(joint.requests.count, ordering: .relaxed)
+        pendingCount.store(coalesced.requests.count, ordering: .relaxed)
     }
 
     // MARK: Rounds
@@ -261,23 +264,25 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         self.connection = connection
         self.eventLoop = eventLoop
         if !values.isEmpty { distributeValues(among: service.localShards) }
-        if joint.isWorthSending, let forwarder, let lender { return sendJointly(forwarder, lender, on: eventLoop) }
-        if mayJoin { distributeJointRun() }
+        if coalesced.isWorthSending, let forwarder, let lender {
+            return sendCoalesced(forwarder, lender, on: eventLoop)
+        }
+        if mayCoalesce { distributeCoalesced() }
         startRound(service)
     }
 
     /// Starts another round. Precondition: the previous one has ended, and its replies were taken.
     ///
-    /// - Parameter requests: the joint requests in which the parts' commands were sent before
-    func startRound(_ service: any SortedSetService, after requests: [JointRequest] = []) {
+    /// - Parameter requests: the coalesced requests in which the parts' commands were sent before
+    func startRound(_ service: any SortedSetService, after requests: [CoalescedRequest] = []) {
         // Keeps the round open until every part has been handed over.
         pendingCount.store(1, ordering: .relaxed)
         let mayForward = forwarder != nil
         for (index, part) in parts.enumerated() where !part.isDone && part.isTaken {
             pendingCount.add(1, ordering: .relaxed)
-            part.run = self
-            if index < tours.count, let tour = tours[index] {
-                tour.start()
+            part.owner = self
+            if index < spanning.count, let multiShard = spanning[index] {
+                multiShard.start()
             } else if index < requests.count, part.isChanging, let error = requests[index].failure {
                 // Reads start afresh instead, since the error may concern only writes.
                 if let owner = requests[index].owner {
@@ -292,7 +297,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         finished()
     }
 
-    /// Called by a part or a joint request, on any event loop.
+    /// Called by a part or a coalesced request, on any event loop.
     func finished() {
         guard pendingCount.subtract(1, ordering: .acquiringAndReleasing).newValue == 0, let eventLoop else { return }
         if eventLoop.inEventLoop { return deliver() }
@@ -301,8 +306,8 @@ final class CommandRun: Deliverable, @unchecked Sendable {
 
     /// Ends the round, on the connection's event loop.
     func deliver() {
-        if mayJoin, joint.lacksReplies, let forwarder {
-            return startRound(forwarder.execution.service, after: distributeJointRun())
+        if mayCoalesce, coalesced.lacksReplies, let forwarder {
+            return startRound(forwarder.execution.service, after: distributeCoalesced())
         }
         connection?.roundEnded()
     }
@@ -310,7 +315,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     var isDone: Bool { parts.count == 1 ? parts[0].isDone : takenCount == order.count }
 
     /// Number of errors among the replies, except those that were ready before the run.
-    var errorCount: Int { parts.reduce(jointErrorCount) { $0 + $1.errorCount } }
+    var errorCount: Int { parts.reduce(coalescedErrorCount) { $0 + $1.errorCount } }
 
     /// Counts a run that is done.
     func measure() {
@@ -330,10 +335,10 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     func takeReplies(into output: inout ByteBuffer) {
         if parts.count == 1 {
             parts[0].takeAllReplies(into: &output)
-        } else if mayJoin {
-            jointErrorCount = joint.takeReplies(into: &output)
+        } else if mayCoalesce {
+            coalescedErrorCount = coalesced.takeReplies(into: &output)
         } else {
-            for index in parts.indices { ShardPart.prefetch(ObjectIdentifier(parts[index])) }
+            for index in parts.indices { ShardBatch.prefetch(ObjectIdentifier(parts[index])) }
             for part in parts { part.prefetch() }
             while takenCount < order.count, parts[Int(order[takenCount])].takeReply(into: &output) { takenCount += 1 }
         }

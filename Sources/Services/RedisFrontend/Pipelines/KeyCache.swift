@@ -35,7 +35,7 @@ final class KeyCache: @unchecked Sendable {
     private var commonPlace: ShardPlace?
     /// Shared by the event loop's runs.
     var spareParts = SpareParts()
-    var spareTours: [Tour] = []
+    var spareMultiShard: [MultiShardBatch] = []
 
     /// - Parameter slotCount: a power of two
     init(service: any SortedSetService, slotCount: Int = 4096) {

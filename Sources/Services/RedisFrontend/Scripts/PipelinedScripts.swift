@@ -4,7 +4,7 @@ import NodeCalls
 internal import RedisProtocol
 internal import ShardEngine
 
-/// The state of a `ShardPart` that has scripts. A script waits for the next round if the earlier ones took long, if the
+/// The state of a `ShardBatch` that has scripts. A script waits for the next round if the earlier ones took long, if the
 /// record lacks room for it, if it needs a key from disk, or if it is too slow for the event loop.
 final class PipelinedScripts {
     private static let roundTime = Duration.milliseconds(2)
@@ -41,7 +41,7 @@ final class PipelinedScripts {
     }
 }
 
-extension ShardPart {
+extension ShardBatch {
     /// Hands the part to its shard, or runs only its next command if that is a slow script.
     ///
     /// - Parameter work: the part, or what wraps it

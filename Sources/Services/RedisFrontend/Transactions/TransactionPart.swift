@@ -6,7 +6,7 @@ internal import ShardEngine
 ///
 /// Sendable because only its current holder accesses it.
 final class TransactionPart: JointPart, @unchecked Sendable {
-    let commands: ShardPart
+    let commands: ShardBatch
     /// Notified when the part is finished.
     var run: TransactionRun?
     /// Whether the run has several transactions. Blocked clients would have to be served between them.
@@ -23,7 +23,7 @@ final class TransactionPart: JointPart, @unchecked Sendable {
     /// Only long members reach it. A round has no `ReplyAllowance`.
     private static let scannedSetByteCountMax = 1 << 20
 
-    init(_ commands: ShardPart) { self.commands = commands }
+    init(_ commands: ShardBatch) { self.commands = commands }
 
     func reset() {
         commands.reset()

@@ -104,7 +104,7 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
 
     private func addPart(at place: ShardPlace, _ project: String) -> Int {
         if partCount == parts.count {
-            let commands = ShardPart(
+            let commands = ShardBatch(
                 at: place, project: project, batch, replies: ReplyWriter(), replyByteCountMax: replyByteCountMax)
             parts.append(TransactionPart(commands))
         }

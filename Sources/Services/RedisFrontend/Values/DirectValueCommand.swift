@@ -59,7 +59,7 @@ struct DirectValueCommand {
         reply.arrayHeader(arguments.count - 2)
         for index in 2..<arguments.count {
             reply.bulkOrNull(shelf.field(self[index], in: slot))
-            guard reply.buffer.writerIndex - start <= min(replyByteCountMax, ShardPart.roundByteCount) else {
+            guard reply.buffer.writerIndex - start <= min(replyByteCountMax, ShardBatch.roundByteCount) else {
                 reply.buffer.moveWriterIndex(to: start)
                 return false
             }

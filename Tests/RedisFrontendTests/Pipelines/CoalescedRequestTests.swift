@@ -7,11 +7,11 @@ import Testing
 @testable import RedisFrontend
 
 @Suite("Requests to an owner that clients share", .timeLimit(.minutes(20)))
-struct JointRequestTests {
+struct CoalescedRequestTests {
     private let keys = HandShards.keys(for: 2)
 
     /// Each client adds to a member of its own in both shards.
-    private func increments(clientCount: Int, length: Int = JointRun.commandCountMin) -> [[String]] {
+    private func increments(clientCount: Int, length: Int = CoalescedPipeline.commandCountMin) -> [[String]] {
         (0..<clientCount).map { client in (0..<length).map { "ZINCRBY \(keys[$0 % 2]) \(client + 1) m\(client)" } }
     }
 

@@ -3,11 +3,11 @@ import NodeCalls
 internal import RedisProtocol
 internal import ShardEngine
 
-/// Sorts what the clients of one event loop send into `SharedRun`s, and starts those once everything that has arrived
+/// Sorts what the clients of one event loop send into `CoalescedBatch`s, and starts those once everything that has arrived
 /// was read. Only a standalone node has them, since they aren't forwarded.
 ///
 /// Used on its event loop only, hence `@unchecked Sendable`.
-final class SharedRuns: @unchecked Sendable {
+final class CommandCoalescer: @unchecked Sendable {
     /// The commands of one read. Valid until the next call of `parse`.
     struct Request {
         let bytes: UnsafeRawBufferPointer
@@ -18,8 +18,8 @@ final class SharedRuns: @unchecked Sendable {
     let service: any SortedSetService
     let eventLoop: any EventLoop
     private let replyByteCountMax: Int
-    private var filling: [SharedRun] = []
-    private var spares: [SharedRun] = []
+    private var filling: [CoalescedBatch] = []
+    private var spares: [CoalescedBatch] = []
     private var isStartScheduled = false
     private let arguments = UnsafeMutableBufferPointer<ArgumentRange>.allocate(capacity: 4)
     private let commands = UnsafeMutableBufferPointer<PipelineCommand>.allocate(capacity: commandCountMax)
@@ -70,28 +70,28 @@ final class SharedRuns: @unchecked Sendable {
     }
 
     /// The client may get its replies before this returns.
-    func add(_ request: Request, about subject: SharedRun.Subject, of client: RedisConnection) {
+    func add(_ request: Request, about subject: CoalescedBatch.Subject, of client: RedisConnection) {
         let index = index(of: subject) ?? begin(subject)
-        let run = filling[index]
-        run.add(request.commands, in: request.bytes, of: client)
-        if run.isFull { filling.remove(at: index).start(from: self) }
+        let batch = filling[index]
+        batch.add(request.commands, in: request.bytes, of: client)
+        if batch.isFull { filling.remove(at: index).start(from: self) }
     }
 
-    func reuse(_ run: SharedRun) { if spares.count < Self.spareCountMax { spares.append(run) } }
+    func reuse(_ batch: CoalescedBatch) { if spares.count < Self.spareCountMax { spares.append(batch) } }
 
-    private func index(of subject: SharedRun.Subject) -> Int? {
-        filling.firstIndex { run in
-            run.subject.reference === subject.reference && run.subject.isChanging == subject.isChanging
-                && run.subject.version == subject.version
+    private func index(of subject: CoalescedBatch.Subject) -> Int? {
+        filling.firstIndex { batch in
+            batch.subject.reference === subject.reference && batch.subject.isChanging == subject.isChanging
+                && batch.subject.version == subject.version
         }
     }
 
-    /// Returns the index of a new run.
-    private func begin(_ subject: SharedRun.Subject) -> Int {
+    /// Returns the index of a new batch.
+    private func begin(_ subject: CoalescedBatch.Subject) -> Int {
         if filling.count == Self.fillingCountMax { startAll() }
-        let run = spares.popLast() ?? SharedRun(subject, replyByteCountMax: replyByteCountMax)
-        run.prepare(for: subject)
-        filling.append(run)
+        let batch = spares.popLast() ?? CoalescedBatch(subject, replyByteCountMax: replyByteCountMax)
+        batch.prepare(for: subject)
+        filling.append(batch)
         if !isStartScheduled {
             isStartScheduled = true
             eventLoop.execute {

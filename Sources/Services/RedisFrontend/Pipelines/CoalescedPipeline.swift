@@ -2,10 +2,10 @@ internal import NIOCore
 import NodeCalls
 internal import RedisProtocol
 
-/// The commands of a long pipeline in a cluster, while they may go to their shards in `JointRequests` instead of parts.
+/// The commands of a long pipeline in a cluster, while they may go to their shards in coalesced requests instead of parts.
 ///
 /// Only small commands with short replies qualify, so that none fails or holds up those of other clients.
-struct JointRun {
+struct CoalescedPipeline {
     struct Entry {
         let command: PipelineCommand
         let key: KeyReference
@@ -19,7 +19,7 @@ struct JointRun {
 
     private(set) var entries: [Entry] = []
     /// One for each place, in the order of first use. Empty until the commands are sent.
-    private(set) var requests: [JointRequest] = []
+    private(set) var requests: [CoalescedRequest] = []
     private var writeCount = 0
     /// A stretch is a row of commands for one shard.
     private var stretchCount = 0
@@ -43,8 +43,8 @@ struct JointRun {
 
     /// Adds the commands to requests, each of which calls `run.finished` later.
     mutating func send(
-        for run: CommandRun, from bytes: UnsafeRawBufferPointer, in open: JointRequests,
-        _ requestAt: (ShardPlace) -> JointRequest
+        for run: CommandRun, from bytes: UnsafeRawBufferPointer, in open: RequestCoalescer,
+        _ requestAt: (ShardPlace) -> CoalescedRequest
     ) {
         requests.reserveCapacity(min(stretchCount, 64))
         for index in entries.indices {
@@ -55,7 +55,7 @@ struct JointRun {
         }
     }
 
-    private mutating func enter(_ request: JointRequest, for run: CommandRun) -> JointRequest {
+    private mutating func enter(_ request: CoalescedRequest, for run: CommandRun) -> CoalescedRequest {
         request.enter(run, as: requests.count)
         requests.append(request)
         return request

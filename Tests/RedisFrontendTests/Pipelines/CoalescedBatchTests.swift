@@ -9,7 +9,7 @@ import Testing
 @testable import RedisFrontend
 
 @Suite("Runs that clients share", .timeLimit(.minutes(20)))
-struct SharedRunTests {
+struct CoalescedBatchTests {
     @Test("Replies equal those of separate runs", arguments: UInt64(0)..<4)
     func twin(seed: UInt64) async throws {
         var results: [(replies: [[String]], workCount: Int)] = []
@@ -33,14 +33,17 @@ struct SharedRunTests {
         let isWriting = random.below(2) == 0
         return (0..<count).map { client in
             let key = random.pick(keys)
-            return (0..<random.pick([1, 1, 3, SharedRuns.commandCountMax, SharedRuns.commandCountMax + 1])).map { _ in
-                let member = "m\(client)-\(random.below(4))"
-                if random.below(80) == 0 { return random.pick(["PING", "ZSCORE a \(member)", "ZADD a x \(member)"]) }
-                let score = random.below(20) == 0 ? "0.5" : "\(random.below(1 << 30))"
-                return isWriting
-                    ? "\(random.pick(["ZADD", "ZINCRBY"])) \(key) \(score) \(member)"
-                    : "\(random.pick(["ZSCORE", "ZRANK", "ZREVRANK"])) \(key) \(member)"
-            }
+            return (0..<random.pick([1, 1, 3, CommandCoalescer.commandCountMax, CommandCoalescer.commandCountMax + 1]))
+                .map { _ in
+                    let member = "m\(client)-\(random.below(4))"
+                    if random.below(80) == 0 {
+                        return random.pick(["PING", "ZSCORE a \(member)", "ZADD a x \(member)"])
+                    }
+                    let score = random.below(20) == 0 ? "0.5" : "\(random.below(1 << 30))"
+                    return isWriting
+                        ? "\(random.pick(["ZADD", "ZINCRBY"])) \(key) \(score) \(member)"
+                        : "\(random.pick(["ZSCORE", "ZRANK", "ZREVRANK"])) \(key) \(member)"
+                }
         }
     }
 

@@ -7,11 +7,11 @@ internal import ShardEngine
 /// Takes one part to many shards of one event loop, with one direct command on a value for each.
 ///
 /// A part for each shard would cost more than its command. Each shard still gets work of its own, a `Visit`, so turns,
-/// limits and failures are the same. The tour continues when a command has run, without waiting for its record.
+/// limits and failures are the same. The batch continues when a command has run, without waiting for its record.
 ///
 /// Sendable because only its current holder accesses it: the connection, or the shards' event loop.
-final class Tour: Deliverable, @unchecked Sendable {
-    private var part: ShardPart!
+final class MultiShardBatch: Deliverable, @unchecked Sendable {
+    private var part: ShardBatch!
     private var shards: LocalShards!
     /// The shard of each command.
     private var places: [ShardPlace] = []
@@ -26,7 +26,7 @@ final class Tour: Deliverable, @unchecked Sendable {
     static let commandCountMin = 4
     static let spareCountMax = 256
 
-    func prepare(_ part: ShardPart, among shards: LocalShards) { (self.part, self.shards) = (part, shards) }
+    func prepare(_ part: ShardBatch, among shards: LocalShards) { (self.part, self.shards) = (part, shards) }
 
     /// Sets the shard of the part's next command.
     func add(_ place: ShardPlace) { places.append(place) }
@@ -58,7 +58,7 @@ final class Tour: Deliverable, @unchecked Sendable {
                 noteFailure(of: visit)
                 continue
             }
-            visit.tour = self
+            visit.batch = self
             pendingCount += 1
             guard visit.reply != nil else { return delayed = visit }
             visit = takeVisit()
@@ -68,7 +68,7 @@ final class Tour: Deliverable, @unchecked Sendable {
     }
 
     /// Returns how many commands it has covered.
-    private func prefetch(from first: Int, of part: ShardPart, _ receivers: [any WorkReceiver]) -> Int {
+    private func prefetch(from first: Int, of part: ShardBatch, _ receivers: [any WorkReceiver]) -> Int {
         let group = first..<min(first + ValueLookahead.groupSize, places.count)
         for index in group { Prefetch.object(ObjectIdentifier(receivers[places[index].index]), byteCount: 192) }
         ValueLookahead.fetch(group) { receivers[places[$0].index].lookAhead(toValueAt: part.commands[$0].scanPlace) }
@@ -112,11 +112,11 @@ final class Tour: Deliverable, @unchecked Sendable {
     }
 }
 
-/// The next command of a tour's part, as work for its shard. Used on that event loop only, which makes it Sendable.
+/// The next command of a `MultiShardBatch`, as work for its shard. Used on that event loop only, which makes it Sendable.
 private final class Visit: ShardWork, @unchecked Sendable {
-    var part: ShardPart!
-    /// Set if the tour waits for the result.
-    var tour: Tour?
+    var part: ShardBatch!
+    /// Set if the batch waits for the result.
+    var batch: MultiShardBatch?
     private var command = PipelineCommand(.value)
     /// The place of the reply in the part's buffer; nil until the command has run.
     private(set) var reply: Range<Int>?
@@ -138,6 +138,6 @@ private final class Visit: ShardWork, @unchecked Sendable {
 
     func finish(_ result: Result<LogPosition, ServiceError>) {
         self.result = result
-        tour.take()?.finished(self)
+        batch.take()?.finished(self)
     }
 }

@@ -5,7 +5,7 @@ internal import RedisProtocol
 // Forwarding of a part whose shard belongs to another node. The remaining commands are sent there, and the replies are
 // added as if they had been written here. The first attempt goes to the known owner without a task; if it fails, a task
 // retries.
-extension ShardPart {
+extension ShardBatch {
     /// Sends the remaining commands to the shard's owner if that's known to be another node. Returns false if this node
     /// should try first.
     ///
@@ -24,11 +24,6 @@ extension ShardPart {
         return startTask(after: error)
     }
 
-    /// Sends the remaining commands to the owner, or ends the round if there are none.
-    private func continueForwarding(to owner: UInt64) {
-        if !begin(at: owner) { retry(after: .moved(to: owner), from: nil) }
-    }
-
     /// Leaves it to the route whether the commands may be sent again after a failed attempt.
     func retry(after error: ServiceError, from owner: UInt64?) {
         if startTask(after: error, from: owner) { return }
@@ -36,6 +31,7 @@ extension ShardPart {
         end()
     }
 
+    /// Sends the remaining commands to the owner, or ends the round if there are none.
     /// False if it takes a task: nothing was sent then.
     private func begin(at owner: UInt64) -> Bool {
         while !isDone, isNextAnswered { addAnswered() }
@@ -49,7 +45,7 @@ extension ShardPart {
             switch result {
             case .success(let replies):
                 add(replies, replies.ends.indices)
-                continueForwarding(to: owner)
+                if !begin(at: owner) { retry(after: .moved(to: owner), from: nil) }
             case .failure(let error): retry(after: error, from: owner)
             }
         }
@@ -82,20 +78,13 @@ extension ShardPart {
         }
     }
 
-    /// Precondition: the next command has no reply yet.
+    /// As many of the remaining commands as fit in a request. Precondition: the next has no reply yet.
     private func nextCommands() -> ForwardedCommands {
         var writer = ReplyWriter()
         writer.buffer.reserveCapacity(min(64 * rest.count, ForwardedCommands.byteCountMax))
-        let (count, isRepeatable) = writeNextCommands(to: &writer)
-        return ForwardedCommands(
-            CommandsRequest(project: project, version: version, writer), count: count, isRepeatable: isRepeatable)
-    }
-
-    /// Writes as many of the remaining commands as fit in a request.
-    private func writeNextCommands(to writer: inout ReplyWriter) -> (count: Int, isRepeatable: Bool) {
         var count = 0
         var isRepeatable = true
-        withContents { bytes, contents in
+        batch.withContents { bytes, contents in
             // Commands that are adjacent in the buffer are copied in one piece.
             var piece = 0..<0
             for command in rest {
@@ -123,12 +112,7 @@ extension ShardPart {
             }
             writer.buffer.writeBytes(UnsafeRawBufferPointer(rebasing: bytes[piece]))
         }
-        return (count, isRepeatable)
-    }
-
-    private func fail(_ error: ServiceError) {
-        var writer = ReplyWriter(version: version)
-        writer.error(CommandError(error))
-        fail(writer.buffer)
+        return ForwardedCommands(
+            CommandsRequest(project: project, version: version, writer), count: count, isRepeatable: isRepeatable)
     }
 }

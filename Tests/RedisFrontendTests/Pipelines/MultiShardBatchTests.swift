@@ -8,7 +8,7 @@ import Testing
 @testable import RedisFrontend
 
 @Suite("Tours of pipelined values")
-struct TourTests {
+struct MultiShardBatchTests {
     /// What a shard does with its work.
     private enum Conduct: CaseIterable {
         case answers, syncs, delays, refuses, refusesLater, losesRecord

@@ -4,11 +4,17 @@ import NodeCalls
 internal import RedisProtocol
 internal import ShardEngine
 
-/// The commands of a run with keys in one shard, or those of a `Tour`.
+/// Fills a `ShardBatch` and takes its replies.
+protocol BatchOwner: AnyObject {
+    /// Called on any event loop when a round has ended.
+    func finished()
+}
+
+/// Commands for one shard, or those of a `MultiShardBatch`. Every pipelined, coalesced or forwarded command runs in one.
 ///
-/// The connection fills it, hands it to the shard and gets it back when it's finished. Sendable because only its
+/// Its owner fills it, hands it to the shard and gets it back when it's finished. Sendable because only its
 /// current holder accesses it. Its memory is reused for later runs.
-final class ShardPart: ShardWork, @unchecked Sendable {
+final class ShardBatch: ShardWork, @unchecked Sendable {
     private(set) var place: ShardPlace
     private(set) var project: String
     /// Contains the bytes of the direct commands. Nil while the part is among the `SpareParts`.
@@ -33,6 +39,8 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     var keepsEnds = false
     /// Whether all commands run in one round, however large the replies or the record get.
     var isAtomic = false
+    /// Whether it has the commands of several clients. It then isn't a pipeline, and keeps all its memory.
+    var isCoalesced = false
     private var replies: ReplyWriter
     /// Stands in while a runner has the replies. Kept, because all threads count references to one empty buffer.
     private var placeholder: ReplyWriter?
@@ -40,8 +48,7 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     private var replyAddress: UnsafeRawPointer?
     /// The same for the key of the last value.
     var keyAddress: UnsafeRawPointer?
-    /// Notified when a round has ended.
-    var run: CommandRun?
+    var owner: (any BatchOwner)?
 
     /// Replies of more than this are sent before further commands run.
     static let roundByteCount = 1 << 20
@@ -76,7 +83,7 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     /// Releases everything except a little memory for the next run.
     func reset() {
         if lastKey >= 0 { keys.removeAll() }
-        commands.removeAll(keepingCapacity: commands.capacity <= Self.keptCommandCount)
+        commands.removeAll(keepingCapacity: isCoalesced || commands.capacity <= Self.keptCommandCount)
         clearReplies()
         if !prepared.isEmpty { (prepared, scripts) = ([], nil) }
         if !answered.isEmpty { answered = [] }
@@ -89,13 +96,13 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     }
 
     private func clearReplies() {
-        if replies.buffer.capacity > Self.keptReplyByteCount {
+        if replies.buffer.capacity > Self.keptReplyByteCount, !isCoalesced {
             replies.buffer = ByteBuffer()
         } else if replies.buffer.writerIndex > 0 {
             replies.buffer.moveReaderIndex(to: 0)
             replies.buffer.moveWriterIndex(to: 0)
         }
-        if !ends.isEmpty { ends.removeAll(keepingCapacity: ends.capacity <= Self.keptCommandCount) }
+        if !ends.isEmpty { ends.removeAll(keepingCapacity: isCoalesced || ends.capacity <= Self.keptCommandCount) }
     }
 
     /// Number of errors written here. If the results of a round were lost, its errors count again as the errors that
@@ -150,7 +157,7 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     /// After the first round, the number of remaining commands.
     var cost: Int { max(1, doneCount == 0 ? filledCost : commands.count - doneCount) }
 
-    var pipelinedCount: Int { commands.count }
+    var pipelinedCount: Int { isCoalesced ? 0 : commands.count }
 
     var scatteredValue: UInt64? {
         keepsEnds && !isDone && commands[doneCount].kind == .value ? commands[doneCount].scanPlace : nil
@@ -343,22 +350,18 @@ final class ShardPart: ShardWork, @unchecked Sendable {
 
     func finish(_ result: Result<LogPosition, ServiceError>) {
         if case .failure(let error) = result {
-            if error.isRouted, forwarder != nil {
-                discardRound()
-                if forward(after: error) { return }
-            }
-            failRound(CommandError(error))
+            // Either nothing ran, or the results may be lost.
+            discardRound()
+            if error.isRouted, forwarder != nil, forward(after: error) { return }
+            replies.errorCount += rest.count { $0.kind != .answered }
+            fail(error)
         }
         end()
     }
 
-    func end() {
-        let run = run
-        self.run = nil
-        run?.finished()
-    }
+    func end() { owner.take()?.finished() }
 
-    // MARK: On a tour
+    // MARK: In several shards
 
     /// Runs one command, and returns the place of its reply. Precondition: all are direct commands on values.
     func runNextValue(_ step: ShardStep, into record: inout RecordBuilder) -> Range<Int> {
@@ -393,9 +396,9 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     // MARK: At another node
 
     /// Discards the results of this round, which were lost.
-    func discardRound() {
-        replies.buffer.clear()
-        ends = []
+    private func discardRound() {
+        if keepsEnds { ends.removeLast(doneCount - takenCount) }
+        replies.buffer.moveWriterIndex(to: ends.last ?? replies.buffer.readerIndex)
         doneCount = takenCount
     }
 
@@ -404,11 +407,6 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     /// The commands that haven't run yet.
     var rest: ArraySlice<PipelineCommand> { commands[doneCount...] }
     func preparedCommand(_ command: PipelineCommand) -> PreparedCommand { prepared[Int(command.index)] }
-
-    /// Calls `body` with the bytes of the direct commands and the places of their arguments.
-    func withContents<Result>(_ body: (UnsafeRawBufferPointer, BatchContents) -> Result) -> Result {
-        batch.withContents(body)
-    }
 
     /// The next command was answered before the run began.
     var isNextAnswered: Bool { commands[doneCount].kind == .answered }
@@ -434,26 +432,10 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     }
 
     /// Adds an error reply for each remaining command.
-    func fail(_ reply: ByteBuffer) {
+    func fail(_ error: ServiceError) {
         hasFailed = true
+        let reply = ByteBuffer(CommandError(error))
         while !isDone { if isNextAnswered { addAnswered() } else { add(reply: reply) } }
-    }
-
-    /// Replaces the replies of this round, and of all remaining commands, by an error: either nothing ran, or the
-    /// results may be lost.
-    private func failRound(_ error: CommandError) {
-        hasFailed = true
-        replies.buffer.clear()
-        ends = []
-        for command in commands[takenCount...] {
-            if command.kind == .answered {
-                replies.buffer.writeImmutableBuffer(answered[Int(command.index)])
-            } else {
-                replies.error(error)
-            }
-            if keepsEnds { ends.append(replies.buffer.writerIndex) }
-        }
-        doneCount = commands.count
     }
 
     /// The replies to the commands that have run. Precondition: `keepsEnds` is set, and no reply was taken.
@@ -463,6 +445,9 @@ final class ShardPart: ShardWork, @unchecked Sendable {
 
     /// All available replies were taken.
     var isTaken: Bool { takenCount == doneCount }
+
+    /// Leaves the available replies in place, where the failure of a later round won't replace them.
+    func keepReplies() { takenCount = doneCount }
 
     func takeAllReplies(into output: inout ByteBuffer) {
         if scripts != nil {

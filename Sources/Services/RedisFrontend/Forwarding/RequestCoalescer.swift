@@ -6,29 +6,31 @@ internal import RedisProtocol
 /// pipeline leaves each so few commands that a request of their own would cost more than running them.
 ///
 /// Used on its event loop only, hence `@unchecked Sendable`.
-final class JointRequests: @unchecked Sendable {
+final class RequestCoalescer: @unchecked Sendable {
     private let eventLoop: any EventLoop
     /// By the index of the shard, the request that takes more commands.
-    private var filling: [JointRequest?] = []
-    private var unsent: [JointRequest] = []
+    private var filling: [CoalescedRequest?] = []
+    private var unsent: [CoalescedRequest] = []
 
     init(on eventLoop: any EventLoop) { self.eventLoop = eventLoop }
 
     /// The request that a run has at this place, if it's the one that is being added.
     @inline(__always)
-    func request(at place: ShardPlace, of run: CommandRun) -> JointRequest? {
+    func request(at place: ShardPlace, of run: CommandRun) -> CoalescedRequest? {
         guard place.index < filling.count, let request = filling[place.index], request.lastRun == ObjectIdentifier(run)
         else { return nil }
         return request
     }
 
     /// A request with room for another run. It is sent once everything that has arrived was read.
-    func request(to target: JointRequest.Target, _ forwarder: CommandForwarder, _ keys: KeyCache) -> JointRequest {
+    func request(to target: CoalescedRequest.Target, _ forwarder: CommandForwarder, _ keys: KeyCache)
+        -> CoalescedRequest
+    {
         let index = target.place.index
         if index >= filling.count { filling += repeatElement(nil, count: index + 1 - filling.count) }
         if let request = filling[index], request.target == target, request.hasRoom { return request }
         if unsent.isEmpty { eventLoop.execute { self.sendAll(forwarder, keys) } }
-        let request = JointRequest(to: target)
+        let request = CoalescedRequest(to: target)
         filling[index] = request
         unsent.append(request)
         return request
@@ -38,7 +40,7 @@ final class JointRequests: @unchecked Sendable {
         // A request that is answered at once lets its clients add others.
         let due = exchange(&unsent, with: [])
         for request in due { filling[request.target.place.index] = nil }
-        var local: [JointRequest] = []
+        var local: [CoalescedRequest] = []
         for request in due where !request.sendIfOwnedElsewhere(forwarder) { local.append(request) }
         for request in local { request.runHere(forwarder.execution, keys) }
     }
@@ -46,7 +48,7 @@ final class JointRequests: @unchecked Sendable {
 
 /// The commands of several runs for one shard, one run after another. Sendable because only its current holder accesses
 /// it, and nobody changes it after the answer.
-final class JointRequest: @unchecked Sendable {
+final class CoalescedRequest: @unchecked Sendable {
     struct Target: Equatable {
         let place: ShardPlace
         let project: String

@@ -123,10 +123,10 @@ struct BudgetTests {
         try await place.run(owner, follower) {
             try await place.pass { (await problem { try await owner.node.create(.a, .points()) }) == nil }
             try await owner.node.add("ann")
-            try await place.pass { environment.budgets.budget(of: "p")?.used.entries == 1 }
+            try await place.pass { environment.quotas.budget(of: "p")?.used.entries == 1 }
             await environment.table.all[0].borrow()
             await place.pass(.seconds(3))
-            #expect(environment.budgets.budget(of: "p")?.used.entries == 1)
+            #expect(environment.quotas.budget(of: "p")?.used.entries == 1)
             await environment.table.all[0].endLending()
         }
     }

@@ -32,7 +32,7 @@ struct Housekeeping: Sendable {
                 try await every(.seconds(1)) {
                     let shards = shards
                     let checks = await shards.inspect { $0.check() }
-                    await countHoldings(of: shards, at: checks.map(\.stamp))
+                    await countUsage(of: shards, at: checks.map(\.stamp))
                     await flushRequestPages(of: shards, sizes: checks.map(\.flushableBytes))
                     let due = shards.indices.filter { checks[$0].needsCheckpoint }.map { shards[$0] }
                     let isStored = await takeCheckpoints(of: due)
@@ -138,7 +138,7 @@ struct Housekeeping: Sendable {
 
 extension ShardActor {
     fileprivate struct Check {
-        let stamp: HoldingsStamp
+        let stamp: UsageStamp
         let needsCheckpoint: Bool
         let memoryBytes: Int
         let flushableBytes: Int
@@ -146,7 +146,7 @@ extension ShardActor {
 
     fileprivate func check() -> Check {
         Check(
-            stamp: holdingsStamp, needsCheckpoint: needsCheckpoint(), memoryBytes: settleDown(),
+            stamp: usageStamp, needsCheckpoint: needsCheckpoint(), memoryBytes: settleDown(),
             flushableBytes: flushableRequestBytes)
     }
 

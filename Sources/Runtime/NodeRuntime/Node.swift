@@ -72,7 +72,7 @@ package final class Node: Service, Sendable {
                     exchange: CheckpointExchange(cluster, store: store, me: NodeID(configuration.node)),
                     orders: cluster.orders)
             }, store: store,
-            threads: NIOThreadPool(numberOfThreads: 2), budgets: ProjectBudgets(limits), logger: logger,
+            threads: NIOThreadPool(numberOfThreads: 2), quotas: QuotaUsage(limits), logger: logger,
             fail: { failed.yield($0) },
             inBackground: background.run)
         jointQueue = JointQueue(environment, eventLoops: eventLoops)
@@ -107,7 +107,7 @@ package final class Node: Service, Sendable {
         table.open(shards, growingBy: cluster == nil ? nil : grow)
         let keeper = cluster.map { ShardKeeper($0, shards: shards, environment: environment, feed: feed?.inbox) }
         let housekeeping = Housekeeping(environment: environment, feed: feed)
-        await housekeeping.countHoldings()
+        await housekeeping.countUsage(of: shards, at: shards.inspect { $0.usageStamp })
         state.withLock { $0.keeper = keeper }
         setReadiness(.ready)
         try await withThrowingTaskGroup(of: Void.self) { group in

@@ -1,7 +1,4 @@
 internal import Leaderboards
-internal import Logging
-internal import NIOPosix
-import NodeCalls
 internal import ShardModel
 package import StoragePorts
 
@@ -11,12 +8,7 @@ package struct OfflineVerification {
     private let environment: ShardEnvironment
 
     package init(log: any CommitLog, store: any CheckpointStore, configuration: NodeConfiguration) {
-        environment = ShardEnvironment(
-            configuration: configuration, table: ShardTable(configuredCount: configuration.shardCount),
-            clock: SystemClock(), log: log, store: store,
-            threads: NIOThreadPool(numberOfThreads: 1), budgets: ProjectBudgets(nil), logger: Logger(label: "verify"),
-            fail: { _ in },
-            inBackground: { _ in false })
+        environment = .offline(store, log: log, configuration)
     }
 
     package struct Report: Sendable {

@@ -253,7 +253,7 @@ extension ShardActor {
                 return await stepDownForNewOwner()
             }
             shard = recovered.shard
-            environment.budgets.limit(shard, in: environment.table)
+            environment.limit(shard)
             shard.holdInterruptedProjects()
             var end = recovered.tail
             end.isClaimed = tail.isClaimed

@@ -123,7 +123,7 @@ actor ShardActor {
         lease = environment.ownership.map { OwnerLease(terms: $0.terms) }
         checkpoint = CheckpointProgress(recovered)
         shard.recordInTheMaking = commits.open
-        environment.budgets.limit(shard, in: environment.table)
+        environment.limit(shard)
         shard.holdInterruptedProjects()
     }
 
@@ -273,7 +273,7 @@ struct ShardEnvironment: Sendable {
     let threads: NIOThreadPool
     /// A thread that does half of the work of loading a leaderboard. It never waits for another.
     let loadingThread = NIOThreadPool(numberOfThreads: 1)
-    let budgets: ProjectBudgets
+    let quotas: QuotaUsage
     let logger: Logger
     /// Called when a shard can't go on. Ends the node.
     let fail: @Sendable (String) -> Void

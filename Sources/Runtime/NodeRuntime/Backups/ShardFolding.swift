@@ -90,11 +90,13 @@ package final class ShardFolding: OfflineShard {
 
 extension ShardEnvironment {
     /// An environment for work on stored data without a node.
-    static func offline(_ store: any CheckpointStore) -> ShardEnvironment {
+    static func offline(
+        _ store: any CheckpointStore, log: any CommitLog = NoStorage(),
+        _ configuration: NodeConfiguration = NodeConfiguration()
+    ) -> ShardEnvironment {
         ShardEnvironment(
-            configuration: NodeConfiguration(), table: ShardTable(configuredCount: 1), clock: SystemClock(),
-            log: NoStorage(), store: store,
-            threads: NIOThreadPool(numberOfThreads: 1), budgets: ProjectBudgets(nil), logger: Logger(label: "offline"),
-            fail: { _ in }, inBackground: { _ in false })
+            configuration: configuration, table: ShardTable(configuredCount: configuration.shardCount),
+            clock: SystemClock(), log: log, store: store, threads: NIOThreadPool(numberOfThreads: 1),
+            quotas: QuotaUsage(nil), logger: Logger(label: "offline"), fail: { _ in }, inBackground: { _ in false })
     }
 }

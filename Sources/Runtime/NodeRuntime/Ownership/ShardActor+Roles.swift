@@ -49,7 +49,7 @@ extension ShardActor {
         }
         commits.tail.isClaimed = true
         shard.recordInTheMaking = commits.open
-        environment.budgets.limit(shard, in: environment.table)
+        environment.limit(shard)
         shard.holdInterruptedProjects()
         environment.logger.info("this node owns shard \(id)", metadata: ["shard": "\(id)", "epoch": "\(epoch)"])
         return true
@@ -143,7 +143,7 @@ extension ShardActor {
         commits.restart(behind: recovered.tail)
         checkpoint = CheckpointProgress(recovered)
         shard.recordInTheMaking = 0
-        environment.budgets.limit(shard, in: environment.table)
+        environment.limit(shard)
     }
 
     // MARK: Lending

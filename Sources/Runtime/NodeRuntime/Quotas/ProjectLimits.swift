@@ -1,0 +1,90 @@
+import ClusterTopology
+import Leaderboards
+import ShardEngine
+package import ShardModel
+
+/// The plans of projects.
+package protocol ProjectLimits: Sendable {
+    func limits(of project: String) -> PlanLimits
+    /// Differs after the limits of any project have changed.
+    var revision: UInt64 { get }
+}
+
+extension ShardEnvironment {
+    /// Applies the plans to a shard that was just loaded.
+    func limit(_ shard: Shard) {
+        guard quotas.plans != nil else { return }
+        let (quotas, number) = (quotas, Int(shard.id.number))
+        let isOutdated: @Sendable () -> Bool = { [weak table] in table.map { quotas.isOutdated(by: $0.layout) } ?? false
+        }
+        shard.countLeaderboards { quotas.reserve(leaderboards: $1, of: $0, in: number, limit: $2) || isOutdated() }
+        shard.tallies = { quotas.tally(of: $0, in: number, isOutdated: isOutdated) }
+        shard.budgets = { quotas.budget(of: $0) }
+        shard.setBudgets { quotas.budget(of: $0) }
+    }
+}
+
+extension Housekeeping {
+    /// Counts what projects have, and tells the shards what is left of the plans. That covers only the projects of shards
+    /// that have changed, unless the plans have changed.
+    ///
+    /// Precondition: these are all shards, in order.
+    func countUsage(of shards: [ShardActor], at stamps: [UsageStamp]) async {
+        let quotas = environment.quotas
+        guard quotas.plans != nil else { return }
+        let due = quotas.beginCount(in: environment.table.layout, at: stamps).map { shards[$0] }
+        var changed: [String: Budget] = [:]
+        for project in Set(await due.inspect { $0.countUsage() }.joined()) {
+            changed[project] = quotas.budget(of: project)
+        }
+        let isForAll = quotas.takePlanChange()
+        guard isForAll || !changed.isEmpty else { return }
+        _ = await shards.inspect { [changed] in $0.setBudgets(changed, andOthers: isForAll) }
+    }
+}
+
+/// Differs after the quota usage of a shard may have changed.
+struct UsageStamp: Equatable {
+    let memory: ObjectIdentifier
+    let record: UInt64
+    let stepCount: UInt64
+    let isLent: Bool
+    let role: ShardRole
+}
+
+extension ShardActor {
+    var usageStamp: UsageStamp {
+        UsageStamp(
+            memory: ObjectIdentifier(shard), record: tail.number, stepCount: stepCount, isLent: state.isLent, role: role
+        )
+    }
+
+    /// Returns the projects whose totals may have changed.
+    fileprivate func countUsage() -> [String] {
+        let (quotas, number) = (environment.quotas, Int(id.number))
+        if state.isLent, quotas.postponeCount(of: number) { return [] }
+        if role == .vacant { return quotas.count(quotas.received(ofShard: number), of: number, isOwned: false) }
+        let shares = state.isLent || modulus == nil ? [] : shard.holdings
+        return quotas.count(shares, of: number, isOwned: role == .owner && !state.isLent)
+    }
+
+    fileprivate func setBudgets(_ changed: [String: Budget], andOthers: Bool) {
+        if state.isLent { return environment.quotas.repeatForAll() }
+        guard andOthers else { return shard.setBudgets(of: changed) }
+        shard.setBudgets { changed[$0] ?? environment.quotas.budget(of: $0) }
+    }
+}
+
+extension Node {
+    /// Whether this node enforces quotas without having all shards in memory.
+    package func lacksHoldings() async -> Bool {
+        let roles = await environment.table.all.inspect { $0.role }
+        return roles.contains(.owner) && roles.contains(.vacant)
+    }
+
+    package func holdingsChanges(after cursor: HoldingsCursor) -> HoldingsChanges {
+        environment.quotas.changes(after: cursor)
+    }
+
+    package func apply(_ changes: HoldingsChanges) { environment.quotas.apply(changes) }
+}

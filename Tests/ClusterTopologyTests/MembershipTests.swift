@@ -108,21 +108,6 @@ struct MembershipTests {
         #expect(subject.membership.counters.refutations == 2)
     }
 
-    @Test("Nodes keep their names, even if older versions forward them without")
-    func names() {
-        var subject = Subject(name: "one")
-        let nameless = subject.membership.description.asOlderNodesSay
-        #expect(nameless != subject.membership.description)
-        subject.receive(from: 2, .alive(NodeID(1), incarnation: 1000, nameless))
-        // Otherwise it would be reported repeatedly.
-        #expect(subject.membership.incarnation == 1000)
-        subject.alive(3)
-        subject.receive(from: 3, .alive(NodeID(3), incarnation: 1, Subject.description(3, "three")))
-        #expect(subject.membership.member(NodeID(3))?.description.name == "three")
-        subject.alive(3)
-        #expect(subject.membership.member(NodeID(3))?.description.name == "three")
-    }
-
     @Test("Another node with the same name is noticed")
     func duplicate() {
         var subject = Subject()

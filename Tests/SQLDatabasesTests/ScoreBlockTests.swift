@@ -49,7 +49,6 @@ extension SQLHistory {
         for (record, size) in sizes.enumerated() {
             let place = ShardPoint(position: .start, number: UInt64(record + 1), hash: .zero, epoch: 1)
             var part = FeedPart(shard: ShardID(1), after: last, place: place)
-            part.areNodesCurrent = packs && record != 0 && record != 3
             let events = (0..<size).map { example(record, $0, seed: Int(random.next() % 1_000_000)) }
             part.reserve = events.filter { $0.type == .scoreKept && $0.id.operation % 2 == 0 }
             part.events = events.filter { $0.type != .scoreKept || $0.id.operation % 2 == 1 }
@@ -57,7 +56,9 @@ extension SQLHistory {
                 part.erased = names.prefix(2).map { ErasedUser(project: "p", name: Array($0.utf8)) }
                 part.erased[0].at = noon.advanced(by: .seconds(4))
             }
-            _ = try await take([part], upTo: nil, at: noon.advanced(by: .seconds(record < 29 ? 0 : 3 * 86_400)))
+            _ = try await take(
+                [part], upTo: nil, at: noon.advanced(by: .seconds(record < 29 ? 0 : 3 * 86_400)),
+                packs: packs && record != 0 && record != 3)
             last = place
             try await afterEach(record)
         }

@@ -148,7 +148,6 @@ extension OpenNode {
         hooks.history = history.map { HistoryHooks($0.store) { await node.feedStatus() } }
         hooks.history?.lag = { await node.historyLag() }
         hooks.history?.areScoresPaused = { [directory = control.directory] in directory.areScoresPaused(in: $0) }
-        hooks.history?.areNodesCurrent = { node.areNodesCurrent }
         hooks.webhooks = history.map {
             WebhookHooks($0.store, rules: webhookRules) { project, leaderboard in
                 try await service.seasonEnd(ofProject: project, leaderboard, at: SystemClock().now())
@@ -166,7 +165,6 @@ extension OpenNode {
                 of: project, asking: otherNodes?() ?? [], through: links)
         }
         hooks.loginRanges = context.settings.loginRanges
-        hooks.areNodesCurrent = { node.areNodesCurrent }
         hooks.filtered = { control.gatekeeper.filterCounts(of: $0) }
         hooks.use = { project in try await service.usage(of: project.text).value.metrics }
         hooks.isInShards = { [use = hooks.use] project in try await use(project).values.contains { $0 != 0 } }

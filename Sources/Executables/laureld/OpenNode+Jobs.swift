@@ -63,9 +63,7 @@ extension OpenNode {
                 })
         }
         if let stream = history.stream {
-            let publisher = EventPublisher(history.store, to: stream, logger: context.logger) { [node] in
-                node.areNodesCurrent
-            }
+            let publisher = EventPublisher(history.store, to: stream, logger: context.logger)
             jobs.append(publisher.job(wokenBy: history.store.observeChanges(), when: isResponsible))
         }
         if peers != nil {

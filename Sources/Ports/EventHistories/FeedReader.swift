@@ -57,8 +57,6 @@ package struct FeedPart: Sendable {
     package var backlogs: BacklogUpdate?
     /// Gaps in records that were read in part: the score events of single projects, and unreadable operations.
     package var scoreGaps: [FeedGap] = []
-    /// False while a cluster may have nodes of an older version.
-    package var areNodesCurrent = true
 
     package init(shard: ShardID, after: ShardPoint?, place: ShardPoint) {
         self.shard = shard

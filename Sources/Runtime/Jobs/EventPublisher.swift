@@ -11,7 +11,6 @@ package struct EventPublisher: Sendable {
 
     private let history: any History
     private let outlet: any EventOutlet
-    private let mayOvertake: @Sendable () -> Bool
     private let logger: Logger
     private let bulkhead: Bulkhead
 
@@ -20,14 +19,9 @@ package struct EventPublisher: Sendable {
     /// A project that still has more after this many pages in a row has a backlog.
     private static let backlogPageCount = 4
 
-    /// - Parameter mayOvertake: false while an older version could take over, which would publish such events again
-    package init(
-        _ history: any History, to outlet: any EventOutlet, logger: Logger,
-        mayOvertake: @escaping @Sendable () -> Bool = { true }
-    ) {
+    package init(_ history: any History, to outlet: any EventOutlet, logger: Logger) {
         self.history = history
         self.outlet = outlet
-        self.mayOvertake = mayOvertake
         self.logger = logger
         bulkhead = Bulkhead("publishing events", logger: logger)
     }
@@ -69,7 +63,7 @@ package struct EventPublisher: Sendable {
                 let pageCount = earlier[project] ?? 0
                 let outcome = await bulkhead.run(for: "project \(project)") {
                     let start = try await place(of: project, known: places[project], noted: noted)
-                    let hasBacklog = pageCount >= Self.backlogPageCount && mayOvertake()
+                    let hasBacklog = pageCount >= Self.backlogPageCount
                     return try await publish(project, after: start, limit: limit, hasBacklog: hasBacklog)
                 }
                 switch outcome {

@@ -8,7 +8,7 @@ package import ShardModel
 package struct JobShare: Equatable, Sendable {
     package typealias Source = @Sendable () async -> JobShare
 
-    /// Nil if shard 0 has all jobs: on a standalone node, and beside older nodes, which assume that.
+    /// Nil if shard 0 has all jobs, as on a standalone node.
     private let layout: ShardLayout?
     private let ownedShards: Set<Int>
 

@@ -3,7 +3,6 @@ package import Leaderboards
 import ShardEngine
 package import ShardModel
 
-// An older node doesn't know these calls, and its shards have no trash.
 extension LeaderboardService {
     /// A project's deleted leaderboards that can be brought back, the latest first.
     package func deletedLeaderboards(of project: String, after cursor: String? = nil, limit: Int = .max)
@@ -15,18 +14,13 @@ extension LeaderboardService {
         // During a division, several names lead to one shard.
         var found: Set<DeletedLeaderboard> = []
         for result in results {
-            do throws(ServiceError) { found.formUnion(try result.get()) } catch {
-                guard error == .unknownOperation else { throw error }
-            }
+            found.formUnion(try result.get())
         }
         return found.page(after: "", limit: limit)
     }
 
     package func absences(of key: LeaderboardKey) async throws(ServiceError) -> [Absence] {
-        do throws(ServiceError) { return try await answer(AbsencesQuestion(key)).value } catch {
-            guard error == .unknownOperation else { throw error }
-            return []
-        }
+        try await answer(AbsencesQuestion(key)).value
     }
 
     /// Erases a player from a project's deleted leaderboards. Idempotent.
@@ -51,10 +45,6 @@ extension LeaderboardService {
 
     private func finish(_ first: TrashErasureRequest) async throws(ServiceError) {
         var request = first
-        do throws(ServiceError) {
-            while let key = try await apply(request).value.first { request.walk.last = key.id }
-        } catch {
-            guard error == .unknownOperation else { throw error }
-        }
+        while let key = try await apply(request).value.first { request.walk.last = key.id }
     }
 }

@@ -48,7 +48,7 @@ extension LeaderboardService {
         for region in [nil] + furtherRegions(of: project).map(Optional.some) {
             var keys = LeaderboardKey.besideEach(of: shardCount, project: project, in: region)
             // No shard is divided further than the first.
-            while !keys[0].liesTogether, shardService?.routing != nil, knowsViewers(of: keys[0]),
+            while !keys[0].liesTogether, shardService?.routing != nil,
                 case let count = Int(try await answer(ModulusQuestion(keys[0])).value.number), count > keys.count
             {
                 keys = LeaderboardKey.besideEach(of: count, project: project, in: region)

@@ -34,9 +34,6 @@ package protocol LeaderboardService: Sendable {
         ofProject project: String, after id: String?, countMax: Int
     ) async throws(ServiceError) -> [LeaderboardKey]
 
-    /// Whether the node that has a leaderboard knows pages with a viewer. Older ones don't, and hide nobody.
-    func knowsViewers(of key: LeaderboardKey) -> Bool
-
     /// The configured number of shards. A cluster may have divided them since.
     var shardCount: Int { get }
 
@@ -55,7 +52,6 @@ package protocol LeaderboardService: Sendable {
 }
 
 extension LeaderboardService {
-    package func knowsViewers(of key: LeaderboardKey) -> Bool { true }
     package func furtherRegions(of project: String) -> [String] { [] }
     package func foreignHome(of key: LeaderboardKey) -> String? { nil }
     package var shardService: (any SortedSetService)? { nil }

@@ -14,13 +14,7 @@ package struct PlayerService: LeaderboardService {
     package func answer<Question: LeaderboardQuestion>(
         _ question: Question
     ) async throws(ServiceError) -> Positioned<Question.Answer> {
-        do throws(ServiceError) {
-            return try await base.answer(PlayerQuestion(question, of: player))
-        } catch {
-            // During an upgrade, an older owner answers as its version does.
-            guard error == .unknownOperation else { throw error }
-        }
-        return try await base.answer(question)
+        try await base.answer(PlayerQuestion(question, of: player))
     }
 
     package func submit(
@@ -48,7 +42,6 @@ package struct PlayerService: LeaderboardService {
         try await base.keys(ofProject: project, after: id, countMax: countMax)
     }
 
-    package func knowsViewers(of key: LeaderboardKey) -> Bool { base.knowsViewers(of: key) }
     package var shardCount: Int { base.shardCount }
     package func furtherRegions(of project: String) -> [String] { base.furtherRegions(of: project) }
     package func foreignHome(of key: LeaderboardKey) -> String? { base.foreignHome(of: key) }

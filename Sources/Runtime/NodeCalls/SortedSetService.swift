@@ -58,9 +58,6 @@ package protocol SortedSetService: Sendable {
 
     func readiness() async -> Readiness
 
-    /// Whether every node of the region reads the current `LogRevision`.
-    var areNodesCurrent: Bool { get }
-
     /// The way to the nodes that own what this one doesn't; nil if there are no others.
     var routing: (any ShardRouting)? { get }
 }
@@ -69,7 +66,6 @@ extension SortedSetService {
     package var routing: (any ShardRouting)? { nil }
     package func enqueue(_ work: any JointWork) { work.decline() }
     package var placesVersion: UInt64 { 0 }
-    package var areNodesCurrent: Bool { true }
     package var localPlaces: ShardPlaces? { nil }
     package var localShards: LocalShards? { nil }
 

@@ -49,13 +49,3 @@ package struct KeysQuestion: PeerMessage, Hashable {
         }
     }
 }
-
-/// A number of keys: a varint.
-package struct KeyCount: PeerMessage, Hashable {
-    package var count: Int
-
-    package init(_ count: Int) { self.count = count }
-
-    package func write(to writer: inout ByteWriter) { writer.writeCount(count) }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { count = try reader.readCount() }
-}

@@ -7,6 +7,6 @@ extension Node {
     package func jobShare() async -> JobShare {
         guard cluster != nil else { return .all }
         let owned = await ((try? shards()) ?? []).matching { $0.role == .owner }
-        return JobShare(owning: Set(owned.map { Int($0.id.number) }), in: areNodesCurrent ? places.layout : nil)
+        return JobShare(owning: Set(owned.map { Int($0.id.number) }), in: places.layout)
     }
 }

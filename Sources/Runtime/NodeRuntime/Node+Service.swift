@@ -4,9 +4,6 @@ package import NodeCalls
 package import ShardModel
 
 extension Node: LeaderboardService {
-    /// Whether no node of the cluster has an older version.
-    package func knowsViewers(of key: LeaderboardKey) -> Bool { environment.ownership?.forms.mayBeNew ?? true }
-
     package var shardCount: Int { configuration.shardCount }
 
     package func submit(

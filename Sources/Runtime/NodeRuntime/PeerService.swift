@@ -42,10 +42,6 @@ package struct PeerService: PeerHandler {
             return await carryOut(request) { (question: KeysQuestion) async throws(ServiceError) in
                 PeerList(await node.keys(question).map { PeerAnswer($0) })
             }
-        case .keyCount:
-            return await forEachShard(request) { shard, question throws(ServiceError) in
-                KeyCount(try await node.keyCounts(of: question.project, in: shard).byDatabase[0])
-            }
         case .keyCounts:
             return await forEachShard(request) { shard, question throws(ServiceError) in
                 try await node.keyCounts(of: question.project, in: shard)

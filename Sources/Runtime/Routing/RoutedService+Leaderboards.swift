@@ -5,8 +5,6 @@ import NodeRuntime
 package import ShardModel
 
 extension RoutedService: LeaderboardService {
-    package func knowsViewers(of key: LeaderboardKey) -> Bool { node.knowsViewers(of: key) }
-
     package func submit(
         _ batch: SubmissionBatch, project: String, upload: String?
     ) async throws(ServiceError) -> [SubmissionAnswer] {

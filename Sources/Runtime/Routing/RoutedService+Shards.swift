@@ -20,7 +20,7 @@ extension RoutedService: UsageService {
         try await accounts(of: nil)
     }
 
-    /// The usage of some projects and their keys, or of all. Older nodes always return all.
+    /// The usage of some projects and their keys, or of all.
     package func accounts(of projects: Set<String>?) async throws(ServiceError) -> Positioned<[String: ProjectUsage]> {
         if projects?.isEmpty == true { return Positioned([:], at: .start) }
         let names = projects?.joined(separator: " ") ?? ""
@@ -64,7 +64,6 @@ extension RoutedService: UsageService {
     }
 }
 
-// Nodes of an older version don't know all of these operations. What they do know gives the same answers.
 extension RoutedService {
     package func keys(of project: String) async throws(ServiceError) -> [LeaderboardKey] {
         try await gather(.keys, of: project) { (shard) async throws(ServiceError) in
@@ -112,31 +111,18 @@ extension RoutedService {
                 throw .outcomeUnknown("another node sent an unexpected answer")
             }
             return answers.elements.map(\.result)
-        } catch  where error.isUnknownOperation {
-            let all: [Result<PeerList<LeaderboardKey>, ServiceError>] = await ask(
-                owner, .keys, question.questions.map(\.shard), question.project)
-            return zip(question.questions, all).map { question, keys in
-                keys.map { PeerList(question.place.page(of: $0.elements, countMax: question.countMax)) }
-            }
         } catch {
             return question.questions.map { _ in .failure(error) }
         }
     }
 
     package func keyCounts(of project: String) async throws(ServiceError) -> KeyCounts {
-        let node = node
-        let shares = try await gatherAll(withKeysOf: project) { (shards) async in
-            await node.askEach(shards) { node, shard throws(ServiceError) in
-                try await node.keyCounts(of: project, in: shard)
-            }
-        } there: { (owner, shards) async in
-            await self.keyCounts(of: project, in: shards, at: owner)
-        }
+        let shares = try await gather(.keyCounts, of: project) { (shard) async throws(ServiceError) in
+try await self.node.keyCounts(of: project, in: shard)
+}
         return KeyCounts(summing: shares)
     }
 
-    private func keyCounts(of project: String, in shards: [Int], at owner: UInt64) async -> [Result<
-        KeyCounts, ServiceError
     >] {
         let counts: [Result<KeyCounts, ServiceError>] = await ask(owner, .keyCounts, shards, project)
         guard case .failure(let error)? = counts.first, error.isUnknownOperation else { return counts }
@@ -155,22 +141,15 @@ extension RoutedService {
     ) async throws(ServiceError) -> [Share] {
         let node = node
         // Usage stays in the shard that counted it.
-        return try await gatherAll(withKeysOf: operation == .keys ? project : nil) { (shards) async in
-            await node.askEach(shards) { _, shard throws(ServiceError) in try await here(shard) }
-        } there: { (owner, shards) async in
-            await self.ask(owner, operation, shards, project)
-        }
-    }
-
-    private func gatherAll<Share: PeerMessage>(
-        withKeysOf project: String?,
-        here: ([Int]) async -> [Result<Share, ServiceError>],
-        there: (UInt64, [Int]) async -> [Result<Share, ServiceError>]
-    ) async throws(ServiceError) -> [Share] {
-        try await repeating(while: .divided) { () async throws(ServiceError) in
-            let places = project.map(node.places.all(of:)) ?? node.places.all
-            return try await gather(places.map(\.number), here: here, there: there)
-        }
+        let isUsage = operation == .usage || operation == .usageOfAll
+return try await repeating(while: .divided) { () async throws(ServiceError) in
+let places = isUsage ? node.places.all : node.places.all(of: project)
+return try await gather(places.map(\.number)) { (shards) async in
+await node.askEach(shards) { _, shard throws(ServiceError) in try await here(shard) }
+} there: { (owner, shards) async in
+await self.ask(owner, operation, shards, project)
+}
+}
     }
 
     /// The same for some shards, in the given order.
@@ -251,9 +230,4 @@ extension RoutedService {
 
     /// Few enough for an answer of usual size.
     private static var askedAtOnce: Int { 16 }
-}
-
-extension ServiceError {
-    /// A node of an older version was asked, and has done nothing.
-    fileprivate var isUnknownOperation: Bool { self == .unknownOperation }
 }

@@ -8,7 +8,6 @@ package import ShardEngine
 extension RoutedService: ShardRouting {
     package func place(of key: LeaderboardKey) -> ShardPlace { node.place(of: key) }
     package var placesVersion: UInt64 { node.placesVersion }
-    package var areNodesCurrent: Bool { node.areNodesCurrent }
     package var localPlaces: ShardPlaces? { node.places }
 
     package func perform<Value: Sendable>(

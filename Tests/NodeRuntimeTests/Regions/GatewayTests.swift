@@ -36,7 +36,6 @@ extension OverSockets {
                 let answer = try PeerAnswer<RegionGreeting>.decode(bytes).result.get()
                 #expect(answer == RegionGreeting(region: "us", epoch: 7))
                 #expect(links.latency(to: "us") == nil && heard.withLock { $0 } == nil)
-                #expect(!links.knowsViewers(in: "us"))
                 let unknown = await problem { try await links.call("describe", [], to: "mars", within: .seconds(1)) }
                 #expect(unknown == .unavailable("there is no region mars", retryAfter: 60))
 
@@ -44,7 +43,6 @@ extension OverSockets {
                 await until { heard.withLock { $0 } != nil }
                 #expect(heard.withLock { $0 } == answer)
                 #expect(links.latency(to: "us") != nil)
-                await until { links.knowsViewers(in: "us") }
 
                 // Other gateways take their place, and there is a region more.
                 let before = links.sights()["us"]!

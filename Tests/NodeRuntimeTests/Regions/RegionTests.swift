@@ -134,7 +134,6 @@ struct RegionTests {
                     for key in [Self.euBoard, Self.usBoard] {
                         var question = PageQuestion(key, BoardSelector(), .from(offset: 0, limit: 9), ReadOptions())
                         #expect(try await service.answer(question).rows == (isHidden ? "bob 1" : "ann 1, bob 1"))
-                        #expect(service.knowsViewers(of: key))
                         question.viewer = ann
                         #expect(try await service.answer(question).rows == "ann 1, bob 1")
                     }

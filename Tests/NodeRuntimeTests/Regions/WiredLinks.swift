@@ -30,8 +30,6 @@ final class WiredLinks: RegionLinks {
     func latency(to region: String) -> Duration? { state.withLock { $0.latencies[region] } }
     func mirrors(of region: String) -> [String] { state.withLock { $0.mirrors } }
 
-    func knowsViewers(in region: String) -> Bool { state.withLock { $0.gateways[region] != nil } }
-
     func call(
         _ operation: PeerOperation, _ request: [UInt8], to region: String, within time: Duration
     ) async throws(ServiceError) -> [UInt8] {

@@ -15,14 +15,14 @@ struct EventBatch: Sendable {
     private static let columns = ["project", "number", "id", "type", "at", "leaderboard", "member", "details", "turn"]
     private static let projects = "history_projects (project, turn, number, published_turn, published_number)"
 
-    init(_ parts: [FeedPart], compresses: Bool) {
-        self.init(packs: parts.allSatisfy(\.areNodesCurrent), compresses: compresses) { add in
+    init(_ parts: [FeedPart], packs: Bool, compresses: Bool) {
+        self.init(packs: packs, compresses: compresses) { add in
             for part in parts { part.forEachStored(add) }
         }
     }
 
     /// - Parameters:
-    ///   - packs: false while older nodes, which only read rows, share the history
+    ///   - packs: false stores scores as rows too, which tests compare blocks with
     ///   - events: called twice, because the number of a project's scores decides the size of its blocks
     init(packs: Bool, compresses: Bool, events: (_ add: (FeedEvent, _ isReserve: Bool) -> Void) -> Void) {
         var (streams, number) = (Streams(), EventPlace.start.number)

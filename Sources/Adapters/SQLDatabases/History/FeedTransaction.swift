@@ -13,15 +13,18 @@ struct FeedTransaction: Sendable {
     private let clock: TurnClock
     private let whole: EventBatch
 
-    init(_ parts: [FeedPart], upTo end: LogPosition?, _ volumes: VolumeChoice, _ clock: TurnClock, compresses: Bool) {
+    init(
+        _ parts: [FeedPart], upTo end: LogPosition?, _ volumes: VolumeChoice, _ clock: TurnClock, packs: Bool,
+        compresses: Bool
+    ) {
         self.parts = parts.sorted { $0.shard < $1.shard }
         (self.end, self.volumes, self.clock) = (end, volumes, clock)
-        whole = EventBatch(self.parts, compresses: compresses)
+        whole = EventBatch(self.parts, packs: packs, compresses: compresses)
     }
 
-    /// Older nodes and the repair of gaps rely on one order for all projects.
+    /// The repair of gaps relies on one order for all projects.
     var mayBeConcurrent: Bool {
-        end == nil && !parts.isEmpty && parts.allSatisfy { $0.areNodesCurrent && $0.gap == nil }
+        end == nil && !parts.isEmpty && parts.allSatisfy { $0.gap == nil }
     }
 
     /// Returns nil, and stores nothing, if it has to change what all projects share.
@@ -65,10 +68,10 @@ struct FeedTransaction: Sendable {
         var plays = PlayTally()
         for part in moved { plays.add(part.plays) }
         try connection.count(
-            plays, at: volumes.now, keepingHoursSince: volumes.oldest, mayQueue: parts.allSatisfy(\.areNodesCurrent),
-            isExclusive: isExclusive)
+            plays, at: volumes.now, keepingHoursSince: volumes.oldest, mayQueue: true, isExclusive: isExclusive)
         try connection.erase(Set(moved.flatMap(\.erased)), in: turn, before: moved)
-        let batch = moved.count == parts.count ? whole : EventBatch(moved, compresses: !connection.isPostgres)
+        let batch =
+            moved.count == parts.count ? whole : EventBatch(moved, packs: true, compresses: !connection.isPostgres)
         return (Set(moved.map(\.shard)), try batch.insert(in: turn, volumes, connection))
     }
 }

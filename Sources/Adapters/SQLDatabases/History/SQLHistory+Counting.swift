@@ -20,7 +20,7 @@ extension MergedTable {
 extension SQLConnection {
     /// Adds plays. Precondition: the transaction has their projects' locks.
     ///
-    /// - Parameter mayQueue: false while there are older nodes, whose reports and erasures would miss queued visits
+    /// - Parameter mayQueue: false counts all visits at once
     func count(
         _ tally: PlayTally, at now: Timestamp, keepingHoursSince oldest: Timestamp, mayQueue: Bool = false,
         isExclusive: Bool = true

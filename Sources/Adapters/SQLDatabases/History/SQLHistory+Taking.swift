@@ -8,8 +8,14 @@ extension SQLHistory {
     package func take(
         _ parts: [FeedPart], upTo end: LogPosition?, at now: Timestamp
     ) async throws(FeedError) -> Set<ShardID> {
+        try await take(parts, upTo: end, at: now, packs: true)
+    }
+
+    func take(_ parts: [FeedPart], upTo end: LogPosition?, at now: Timestamp, packs: Bool) async throws(FeedError)
+        -> Set<ShardID>
+    {
         let (volumes, isSQLite) = (VolumeChoice(at: now, volumes, keepingDays: keptDays), database is SQLiteDatabase)
-        let transaction = FeedTransaction(parts, upTo: end, volumes, clock, compresses: isSQLite)
+        let transaction = FeedTransaction(parts, upTo: end, volumes, clock, packs: packs, compresses: isSQLite)
         var outcome: FeedTransaction.Outcome?
         if !isSQLite, transaction.mayBeConcurrent {
             outcome = try await write { (connection) throws(SQLError) in try transaction.runConcurrently(on: connection)
@@ -51,9 +57,7 @@ extension SQLHistory: GapFilling {
             if found.isEmpty { return false }
             try connection.count(plays, at: now, keepingHoursSince: volumes.oldest)
             try connection.erase(Set(erased), in: turn)
-            // A refill doesn't know the nodes' versions, but only current nodes write blocks.
-            let packs = try !connection.run("SELECT number FROM history_packed_volumes LIMIT 1").isEmpty
-            let batch = EventBatch(packs: packs, compresses: !connection.isPostgres) { add in
+            let batch = EventBatch(packs: true, compresses: !connection.isPostgres) { add in
                 for event in events { add(event, false) }
             }
             _ = try batch.insert(in: turn, volumes, connection)

@@ -32,15 +32,6 @@ extension Membership {
             return
         }
         let old = known[node]
-        if var old, incarnation == old.incarnation, old.description != description,
-            old.description == description.asOlderNodesSay
-        {
-            // The first sender had an older version, which drops names.
-            old.description = description
-            known[node] = old
-            effects.append(.changed(old))
-            return
-        }
         guard incarnation > old?.incarnation ?? 0 else { return }
         guard old != nil || hasRoom() else {
             counters.membersRefused += 1
@@ -70,9 +61,7 @@ extension Membership {
     private mutating func hearOfItself(
         incarnation heard: UInt64, _ description: NodeDescription, effects: inout [Effect]
     ) {
-        // Nodes of an older version drop the name. Refuting that would never end.
-        let isOwn = description == self.description || description == self.description.asOlderNodesSay
-        guard heard > incarnation || (heard == incarnation && !isOwn) else { return }
+        guard heard > incarnation || (heard == incarnation && description != self.description) else { return }
         if description.endpoint != self.description.endpoint {
             effects.append(.duplicate(of: id, at: description.endpoint))
         }

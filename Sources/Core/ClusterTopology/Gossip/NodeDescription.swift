@@ -24,9 +24,9 @@ package struct NodeDescription: Hashable, Sendable {
         /// Not a service: present, with an empty address, while the node can't reach the log. Others then take over its
         /// shards.
         case cutOff = 5
-        /// Not a service: the node's name for people. Older versions ignore it and pass the description on without it.
+        /// Not a service: the node's name for people.
         case name = 6
-        /// Not a service: the lease of this process, as `incarnation:milliseconds`. Older versions drop it, too.
+        /// Not a service: the lease of this process, as `incarnation:milliseconds`.
         case lease = 7
 
         package static func < (left: Service, right: Service) -> Bool { left.rawValue < right.rawValue }
@@ -94,14 +94,6 @@ package struct NodeDescription: Hashable, Sendable {
 
     /// How long the node trusts its leases. Nil if it doesn't say.
     package var lease: DeclaredLease? { services[.lease].flatMap(DeclaredLease.init) }
-
-    /// As nodes of older versions pass it on.
-    var asOlderNodesSay: NodeDescription {
-        var changed = self
-        changed.services[.name] = nil
-        changed.services[.lease] = nil
-        return changed
-    }
 
     /// For placement.
     package func profile(of id: NodeID) -> NodeProfile { NodeProfile(id: id, weight: weight, zone: zone, pools: pools) }

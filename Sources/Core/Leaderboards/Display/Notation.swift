@@ -47,12 +47,6 @@ extension LeaderboardDefinition {
     /// An entry's `display`. Nil unless a column has a format or a unit.
     package func display(of score: Score) -> String? { notations.isEmpty ? nil : text(of: score) }
 
-    /// The first of the fields `title`, `format` and `unit` that is in use.
-    package var firstDisplayField: String? {
-        if title != nil { return "title" }
-        return notations.keys.min().map { "columns[\($0)]." + (notations[$0]?.format == nil ? "unit" : "format") }
-    }
-
     func displayProblems() -> [DefinitionProblem] {
         var problems: [DefinitionProblem] = []
         func check(_ text: String?, _ name: String, at field: String, lengthMax: Int) {

@@ -23,7 +23,7 @@ extension LeaderboardDefinition {
     private static let layoutVersion: UInt8 = 4
 
     package func write(to writer: inout ByteWriter) {
-        let hasDisplay = firstDisplayField != nil
+        let hasDisplay = title != nil || !notations.isEmpty
         let hasContest = hasDisplay || !contest.isEmpty || clockOffsetMilliseconds != 0
         let layout: UInt8 = hasDisplay ? Self.layoutVersion : hasContest ? 3 : expiry.isEmpty ? Self.plainVersion : 2
         writer.write(layout)

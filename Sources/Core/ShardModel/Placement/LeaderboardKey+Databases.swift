@@ -49,8 +49,6 @@ package struct KeyCounts: ByteCoded, Hashable {
         for key in keys { byDatabase[key.database] += 1 }
     }
 
-    package init(inFirst count: Int) { byDatabase[0] = count }
-
     package init(summing shares: [KeyCounts]) {
         for share in shares {
             for database in byDatabase.indices { byDatabase[database] += share.byDatabase[database] }

@@ -78,7 +78,6 @@ extension Administration {
         let hooks = try webhooks()
         if let problem = hooks.rules.problem(withURL: new.url ?? "") { throw AdminProblem(url: problem) }
         let secret = WebhookSecret(random: random(WebhookSecret.byteCount))
-        try checkFormat(of: new)
         let endpoint = try new.applied(
             to: WebhookEndpoint(id: newID(), url: "", secret: secret.text, createdAt: clock()))
         _ = try await changeProject(id, .configure, call) { try $0.adding(endpoint) }
@@ -92,15 +91,8 @@ extension Administration {
         if let url = edit.url, let problem = try webhooks().rules.problem(withURL: url) {
             throw AdminProblem(url: problem)
         }
-        try checkFormat(of: edit)
         _ = try await changeProject(project, .configure, call) { try $0.changing(id, by: edit) }
         return try await endpoint(id, of: project, call)
-    }
-
-    /// An older node would send the standard body, and drop the format when it next saves the project.
-    private func checkFormat(of edit: EndpointEdit) throws(AdminProblem) {
-        guard let format = edit.format, format != .standard, hooks.history?.areNodesCurrent() == false else { return }
-        throw AdminProblem(.notPossible, "Discord and Slack are available after all nodes have been upgraded.")
     }
 
     package func rotateEndpoint(

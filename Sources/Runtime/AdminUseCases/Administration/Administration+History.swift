@@ -10,7 +10,6 @@ package struct HistoryHooks: Sendable {
     var status: @Sendable () async -> FeedStatus?
     package var lag: @Sendable () async -> HistoryLag? = { nil }
     package var areScoresPaused: @Sendable (_ project: String) -> Bool = { _ in false }
-    package var areNodesCurrent: @Sendable () -> Bool = { true }
 
     package init(_ history: any EventHistory, status: @escaping @Sendable () async -> FeedStatus?) {
         self.history = history

@@ -22,7 +22,7 @@ extension Administration {
         -> AdminPage<JobAssignment>
     {
         let state = try await visibleState(call)
-        let layout = try hooks.areNodesCurrent() ? inspection(call).layout : nil
+        let layout = try inspection(call).layout
         let page = try await projects(of: tenant, after: id, limit: limit, call)
         let first: [Project?] = id == nil ? [nil] : []
         let items = (first + page.items.map(Optional.some)).map { project in

@@ -30,26 +30,4 @@ extension Administration {
             call.administrator == .operator ? AccessRefusal.merge(report.unattributed.filter(isOpen)) : []
         return report
     }
-
-    func checkLogins(from old: ProjectSettings, to new: ProjectSettings) throws {
-        if !hooks.areNodesCurrent(), let feature = new.newerFeatures.subtracting(old.newerFeatures).min() {
-            throw AdminProblem(.notPossible, "You can use \(feature) once all nodes have been upgraded.")
-        }
-    }
-}
-
-extension ProjectSettings {
-    /// What older nodes would ignore, and drop when they change the project.
-    fileprivate var newerFeatures: Set<String> {
-        var features: Set<String> = []
-        if issuers != nil { features.insert("issuers") }
-        if steam != nil { features.insert("steam") }
-        if sessions != nil { features.insert("sessions") }
-        if names != nil { features.insert("names") }
-        if playerTokens?.keys.contains(where: { $0.algorithm == .rs256 }) == true { features.insert("RS256") }
-        for origin in corsOrigins where origin != "*" && WebAddress(origin) == nil {
-            features.insert("the origin \(origin)")
-        }
-        return features
-    }
 }

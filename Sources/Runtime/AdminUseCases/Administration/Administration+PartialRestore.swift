@@ -124,8 +124,6 @@ extension Administration {
 extension AdminProblem {
     fileprivate init(restoring error: ServiceError) {
         switch error {
-        case .refused(.objection(.olderNodes)), ServiceError.unknownOperation:
-            self.init(.notPossible, "A partial restore is possible after all nodes have been upgraded.")
         case .refused(.objection(.busy)):
             self.init(.unavailable, "Another restore, a move or a transaction is in the way.", retryAfter: 1)
         case .refused(.invalidDefinition(let problems)): self.init(fields: problems)

@@ -135,12 +135,6 @@ extension Dedications {
 
 extension ClusterState {
     fileprivate func checkReady(forMoveTo pool: String) throws(AdminProblem) {
-        let present = nodes.filter { $0.member.isPresent }
-        if let old = present.first(where: { LogRevision.of($0.member.version) < LogRevision.current })?.member {
-            throw AdminProblem(
-                .notPossible,
-                "Node \(old.title) runs version \(old.version). Upgrade all nodes before you move a tenant.")
-        }
         guard takesShards(pool) else {
             throw AdminProblem(
                 .notPossible,

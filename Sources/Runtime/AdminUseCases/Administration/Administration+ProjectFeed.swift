@@ -40,12 +40,4 @@ extension Administration {
         }
         return feed
     }
-
-    /// Older nodes would ignore the setting, and drop it when they change the project.
-    func checkBackpressure(from old: ProjectSettings, to new: ProjectSettings) throws {
-        guard new.hasHistoryBackpressure == true, old.hasHistoryBackpressure != true,
-            hooks.history?.areNodesCurrent() == false
-        else { return }
-        throw AdminProblem(.notPossible, "history_backpressure is available once all nodes have been upgraded.")
-    }
 }

@@ -11,11 +11,6 @@ extension Administration {
     ) async throws -> Project {
         try call.administrator.check(.manage, in: tenant)
         let id = new.id ?? newID()
-        // An older node would look for its keys in other shards.
-        if id.text.hasSuffix(ProjectID.ending), hooks.cluster?.hasOlderNodes == true {
-            throw AdminProblem(
-                .notPossible, "An id can end with \(ProjectID.ending) after all nodes have been upgraded.")
-        }
         return try await carryOut(call) { now in
             let owner = try await existingTenant(tenant, call)
             let quota = try await existingPlan(owner.plan).quota
@@ -73,8 +68,6 @@ extension Administration {
             let tenant = try await existingTenant(project.tenant, call)
             let quota = try await existingPlan(tenant.plan).quota
             let change = try project.configured(by: patch, quota: quota, loginRanges: hooks.loginRanges, at: clock())
-            try checkLogins(from: project.settings, to: change.record.settings)
-            try checkBackpressure(from: project.settings, to: change.record.settings)
             if patch["public_boards"] != nil { try await checkSlugs(of: change.record) }
             return change
         }

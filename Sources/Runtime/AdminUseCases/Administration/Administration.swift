@@ -41,8 +41,6 @@ package struct Administration: Sendable {
         package var refusals: @Sendable (ProjectID) async -> RefusalReport = { _ in RefusalReport() }
         /// The private addresses at which identity providers may be.
         package var loginRanges: [AddressRange] = []
-        /// False while a node of an earlier release is in the cluster.
-        package var areNodesCurrent: @Sendable () -> Bool = { true }
 
         /// The events of all projects, and how far they are; nil if none are kept.
         package var history: HistoryHooks?

@@ -46,7 +46,6 @@ struct ReplayRun {
             try await save()
             return hasMore
         } catch is Overtaken {
-        } catch ServiceError.refused(.objection(.olderNodes)) {
         } catch let failure as Failure {
             try await fail(failure.problem)
         } catch ServiceError.refused(let refusal) where refusal != .objection(.busy) {

@@ -63,10 +63,7 @@ extension LeaderboardService {
     }
 
     func adoptions(beside key: LeaderboardKey) async throws(ServiceError) -> [SetAdoption] {
-        do throws(ServiceError) { return try await answer(AdoptionsQuestion(key: key)).value } catch {
-            guard error == .unknownOperation else { throw error }
-            return []
-        }
+        try await answer(AdoptionsQuestion(key: key)).value
     }
 
     /// Tells every shard, and returns whether any has changed. It can be repeated after an error.

@@ -34,16 +34,9 @@ extension HiddenAmongQuestion {
 }
 
 extension LeaderboardService {
-    /// Empty while an older node owns the leaderboard, so that reads work as in its version.
     package func hidden(
         among users: [[UInt8]], in key: LeaderboardKey, _ options: ReadOptions = ReadOptions()
     ) async throws(ServiceError) -> [[UInt8]] {
-        do throws(ServiceError) {
-            return try await answer(HiddenAmongQuestion(key: key, options: options, users: UserNames(users))).value
-                .names
-        } catch {
-            guard error == .unknownOperation else { throw error }
-            return []
-        }
+        try await answer(HiddenAmongQuestion(key: key, options: options, users: UserNames(users))).value.names
     }
 }

@@ -60,13 +60,9 @@ package struct ReportedHidingRequest: LeaderboardChange {
 }
 
 extension LeaderboardService {
-    /// Returns whether anything changed. Always true while an older node, which doesn't report it, owns the shard.
+    /// Returns whether anything changed.
     package func applyReportingChange(_ request: HidingRequest) async throws(ServiceError) -> Bool {
-        do throws(ServiceError) { return try await apply(ReportedHidingRequest(request)).value.value } catch {
-            guard error == .unknownOperation else { throw error }
-            _ = try await apply(request)
-            return true
-        }
+        try await apply(ReportedHidingRequest(request)).value.value
     }
 
     package func setHidden(

@@ -42,8 +42,8 @@ extension LeaderboardService {
             do throws(ServiceError) {
                 recounted[index].entryCount = try answer.get()
             } catch {
-                // Its owner is an older node, or it was deleted in the meantime.
-                guard error == .unknownOperation || error == .refused(.unknownLeaderboard) else { throw error }
+                // It was deleted in the meantime.
+                guard error == .refused(.unknownLeaderboard) else { throw error }
             }
         }
         return recounted

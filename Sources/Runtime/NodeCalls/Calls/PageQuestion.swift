@@ -17,7 +17,7 @@ package struct PageQuestion: LeaderboardQuestion, Hashable {
     package var board: BoardSelector
     package var request: PageRequest
     package var options: ReadOptions
-    /// A user who sees their own entry on a page, even if it is hidden. Only where `knowsViewers` says so.
+    /// A user who sees their own entry on a page, even if it is hidden.
     package var viewer: [UInt8]?
 
     package init(_ key: LeaderboardKey, _ board: BoardSelector, _ request: PageRequest, _ options: ReadOptions) {

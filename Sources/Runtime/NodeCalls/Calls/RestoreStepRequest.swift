@@ -75,8 +75,6 @@ extension LeaderboardService {
                 _ = try await apply(RestoreStepRequest(ErasureList.key(of: project), .listErasure(user: user)))
                 return
             } catch {
-                // During an upgrade there are no partial restores. Later ones find the erasure in the history.
-                if error == .unknownOperation || error == .refused(.objection(.olderNodes)) { return }
                 guard error == .refused(.objection(.busy)) else { throw error }
             }
             do { try await Task.sleep(for: .milliseconds(20)) } catch { throw .stopping }

@@ -58,13 +58,8 @@ extension LeaderboardService {
     /// The key that signs a project's device secrets. The first proposal is kept for ever.
     package func signingKey(of project: String, proposing proposal: [UInt8]) async throws(ServiceError) -> [UInt8] {
         let roster = LeaderboardKey(rosterOf: project)
-        do throws(ServiceError) {
-            let stored = try await answer(SigningKeyQuestion(roster)).value.bytes
-            if !stored.isEmpty { return stored }
-            return try await apply(SigningKeyRequest(roster, proposal: proposal)).value.bytes
-        } catch {
-            guard error == .refused(.objection(.olderNodes)) else { throw error }
-            throw .unavailable("players can sign in after all nodes have been upgraded", retryAfter: 5)
-        }
+        let stored = try await answer(SigningKeyQuestion(roster)).value.bytes
+        if !stored.isEmpty { return stored }
+        return try await apply(SigningKeyRequest(roster, proposal: proposal)).value.bytes
     }
 }

@@ -108,11 +108,7 @@ package struct StrikeRequest: LeaderboardChange, Hashable {
 }
 
 extension LeaderboardService {
-    /// There are none while an older node, which doesn't know the question, owns the shard.
     package func strikes(_ question: StrikesQuestion) async throws(ServiceError) -> [PlayerScore] {
-        do throws(ServiceError) { return try await answer(question).value } catch {
-            guard error == .unknownOperation else { throw error }
-            return []
-        }
+        try await answer(question).value
     }
 }

@@ -10,8 +10,6 @@ package protocol ClusterInspection: Sendable {
     var layout: ShardLayout { get }
     /// Asks other nodes first, because one that has just started may be behind.
     func newestLayout() async -> ShardLayout
-    /// Whether the cluster has nodes of version 0.1.
-    var hasOlderNodes: Bool { get }
     /// All nodes, and what each says of itself and of certain shards; no numbers mean all shards.
     func nodes(shards: [Int]) async -> [NodeSight]
     /// The moves that would follow from these orders.

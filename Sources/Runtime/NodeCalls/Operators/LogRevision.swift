@@ -4,11 +4,20 @@
 /// Revision 1 reads operations 35 to 38, and revision 2 the later ones.
 package enum LogRevision {
     package static let current = 2
+    /// The last release's. This build always writes what that revision introduced, so earlier nodes can't run beside it.
+    package static let oldestSupported = 2
 
     package static func version(ofRelease release: String) -> String { "\(release)+\(current)" }
 
     /// A node without a version runs in this process.
-    package static func of(_ version: String) -> Int {
+    static func of(_ version: String) -> Int {
         version.isEmpty ? current : version.split(separator: "+").dropFirst().first.flatMap { Int($0) } ?? 0
+    }
+}
+
+extension [ClusterMember] {
+    /// A running node that can't read what a `LogRevision` introduced.
+    package func first(olderThan revision: Int) -> ClusterMember? {
+        first { $0.isPresent && LogRevision.of($0.version) < revision }
     }
 }

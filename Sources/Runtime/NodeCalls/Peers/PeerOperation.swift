@@ -13,7 +13,6 @@ package struct PeerOperation: RawRepresentable, ExpressibleByStringLiteral, Hash
     // About whole shards: an answer for each one asked about.
     package static let keys: PeerOperation = "keys"
     package static let keysFrom: PeerOperation = "keys-from"
-    package static let keyCount: PeerOperation = "key-count"
     package static let keyCounts: PeerOperation = "key-counts"
     package static let usage: PeerOperation = "usage"
     package static let usageOfAll: PeerOperation = "usage-of-all"

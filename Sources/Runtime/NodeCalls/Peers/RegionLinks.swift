@@ -7,9 +7,6 @@ package protocol RegionLinks: Sendable {
         _ operation: PeerOperation, _ request: [UInt8], to region: String, within time: Duration
     ) async throws(ServiceError) -> [UInt8]
 
-    /// Whether a region has said that its nodes know pages with a viewer. Older ones don't.
-    func knowsViewers(in region: String) -> Bool
-
     /// The latency to a region; nil if none of its gateways has answered lately.
     func latency(to region: String) -> Duration?
 

@@ -180,13 +180,9 @@ extension NamesQuestion {
     }
 }
 
-// A node that doesn't know these calls yet has no profiles.
 extension LeaderboardService {
     package func profile(of user: [UInt8], in project: String) async throws(ServiceError) -> ProfileData {
-        do throws(ServiceError) { return try await answer(ProfileQuestion(project: project, user: user)).value } catch {
-            guard error == .unknownOperation else { throw error }
-            return ProfileData()
-        }
+        try await answer(ProfileQuestion(project: project, user: user)).value
     }
 
     /// The profiles whose names begin with `prefix`, exact matches first, then those whose ids do.
@@ -197,10 +193,7 @@ extension LeaderboardService {
     ) async throws(ServiceError) -> [Profile] {
         let question = ProfileSearchQuestion(
             project: project, prefix: prefix, limit: limit, viewer: includesBanned ? nil : viewer)
-        do throws(ServiceError) { return try await answer(question).value } catch {
-            guard error == .unknownOperation else { throw error }
-            return []
-        }
+        return try await answer(question).value
     }
 
     /// Whether any player of the project has a name.
@@ -214,12 +207,8 @@ extension LeaderboardService {
         var names = NameDirectory.Names()
         for start in stride(from: 0, to: users.count, by: NamesQuestion.userCountMax) {
             let batch = Array(users[start...].prefix(NamesQuestion.userCountMax))
-            do throws(ServiceError) {
-                let lookup = try await answer(NamesQuestion(project: project, users: batch, revision: .zero)).value
-                for profile in lookup.profiles { names[profile.user] = profile.name }
-            } catch {
-                guard error == .unknownOperation else { throw error }
-            }
+            let lookup = try await answer(NamesQuestion(project: project, users: batch, revision: .zero)).value
+            for profile in lookup.profiles { names[profile.user] = profile.name }
         }
         return names
     }
@@ -227,8 +216,6 @@ extension LeaderboardService {
     package func eraseProfile(of user: [UInt8], in project: String, isByPlayer: Bool = false) async throws(ServiceError)
     {
         let request = NameRemovalRequest(isByPlayer ? .selfErasure : .erasure, of: user, in: project)
-        do throws(ServiceError) { _ = try await apply(request) } catch {
-            guard error == .unknownOperation else { throw error }
-        }
+        _ = try await apply(request)
     }
 }

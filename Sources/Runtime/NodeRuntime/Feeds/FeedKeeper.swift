@@ -101,8 +101,6 @@ final class FeedKeeper: Sendable {
 
     // MARK: For readings
 
-    var areNodesCurrent: Bool { environment.ownership?.forms.areNodesCurrent ?? true }
-
     func makeLoad() -> FeedLoad { FeedLoad(scoreCountMax: feed.roundScoreCountMax, at: environment.clock.uptime()) }
 
     /// Continues shards at their stored places, with their backlogs.
@@ -161,8 +159,6 @@ final class FeedKeeper: Sendable {
     @discardableResult
     private func store(_ parts: [FeedPart], upTo end: LogPosition?) async throws(FeedError) -> Set<ShardID> {
         if feed.mustNotWrite() { throw .unavailable("its disk is nearly full, and scores need the rest") }
-        var parts = parts
-        for index in parts.indices { parts[index].areNodesCurrent = areNodesCurrent }
         let taken = try await feed.reader.take(parts, upTo: end, at: environment.clock.now())
         if environment.ownership == nil, taken.count != parts.count {
             throw .failed("another process has stored events of this node")

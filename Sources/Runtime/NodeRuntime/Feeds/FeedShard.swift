@@ -94,8 +94,7 @@ struct FeedShard {
         -> Int
     {
         let number = entry.record.number
-        // An older node that took the shard over would ignore its backlogs.
-        let deferred = keeper.areNodesCurrent && number > toldThrough ? load.deferred : []
+        let deferred = number > toldThrough ? load.deferred : []
         let decoder = try await decode(entry, skipping: deferred, keeper)
         for (project, count, isInScope) in decoder.scoreCounts {
             if isInScope {

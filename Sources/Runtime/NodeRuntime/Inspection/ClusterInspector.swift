@@ -21,7 +21,6 @@ package struct ClusterInspector: ClusterInspection {
     }
 
     package var layout: ShardLayout { node.places.layout }
-    package var hasOlderNodes: Bool { node.cluster != nil && !node.mayMove }
     private var me: UInt64 { node.configuration.node }
     private var membership: (any ClusterMembership)? { node.cluster?.membership }
 

@@ -8,19 +8,15 @@ extension Node {
     package var places: ShardPlaces { environment.table.places }
     package var localPlaces: ShardPlaces? { places }
     package var homes: MovedHomes { environment.homes }
-    /// Whether all nodes of the cluster can read the records of a move.
-    package var mayMove: Bool { environment.ownership?.forms.mayBeNew ?? false }
-    /// Whether they can also read parcels of request keys.
-    package var takesArrivals: Bool { environment.ownership?.forms.areNodesCurrent ?? false }
+    /// False for a standalone node.
+    package var mayMove: Bool { cluster != nil }
 
     /// Gives the order to divide. The owners of the shards carry it out, whatever becomes of this node.
     ///
     /// A layout at rest only revises the dedications. On return, no shared shard takes keys of their projects.
     package func divide(_ layout: ShardLayout) async throws(ServiceError) {
         _ = try shards()
-        guard mayMove, takesArrivals || layout.dedications.all.isEmpty else {
-            throw .unavailable("Shards can be divided after all nodes have been upgraded", retryAfter: 60)
-        }
+        guard mayMove else { throw .unavailable("only a cluster can divide its shards", retryAfter: 60) }
         let post = DivisionPost(environment: environment, patience: .seconds(5))
         let order = MoveOperation.divide(Division(layout, layout.isDividing ? .planned : .revised))
         try await post.send(order, to: 0)

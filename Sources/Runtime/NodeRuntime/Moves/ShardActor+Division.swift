@@ -42,7 +42,7 @@ extension ShardActor {
     private func handOut(to children: [Int], _ layout: ShardLayout, _ post: DivisionPost) async throws(ServiceError) {
         divisionAttempts += 1
         let (attempt, epoch, memory) = (tail.epoch << 32 | divisionAttempts, tail.epoch, shard)
-        let isRelayed = environment.ownership?.forms.areNodesCurrent == true && relayFailures < Self.relayFailuresMax
+        let isRelayed = relayFailures < Self.relayFailuresMax
         try await post.send(.divide(Division(layout, .filling, mark: attempt, isRelayed: isRelayed)), toAll: children)
         try expectOwnership(of: memory)
         if isRelayed { beginJournal() }

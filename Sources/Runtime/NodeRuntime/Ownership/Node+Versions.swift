@@ -1,4 +1,8 @@
+internal import NodeCalls
+
 extension Node {
-    /// Whether no node of an older release is in the cluster.
-    package var areNodesCurrent: Bool { environment.ownership?.forms.areNodesCurrent ?? true }
+    /// Whether all running nodes of the cluster read a `LogRevision`. Ask before writing what it introduced.
+    package func clusterSupports(revision: Int) -> Bool {
+        cluster?.membership.members().first(olderThan: revision) == nil
+    }
 }

@@ -1,10 +1,32 @@
 internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
+internal import NodeCalls
 
 // During an upgrade node by node, a log may have records that only newer nodes can read.
 extension ShardKeeper {
     func shard(_ id: ShardID) -> ShardActor? { Int(id.number) < shards.count ? shards[Int(id.number)] : nil }
+
+    /// How long after its start a node counts as the newcomer.
+    private static var joiningTime: Duration { .seconds(60) }
+
+    /// Stops this node, and returns false, if it has joined a node that couldn't read its records.
+    ///
+    /// If the outdated node is the newcomer, it is only reported: one forgotten machine must not stop a cluster.
+    func checkVersions(since start: Duration, reported: inout NodeID?) -> Bool {
+        let outdated = cluster.membership.members().first(olderThan: LogRevision.oldestSupported)
+        defer { reported = outdated?.id }
+        guard let outdated, outdated.id != reported else { return true }
+        let problem =
+            "node \(outdated.title) runs version \(outdated.version), which is too old to share a cluster with this one:"
+            + " stop that node, or upgrade one release at a time"
+        guard now - start > Self.joiningTime else {
+            environment.fail(problem)
+            return false
+        }
+        environment.logger.error("\(problem)")
+        return true
+    }
 
     /// Leaves a shard to the nodes that can read its log, until this one has been upgraded.
     ///

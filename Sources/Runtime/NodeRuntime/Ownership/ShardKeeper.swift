@@ -120,9 +120,11 @@ actor ShardKeeper {
 
     private func takeSteps() async {
         await withDiscardingTaskGroup { group in
+            let start = now
+            var outdated: NodeID?
             while !Task.isCancelled {
                 let view = currentView()
-                environment.ownership?.forms.update(cluster.membership.members())
+                guard checkVersions(since: start, reported: &outdated) else { return }
                 let orders = cluster.orders?.current() ?? ShardOrders()
                 grow(view, orders)
                 updateTable(view, orders.placement)

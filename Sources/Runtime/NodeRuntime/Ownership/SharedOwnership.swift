@@ -13,7 +13,6 @@ struct SharedOwnership: Sendable {
     /// One for each log.
     let paces: [AppendPace]
     let bulkLoads = BulkLoads()
-    let forms = RecordForms()
 
     init(
         logs: [any SharedLog], terms: LeaseTerms, exchange: CheckpointExchange, orders: (any ClusterOrders)? = nil

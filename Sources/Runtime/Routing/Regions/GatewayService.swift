@@ -27,10 +27,8 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
                 regions.note(epoch: greeting.epoch, of: greeting.region)
                 return RegionGreeting(region: regions.me, epoch: regions.map.epoch)
             }
-        case .regionViewers:
-            return await carryOut(request) { (key: LeaderboardKey) async throws(ServiceError) in
-                PeerFlag(routed.knowsViewers(of: key))
-            }
+        // Regions on 0.2.0+2 send no viewers and move no leaderboards until they hear this.
+        case .regionViewers: return PeerAnswer(.success(PeerFlag(true))).encoded
         case .submit:
             return await carryOut(request) { (request: SubmissionRequest) async throws(ServiceError) in
                 for submission in request.batch.submissions {
@@ -46,7 +44,7 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
             }
         case .arrivalCheck:
             return await carryOut(request) { (nothing: PeerNothing) async throws(ServiceError) in
-                guard routed.node.takesArrivals else { throw .unknownOperation }
+                guard routed.node.mayMove, routed.node.clusterSupports(revision: 2) else { throw .unknownOperation }
                 return nothing
             }
         case .movedHomes: return await PeerService(routed.node).answer(operation, request)

@@ -27,16 +27,14 @@ package struct HomeMover: Service {
     /// Begins a move. Nil if the leaderboard is at home there already, and was never anywhere else.
     package func move(_ key: LeaderboardKey, to region: String) async throws(ServiceError) -> HomeMove? {
         // A region that doesn't hear of the move wouldn't find the leaderboard, and one that is down couldn't take it.
-        for other in others {
-            try await hear(from: other)
-            guard regions.links.knowsViewers(in: other), node.mayMove else { throw .unknownOperation }
-        }
+        for other in others { try await hear(from: other) }
+        guard node.mayMove else { throw .unknownOperation }
         let (known, home) = (regions.moved[key], regions.home(of: key))
         if known?.to ?? home == region { return known }
         guard known != nil || regions.moved.all.count < HomeMove.countMax else {
             throw .refused(.limitReached(what: "moved leaderboards", limit: HomeMove.countMax))
         }
-        try await requireUpgrade(of: region)
+        if region != regions.me { try await requireUpgrade(of: region) }
         let request = DepartureRequest(key, from: home, to: region)
         let begun: Positioned<HomeMove> =
             home == regions.me
@@ -59,10 +57,6 @@ package struct HomeMover: Service {
 
     /// An older region would reject the leaderboard's request keys, and leave it unserved.
     private func requireUpgrade(of region: String) async throws(ServiceError) {
-        if region == regions.me {
-            guard node.takesArrivals else { throw .unknownOperation }
-            return
-        }
         let _: PeerNothing = try decodeAnswer(
             try await regions.links.call(.arrivalCheck, PeerNothing().encoded, to: region, within: Self.answerTime))
     }

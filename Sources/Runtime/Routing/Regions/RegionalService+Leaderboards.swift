@@ -6,11 +6,6 @@ import NodeRuntime
 package import ShardModel
 
 extension RegionalService: LeaderboardService {
-    package func knowsViewers(of key: LeaderboardKey) -> Bool {
-        let home = regions.home(of: key)
-        return home == regions.me ? routed.knowsViewers(of: key) : regions.links.knowsViewers(in: home)
-    }
-
     package func furtherRegions(of project: String) -> [String] {
         let first = regions.home(of: LeaderboardKey(besideLeaderboardsOf: project, number: 0))
         return regions.homes(ofProject: project).filter { $0 != first }

@@ -68,7 +68,6 @@ extension RegionalService: ShardRouting {
     // MARK: Routing
 
     package var routing: (any ShardRouting)? { self }
-    package var areNodesCurrent: Bool { routed.areNodesCurrent }
     package var me: UInt64 { routed.me }
     package var redisEndpoints: [(node: UInt64, endpoint: PeerAddress.Endpoint, pool: String)] { routed.redisEndpoints }
     package func pool(of project: String) -> String { routed.pool(of: project) }

@@ -21,7 +21,7 @@ extension LeaderboardActions {
         if service.foreignHome(of: key) != nil { return false }
         let mark: LogMark
         do throws(ServiceError) { mark = try await watch([], on: key) } catch {
-            guard error == .refused(.objection(.olderNodes)) || error == .noSpace else { throw error }
+            guard error == .noSpace else { throw error }
             return false
         }
         for _ in 0..<200 {

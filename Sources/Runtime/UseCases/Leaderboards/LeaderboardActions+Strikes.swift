@@ -100,12 +100,8 @@ extension LeaderboardActions {
 
     func watch(_ user: [UInt8], on key: LeaderboardKey) async throws(ServiceError) -> LogMark {
         let request = ScoreWatchRequest(key, user: user, token: clock.randomNumber())
-        do throws(ServiceError) {
-            for _ in 0...Self.attemptCountMax {
-                if let mark = try await service.apply(request).value.first { return mark }
-            }
-        } catch {
-            throw error == .unknownOperation ? .refused(.objection(.olderNodes)) : error
+        for _ in 0...Self.attemptCountMax {
+            if let mark = try await service.apply(request).value.first { return mark }
         }
         throw .overloaded(retryAfter: 1)
     }

@@ -12,12 +12,7 @@ struct AccountRoster: Sendable {
     func state(of id: String) async throws(ServiceError) -> AccountState {
         var state = AccountState(user: Array(id.utf8))
         guard Self.mayBeKnown(id) else { return state }
-        do throws(ServiceError) {
-            state = try await service.answer(AccountQuestion(state.user, in: project.text)).value
-        } catch {
-            // There is no roster as long as an older node can own its shard.
-            guard error == .unknownOperation else { throw error }
-        }
+        state = try await service.answer(AccountQuestion(state.user, in: project.text)).value
         remember(state, for: id)
         return state
     }
@@ -64,14 +59,8 @@ struct AccountRoster: Sendable {
     }
 
     private func change(_ action: AccountRequest.Action, _ id: String) async throws(ServiceError) -> AccountState {
-        do throws(ServiceError) {
-            let state = try await service.apply(AccountRequest(action, Array(id.utf8), in: project.text)).value
-            remember(state, for: id)
-            return state
-        } catch {
-            // Clients must retry, and not drop their scores.
-            guard error == .refused(.objection(.olderNodes)) else { throw error }
-            throw .unavailable("accounts can change after all nodes have been upgraded", retryAfter: 5)
-        }
+        let state = try await service.apply(AccountRequest(action, Array(id.utf8), in: project.text)).value
+        remember(state, for: id)
+        return state
     }
 }

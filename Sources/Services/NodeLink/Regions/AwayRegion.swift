@@ -12,7 +12,6 @@ final class AwayRegion: Sendable {
         var choice: GatewayChoice
         /// What each gateway has said of itself.
         var epochs: [UInt64?]
-        var knowsViewers = false
         var mirrored: [String] = []
         var isReplaced = false
     }
@@ -32,12 +31,6 @@ final class AwayRegion: Sendable {
             $0.choice.measured(time, of: gateway)
             $0.epochs[gateway] = epoch
         }
-    }
-
-    /// Whether all nodes there know pages with a viewer.
-    var knowsViewers: Bool {
-        get { state.withLock { $0.knowsViewers } }
-        set { state.withLock { $0.knowsViewers = newValue } }
     }
 
     /// The regions that the chosen gateway mirrors.

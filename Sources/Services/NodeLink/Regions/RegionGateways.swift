@@ -109,8 +109,6 @@ package final class RegionGateways: RegionLinks, Service {
 
     package func latency(to region: String) -> Duration? { away(region)?.choice.latency }
 
-    package func knowsViewers(in region: String) -> Bool { away(region)?.knowsViewers ?? false }
-
     /// What is known of the gateways of each other region.
     package func sights() -> [String: [GatewaySight]] { regions.withLock { $0 }.mapValues(\.sights) }
 
@@ -160,7 +158,6 @@ package final class RegionGateways: RegionLinks, Service {
         } catch {
             return away.failed(gateway)
         }
-        await askForViewers(gateway, of: away)
         if away.choice.chosen == gateway { await askForMirrors(gateway, of: away) }
     }
 
@@ -169,17 +166,5 @@ package final class RegionGateways: RegionLinks, Service {
         let names: PeerList<RegionName>? = try? decodeAnswer(
             await away.links.call(.regionMirrors, [], to: UInt64(gateway + 1), within: .seconds(2)))
         away.mirrored = names?.elements.map(\.name) ?? []
-    }
-
-    /// Asks until the answer is yes. Nodes that don't know the question don't know viewers either.
-    private func askForViewers(_ gateway: Int, of away: AwayRegion) async {
-        if away.knowsViewers { return }
-        let question = LeaderboardKey(besideLeaderboardsOf: "", number: 0).encoded
-        guard
-            let bytes = try? await away.links.call(
-                .regionViewers, question, to: UInt64(gateway + 1), within: .seconds(2)),
-            let answer = try? PeerAnswer<PeerFlag>.decode(bytes).result.get()
-        else { return }
-        away.knowsViewers = answer.value
     }
 }

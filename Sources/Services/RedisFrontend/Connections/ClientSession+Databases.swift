@@ -10,12 +10,7 @@ extension ClientSession {
 
     func prepare(_ definition: CommandDefinition, _ arguments: Arguments) throws(CommandError) -> PreparedCommand {
         if definition.runsScript { return try prepareScript(definition, arguments) }
-        let command = try PreparedCommand(definition, arguments, project: project ?? "", database: queuingDatabase)
-        // SELECT itself isn't refused, because some clients would carry on in database 0.
-        if queuingDatabase != 0 || command.keys.last?.database ?? 0 != 0, !context.service.areNodesCurrent {
-            throw CommandError(Refusal.objection(.olderNodes))
-        }
-        return command
+        return try PreparedCommand(definition, arguments, project: project ?? "", database: queuingDatabase)
     }
 }
 

@@ -115,7 +115,6 @@ private struct CrossingVisit {
         let (hidden, seed) = (step.hiddenKey ?? key, runner.seed)
         switch step.action {
         case .intend(let bytes):
-            try requireNewOperations()
             shard.noteIntent(bytes, of: step.crossing, beside: key, seed: seed, into: &record)
         case .hold(let watched, let isCareful): hold(unlessChanged: watched, isCareful: isCareful)
         case .run(_, let numbers): try run(numbers, &record)
@@ -172,12 +171,7 @@ private struct CrossingVisit {
         }
     }
 
-    private func requireNewOperations() throws(CommandError) {
-        guard shard.mayUseNewOperations else { throw CommandError(Refusal.objection(.olderNodes)) }
-    }
-
     private func admit(after fate: SetFate) throws(CommandError) {
-        guard shard.mayUseNewOperations, shard.areNodesCurrent else { throw .longDuringUpgrade }
         for case .add(let add) in commands.map(\.command) {
             guard runner.set(add.key)?.isPlain ?? true else {
                 throw .tooMuchAtOnce(shard.settings.records.commandByteCountMax)
@@ -210,7 +204,6 @@ private struct CrossingVisit {
     private mutating func run(_ numbers: [CrossingStep.Number?], mayStop: Bool = false, _ record: inout RecordBuilder)
         throws(CommandError)
     {
-        if !mayStop, numbers.contains(where: { $0 != nil }) { try requireNewOperations() }
         var replies: [ByteBuffer] = []
         var (replyByteCount, allowance) = (0, allowance)
         var done: [LeaderboardKey: [(number: CrossingStep.Number, reply: [UInt8])]] = [:]
@@ -277,13 +270,12 @@ private struct CrossingVisit {
             (reply, answer.isRepeated) = (ByteBuffer(bytes: earlier), true)
         } else {
             do throws(CommandError) {
-                if number != nil { try requireNewOperations() }
                 noted = try body(runner, &record)
             } catch {
                 reply = ByteBuffer(error)
                 noted = Self.kept(reply)
             }
-            if let number, isComplete || reply.isErrorReply, shard.mayUseNewOperations {
+            if let number, isComplete || reply.isErrorReply {
                 shard.noteSteps(
                     [(number, noted)], of: step.crossing, at: key, seed: runner.seed, into: &record)
             }

@@ -129,7 +129,6 @@ extension CommandRunner {
         if contents.fields.isEmpty { return }
         let byteCount = contents.fields.byteCount
         do throws(Refusal) {
-            guard part.isLast || shard.mayUseNewOperations else { throw .objection(.olderNodes) }
             guard contents.kind == .sortedSet else {
                 let old = KeyItem(key, in: shard, at: now)?.byteCount ?? 0
                 return try shard.requireRoom(

@@ -25,8 +25,6 @@ extension Crossing {
         guard plan.pieces.allSatisfy({ !$0.isWrite || $0.stepByteCount <= byteCountMax }) else {
             throw .tooMuchAtOnce(byteCountMax)
         }
-        // An older owner can't decode the steps, and routing would retry them for seconds.
-        guard courier.areNodesCurrent else { throw .longDuringUpgrade }
         (isLong, hasIntent) = (true, plan.pieces.contains { $0.isWrite })
         // This also waits for interrupted crossings. Holds taken earlier would be renewed, and block their finishers.
         for keys in holds.groups { try await require(.admit(request([]), .kept), of: keys[0]) }
@@ -126,7 +124,5 @@ extension ArraySlice {
 }
 
 extension CommandError {
-    static let longDuringUpgrade = CommandError(
-        "ERR a command or transaction of this size is possible after all nodes have been upgraded: split it")
     static let intentLost = CommandError("TRYAGAIN the commands were interrupted before any of them ran")
 }

@@ -11,7 +11,6 @@ struct CrossingCourier: Sendable {
     }
 
     var configuration: RedisConfiguration { execution.configuration }
-    var areNodesCurrent: Bool { execution.service.areNodesCurrent }
 
     func place(of key: LeaderboardKey) -> ShardPlace { execution.service.place(of: key) }
 

@@ -69,9 +69,7 @@ struct CrossingHolds: Sendable {
     func renew(withIntentBeside anchor: LeaderboardKey? = nil) async {
         let intent = anchor.map { [step(.renewIntent, on: [$0])] } ?? []
         while (try? await Task.sleep(for: Self.renewal)) != nil {
-            // Older nodes renew only the keys that a step names.
-            let named = courier.areNodesCurrent ? groups.map { [$0[0]] } : portions
-            _ = await courier.send(named.map { step(.renew, on: $0) } + intent)
+            _ = await courier.send(groups.map { step(.renew, on: [$0[0]]) } + intent)
         }
     }
 

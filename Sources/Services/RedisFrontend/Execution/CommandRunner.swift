@@ -127,7 +127,7 @@ struct CommandRunner {
 
     /// Whether the log gets how such changes are worked out, instead of each one.
     func isWorkedOut(membersOf bytes: Int, count: Int) -> Bool {
-        shard.mayUseNewOperations && bytes + count * 32 > 16 << 10
+        bytes + count * 32 > 16 << 10
     }
 
     /// A removed member is written once, and once more for each of the leaderboard's parts that has them.

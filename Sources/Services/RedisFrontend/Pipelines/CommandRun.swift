@@ -61,7 +61,7 @@ final class CommandRun: BatchOwner, Deliverable, @unchecked Sendable {
         answeredByteCount = 0
         mayCoalesce =
             batch.count >= CoalescedPipeline.commandCountMin && ageMax == nil
-            && forwarder?.routing.areNodesCurrent == true
+            && forwarder != nil
             && batch.bytes.count <= ForwardedCommands.byteCountMax
     }
 

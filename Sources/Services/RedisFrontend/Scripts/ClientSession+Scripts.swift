@@ -22,7 +22,6 @@ extension ClientSession {
     func admitScript(_ definition: CommandDefinition, _ arguments: Arguments, _ caller: Caller) throws(CommandError) {
         guard caller.allowsScripts else { throw .scriptsAreOff }
         if definition.runsScript {
-            guard context.service.areNodesCurrent else { throw CommandError(Refusal.objection(.olderNodes)) }
             if let denial = chargeScripts(0) { throw CommandError(denial) }
             return
         }

@@ -10,11 +10,10 @@ extension ClientSession {
             || commands.reduce(0) { $0 + $1.changedByteCountMax } > context.configuration.transactionByteCountMax
     }
 
-    /// Beside older nodes, a ZADD that fits in a record runs in one step, however long that takes.
     func isLargeAdd(_ command: PreparedCommand) -> Bool {
         guard case .add(let add) = command.command else { return false }
         return add.loggedByteCount > context.configuration.transactionByteCountMax
-            || add.entries.count > context.configuration.transactionCommandCountMax && context.service.areNodesCurrent
+            || add.entries.count > context.configuration.transactionCommandCountMax
     }
 
     /// Runs them as a long crossing. Nil if a watched key has changed.

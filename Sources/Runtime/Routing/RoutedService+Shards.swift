@@ -118,20 +118,9 @@ extension RoutedService {
 
     package func keyCounts(of project: String) async throws(ServiceError) -> KeyCounts {
         let shares = try await gather(.keyCounts, of: project) { (shard) async throws(ServiceError) in
-try await self.node.keyCounts(of: project, in: shard)
-}
-        return KeyCounts(summing: shares)
-    }
-
-    >] {
-        let counts: [Result<KeyCounts, ServiceError>] = await ask(owner, .keyCounts, shards, project)
-        guard case .failure(let error)? = counts.first, error.isUnknownOperation else { return counts }
-        let totals: [Result<KeyCount, ServiceError>] = await ask(owner, .keyCount, shards, project)
-        guard case .failure(let error)? = totals.first, error.isUnknownOperation else {
-            return totals.map { $0.map { KeyCounts(inFirst: $0.count) } }
+            try await self.node.keyCounts(of: project, in: shard)
         }
-        let keys: [Result<PeerList<LeaderboardKey>, ServiceError>] = await ask(owner, .keys, shards, project)
-        return keys.map { $0.map { KeyCounts(of: $0.elements) } }
+        return KeyCounts(summing: shares)
     }
 
     /// Asks the owner of every shard, and returns each share exactly once, in order. Only for questions.
@@ -142,14 +131,14 @@ try await self.node.keyCounts(of: project, in: shard)
         let node = node
         // Usage stays in the shard that counted it.
         let isUsage = operation == .usage || operation == .usageOfAll
-return try await repeating(while: .divided) { () async throws(ServiceError) in
-let places = isUsage ? node.places.all : node.places.all(of: project)
-return try await gather(places.map(\.number)) { (shards) async in
-await node.askEach(shards) { _, shard throws(ServiceError) in try await here(shard) }
-} there: { (owner, shards) async in
-await self.ask(owner, operation, shards, project)
-}
-}
+        return try await repeating(while: .divided) { () async throws(ServiceError) in
+            let places = isUsage ? node.places.all : node.places.all(of: project)
+            return try await gather(places.map(\.number)) { (shards) async in
+                await node.askEach(shards) { _, shard throws(ServiceError) in try await here(shard) }
+            } there: { (owner, shards) async in
+                await self.ask(owner, operation, shards, project)
+            }
+        }
     }
 
     /// The same for some shards, in the given order.

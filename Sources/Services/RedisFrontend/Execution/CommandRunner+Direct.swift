@@ -33,11 +33,7 @@ extension CommandRunner {
                 lookUp(group, in: set, bytes, into: slots)
                 for index in group.indices {
                     let known = slots[index] == SortedSet.noSlot ? nil : slots[index]
-                    if hasIntegers, group[index].isDirectWrite {
-                        enterInteger(group[index], set, bytes, &record)
-                    } else {
-                        run(group[index], &set, key, bytes, known: known, &record)
-                    }
+                    run(group[index], &set, key, bytes, known: known, hasIntegers: hasIntegers, &record)
                     guard done(reply.buffer), !record.isFull else { return false }
                 }
                 return true
@@ -86,18 +82,28 @@ extension CommandRunner {
 
     private mutating func run(
         _ command: PipelineCommand, _ set: inout SortedSet?, _ key: LeaderboardKey, _ bytes: UnsafeRawBufferPointer,
-        known: UInt32?,
-        _ record: inout RecordBuilder
+        known: UInt32?, hasIntegers: Bool, _ record: inout RecordBuilder
     ) {
         let member = UnsafeRawBufferPointer(rebasing: bytes[command.member.range])
         let cover = command.isDirectWrite ? nil : set?.hideMembers()
         defer { cover?.lift() }
         do throws(CommandError) {
             switch command.kind {
-            case .add: try add(member, command.score, &set, key, known: known, &record)
-            case .increment: try increment(member, by: command.score, &set, key, known: known, &record)
+            case .add, .increment:
+                try requireRoom(in: record)
+                var score = ExactScore.double(command.score)
+                if hasIntegers { score = try ExactScore(integer: command.score, bytes[command.scoreText], for: set!) }
+                if command.kind == .add {
+                    reply.integer(try enter(member, score, &set, key, known: known, &record) == .added ? 1 : 0)
+                } else if !hasIntegers, let set,
+                    let sum = shard.increment(member, known: known, by: command.score, in: set, into: &record)
+                {
+                    reply.double(sum)
+                } else {
+                    try increment(member, score, &set, key, known: known, &record)
+                }
             case .score: writeScore(of: member, in: set, known: known)
-            case .rank: rank(member, isReversed: command.isReversed, in: set, known: known)
+            case .rank: writeRank(of: member, in: set, isReversed: command.isReversed, withScore: false, known: known)
             case .range: try range(command, of: set)
             case .count: reply.integer(set?.count ?? 0)
             case .value, .prepared, .answered: preconditionFailure("not a direct command on a sorted set")
@@ -105,48 +111,6 @@ extension CommandRunner {
         } catch {
             reply.error(error)
         }
-    }
-
-    /// Writes to a leaderboard with an integer column.
-    private mutating func enterInteger(
-        _ command: PipelineCommand, _ set: SortedSet?, _ bytes: UnsafeRawBufferPointer, _ record: inout RecordBuilder
-    ) {
-        guard let leaderboard = set else { preconditionFailure("direct commands don't delete leaderboards") }
-        do throws(CommandError) {
-            let member = UnsafeRawBufferPointer(rebasing: bytes[command.member.range])
-            try enterInteger(command, member, in: bytes, of: leaderboard, &record)
-        } catch {
-            reply.error(error)
-        }
-    }
-
-    private mutating func add(
-        _ member: UnsafeRawBufferPointer, _ score: Double, _ set: inout SortedSet?, _ key: LeaderboardKey,
-        known: UInt32?, _ record: inout RecordBuilder
-    ) throws(CommandError) {
-        try requireRoom(in: record)
-        let change = try enter(member, score, &set, key, known: known, &record)
-        reply.integer(change == .added ? 1 : 0)
-    }
-
-    private mutating func increment(
-        _ member: UnsafeRawBufferPointer, by amount: Double, _ set: inout SortedSet?, _ key: LeaderboardKey,
-        known: UInt32?, _ record: inout RecordBuilder
-    ) throws(CommandError) {
-        try requireRoom(in: record)
-        if let set, let sum = shard.increment(member, known: known, by: amount, in: set, into: &record) {
-            return reply.double(sum)
-        }
-        let sum = (set?.score(of: member, known: known) ?? 0) + amount
-        if sum.isNaN { throw .notNumber }
-        reply.double(try enterSum(sum, of: amount, member, &set, key, known: known, &record))
-    }
-
-    private mutating func rank(
-        _ member: UnsafeRawBufferPointer, isReversed: Bool, in set: SortedSet?, known: UInt32?
-    ) {
-        guard let set, let index = set.index(of: member, known: known) else { return reply.null() }
-        reply.integer(isReversed ? set.reversed(index, of: member) : index)
     }
 
     private mutating func range(_ command: PipelineCommand, of set: SortedSet?) throws(CommandError) {

@@ -9,20 +9,21 @@ extension CommandRunner {
         let key = key(add.key)
         var set = shard.sortedSet(key, at: now)
         try admit(add, to: set, key)
-        if let set, set.hasIntegers { return try addIntegers(add, to: set, &record) }
-        if add.reply == .newScore { return try addIncrement(add, key, set, &record) }
-        var (added, changed) = (0, 0)
+        var count = 0
         for entry in add.entries {
-            let old = set?.score(of: entry.member)
-            guard add.admits(entry.score, old: old) else { continue }
-            let score = add.namesTotal(in: set) ? entry.score - (old ?? 0) : entry.score
-            switch try enter(entry.member, score, &set, key, &record) {
-            case .added: added += 1
-            case .changed: changed += 1
-            case .unchanged: break
+            let (given, old) = (try ExactScore(entry, for: set), entry.member.withBytes { set?.exactScore(of: $0) })
+            // In this order: no sum, and so no error about it, for a member that may not change.
+            guard add.mayTouch(existing: old != nil),
+                add.admits(add.reply == .newScore ? try given.adding(old) : given, old: old)
+            else { continue }
+            if add.reply == .newScore { return try increment(key, entry, &record) }
+            let score = add.namesTotal(in: set) ? try given.subtracting(old) : given
+            let change = try entry.member.withBytes { member throws(CommandError) in
+                try enter(member, score, &set, key, &record)
             }
+            if change == .added || (change == .changed && add.reply == .changedCount) { count += 1 }
         }
-        reply.integer(add.reply == .changedCount ? added + changed : added)
+        if add.reply == .newScore { reply.null() } else { reply.integer(count) }
     }
 
     /// Throws if the whole command must fail, before anything changes.
@@ -32,6 +33,7 @@ extension CommandRunner {
             forMembersOf: add.entries.reduce(0) { $0 + $1.member.count }, count: add.entries.count,
             isPlain: set?.isPlain ?? true)
         if add.entries.count > 1, add.mayTouch(existing: false) { try requireBudget(for: add, set, key) }
+        if set?.hasIntegers == true { for entry in add.entries { _ = try ExactScore(entry, for: set) } }
     }
 
     /// - Parameter set: nil for a new plain one
@@ -49,73 +51,42 @@ extension CommandRunner {
         }
     }
 
-    private mutating func addIncrement(
-        _ add: ZAdd, _ key: LeaderboardKey, _ set: SortedSet?, _ record: inout RecordBuilder
-    ) throws(CommandError) {
-        let (amount, member) = (add.entries[0].score, add.entries[0].member)
-        let old = set?.score(of: member)
-        let score = (old ?? 0) + amount
-        // In this order: no sum, and so no error about it, for a member that may not change.
-        guard add.mayTouch(existing: old != nil) else { return reply.null() }
-        if score.isNaN { throw .notNumber }
-        guard add.admits(score, old: old) else { return reply.null() }
-        var set = set
-        reply.double(try enterSum(score, of: amount, member, &set, key, &record))
+    mutating func increment(_ key: LeaderboardKey, _ entry: ZAdd.Entry, _ record: inout RecordBuilder)
+        throws(CommandError)
+    {
+        var set = shard.sortedSet(key, at: now)
+        try requireLength(of: entry.member, in: set)
+        let amount = try ExactScore(entry, for: set)
+        try entry.member.withBytes { member throws(CommandError) in try increment(member, amount, &set, key, &record) }
     }
 
+    /// Replies with the new score. A leaderboard gets the amount and adds it itself, so it also reports an overflow.
     mutating func increment(
-        _ name: Argument, _ entry: ZAdd.Entry, _ record: inout RecordBuilder
+        _ member: UnsafeRawBufferPointer, _ amount: ExactScore, _ set: inout SortedSet?, _ key: LeaderboardKey,
+        known: UInt32? = nil, _ record: inout RecordBuilder
     ) throws(CommandError) {
-        let (amount, member) = (entry.score, entry.member)
-        var set = set(name)
-        try requireLength(of: member, in: set)
-        if let set, set.hasIntegers {
-            let integer = try integer(amount, entry.text, for: set)
-            return reply.integerScore(
-                try member.withBytes { member throws(CommandError) in
-                    try increment(member, by: integer, in: set, &record)
-                })
-        }
-        let score = (set?.score(of: member) ?? 0) + amount
-        if score.isNaN { throw .notNumber }
-        reply.double(try enterSum(score, of: amount, member, &set, key(name), &record))
-    }
-
-    private func enterSum(
-        _ sum: Double, of amount: Double, _ member: Argument, _ set: inout SortedSet?, _ key: LeaderboardKey,
-        _ record: inout RecordBuilder
-    ) throws(CommandError) -> Double {
-        try member.withBytes { bytes throws(CommandError) in
-            try enterSum(sum, of: amount, bytes, &set, key, known: nil, &record)
-        }
-    }
-
-    /// Returns the new score.
-    func enterSum(
-        _ sum: Double, of amount: Double, _ member: UnsafeRawBufferPointer, _ set: inout SortedSet?,
-        _ key: LeaderboardKey, known: UInt32?, _ record: inout RecordBuilder
-    ) throws(CommandError) -> Double {
-        if let set, !set.isPlain, set.leadingOperator != .sum { throw .needsSum }
-        let isLeaderboard = set.map { !$0.isPlain } ?? false
+        var sum = amount
+        if case .double = amount { sum = try amount.adding(.double(set?.score(of: member, known: known) ?? 0)) }
+        let isLeaderboard = set?.isPlain == false
+        if isLeaderboard, set?.leadingOperator != .sum { throw .needsSum }
         _ = try enter(member, isLeaderboard ? amount : sum, &set, key, known: known, &record)
-        return isLeaderboard ? set?.score(of: member) ?? sum : sum
-    }
-
-    func enter(
-        _ member: Argument, _ score: Double, _ set: inout SortedSet?, _ key: LeaderboardKey,
-        _ record: inout RecordBuilder
-    ) throws(CommandError) -> Shard.SetChange {
-        try member.withBytes { bytes throws(CommandError) in
-            try enter(bytes, score, &set, key, known: nil, &record)
+        switch isLeaderboard ? set?.exactScore(of: member) ?? sum : sum {
+        case .double(let score): reply.double(score)
+        case .integer(let score): reply.integerScore(score)
         }
     }
 
+    @inline(__always)
     func enter(
-        _ member: UnsafeRawBufferPointer, _ score: Double, _ set: inout SortedSet?, _ key: LeaderboardKey,
-        known: UInt32?, _ record: inout RecordBuilder
+        _ member: UnsafeRawBufferPointer, _ score: ExactScore, _ set: inout SortedSet?, _ key: LeaderboardKey,
+        known: UInt32? = nil, _ record: inout RecordBuilder
     ) throws(CommandError) -> Shard.SetChange {
         do throws(Refusal) {
-            return try shard.set(member, known: known, to: score, in: &set, of: key, seed: seed, into: &record)
+            switch score {
+            case .integer(let score): return try shard.submit(member, .integer(score), to: set!, into: &record)
+            case .double(let score):
+                return try shard.set(member, known: known, to: score, in: &set, of: key, seed: seed, into: &record)
+            }
         } catch {
             throw CommandError(error)
         }
@@ -135,11 +106,6 @@ extension CommandRunner {
         reply.integer(count)
     }
 
-    mutating func score(_ name: Argument, _ member: Argument) {
-        let set = set(name)
-        member.withUnsafeBytes { writeScore(of: $0, in: set) }
-    }
-
     mutating func scores(_ name: Argument, _ members: ArgumentList) {
         let set = set(name)
         reply.arrayHeader(members.count)
@@ -152,15 +118,16 @@ extension CommandRunner {
         write(score, or: set.longInteger(score, of: member))
     }
 
-    mutating func rank(_ name: Argument, _ member: Argument, isReversed: Bool, withScore: Bool) {
-        guard let set = set(name), let index = set.index(of: member), let score = set.score(of: member) else {
+    @inline(__always)
+    mutating func writeRank(
+        of member: UnsafeRawBufferPointer, in set: SortedSet?, isReversed: Bool, withScore: Bool, known: UInt32? = nil
+    ) {
+        guard let set, let index = set.index(of: member, known: known) else {
             return withScore ? reply.nullArray() : reply.null()
         }
-        let rank = isReversed ? member.withUnsafeBytes { set.reversed(index, of: $0) } : index
-        guard withScore else { return reply.integer(rank) }
-        reply.arrayHeader(2)
-        reply.integer(rank)
-        write(score, or: member.withUnsafeBytes { set.longInteger(score, of: $0) })
+        if withScore { reply.arrayHeader(2) }
+        reply.integer(isReversed ? set.reversed(index, of: member) : index)
+        if withScore { writeScore(of: member, in: set) }
     }
 }
 
@@ -170,9 +137,8 @@ extension ZAdd {
 
     func mayTouch(existing: Bool) -> Bool { condition != (existing ? .onlyNew : .onlyExisting) }
 
-    /// Whether the options allow this score for a member that has the score `old`, or none.
-    func admits<Number: Comparable>(_ score: Number, old: Number?) -> Bool {
-        guard mayTouch(existing: old != nil) else { return false }
+    /// Whether `GT` or `LT` allow this score for a member that has the score `old`, or none.
+    func admits(_ score: ExactScore, old: ExactScore?) -> Bool {
         guard let old else { return true }
         return switch comparison {
         case .any: true
@@ -188,9 +154,4 @@ extension Argument {
     ) throws(Failure) -> Value {
         try withUnsafeBufferPointer { bytes throws(Failure) in try body(UnsafeRawBufferPointer(bytes)) }
     }
-}
-
-extension SortedSet {
-    func score(of member: Argument) -> Double? { member.withUnsafeBytes { score(of: $0) } }
-    func index(of member: Argument) -> Int? { member.withUnsafeBytes { index(of: $0) } }
 }

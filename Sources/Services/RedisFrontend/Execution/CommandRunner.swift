@@ -89,15 +89,15 @@ struct CommandRunner {
         defer { cover?.lift() }
         switch command {
         case .add(let add): try self.add(add, &record)
-        case .increment(let key, let entry): try increment(key, entry, &record)
+        case .increment(let key, let entry): try increment(self.key(key), entry, &record)
         case .remove(let key, let members): try remove(key, members, &record)
-        case .score(let key, let member): score(key, member)
+        case .score(let key, let member): member.withBytes { writeScore(of: $0, in: set(key)) }
         case .scores(let key, let members): scores(key, members)
         case .count(let key): reply.integer(set(key)?.count ?? 0)
         case .countByScore(let key, let range): reply.integer(set(key)?.places(range).count ?? 0)
         case .countByLex(let key, let range): reply.integer(set(key)?.places(range).count ?? 0)
         case .rank(let key, let member, let isReversed, let withScore):
-            rank(key, member, isReversed: isReversed, withScore: withScore)
+            member.withBytes { writeRank(of: $0, in: set(key), isReversed: isReversed, withScore: withScore) }
         case .range(let query): try range(query)
         case .storeRange(let destination, let query): try storeRange(query, in: destination, &record)
         case .removeRange(let key, let selection): try removeRange(key, selection, &record)

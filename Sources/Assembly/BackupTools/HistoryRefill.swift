@@ -105,17 +105,15 @@ package struct HistoryRefill {
             let end = shard.end?.number, end >= first
         else { throw BackupError.refused("the backup is older") }
         let records = try ShardHistory(shard, to: .record(min(last, end)), reading: first, in: backup)
-        for file in records.files { try backup.check(file) }
-        var boards = try boards(at: records)
+        try records.checkFiles()
+        var boards = try records.openCheckpoint()?.feedBoards() ?? FeedBoards()
         var rest: ShardGap? = gap
         var (events, erased, count) = ([FeedEvent](), [ErasedUser](), 0)
         var plays: [Play] = []
         while let entry = try records.next(), let gap = rest {
-            var decoder = EventDecoder(entry.record, hash: entry.hash, choosing: choice)
-            if let project = gap.gap.project { decoder.scope = .onlyScores(of: [project]) }
-            if let unknown = try decoder.decode(&boards) {
-                throw BackupError.damaged(
-                    "record \(entry.record.number) names leaderboard \(unknown), which is missing")
+            var decoder = EventDecoder(entry, onlyScoresOf: gap.gap.project.map { [$0] }, projects)
+            try await decoder.decode(&boards) {
+                throw BackupError.damaged("record \(entry.record.number) names leaderboard \($0), which is missing")
             }
             _ = boards.takeChanges()
             let number = entry.record.number
@@ -125,9 +123,13 @@ package struct HistoryRefill {
             events += decoder.events
             plays += decoder.plays
             guard max(events.count, plays.count) >= Self.eventCountMax || number == min(last, end) else { continue }
-            let kept = try await withoutErased(events)
+            for project in Set(events.map(\.key.project) + plays.map(\.key.project)) where erasures[project] == nil {
+                erasures[project] = try await history.erasures(in: project, after: .start)
+            }
+            let kept = events.compactMap(withoutErased)
+            plays.removeAll { isErased($0.user, of: $0.key, since: $0.arrivedAt) }
             var tally = PlayTally()
-            tally.add(try await withoutErased(plays), at: entry.position, zone: projects.timeZone)
+            tally.add(plays, at: entry.position, zone: projects.timeZone)
             guard
                 try await history.fill(
                     gap, through: number, with: kept, tally, erasing: erased, at: SystemClock().now())
@@ -140,49 +142,19 @@ package struct HistoryRefill {
         return count
     }
 
-    /// The leaderboards before the first record.
-    private func boards(at records: ShardHistory) throws -> FeedBoards {
-        var boards = FeedBoards()
-        guard let checkpoint = records.checkpoint else { return boards }
-        let store = try backup.checkpoint(checkpoint, of: records.shard)
-        let loader = LeaderboardLoader(of: records.shard, in: store)
-        for stored in store.manifest.leaderboards { boards.learn(stored.number, try loader.feedBoard(of: stored)) }
-        return boards
-    }
-
-    private var choice: @Sendable (String) -> HistoryChoice {
-        { [projects] in ProjectID($0).map(projects.historyChoice) ?? .changes }
-    }
-
     // MARK: Erased people
 
-    /// Removes people who were erased after these events. The history has their digests.
-    private mutating func withoutErased(_ events: [FeedEvent]) async throws -> [FeedEvent] {
-        let erasures = try await erasures(inAll: Set(events.map(\.key.project)))
-        return events.compactMap { event in
-            guard let known = erasures[event.key.project] else { return event }
-            var event = event
-            for name in event.people {
-                guard let end = known[SHA256.digest(of: name).bytes.hexadecimal], event.at <= end else { continue }
-                if event.forget(name) { return nil }
-            }
-            return event
+    /// Removes people who were erased after the event. The history has their digests.
+    private func withoutErased(_ event: FeedEvent) -> FeedEvent? {
+        var rest = event
+        for name in event.people where isErased(name, of: event.key, since: event.at) && rest.forget(name) {
+            return nil
         }
+        return rest
     }
 
-    private mutating func withoutErased(_ plays: [Play]) async throws -> [Play] {
-        let erasures = try await erasures(inAll: Set(plays.map(\.key.project)))
-        return plays.filter { play in
-            erasures[play.key.project]?[SHA256.digest(of: play.user).bytes.hexadecimal].map { play.arrivedAt > $0 }
-                ?? true
-        }
-    }
-
-    /// Of the projects that have any.
-    private mutating func erasures(inAll projects: Set<String>) async throws -> [String: [String: Timestamp]] {
-        for project in projects where erasures[project] == nil {
-            erasures[project] = try await history.erasures(in: project, after: .start)
-        }
-        return erasures.filter { !$0.value.isEmpty }
+    private func isErased(_ name: [UInt8], of key: LeaderboardKey, since time: Timestamp) -> Bool {
+        guard let known = erasures[key.project], !known.isEmpty else { return false }
+        return known[SHA256.digest(of: name).bytes.hexadecimal].map { time <= $0 } ?? false
     }
 }

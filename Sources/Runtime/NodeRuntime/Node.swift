@@ -66,12 +66,7 @@ package final class Node: Service, Sendable {
         environment = ShardEnvironment(
             configuration: configuration, table: ShardTable(configuredCount: configuration.shardCount), clock: clock,
             log: log,
-            ownership: cluster.map { cluster in
-                SharedOwnership(
-                    logs: cluster.logs, terms: cluster.terms,
-                    exchange: CheckpointExchange(cluster, store: store, me: NodeID(configuration.node)),
-                    orders: cluster.orders)
-            }, store: store,
+            ownership: cluster.map { SharedOwnership($0, store: store, me: NodeID(configuration.node)) }, store: store,
             threads: NIOThreadPool(numberOfThreads: 2), quotas: QuotaUsage(limits), logger: logger,
             fail: { failed.yield($0) },
             inBackground: background.run)
@@ -156,7 +151,7 @@ package final class Node: Service, Sendable {
         try await withGracefulShutdownHandler {
             try await withThrowingTaskGroup(of: Void.self) { services in
                 services.addTask { try await housekeeping.run() }
-                services.addTask { try await self.waitForFailure() }
+                services.addTask { for await reason in self.failure { throw NodeFailure(reason: reason) } }
                 if let feed = self.feed { services.addTask { await feed.run() } }
                 services.addTask { try? await gracefulShutdown() }
                 // The first one to end decides: a failed shard throws, a shutdown returns.
@@ -166,10 +161,6 @@ package final class Node: Service, Sendable {
         } onGracefulShutdown: {
             self.setReadiness(.stopping)
         }
-    }
-
-    private func waitForFailure() async throws {
-        for await reason in failure { throw NodeFailure(reason: reason) }
     }
 
     /// Also called for a node that never ran.

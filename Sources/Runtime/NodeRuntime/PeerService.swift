@@ -170,15 +170,9 @@ extension Node {
             throw .unavailable("this node isn't in a cluster", retryAfter: 5)
         }
         let now = environment.clock.uptime()
-        let chunk: Result<ChunkBytes, ServiceError>
-        do {
-            chunk = try await environment.threads.runIfActive {
-                Result { () throws(ServiceError) in try desk.chunk(question, at: now) }
-            }
-        } catch {
-            throw .stopping
+        return try await environment.threads.run(or: ServiceError.stopping) { () throws(ServiceError) in
+            try desk.chunk(question, at: now)
         }
-        return try chunk.get()
     }
 
     private func shard(numbered number: Int) throws(ServiceError) -> ShardActor {

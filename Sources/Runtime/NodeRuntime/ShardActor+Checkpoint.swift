@@ -34,8 +34,6 @@ struct CheckpointProgress {
         bytesSinceLast = recovered.appliedBytes
         previousPosition = recovered.previousPosition
     }
-
-    init() {}
 }
 
 extension ShardActor {
@@ -106,8 +104,7 @@ extension ShardActor {
 
     func endCheckpoint() {
         isTakingCheckpoint = false
-        checkpointEnd?.resume()
-        checkpointEnd = nil
+        checkpointEnd.take()?.resume()
         endLending()
     }
 
@@ -144,10 +141,7 @@ extension ShardActor {
         keeping.isWanted = false
     }
 
-    func endCheckpointStart(_ position: LogPosition?) {
-        checkpointStart?.resume(returning: position)
-        checkpointStart = nil
-    }
+    func endCheckpointStart(_ position: LogPosition?) { checkpointStart.take()?.resume(returning: position) }
 
     /// Throws if the checkpoint under way is of no use any more.
     func checkUse() throws(CheckpointStoreError) {
@@ -205,9 +199,9 @@ extension ShardActor {
             }
         }
         environment.ownership?.exchange.shelf.forget(id, manifest.generation)
-        batch.write(manifest.encoded(), to: CheckpointKey(kind: .shardManifest, shard: id, serial: manifest.generation))
+        batch.write(manifest.encoded(), to: CheckpointKey(manifest: manifest.generation, of: id))
         if checkpoint.generations.count > 1 {
-            batch.remove(CheckpointKey(kind: .shardManifest, shard: id, serial: checkpoint.generations[0]))
+            batch.remove(CheckpointKey(manifest: checkpoint.generations[0], of: id))
         }
         try await commit(batch)
         shard.completeCheckpoint()
@@ -245,15 +239,9 @@ extension ShardActor {
     func commit(_ batch: CheckpointBatch, isCounted: Bool = true) async throws(CheckpointStoreError) {
         if isCounted { checkpoint.writtenBytes += batch.byteCount }
         let store = environment.store
-        let result: Result<Void, CheckpointStoreError>
-        do {
-            result = try await environment.threads.runIfActive {
-                Result { () throws(CheckpointStoreError) in try store.commit(batch) }
-            }
-        } catch {
-            result = .failure(Self.stopping)
+        try await environment.threads.run(or: Self.stopping) { () throws(CheckpointStoreError) in
+            try store.commit(batch)
         }
-        try result.get()
     }
 
     private static var stopping: CheckpointStoreError { .failed(ServiceError.stoppingReason) }

@@ -243,10 +243,7 @@ extension ShardActor {
         // A checkpoint under way is of the memory that is dropped. It gives up, but may be in the middle of a commit.
         while isTakingCheckpoint { await withCheckedContinuation { checkpointEnd = $0 } }
         do {
-            let recovered =
-                environment.ownership == nil
-                ? try await ShardRecovery.reload(id, before: generation, environment: environment)
-                : try await ShardRecovery(environment: environment).recoverShared(id, before: generation)
+            let recovered = try await ShardRecovery(environment: environment).recover(id, before: generation)
             // Another node has become owner meanwhile.
             if environment.ownership != nil, recovered.tail.epoch != tail.epoch {
                 endReload()
@@ -269,9 +266,7 @@ extension ShardActor {
     private func endReload() {
         transition(.reloaded)
         (damagedGeneration, overflow) = (nil, nil)
-        let waiting = reloadWaiters
-        reloadWaiters = []
-        for waiter in waiting { waiter.resume() }
+        for waiter in exchange(&reloadWaiters, with: []) { waiter.resume() }
     }
 }
 

@@ -46,11 +46,18 @@ extension ShardActor {
     private func adding(
         _ unknown: [StoredLeaderboard], to kinds: Shard.StoredKinds
     ) async throws(ServiceError) -> Shard.StoredKinds {
-        let (store, id) = (environment.store, id)
+        let read = environment.store.reader(of: id)
         do throws(PieceTrouble) {
             return try await onThread { () throws(LoadError) in
                 var kinds = kinds
-                for stored in unknown { try kinds.read(stored, of: id, from: store) }
+                for stored in unknown {
+                    let piece = StoredPiece(kind: .leaderboardManifest, serial: stored.manifest)
+                    try read(piece) { bytes throws(LoadError) in
+                        do throws(ByteReader.Problem) { try kinds.add(stored, bytes) } catch {
+                            throw .malformed(piece, error)
+                        }
+                    }
+                }
                 return kinds
             }
         } catch {
@@ -59,28 +66,5 @@ extension ShardActor {
             try await load(unknown.filter { shard.isMissing(.leaderboard($0)) }.map { .leaderboard($0) })
             return kinds
         }
-    }
-}
-
-extension Shard.StoredKinds {
-    fileprivate mutating func read(
-        _ stored: StoredLeaderboard, of shard: ShardID, from store: any CheckpointStore
-    ) throws(LoadError) {
-        let piece = StoredPiece(kind: .leaderboardManifest, serial: stored.manifest)
-        var problem: LoadError?
-        var kinds = self
-        let found: Void?
-        do throws(CheckpointStoreError) {
-            found = try store.withPiece(CheckpointKey(piece, of: shard)) { bytes throws(CheckpointStoreError) in
-                do throws(ByteReader.Problem) { try kinds.add(stored, bytes) } catch {
-                    problem = .malformed(piece, error)
-                }
-            }
-        } catch {
-            throw .unreadable(piece, "\(error)")
-        }
-        if let problem { throw problem }
-        if found == nil { throw .missing(piece) }
-        self = kinds
     }
 }

@@ -82,15 +82,9 @@ extension ShardActor {
     func onThread<Value: Sendable>(
         _ body: @escaping @Sendable () throws(LoadError) -> Value
     ) async throws(PieceTrouble) -> Value {
-        let result: Result<Value, LoadError>
-        do {
-            result = try await environment.threads.runIfActive {
-                Result { () throws(LoadError) -> Value in try body() }
-            }
-        } catch {
-            throw .stopping
+        do { return try await environment.threads.runIfActive { try body() } } catch {
+            throw (error as? LoadError).map(PieceTrouble.damaged) ?? .stopping
         }
-        do throws(LoadError) { return try result.get() } catch { throw .damaged(error) }
     }
 }
 
@@ -113,20 +107,7 @@ extension ShardEnvironment {
     func loader(of shard: ShardID) -> LeaderboardLoader {
         let (store, helpers) = (store, loadingThread)
         return LeaderboardLoader(
-            reading: { piece, body throws(LoadError) in
-                let key = CheckpointKey(piece, of: shard)
-                var problem: LoadError?
-                let found: Void?
-                do throws(CheckpointStoreError) {
-                    found = try store.withPiece(key) { bytes throws(CheckpointStoreError) in
-                        do throws(LoadError) { try body(bytes) } catch { problem = error }
-                    }
-                } catch {
-                    throw .unreadable(piece, "\(error)")
-                }
-                if let problem { throw problem }
-                if found == nil { throw .missing(piece) }
-            },
+            reading: store.reader(of: shard),
             beside: { work in
                 let isDone = DispatchSemaphore(value: 0)
                 // The pool runs this even if it is shut down already, so the caller doesn't wait for ever.

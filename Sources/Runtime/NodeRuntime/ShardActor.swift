@@ -88,7 +88,7 @@ actor ShardActor {
     var parking = Parking()
     /// By project.
     var leaderSearches: [String: LeaderSearch] = [:]
-    var checkpoint = CheckpointProgress()
+    var checkpoint: CheckpointProgress
     var isTakingCheckpoint = false
     var keeping = CheckpointKeeping()
     /// Counts steps. A checkpoint sees by it whether commands come.

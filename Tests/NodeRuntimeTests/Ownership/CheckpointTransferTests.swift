@@ -78,7 +78,7 @@ struct CheckpointTransferTests {
         let disk = InMemoryCheckpointDisk()
         for round in 1...3 {
             let store = InMemoryCheckpointStore(disk: disk)
-            var copy = try CheckpointCopy(of: shard, into: store)
+            let copy = try CheckpointCopy(of: shard, into: store)
             for chunk in chunks {
                 #expect(!copy.isComplete)
                 try copy.take(decode(chunk))
@@ -128,7 +128,7 @@ struct CheckpointTransferTests {
     @Test("A chunk out of order is refused, and so is an early end")
     func order() async throws {
         let chunks = try chunks(reader(try await self.place().disk))
-        var copy = try CheckpointCopy(of: shard, into: InMemoryCheckpointStore())
+        let copy = try CheckpointCopy(of: shard, into: InMemoryCheckpointStore())
         #expect(throws: CheckpointTransferError.self) { try copy.take(decode(chunks[1])) }
         try copy.take(decode(chunks[0]))
         #expect(throws: CheckpointTransferError.self) { try copy.take(decode(chunks[0])) }
@@ -143,7 +143,7 @@ struct CheckpointTransferTests {
             // The checksums of the store and of the chunk protect a leaderboard's manifest.
             for index in chunk.fragments.indices where chunk.fragments[index].piece?.kind != .leaderboardManifest {
                 let disk = InMemoryCheckpointDisk()
-                var copy = try CheckpointCopy(of: shard, into: InMemoryCheckpointStore(disk: disk))
+                let copy = try CheckpointCopy(of: shard, into: InMemoryCheckpointStore(disk: disk))
                 #expect(throws: CheckpointTransferError.self, "fragment \(index)") {
                     for given in chunks {
                         var given = given

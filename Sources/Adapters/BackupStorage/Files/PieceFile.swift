@@ -1,3 +1,4 @@
+package import ShardModel
 internal import Glibc
 package import Leaderboards
 package import ShardEngine
@@ -50,6 +51,12 @@ package final class PieceFile: CheckpointStore {
     }
 
     deinit { Glibc.close(file) }
+
+    package func feedBoards() throws -> FeedBoards {
+        var boards = FeedBoards()
+        for stored in manifest.leaderboards { boards.learn(stored.number, try loader(of: shard).feedBoard(of: stored)) }
+        return boards
+    }
 
     package func withPiece<Result>(
         _ key: CheckpointKey, _ body: (UnsafeRawBufferPointer) throws(CheckpointStoreError) -> Result

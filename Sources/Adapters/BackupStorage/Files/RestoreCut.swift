@@ -114,7 +114,7 @@ private struct ShardEdge {
 
 /// Reads a shard's records up to the next gap, without applying them.
 private struct JointStepReader {
-    private let records: ShardHistory?
+    private var records: ShardHistory?
     private var boards = FeedBoards()
     private var finder = JointStepFinder(after: [])
 
@@ -129,26 +129,16 @@ private struct JointStepReader {
             Timestamp(milliseconds: $0.time).advanced(by: RestoreCut.margin) <= time ?? .distantFuture
         }
         let start = old?.number ?? (first == 0 ? 0 : usable.first?.number ?? base)
-        guard start < last else {
-            records = nil
-            return
-        }
-        let history = try ShardHistory(backup, to: .record(last), reading: start + 1, in: directory)
-        records = history
-        guard let checkpoint = history.checkpoint else { return }
-        let file = try directory.checkpoint(checkpoint, of: history.shard)
-        let loader = file.loader(of: history.shard)
-        for stored in file.manifest.leaderboards { boards.learn(stored.number, try loader.feedBoard(of: stored)) }
+        guard start < last else { return }
+        records = try ShardHistory(backup, to: .record(last), reading: start + 1, in: directory)
+        guard let file = try records?.openCheckpoint() else { return }
+        boards = try file.feedBoards()
         finder = JointStepFinder(after: file.manifest.leaderboards)
     }
 
     mutating func next() throws -> (LogRecord, [JointStep])? {
-        guard let entry = try records?.next() else { return nil }
-        var decoder = EventDecoder(entry.record, hash: entry.hash) { _ in .nothing }
-        decoder.jointSteps = finder
-        // Only plain sets arrive without an announcement.
-        while let unknown = try decoder.decode(&boards) { boards.learn(unknown, nil) }
+        guard let (record, decoder) = try records?.decodeNext(&boards, finder: finder) else { return nil }
         finder = decoder.jointSteps ?? finder
-        return (entry.record, finder.take())
+        return (record, finder.take())
     }
 }

@@ -23,7 +23,6 @@ struct ShardCompaction {
 
     /// Whether the files may have data of an erased player. Loads no leaderboard.
     func isNeeded() throws -> Bool {
-        var boards = FeedBoards()
         if let file = store.base {
             // The records between two checkpoints were truncated, and may have had an erasure.
             if backup.checkpoints.count > 1 { return true }
@@ -32,14 +31,11 @@ struct ShardCompaction {
             }
             for stored in file.manifest.leaderboards {
                 if try !loader.unscrubbedSeasons(inManifest: stored.manifest).isEmpty { return true }
-                boards.learn(stored.number, try loader.feedBoard(of: stored))
             }
         }
         let records = try ShardHistory(backup, to: .end, in: directory)
-        while let entry = try records.next() {
-            var decoder = EventDecoder(entry.record, hash: entry.hash) { _ in .nothing }
-            // Only plain sets arrive without an announcement.
-            while let unknown = try decoder.decode(&boards) { boards.learn(unknown, nil) }
+        var boards = try store.base?.feedBoards() ?? FeedBoards()
+        while let (_, decoder) = try records.decodeNext(&boards) {
             if !decoder.erased.isEmpty { return true }
             // The erasure may be in the log of the shard that a leaderboard has gone to, or came from.
             if decoder.completesMove { return true }
@@ -50,7 +46,7 @@ struct ShardCompaction {
     /// Sends the new checkpoint as a `PieceStream`.
     func send(_ body: ([UInt8]) async throws -> Void) async throws {
         let manifest = try compacted()
-        let key = CheckpointKey(kind: .shardManifest, shard: id, serial: manifest.generation)
+        let key = CheckpointKey(manifest: manifest.generation, of: id)
         store.write(manifest.encoded(), to: key)
         guard let keys = try store.pieces(ofCheckpoint: key) else { throw BackupError.damaged("\(key) lacks pieces") }
         try await body(PieceStream.header(of: id))
@@ -78,7 +74,7 @@ struct ShardCompaction {
     }
 
     private func replayed() throws -> (Shard, ShardPoint) {
-        var (shard, end) = (Shard(id: id), ShardPoint(position: .start, number: 0, hash: .zero, epoch: 0))
+        var (shard, end) = (Shard(id: id), ShardPoint.start)
         if let base = store.base?.manifest {
             shard = try Shard(id: id, base)
             end = ShardPoint(position: base.position, number: base.number, hash: base.hash, epoch: base.epoch)

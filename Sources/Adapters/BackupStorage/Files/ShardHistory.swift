@@ -86,6 +86,22 @@ package final class ShardHistory {
     /// The files needed.
     package var files: [FileSeal] { (checkpoint.map { [$0.file] } ?? []) + logs.map(\.file) }
 
+    package func checkFiles() throws(BackupError) { for file in files { try directory.check(file) } }
+
+    package func openCheckpoint() throws -> PieceFile? {
+        try checkpoint.map { try directory.checkpoint($0, of: shard) }
+    }
+
+    /// Decodes the next record without applying it, and without making events of its scores.
+    func decodeNext(_ boards: inout FeedBoards, finder: JointStepFinder? = nil) throws -> (LogRecord, EventDecoder)? {
+        guard let entry = try next() else { return nil }
+        var decoder = EventDecoder(entry.record, hash: entry.hash) { _ in .nothing }
+        decoder.jointSteps = finder
+        // Only plain sets arrive without an announcement.
+        while let unknown = try decoder.decode(&boards) { boards.learn(unknown, nil) }
+        return (entry.record, decoder)
+    }
+
     /// The next record. Nil after the last one before the point.
     package func next() throws(BackupError) -> LogEntry? {
         while !isOver {

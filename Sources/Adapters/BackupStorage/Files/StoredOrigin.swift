@@ -1,6 +1,6 @@
+package import ShardEngine
 internal import Dispatch
 package import Leaderboards
-internal import ShardEngine
 package import StoragePorts
 
 /// A backup's source that reads a node's checkpoint store and logs, whether the node is running or not.
@@ -60,15 +60,19 @@ package struct StoredOrigin: BackupOrigin {
         aid?.hold()
         guard logs.indices.contains(group) else { throw BackupError.refused("log group \(group) doesn't exist") }
         var count = 0
+        func frame(_ entry: LogEntry) throws -> [UInt8] {
+            count += 1
+            return try RecordStream.frame(entry)
+        }
         do {
-            if let log = logs[group] as? any SharedLog {
-                let lasts = await log.lastPositions().sorted { $0.key < $1.key }
-                for (shard, last) in lasts where last >= position {
-                    try await send(shard, of: log, from: position, through: last, &count, body)
+            if logs[group] is any SharedLog {
+                // The receiver notices truncated records.
+                let wanted = await logs[group].lastPositions().filter { $0.value >= position }.mapValues {
+                    position...$0
                 }
+                try await logs[group].send(wanted, framing: frame) { try await send($0, body) }
             } else {
-                var next = position
-                try await send(try await logs[group].entries(from: position), &next, &count, body)
+                try await logs[group].entries(from: position).send(framing: frame) { try await send($0, body) }
             }
         } catch let error as ReadError {
             switch error {
@@ -82,50 +86,13 @@ package struct StoredOrigin: BackupOrigin {
         try await body(RecordStream.end(after: count))
     }
 
-    /// Reads a shared log shard by shard, as it is truncated. Reading all shards at once would need an extra request
-    /// for every gap. Truncated records are left out, which the receiver notices.
-    private func send(
-        _ shard: ShardID, of log: any SharedLog, from position: LogPosition, through last: LogPosition,
-        _ count: inout Int, _ body: ([UInt8]) async throws -> Void
-    ) async throws {
-        var next = position
-        while next <= last {
-            do {
-                let entries = try await log.entries(of: shard, from: next, through: last, following: nil)
-                return try await send(entries, &next, &count, body)
-            } catch ReadError.truncated(let first) where first > next {
-                next = first
-            }
-        }
-    }
-
-    /// - Parameter next: the position after the last record sent
-    private func send(
-        _ entries: some LogEntries, _ next: inout LogPosition, _ count: inout Int,
-        _ body: ([UInt8]) async throws -> Void
-    ) async throws {
-        for try await batch in entries {
-            var bytes: [UInt8] = []
-            for entry in batch {
-                bytes += try RecordStream.frame(entry)
-                count += 1
-                next = LogPosition(entry.position.value + 1)
-                if bytes.count >= Self.partByteCount {
-                    try await send(bytes, body)
-                    bytes.removeAll(keepingCapacity: true)
-                }
-            }
-            if !bytes.isEmpty { try await send(bytes, body) }
-        }
-    }
-
     private func send(_ bytes: [UInt8], _ body: ([UInt8]) async throws -> Void) async throws {
         try Task.checkCancellation()
         aid?.hold()
         try await body(bytes)
     }
 
-    private static let partByteCount = 256 << 10
+    static let partByteCount = 256 << 10
 
     // MARK: Checkpoints
 
@@ -134,76 +101,46 @@ package struct StoredOrigin: BackupOrigin {
         aid?.hold()
         var count = 0
         try await body(PieceStream.header(of: shard))
-        do throws(Lack) {
+        do {
             try await sendOwn(shard, &count, body)
-        } catch {
-            guard case .checkpoint(let problem) = error else { throw error.cause }
-            try await sendOthers(shard, &count, insteadOf: problem, body)
+        } catch let lack as Lack {
+            guard let aid else { throw lack.problem }
+            // If the log has the whole history, no checkpoint is needed.
+            if try await aid.continues(shard, nil) { throw BackupError.noCheckpoint(shard) }
+            let isThere = try await aid.relay(shard) { key, piece in
+                try await send(PieceStream.frame(key, piece), body)
+                count += 1
+            }
+            if !isThere { throw lack.problem }
         }
         try await body(PieceStream.end(after: count))
     }
 
-    /// Why this node's checkpoint was not sent.
-    private enum Lack: Error {
-        /// It is missing or damaged, or the log doesn't continue it.
-        case checkpoint(BackupError)
-        /// The receiver is gone, or the log doesn't answer.
-        case other(any Error)
-
-        var cause: any Error {
-            switch self {
-            case .checkpoint(let error): error
-            case .other(let error): error
-            }
-        }
-
-        init(reading error: any Error, of shard: ShardID) {
-            self = .checkpoint(error as? BackupError ?? .damaged("a checkpoint of shard \(shard): \(error)"))
-        }
-    }
+    /// Why this node's checkpoint was not sent: it is missing or damaged, or the log doesn't continue it.
+    private struct Lack: Error { let problem: BackupError }
 
     private func sendOwn(
         _ shard: ShardID, _ count: inout Int, _ body: ([UInt8]) async throws -> Void
-    ) async throws(Lack) {
+    ) async throws {
         var sent: Set<CheckpointKey> = []
         // A running node takes further checkpoints and removes pieces that only older ones need. Then the newest one is
         // sent instead, most of which has been sent already.
         while true {
             let (manifest, keys) = try await reading(shard) { try newest(of: shard) }
-            if let aid {
-                let isOfUse: Bool
-                do { isOfUse = try await aid.continues(shard, manifest) } catch { throw .other(error) }
-                if !isOfUse { throw .checkpoint(.noCheckpoint(shard)) }
-            }
+            if try await aid?.continues(shard, manifest) == false { throw Lack(problem: .noCheckpoint(shard)) }
             var rest = keys.filter { $0.kind == .shardManifest || !sent.contains($0) }[...]
             while !rest.isEmpty {
                 let part = try await reading(shard) { [rest] in try read(rest) }
                 guard part.count > 0 else { break }
-                do { try await send(part.bytes, body) } catch { throw .other(error) }
+                try await send(part.bytes, body)
                 count += part.count
                 sent.formUnion(rest.prefix(part.count))
                 rest = rest.dropFirst(part.count)
             }
             guard let lacking = rest.first else { return }
             let still = try await reading(shard) { try store.piece(keys[0]) != nil && newest(of: shard).keys == keys }
-            if still { throw .checkpoint(.damaged("a checkpoint of shard \(shard) lacks \(lacking)")) }
+            if still { throw Lack(problem: .damaged("a checkpoint of shard \(shard) lacks \(lacking)")) }
         }
-    }
-
-    private func sendOthers(
-        _ shard: ShardID, _ count: inout Int, insteadOf problem: BackupError,
-        _ body: ([UInt8]) async throws -> Void
-    ) async throws {
-        guard let aid else { throw problem }
-        // If the log has the whole history, no checkpoint is needed.
-        if try await aid.continues(shard, nil) { throw BackupError.noCheckpoint(shard) }
-        var sent = count
-        let isThere = try await aid.relay(shard) { key, piece in
-            try await send(PieceStream.frame(key, piece), body)
-            sent += 1
-        }
-        count = sent
-        if !isThere { throw problem }
     }
 
     /// The newest readable checkpoint: its manifest, and the keys of its pieces, the manifest's first.
@@ -211,7 +148,7 @@ package struct StoredOrigin: BackupOrigin {
         var problem = BackupError.noCheckpoint(shard)
         for generation in try store.serials(of: .shardManifest, shard: shard).reversed() {
             do {
-                let key = CheckpointKey(kind: .shardManifest, shard: shard, serial: generation)
+                let key = CheckpointKey(manifest: generation, of: shard)
                 guard let bytes = try store.piece(key), let keys = try store.pieces(ofCheckpoint: key) else { continue }
                 return (try bytes.withUnsafeBytes { try ShardManifest($0) }, keys)
             } catch {
@@ -223,8 +160,9 @@ package struct StoredOrigin: BackupOrigin {
 
     private func reading<Value: Sendable>(
         _ shard: ShardID, _ body: @escaping @Sendable () throws -> Value
-    ) async throws(Lack) -> Value {
-        do { return try await onThread(body) } catch { throw Lack(reading: error, of: shard) }
+    ) async throws -> Value {
+        try await withCheckedContinuation { caller in queue.async { caller.resume(returning: Result { try body() }) } }
+            .mapError { Lack(problem: $0 as? BackupError ?? .damaged("a checkpoint of shard \(shard): \($0)")) }.get()
     }
 
     /// Reads some pieces, up to the first missing one.
@@ -237,12 +175,6 @@ package struct StoredOrigin: BackupOrigin {
             count += 1
         }
         return (bytes, count)
-    }
-
-    private func onThread<Value: Sendable>(_ body: @escaping @Sendable () throws -> Value) async throws -> Value {
-        try await withCheckedThrowingContinuation { continuation in
-            queue.async { continuation.resume(with: Result { try body() }) }
-        }
     }
 }
 
@@ -264,7 +196,7 @@ extension CheckpointStore {
         return keys
     }
 
-    func loader(of shard: ShardID) -> LeaderboardLoader {
+    package func loader(of shard: ShardID) -> LeaderboardLoader {
         LeaderboardLoader(reading: { piece, body throws(LoadError) in
             let key = CheckpointKey(piece, of: shard)
             let bytes: [UInt8]?
@@ -272,15 +204,7 @@ extension CheckpointStore {
                 throw .unreadable(piece, "\(error)")
             }
             guard let bytes else { throw .missing(piece) }
-            let problem = bytes.withUnsafeBytes { bytes -> LoadError? in
-                do throws(LoadError) {
-                    try body(bytes)
-                    return nil
-                } catch {
-                    return error
-                }
-            }
-            if let problem { throw problem }
+            try bytes.withUnsafeBytes { bytes in Result { () throws(LoadError) in try body(bytes) } }.get()
         })
     }
 }

@@ -5,8 +5,6 @@ import ShardModel
 
 /// The records that a history has taken: those up to each shard's place, except for the scores of backlogs.
 struct FeedCoverage: Sendable {
-    static let beginning = ShardPoint(position: .start, number: 0, hash: .zero, epoch: 0)
-
     let places: [ShardID: ShardPoint]
     let backlogs: [ShardID: [FeedBacklog]]
 
@@ -15,7 +13,7 @@ struct FeedCoverage: Sendable {
         backlogs = Dictionary(grouping: try await history.backlogs(), by: \.shard)
     }
 
-    func place(of shard: ShardID) -> ShardPoint { places[shard] ?? Self.beginning }
+    func place(of shard: ShardID) -> ShardPoint { places[shard] ?? .start }
 
     /// The first record of which anything is missing.
     func next(in shard: ShardID) -> UInt64 {

@@ -12,7 +12,6 @@ package import StoragePorts
 /// Together they have the events of every record that was durable at the start, even if a checkpoint in the backup is
 /// ahead of the feed.
 package struct HistoryOrigin: Sendable {
-    private static let partByteCount = 256 << 10
     private static let feedWaitMax = Duration.seconds(10)
     /// How long the feeds of other nodes get.
     private static let clusterWait = Duration.seconds(1)
@@ -62,47 +61,10 @@ package struct HistoryOrigin: Sendable {
             for (shard, last) in await log.lastPositions() where last > .start && last >= starts[shard] ?? .start {
                 wanted[shard] = (starts[shard] ?? .start)...last
             }
-            if let shared = log as? any SharedLog {
-                for (shard, range) in wanted.sorted(by: { $0.key < $1.key }) {
-                    try await send([shard: range], body) {
-                        try await shared.entries(of: shard, from: $0, through: range.upperBound, following: nil)
-                    }
-                }
-            } else {
-                try await send(wanted, body) { try await log.entries(from: $0) }
-            }
+            // The feed has stored the events of truncated records by now, or has lost them too.
+            try await log.send(
+                wanted, framing: { HistoryFrame(.record, payload: $0.record.encoded().bytes).encoded }, to: body)
         }
     }
 
-    /// Leaves out truncated records: the feed has stored their events by now, or has lost them too.
-    private func send(
-        _ wanted: [ShardID: ClosedRange<LogPosition>], _ body: ([UInt8]) async throws -> Void,
-        reading read: (LogPosition) async throws -> any LogEntries
-    ) async throws {
-        var next = wanted.values.map(\.lowerBound).min() ?? .start
-        while wanted.values.contains(where: { next <= $0.upperBound }) {
-            do {
-                let entries = try await read(next)
-                return try await send(entries, wanted, &next, body)
-            } catch ReadError.truncated(let first) where first > next {
-                next = first
-            }
-        }
-    }
-
-    private func send(
-        _ entries: some LogEntries, _ wanted: [ShardID: ClosedRange<LogPosition>], _ next: inout LogPosition,
-        _ body: ([UInt8]) async throws -> Void
-    ) async throws {
-        for try await batch in entries {
-            var bytes: [UInt8] = []
-            for entry in batch {
-                next = LogPosition(entry.position.value + 1)
-                guard wanted[entry.record.shard]?.contains(entry.position) == true else { continue }
-                bytes += HistoryFrame(.record, payload: entry.record.encoded().bytes).encoded
-                if bytes.count >= Self.partByteCount { try await body(exchange(&bytes, with: [])) }
-            }
-            if !bytes.isEmpty { try await body(bytes) }
-        }
-    }
 }

@@ -11,7 +11,6 @@ import NodeRuntime
 package import NodeSettings
 package import NodeStorage
 import SQLDatabases
-import ShardEngine
 package import ShardModel
 package import StoragePorts
 import Synchronization
@@ -22,7 +21,6 @@ import Tenancy
 /// Call `load`, `advance` and `finish` in this order. Until the last has returned, nodes refuse the database.
 package final class HistoryRestoration: Sendable {
     private static let transactionByteCount = 16 << 20
-    private static let progressInterval = Duration.seconds(2)
     private static let boardCountMax = 10_000
     /// A running endpoint has stored its place by then.
     private static let endpointDelay = Duration.seconds(10)
@@ -124,7 +122,9 @@ package final class HistoryRestoration: Sendable {
                 if let time, let snapshotTime, time < snapshotTime {
                     try await history.recoverReplays(of: ShardID(UInt16(number)), in: store)
                 }
-                let part = try FeedPart(startOf: ShardID(UInt16(number)), in: store)
+                let start = try FeedFoundation(of: ShardID(UInt16(number)), in: store)
+                var part = FeedPart(shard: ShardID(UInt16(number)), after: nil, place: start.place)
+                part.boards = start.changes
                 parts.append(part)
                 boardCount += part.boards.count
                 guard boardCount >= Self.boardCountMax || number == shardCount - 1 else { continue }
@@ -138,7 +138,7 @@ package final class HistoryRestoration: Sendable {
 
     private func load(_ seal: FileSeal, _ title: String, _ state: inout HistoryLoad) async throws {
         let file = try HistoryFile(seal, in: backup)
-        var (appliedCount, saidAt) = (0, ContinuousClock.now)
+        var progress = RestoreProgress(title, of: seal.bytes, "bytes", say)
         var frames = try file.next(byteCount: Self.transactionByteCount)
         while !frames.isEmpty {
             try Task.checkCancellation()
@@ -148,10 +148,7 @@ package final class HistoryRestoration: Sendable {
             frames = try file.next(byteCount: Self.transactionByteCount)
             try await DedicatedThread.run { try self.unsyncedFile?.synchronize() }
             state = try await after
-            appliedCount += batch.reduce(0) { $0 + HistoryFrame.headerByteCount + $1.payload.count }
-            guard saidAt.duration(to: .now) >= Self.progressInterval else { continue }
-            say("\(title): \(appliedCount) of \(seal.bytes) bytes.")
-            saidAt = .now
+            progress.advance(by: batch.reduce(0) { $0 + HistoryFrame.headerByteCount + $1.payload.count })
         }
         guard state.isComplete else { throw file.damaged }
     }
@@ -190,20 +187,5 @@ package final class HistoryRestoration: Sendable {
         return StartError(
             "the history can't be restored: \(error.reason). To go on without it, pass --without-history and name an empty database"
         )
-    }
-}
-
-extension FeedPart {
-    /// The place and the leaderboards of a shard's newest checkpoint, or its beginning if it has none.
-    init(startOf id: ShardID, in store: any CheckpointStore) throws {
-        self.init(shard: id, after: nil, place: FeedCoverage.beginning)
-        guard let manifest = try store.restoredManifest(of: id) else { return }
-        place = ShardPoint(
-            position: manifest.position, number: manifest.number, hash: manifest.hash, epoch: manifest.epoch)
-        let loader = LeaderboardLoader(of: id, in: store)
-        for stored in manifest.leaderboards {
-            guard let board = try loader.feedBoard(of: stored) else { continue }
-            boards.append(FeedBoards.Change(number: stored.number, board: board))
-        }
     }
 }

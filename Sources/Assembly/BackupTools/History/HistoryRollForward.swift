@@ -1,3 +1,4 @@
+import NodeRuntime
 import BackupStorage
 import ControlPlane
 import EventHistories
@@ -15,7 +16,6 @@ import Tenancy
 /// All of them count for analytics and erasures. They only yield the events that the loaded changes didn't have.
 struct HistoryRollForward {
     private static let eventCountMax = 50_000
-    private static let progressInterval = Duration.seconds(2)
 
     /// The progress in one shard.
     private struct Reading {
@@ -62,12 +62,10 @@ struct HistoryRollForward {
         while let entry = try file.nextRecord() {
             if entry.record.number <= ends[entry.record.shard]?.record ?? 0 { try await take(entry) }
         }
-        var saidAt = ContinuousClock.now
-        for (index, shard) in manifest.shards.enumerated() {
+        var progress = RestoreProgress("Rolling the history forward", of: manifest.shards.count, "shards", say)
+        for shard in manifest.shards {
             try await read(shard, through: ends[ShardID(shard.shard)]?.record ?? 0, from: backup)
-            guard saidAt.duration(to: .now) >= Self.progressInterval else { continue }
-            say("History: rolled forward \(index + 1) of \(manifest.shards.count) shards.")
-            saidAt = .now
+            progress.advance()
         }
         try await flush()
         let erased = erasures.map { ErasedUser(project: $0.project, name: $0.name, at: $1) }
@@ -88,9 +86,7 @@ struct HistoryRollForward {
             var reading = Reading(next: end + 1)
             if let checkpoint = shard.checkpoints.first(where: { (next...end).contains($0.number) }) {
                 reading.next = checkpoint.number + 1
-                for known in try FeedPart(startOf: id, in: try backup.checkpoint(checkpoint, of: id)).boards {
-                    reading.boards.learn(known.number, known.board)
-                }
+                reading.boards = try backup.checkpoint(checkpoint, of: id).feedBoards()
             }
             try await lose(next...reading.next - 1, of: id)
             readings[id] = reading
@@ -133,19 +129,12 @@ struct HistoryRollForward {
 
     private mutating func decode(
         _ entry: LogEntry, onlyScoresOf deferred: Set<String>?, withEvents: Bool, _ reading: inout Reading
-    )
-        async throws
-        -> EventDecoder
-    {
-        var decoder = EventDecoder(entry.record, hash: entry.hash) { [projects] project in
-            ProjectID(project).flatMap { projects?.historyChoice(of: $0) } ?? .changes
-        }
+    ) async throws -> EventDecoder {
+        var decoder = EventDecoder(entry, onlyScoresOf: deferred, projects)
         decoder.makesScoreEvents = withEvents
-        if let deferred { decoder.scope = .onlyScores(of: deferred) }
         do {
-            while let unknown = try decoder.decode(&reading.boards) {
-                let found = try await board(unknown, before: entry.record, reading.notes)
-                reading.boards.learn(unknown, found)
+            try await decoder.decode(&reading.boards) { [notes = reading.notes] in
+                try await board($0, before: entry.record, notes)
             }
         } catch is ReplayError {
             // As in the feed. The shard has applied the record, so the restore goes on.
@@ -193,5 +182,15 @@ struct HistoryRollForward {
         guard taken.count == parts.count else { throw FeedError.failed("another process is writing to it") }
         placed.formUnion(taken)
         (parts, eventCount) = ([:], 0)
+    }
+}
+
+extension EventDecoder {
+    /// For a record of a backup, by the projects' current settings.
+    init(_ entry: LogEntry, onlyScoresOf deferred: Set<String>?, _ projects: AccessDirectory?) {
+        self.init(entry.record, hash: entry.hash) {
+            ProjectID($0).flatMap { projects?.historyChoice(of: $0) } ?? .changes
+        }
+        if let deferred { scope = .onlyScores(of: deferred) }
     }
 }

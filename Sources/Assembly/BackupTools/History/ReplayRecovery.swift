@@ -1,3 +1,4 @@
+import BackupStorage
 import EventHistories
 import Events
 import Leaderboards
@@ -9,8 +10,9 @@ import StoragePorts
 extension ReplayStore {
     /// Lists the replays of a restored shard again that were dropped or replaced before the history's snapshot.
     func recoverReplays(of id: ShardID, in store: any CheckpointStore) async throws {
-        for stored in try store.restoredManifest(of: id)?.leaderboards ?? [] {
-            guard let draft = try LeaderboardLoader(of: id, in: store).draft(of: stored) else { continue }
+        guard let generation = try store.serials(of: .shardManifest, shard: id).last else { return }
+        for stored in try store.manifest(generation, of: id).leaderboards {
+            guard let draft = try store.loader(of: id).draft(of: stored) else { continue }
             let known: Replay?
             // A damaged row mustn't prevent a restore.
             do throws(FeedError) { known = try await replay(of: stored.key) } catch {
@@ -20,16 +22,6 @@ extension ReplayStore {
             // One that is still there is the same, or was about to take the draft's place.
             if known == nil { try await start(Replay(stored.key, draft)) }
         }
-    }
-}
-
-extension CheckpointStore {
-    /// Nil if the shard has no checkpoint.
-    func restoredManifest(of id: ShardID) throws -> ShardManifest? {
-        guard let serial = try serials(of: .shardManifest, shard: id).last,
-            let bytes = try piece(CheckpointKey(kind: .shardManifest, shard: id, serial: serial))
-        else { return nil }
-        return try bytes.withUnsafeBytes { try ShardManifest($0) }
     }
 }
 

@@ -7,6 +7,9 @@ package struct ShardPoint: Hashable, Sendable {
     package var hash: ChainHash
     package var epoch: UInt64
 
+    /// Before the first record.
+    package static let start = ShardPoint(position: .start, number: 0, hash: .zero, epoch: 0)
+
     package init(position: LogPosition, number: UInt64, hash: ChainHash, epoch: UInt64) {
         self.position = position
         self.number = number

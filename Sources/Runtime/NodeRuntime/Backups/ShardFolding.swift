@@ -12,7 +12,6 @@ package final class ShardFolding: OfflineShard {
     package let id: ShardID
     private let recovery: ShardRecovery
     private(set) var recovered: RecoveredShard
-    private(set) package var entryCount = 0
 
     /// - Parameters:
     ///   - store: has a checkpoint of the shard; nil to begin before its first record
@@ -46,19 +45,7 @@ package final class ShardFolding: OfflineShard {
     }
 
     /// Loads everything that isn't in memory, and checks it.
-    package func loadAll() throws(RecoveryError) {
-        let loader = recovery.environment.loader(of: id)
-        do throws(LoadError) {
-            try loader.verifyRequests(of: recovered.shard)
-            for piece in recovered.shard.missingAltogether {
-                guard case .leaderboard(let stored) = piece else { continue }
-                entryCount += try loader.verify(stored)
-                recovered.shard.install(try loader.load(stored))
-            }
-        } catch {
-            throw .gap(id, "\(error)")
-        }
-    }
+    package func loadAll() throws(RecoveryError) { _ = try recovery.loadAll(of: recovered.shard) }
 
     /// As `RestoreSource.intents`.
     package func intents(of project: String) throws -> [UInt64: [UInt8]] {

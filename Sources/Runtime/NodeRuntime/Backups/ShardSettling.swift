@@ -50,11 +50,17 @@ package struct ShardSettling {
         self.foundation = foundation
         let epoch = max(epochMax, foundation.epoch) + 1
         records = Self.records(of: shard.id, behind: foundation, epoch: epoch, heir)
-        var batches = Batches()
+        var batch = CheckpointBatch()
+        func write(_ bytes: [UInt8], to key: CheckpointKey) throws(CheckpointStoreError) {
+            batch.write(bytes, to: key)
+            guard batch.isFull else { return }
+            for store in stores { try store.commit(batch) }
+            batch = CheckpointBatch()
+        }
         if let source {
             for key in pieces where key.kind != .shardManifest {
                 guard let piece = try source.piece(key) else { throw .failed("\(key) is missing") }
-                try batches.write(piece, to: key, stores)
+                try write(piece, to: key)
             }
         }
         shard.beginCheckpoint(
@@ -63,13 +69,11 @@ package struct ShardSettling {
         while true {
             let taken = shard.takePieces(byteCount: CheckpointBatch.byteCountTarget / 4)
             if taken.isEmpty { break }
-            for (piece, bytes) in taken { try batches.write(bytes, to: CheckpointKey(piece, of: shard.id), stores) }
+            for (piece, bytes) in taken { try write(bytes, to: CheckpointKey(piece, of: shard.id)) }
         }
         let (manifest, leaderboards, _) = shard.finishCheckpoint()
-        for (piece, bytes) in leaderboards {
-            try batches.write(bytes, to: CheckpointKey(piece, of: shard.id), stores)
-        }
-        try batches.commit(stores)
+        for (piece, bytes) in leaderboards { try write(bytes, to: CheckpointKey(piece, of: shard.id)) }
+        for store in stores { try store.commit(batch) }
         self.manifest = manifest
     }
 
@@ -93,26 +97,7 @@ package struct ShardSettling {
         var manifest = manifest
         manifest.position = position
         var batch = CheckpointBatch()
-        batch.write(
-            manifest.encoded(),
-            to: CheckpointKey(kind: .shardManifest, shard: records[0].shard, serial: manifest.generation))
+        batch.write(manifest.encoded(), to: CheckpointKey(manifest: manifest.generation, of: records[0].shard))
         for store in stores { try store.commit(batch) }
-    }
-}
-
-/// Writes batches to several stores.
-private struct Batches {
-    private var batch = CheckpointBatch()
-
-    mutating func write(
-        _ bytes: [UInt8], to key: CheckpointKey, _ stores: [any CheckpointStore]
-    ) throws(CheckpointStoreError) {
-        batch.write(bytes, to: key)
-        if batch.isFull { try commit(stores) }
-    }
-
-    mutating func commit(_ stores: [any CheckpointStore]) throws(CheckpointStoreError) {
-        for store in stores { try store.commit(batch) }
-        batch = CheckpointBatch()
     }
 }

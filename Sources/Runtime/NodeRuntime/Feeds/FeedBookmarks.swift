@@ -50,7 +50,7 @@ actor FeedBookmarks {
         var foundation = try await FeedFoundation.newest(of: id, environment)
         guard let mark = file.shards[id], mark.place.number < foundation.place.number else { return foundation }
         foundation.place = mark.place
-        foundation.boards += mark.boards.map { FeedBoards.Change(number: $0.key, board: $0.value) }
+        for (number, board) in mark.boards { foundation.boards[number] = board }
         return foundation
     }
 

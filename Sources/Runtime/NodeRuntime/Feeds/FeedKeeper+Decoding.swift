@@ -1,7 +1,7 @@
+package import ShardModel
+package import ShardEngine
 internal import EventHistories
 internal import Leaderboards
-internal import ShardEngine
-internal import ShardModel
 internal import StoragePorts
 
 extension FeedKeeper {
@@ -13,22 +13,21 @@ extension FeedKeeper {
         _ entry: LogEntry, with decoder: inout EventDecoder, _ boards: inout FeedBoards,
         former: (UInt32) -> FeedBoard? = { _ in nil }
     ) async throws(FeedError) -> Bool {
-        let record = entry.record
-        while true {
-            let unknown: UInt32?
-            do throws(ReplayError) { unknown = try decoder.decode(&boards) } catch {
-                switch error {
-                case .unknownOperation, .unknownPayload:
-                    if environment.ownership == nil { return false }
-                    // A newer node can take the shard over.
-                    throw .failed("record \(record.number) of shard \(record.shard): \(error)")
-                default: return false
-                }
+        do {
+            try await decoder.decode(&boards) { number in
+                if let found = former(number) { return found }
+                return try await board(number, of: entry.record.shard)
             }
-            guard let unknown else { return true }
-            var found = former(unknown)
-            if found == nil { found = try await board(unknown, of: record.shard) }
-            boards.learn(unknown, found)
+            return true
+        } catch {
+            switch error {
+            case let error as FeedError: throw error
+            case ReplayError.unknownOperation, ReplayError.unknownPayload:
+                if environment.ownership == nil { return false }
+                // A newer node can take the shard over.
+                throw .failed("record \(entry.record.number) of shard \(entry.record.shard): \(error)")
+            default: return false
+            }
         }
     }
 
@@ -36,11 +35,22 @@ extension FeedKeeper {
     private func board(_ number: UInt32, of id: ShardID) async throws(FeedError) -> FeedBoard? {
         do throws(FeedError) { return try await feed.reader.board(number, of: id) } catch {
             guard case .failed = error, environment.ownership == nil,
-                let found = try await FeedFoundation.newest(of: id, environment).boards.first(where: {
-                    $0.number == number
-                })
+                let found = try await FeedFoundation.newest(of: id, environment).boards[number] ?? nil
             else { throw error }
-            return found.board
+            return found
+        }
+    }
+}
+
+extension EventDecoder {
+    /// Decodes the whole record. `lookUp` provides the leaderboards that `boards` lacks, or nil for those without events.
+    @inline(__always)
+    package mutating func decode(_ boards: inout FeedBoards, lookingUp lookUp: (UInt32) async throws -> FeedBoard?)
+        async throws
+    {
+        while let unknown = try decode(&boards) {
+            let board = try await lookUp(unknown)
+            boards.learn(unknown, board)
         }
     }
 }

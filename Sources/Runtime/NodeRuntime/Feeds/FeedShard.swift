@@ -1,11 +1,11 @@
+package import StoragePorts
+package import Leaderboards
+package import ShardModel
 internal import EventHistories
 internal import Events
-internal import Leaderboards
 internal import NIOPosix
 import NodeCalls
 internal import ShardEngine
-internal import ShardModel
-internal import StoragePorts
 
 /// The progress of the feed in one shard's records, with the events that aren't stored yet.
 struct FeedShard {
@@ -39,7 +39,7 @@ struct FeedShard {
     /// A shard that the reader doesn't know yet.
     init(beginningAt foundation: FeedFoundation) {
         latest = foundation.place
-        for change in foundation.boards { boards.change(change.number, to: change.board) }
+        for change in foundation.changes { boards.change(change.number, to: change.board) }
     }
 
     /// How a record of the shard continues those that were read.
@@ -71,7 +71,7 @@ struct FeedShard {
         latest = foundation.place
         toldThrough = good ?? 0
         boards = FeedBoards()
-        for change in foundation.boards { boards.change(change.number, to: change.board) }
+        for change in foundation.changes { boards.change(change.number, to: change.board) }
     }
 
     /// Passes over a record if it is the next one and has nothing for the history.
@@ -222,12 +222,18 @@ struct FeedShard {
 }
 
 /// The state that a reader takes from a checkpoint to begin after it.
-struct FeedFoundation: Sendable {
-    var place = ShardPoint(position: .start, number: 0, hash: .zero, epoch: 0)
-    var boards: [FeedBoards.Change] = []
-    var plainSets: [UInt32] = []
+package struct FeedFoundation: Sendable {
+    package var place = ShardPoint.start
+    /// Nil for a plain set.
+    var boards: [UInt32: FeedBoard?] = [:]
 
     init() {}
+
+    package var changes: [FeedBoards.Change] {
+        boards.filter { $0.value != nil }.sorted { $0.key < $1.key }.map {
+            FeedBoards.Change(number: $0.key, board: $0.value)
+        }
+    }
 
     /// The newest checkpoint of a shard, or the shard's beginning.
     ///
@@ -236,35 +242,26 @@ struct FeedFoundation: Sendable {
         async throws(FeedError) -> FeedFoundation
     {
         do {
-            return try await environment.threads.runIfActive { try FeedFoundation(of: id, environment, hash) }
+            return try await environment.threads.runIfActive {
+                try FeedFoundation(of: id, in: environment.store, unlessAt: hash)
+            }
         } catch {
             throw .unavailable("shard \(id): \(error)")
         }
     }
 
     /// Blocks.
-    private init(of id: ShardID, _ environment: ShardEnvironment, _ hash: ChainHash?) throws {
-        let serials = try environment.store.serials(of: .shardManifest, shard: id)
+    package init(of id: ShardID, in store: any CheckpointStore, unlessAt hash: ChainHash? = nil) throws {
+        let serials = try store.serials(of: .shardManifest, shard: id)
         let manifests: [ShardManifest?] = try serials.suffix(hash == nil ? 1 : serials.count).map { serial in
-            let key = CheckpointKey(kind: .shardManifest, shard: id, serial: serial)
-            let found = try environment.store.withPiece(key) { bytes throws(CheckpointStoreError) in
-                try? ShardManifest(bytes)
-            }
-            return found ?? nil
+            try store.piece(CheckpointKey(manifest: serial, of: id))?.withUnsafeBytes { try? ShardManifest($0) }
         }
         guard let newest = manifests.last else { return }
         guard let manifest = manifests.compactMap({ $0 }).first(where: { $0.hash == hash }) ?? newest else {
             throw FeedError.unavailable("its checkpoint can't be read")
         }
-        place = ShardPoint(
-            position: manifest.position, number: manifest.number, hash: manifest.hash, epoch: manifest.epoch)
-        let loader = environment.loader(of: id)
-        for stored in manifest.leaderboards {
-            if let board = try loader.feedBoard(of: stored) {
-                boards.append(FeedBoards.Change(number: stored.number, board: board))
-            } else {
-                plainSets.append(stored.number)
-            }
-        }
+        place = ShardPoint(manifest)
+        let loader = LeaderboardLoader(reading: store.reader(of: id))
+        for stored in manifest.leaderboards { boards[stored.number] = .some(try loader.feedBoard(of: stored)) }
     }
 }

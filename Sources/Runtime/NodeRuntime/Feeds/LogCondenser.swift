@@ -84,17 +84,14 @@ struct LogCondenser {
         _ decoder: inout EventDecoder, _ boards: inout FeedBoards, of id: ShardID, _ environment: ShardEnvironment
     ) async -> Bool {
         do {
-            while let unknown = try decoder.decode(&boards) {
+            try await decoder.decode(&boards) { unknown in
                 if checkpoints[id] == nil {
                     checkpoints[id] = [:]
                     let foundation = try await FeedFoundation.newest(of: id, environment)
-                    for change in foundation.boards {
-                        checkpoints[id]!.updateValue(change.board, forKey: change.number)
-                    }
-                    for number in foundation.plainSets { checkpoints[id]!.updateValue(nil, forKey: number) }
+                    checkpoints[id] = foundation.boards
                 }
-                guard let board = checkpoints[id]![unknown] else { return false }
-                boards.learn(unknown, board)
+                guard let board = checkpoints[id]![unknown] else { throw ReplayError.unknownLeaderboard(unknown) }
+                return board
             }
             return !decoder.hasOtherVersion
         } catch {

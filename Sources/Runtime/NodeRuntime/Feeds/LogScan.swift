@@ -19,7 +19,7 @@ struct LogScan {
     mutating func next() async throws(FeedError) -> [LogEntry]? {
         while !Task.isCancelled {
             do throws(ReadError) {
-                if iterator == nil { iterator = try await open() }
+                if iterator == nil { iterator = try await environment.records(of: shard, from: position) }
                 let batch = try await iterator?.next()
                 // A cancelled read may look like the end of the log.
                 if Task.isCancelled { break }
@@ -31,13 +31,5 @@ struct LogScan {
             }
         }
         throw .unavailable("the node is stopping")
-    }
-
-    private func open() async throws(ReadError) -> AnyEntriesIterator? {
-        guard let log = environment.ownership?.log(of: shard) else {
-            return try await environment.log.entries(from: position).makeRecoveryIterator()
-        }
-        guard let end = try await log.tail(of: shard)?.position, position <= end else { return nil }
-        return try await log.entries(of: shard, from: position, through: end, following: nil).makeRecoveryIterator()
     }
 }

@@ -180,17 +180,15 @@ struct SharedFeedReading: FeedReading {
     private mutating func readLog(
         of id: ShardID, from: LogPosition, through end: LogPosition
     ) async throws(FeedError) -> LogPosition? {
-        let entries: any LogEntries
-        do throws(ReadError) {
-            entries = try await ownership.log(of: id).entries(
-                of: id, from: min(from, end), through: end, following: nil)
-        } catch {
-            return try await beginning(of: id, behind: from, after: error)
-        }
-        var iterator = entries.makeRecoveryIterator()
+        var iterator: AnyEntriesIterator?
         while !Task.isCancelled {
             let batch: [LogEntry]?
-            do throws(ReadError) { batch = try await iterator.next() } catch {
+            do throws(ReadError) {
+                if iterator == nil {
+                    iterator = try await ownership.records(of: id, from: min(from, end), through: end)
+                }
+                batch = try await iterator?.next()
+            } catch {
                 return try await beginning(of: id, behind: from, after: error)
             }
             guard let batch else { break }

@@ -86,17 +86,10 @@ extension Node {
     private func read(
         _ id: ShardID, from position: LogPosition, _ limit: Int, into inspection: inout LogInspection
     ) async throws(ReadError) {
-        let entries: any LogEntries
-        if let ownership = environment.ownership {
-            let log = ownership.log(of: id)
-            guard let tail = try await log.tail(of: id), tail.position >= position else { return }
-            entries = try await log.entries(of: id, from: position, through: tail.position, following: nil)
-        } else {
-            entries = try await environment.log.entries(from: max(position, await environment.log.firstPosition()))
-        }
+        let first = environment.ownership == nil ? await environment.log.firstPosition() : .start
+        guard var iterator = try await environment.records(of: id, from: max(position, first)) else { return }
         let end = environment.clock.uptime() + Self.inspectionTimeMax
         var invariants = RecordInvariants()
-        var iterator = entries.makeRecoveryIterator()
         while let batch = try await iterator.next() {
             for entry in batch {
                 guard inspection.lines.count < limit, environment.clock.uptime() < end else {

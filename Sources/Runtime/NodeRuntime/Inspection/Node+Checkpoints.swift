@@ -16,19 +16,12 @@ extension Node {
         var found: [CheckpointSight] = []
         for id in all where numbers.isEmpty || numbers.contains(Int(id.number)) {
             let recovery = ShardRecovery(environment: environment)
-            let sights: Result<[CheckpointSight], CheckpointStoreError>
             do {
-                sights = try await environment.threads.runIfActive {
-                    Result { () throws(CheckpointStoreError) in
-                        try recovery.checkpoints(of: id, verifying: verifies)
-                    }
+                found += try await environment.threads.runIfActive {
+                    try recovery.checkpoints(of: id, verifying: verifies)
                 }
             } catch {
-                throw .stopping
-            }
-            do throws(CheckpointStoreError) {
-                found += try sights.get()
-            } catch {
+                guard error is CheckpointStoreError else { throw .stopping }
                 throw .corrupted("the checkpoints of shard \(id): \(error)")
             }
         }
@@ -59,8 +52,9 @@ extension ShardRecovery {
     }
 
     private func examine(_ sight: inout CheckpointSight, verifying verifies: Bool) throws(LoadError) {
-        let key = CheckpointKey(kind: .shardManifest, shard: sight.shard, serial: sight.generation)
-        guard let manifest = manifest(at: key) else { throw .contentDiffers("its list can't be read") }
+        guard let manifest = try? environment.store.manifest(sight.generation, of: sight.shard) else {
+            throw .contentDiffers("its list can't be read")
+        }
         sight.number = manifest.number
         sight.position = manifest.position
         sight.epoch = manifest.epoch

@@ -5,9 +5,7 @@ internal import ShardEngine
 internal import StoragePorts
 
 /// A caller that waits for a shard's fingerprint.
-struct FingerprintWaiter {
-    var whenDone: CheckedContinuation<TakenFingerprint?, Never>
-}
+typealias FingerprintWaiter = CheckedContinuation<TakenFingerprint?, Never>
 
 /// A shard's fingerprint at a record, without what is only on disk.
 struct TakenFingerprint {
@@ -37,7 +35,7 @@ extension ShardActor {
     func fingerprintOfOwner() async throws(ServiceError) -> PlacedFingerprint {
         guard state.tenure == .owning, state.isSteady else { throw moved }
         let taken = await withCheckedContinuation { continuation in
-            fingerprintWaiters.append(FingerprintWaiter(whenDone: continuation))
+            fingerprintWaiters.append(continuation)
             appendLease()
             wake()
         }
@@ -83,7 +81,7 @@ extension ShardActor {
         guard !waiters.isEmpty else { return }
         var placed = taken
         placed?.position = tail.position ?? .start
-        for waiter in waiters { waiter.whenDone.resume(returning: placed) }
+        for waiter in waiters { waiter.resume(returning: placed) }
     }
 
     /// Adds what is on disk only, read on another thread.

@@ -68,9 +68,10 @@ extension ShardActor {
         if shard.isDirty || checkpoint.generations.isEmpty, await !takeCheckpoint() {
             throw .unavailable("shard \(id) can't take a checkpoint", retryAfter: 5)
         }
-        let key = CheckpointKey(kind: .shardManifest, shard: id, serial: checkpoint.generations.last ?? 0)
-        let recovery = ShardRecovery(environment: environment)
-        guard let manifest = try await blocking({ recovery.manifest(at: key) }) else { throw Self.outOfTurn }
+        let (store, id, generation) = (environment.store, id, checkpoint.generations.last ?? 0)
+        guard let manifest = try await blocking({ try? store.manifest(generation, of: id) }) else {
+            throw Self.outOfTurn
+        }
         return manifest
     }
 

@@ -159,9 +159,7 @@ extension ShardActor {
 
     func endLending() {
         transition(.takeBack)
-        let waiting = lentWaiters
-        lentWaiters = []
-        for waiter in waiting { waiter.resume() }
+        for waiter in exchange(&lentWaiters, with: []) { waiter.resume() }
     }
 }
 

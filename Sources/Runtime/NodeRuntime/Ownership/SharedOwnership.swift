@@ -14,23 +14,32 @@ struct SharedOwnership: Sendable {
     let paces: [AppendPace]
     let bulkLoads = BulkLoads()
 
-    init(
-        logs: [any SharedLog], terms: LeaseTerms, exchange: CheckpointExchange, orders: (any ClusterOrders)? = nil
-    ) {
-        self.logs = logs
-        self.terms = terms
-        self.exchange = exchange
-        self.orders = orders
+    init(_ cluster: NodeCluster, store: any CheckpointStore, me: NodeID) {
+        (logs, terms, orders) = (cluster.logs, cluster.terms, cluster.orders)
+        exchange = CheckpointExchange(cluster, store: store, me: me)
         paces = logs.map { _ in AppendPace() }
     }
 
     func group(of shard: ShardID) -> Int { Int(shard.number) % logs.count }
     func log(of shard: ShardID) -> any SharedLog { logs[group(of: shard)] }
+    func records(of shard: ShardID, from start: LogPosition, through end: LogPosition) async throws(ReadError)
+        -> AnyEntriesIterator
+    {
+        try await log(of: shard).entries(of: shard, from: start, through: end, following: nil).makeRecoveryIterator()
+    }
+
     func losses(of shard: ShardID) -> AcceptedLosses { orders?.current().losses[shard] ?? AcceptedLosses() }
     func pace(of shard: ShardID) -> AppendPace { paces[Int(shard.number) % logs.count] }
 }
 
 extension ShardEnvironment {
+    /// The records from a position to the log's end: one shard's in a shared log, and all in a node's own.
+    func records(of shard: ShardID, from start: LogPosition) async throws(ReadError) -> AnyEntriesIterator? {
+        guard let ownership else { return try await log.entries(from: start).makeRecoveryIterator() }
+        guard let end = try await ownership.log(of: shard).tail(of: shard)?.position, start <= end else { return nil }
+        return try await ownership.records(of: shard, from: start, through: end)
+    }
+
     /// The log that has a shard's records.
     func log(of shard: ShardID) -> any CommitLog { ownership?.log(of: shard) ?? log }
 }

@@ -12,8 +12,7 @@ extension ShardRecovery {
         guard let start = try await replayStart(of: shards) else { return progress(.replayed(records: 0)) }
         var count = 0
         do throws(ReadError) {
-            let entries = try await environment.log.entries(from: start)
-            var iterator = entries.makeRecoveryIterator()
+            var iterator = try await environment.log.entries(from: start).makeRecoveryIterator()
             while let batch = try await iterator.next() {
                 environment.replays.begin()
                 defer { environment.replays.end() }

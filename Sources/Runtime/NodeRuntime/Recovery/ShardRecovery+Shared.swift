@@ -12,7 +12,7 @@ extension ShardRecovery {
     func recoverShared(
         _ id: ShardID, before generation: UInt64? = nil
     ) async throws(RecoveryError) -> RecoveredShard {
-        var recovered = try await loadShared(id, before: generation)
+        var recovered = try await load(id, before: generation)
         let number = recovered.tail.number
         let end = try await tail(of: id)
         if let problem = environment.ownership!.losses(of: id).problem(of: end) { throw .gap(id, problem) }
@@ -27,7 +27,7 @@ extension ShardRecovery {
         let fit = try await fit(recovered.tail.point, of: id, before: end)
         if case .contradicts(let reason) = fit { throw .gap(id, reason) }
         if try await fetchIfOfUse(id, fit, from: number, before: end) {
-            recovered = try await loadShared(id, before: nil)
+            recovered = try await load(id, before: nil)
         }
         let generations = recovered.generations
         if end.number > recovered.tail.number {
@@ -35,7 +35,10 @@ extension ShardRecovery {
                 try await applyShared(to: &recovered, through: end.position)
             } catch {
                 switch error {
-                case .hole(_, let numbers): try await fetch(beyond: numbers, of: id, before: end)
+                case .hole(_, let numbers):
+                    guard try await fetch(id, reaching: numbers.upperBound, before: end) else {
+                        throw .unreachable(id, "\(error), and its region has no checkpoint behind them")
+                    }
                 case .log where !isMirror:
                     if try await !bridge(behind: recovered.tail.number, of: id, before: end) { throw error }
                 default: throw error
@@ -51,17 +54,14 @@ extension ShardRecovery {
         return recovered
     }
 
-    private func loadShared(_ id: ShardID, before generation: UInt64?) async throws(RecoveryError) -> RecoveredShard {
-        let recovery = self
-        return try await onThread { () throws(RecoveryError) in try recovery.loadCheckpoint(id, before: generation) }
+    func load(_ id: ShardID, before generation: UInt64?) async throws(RecoveryError) -> RecoveredShard {
+        try await onThread { () throws(RecoveryError) in try loadCheckpoint(id, before: generation) }
     }
 
     /// Fetches another node's checkpoint if this node's is too old for the log, or much older than the other's.
     private func fetchIfOfUse(
         _ id: ShardID, _ fit: LogFit, from number: UInt64, before end: LogTail
     ) async throws(RecoveryError) -> Bool {
-        let exchange = environment.ownership!.exchange
-        let fetch = CheckpointFetch(environment: environment, exchange: exchange, id: id)
         if fit == .tooOld {
             if try await bridge(behind: number, of: id, before: end) { return true }
             let own = number > 0 ? "this node's checkpoint ends with record \(number)" : "this node has no checkpoint"
@@ -72,32 +72,19 @@ extension ShardRecovery {
         if isMirror { return false }
         let distance = exchange.keeping.fetchDistance
         guard end.number - number > distance else { return false }
-        return try await fetch.fetch(reaching: number + distance, before: end)
+        return try await fetch(id, reaching: number + distance, before: end)
     }
 
-    private var isMirror: Bool { environment.ownership!.exchange.isMirror }
+    var exchange: CheckpointExchange { environment.ownership!.exchange }
+    private var isMirror: Bool { exchange.isMirror }
 
     /// Fetches a checkpoint that reaches further than the log can be read. If there is none, the nodes that have the shard in
     /// memory are asked to take one, for the next attempt.
     private func bridge(behind number: UInt64, of id: ShardID, before end: LogTail) async throws(RecoveryError) -> Bool
     {
-        let exchange = environment.ownership!.exchange
-        if try await CheckpointFetch(environment: environment, exchange: exchange, id: id).fetch(
-            reaching: number + 1, before: end)
-        {
-            return true
-        }
+        if try await fetch(id, reaching: number + 1, before: end) { return true }
         _ = await exchange.holdings(HoldingsQuestion(shards: [Int(id.number)], wish: .newer))
         return false
-    }
-
-    /// Fetches a checkpoint that closes a gap in a mirror.
-    private func fetch(
-        beyond numbers: ClosedRange<UInt64>, of id: ShardID, before end: LogTail
-    ) async throws(RecoveryError) {
-        let fetch = CheckpointFetch(environment: environment, exchange: environment.ownership!.exchange, id: id)
-        guard try await !fetch.fetch(reaching: numbers.upperBound, before: end) else { return }
-        throw .unreachable(id, "\(RecoveryError.hole(id, numbers)), and its region has no checkpoint behind them")
     }
 
     /// Applies the log up to a record that is known to exist. After `.interrupted`, `recovered` has what could be read.
@@ -109,9 +96,7 @@ extension ShardRecovery {
         var cause: RecoveryError?
         while true {
             do throws(ReadError) {
-                let entries = try await environment.ownership!.log(of: id).entries(
-                    of: id, from: from, through: position, following: nil)
-                var iterator = entries.makeRecoveryIterator()
+                var iterator = try await environment.ownership!.records(of: id, from: from, through: position)
                 while let batch = try await iterator.next() {
                     do throws(RecoveryError) {
                         recovered = try await applyShared(batch, to: recovered)
@@ -160,18 +145,10 @@ extension ShardRecovery {
         }
     }
 
-    private func onThread<Value: Sendable>(
+    func onThread<Value: Sendable>(
         _ body: @escaping @Sendable () throws(RecoveryError) -> Value
     ) async throws(RecoveryError) -> Value {
-        let result: Result<Value, RecoveryError>
-        do {
-            result = try await environment.threads.runIfActive {
-                Result { () throws(RecoveryError) -> Value in try body() }
-            }
-        } catch {
-            throw .stopping
-        }
-        return try result.get()
+        try await environment.threads.run(or: RecoveryError.stopping, body)
     }
 }
 

@@ -1,7 +1,6 @@
 package import Leaderboards
 internal import Logging
 internal import NIOCore
-internal import NIOPosix
 import NodeCalls
 internal import ShardEngine
 internal import ShardModel
@@ -19,26 +18,17 @@ struct ShardRecovery {
 
     /// Recovers all shards of the node and gives each an event loop in turn.
     func makeActors(on eventLoops: any EventLoopGroup) async throws(RecoveryError) -> [ShardActor] {
-        try await recoverAll().map { ShardActor($0, on: eventLoops.next(), environment: environment) }
-    }
-
-    private func recoverAll() async throws(RecoveryError) -> [RecoveredShard] {
-        let recovery = self
-        let result: Result<[RecoveredShard], RecoveryError>
-        do {
-            result = try await environment.threads.runIfActive {
-                Result { () throws(RecoveryError) in try recovery.loadCheckpoints() }
+        var shards = try await onThread { () throws(RecoveryError) in
+            try (0..<environment.configuration.shardCount).map { number throws(RecoveryError) in
+                try loadCheckpoint(ShardID(UInt16(number)))
             }
-        } catch {
-            throw .stopping
         }
-        var shards = try result.get()
         try await replay(into: &shards)
         for place in shards.indices where shards[place].damage != nil {
             shards[place] = try await recoverDamaged(shards[place])
         }
         try await removeLeftovers(of: shards)
-        return shards
+        return shards.map { ShardActor($0, on: eventLoops.next(), environment: environment) }
     }
 
     /// Recovers a shard whose newest checkpoint has an unreadable piece: from the checkpoint before, or from the log
@@ -59,26 +49,15 @@ struct ShardRecovery {
 
     /// Recovers one shard again while the node serves the others. `generation` names a damaged checkpoint, which is
     /// skipped and removed.
-    static func reload(
-        _ id: ShardID, before generation: UInt64? = nil, environment: ShardEnvironment
-    ) async throws(RecoveryError) -> RecoveredShard {
-        let recovery = ShardRecovery(environment: environment)
-        let recovered = try await recovery.recoverDamaged(try await recovery.reload(id, before: generation))
-        try await recovery.removeLeftovers(of: [recovered])
+    func recover(_ id: ShardID, before generation: UInt64?) async throws(RecoveryError) -> RecoveredShard {
+        if environment.ownership != nil { return try await recoverShared(id, before: generation) }
+        let recovered = try await recoverDamaged(reload(id, before: generation))
+        try await removeLeftovers(of: [recovered])
         return recovered
     }
 
     private func reload(_ id: ShardID, before generation: UInt64?) async throws(RecoveryError) -> RecoveredShard {
-        let recovery = self
-        let checkpoint: Result<RecoveredShard, RecoveryError>
-        do {
-            checkpoint = try await environment.threads.runIfActive {
-                Result { () throws(RecoveryError) in try recovery.loadCheckpoint(id, before: generation) }
-            }
-        } catch {
-            throw .stopping
-        }
-        var shards = [try checkpoint.get()]
+        var shards = [try await load(id, before: generation)]
         try await replay(into: &shards)
         return shards[0]
     }
@@ -89,26 +68,32 @@ struct ShardRecovery {
     ) async throws(RecoveryError) -> Rebuilt {
         var recovered = RecoveredShard(shard: Shard(id: id, settings: environment.configuration.shard))
         if let generation {
-            let key = CheckpointKey(kind: .shardManifest, shard: id, serial: generation)
-            guard let restored = restore(id, from: key) else { throw .gap(id, "manifest \(generation) can't be read") }
+            guard let restored = restore(id, from: generation) else {
+                throw .gap(id, "manifest \(generation) can't be read")
+            }
             recovered = restored
         }
-        let loader = environment.loader(of: id)
-        var entries = 0
-        do throws(LoadError) {
-            try loader.verifyRequests(of: recovered.shard)
-            for piece in recovered.shard.missingAltogether {
-                guard case .leaderboard(let stored) = piece else { continue }
-                entries += try loader.verify(stored)
-                recovered.shard.install(try loader.load(stored))
-            }
-        } catch {
-            throw .gap(id, "\(error)")
-        }
+        let entries = try loadAll(of: recovered.shard)
         var shards = [recovered]
         try await replay(into: &shards)
         if let damage = shards[0].damage { throw .gap(id, damage) }
         return Rebuilt(shards[0].shard, entries: entries)
+    }
+
+    /// Loads everything that isn't in memory, and checks it. Returns the number of entries read.
+    func loadAll(of shard: Shard) throws(RecoveryError) -> Int {
+        let loader = environment.loader(of: shard.id)
+        var entries = 0
+        do throws(LoadError) {
+            try loader.verifyRequests(of: shard)
+            for case .leaderboard(let stored) in shard.missingAltogether {
+                entries += try loader.verify(stored)
+                shard.install(try loader.load(stored))
+            }
+        } catch {
+            throw .gap(shard.id, "\(error)")
+        }
+        return entries
     }
 
     /// A rebuilt shard, as hashes to compare.

@@ -16,7 +16,9 @@ package import StoragePorts
 /// fails, after the next checkpoint.
 ///
 /// **Memory** is that of one batch and one piece and, while verifying, of the largest leaderboard. Blocks.
-package struct CheckpointCopy {
+///
+/// Sendable because its steps never overlap.
+package final class CheckpointCopy: @unchecked Sendable {
     package let shard: ShardID
     private let store: any CheckpointStore
     private let settings: ShardSettings
@@ -53,6 +55,7 @@ package struct CheckpointCopy {
         offset = firstUnused
     }
 
+    var generation: UInt64 { (generations.last ?? 0) + 1 }
     /// The place of the next chunk.
     package var place: CheckpointPlace { assembly.place }
     package var byteCount: Int { assembly.byteCount }
@@ -64,19 +67,19 @@ package struct CheckpointCopy {
     package var record: ShardPoint? { manifest.map { ShardPoint($0) } }
 
     /// Takes the next chunk. Throws and changes nothing if the chunk doesn't continue the previous ones.
-    package mutating func take(_ chunk: CheckpointChunk) throws(CheckpointTransferError) {
+    package func take(_ chunk: CheckpointChunk) throws(CheckpointTransferError) {
         for (piece, bytes) in try assembly.take(chunk) { try take(piece, bytes) }
     }
 
-    private mutating func take(_ piece: StoredPiece?, _ bytes: [UInt8]) throws(CheckpointTransferError) {
-        do throws(ByteReader.Problem) {
+    private func take(_ piece: StoredPiece?, _ bytes: [UInt8]) throws(CheckpointTransferError) {
+        do {
             guard let piece else {
-                manifest = try bytes.read { bytes throws(ByteReader.Problem) in try ShardManifest(bytes) }
+                manifest = try bytes.withUnsafeBytes { try ShardManifest($0) }
                 return
             }
             var renumbered = bytes
             if piece.kind == .leaderboardManifest {
-                let list = try bytes.read { bytes throws(ByteReader.Problem) in try PieceList(bytes) }
+                let list = try bytes.withUnsafeBytes { try PieceList($0) }
                 namedCount += 1 + list.pieces.count
                 renumbered = try list.renumbered(by: offset)
             }
@@ -90,22 +93,18 @@ package struct CheckpointCopy {
 
     /// Verifies the checkpoint by loading it, and makes it this store's only one of the shard. Returns its generation
     /// here.
-    package mutating func finish() throws(CheckpointTransferError) -> UInt64 {
+    package func finish() throws(CheckpointTransferError) -> UInt64 {
         guard let manifest, manifest.generation == assembly.source,
             pieceCount == namedCount + manifest.requestPieces.count
         else {
             throw .damaged("not all pieces of the checkpoint came")
         }
         try commit()
-        let generation = (generations.last ?? 0) + 1
         do throws(ByteReader.Problem) {
             let renumbered = try manifest.renumbered(generation: generation, by: offset, retiring: older)
             try verify(renumbered)
-            for old in generations {
-                batch.remove(CheckpointKey(kind: .shardManifest, shard: shard, serial: old))
-            }
-            batch.write(
-                renumbered.encoded(), to: CheckpointKey(kind: .shardManifest, shard: shard, serial: generation))
+            for old in generations { batch.remove(CheckpointKey(manifest: old, of: shard)) }
+            batch.write(renumbered.encoded(), to: CheckpointKey(manifest: generation, of: shard))
         } catch {
             throw .damaged("\(error)")
         }
@@ -115,7 +114,7 @@ package struct CheckpointCopy {
     }
 
     private func verify(_ manifest: ShardManifest) throws(ByteReader.Problem) {
-        let loader = LeaderboardLoader(of: shard, in: store)
+        let loader = LeaderboardLoader(reading: store.reader(of: shard))
         do {
             try loader.verifyRequests(of: try Shard(id: shard, manifest, settings: settings))
             for stored in manifest.leaderboards { _ = try loader.verify(stored) }
@@ -125,14 +124,14 @@ package struct CheckpointCopy {
     }
 
     /// Deletes everything that was written. If this fails, recovery does it.
-    package mutating func discard() {
+    package func discard() {
         batch = CheckpointBatch()
         let known = Set(older)
         guard let all = try? store.pieces(of: shard) else { return }
         try? store.remove(all.filter { !known.contains($0) }, of: shard)
     }
 
-    private mutating func commit() throws(CheckpointTransferError) {
+    private func commit() throws(CheckpointTransferError) {
         do throws(CheckpointStoreError) { try store.commit(batch) } catch { throw .store(error) }
         batch = CheckpointBatch()
     }
@@ -149,26 +148,20 @@ extension CheckpointStore {
         return pieces
     }
 
+    func removeManifests(of shard: ShardID, where isRemoved: (UInt64) -> Bool) throws(CheckpointStoreError) {
+        var batch = CheckpointBatch()
+        for generation in try serials(of: .shardManifest, shard: shard) where isRemoved(generation) {
+            batch.remove(CheckpointKey(manifest: generation, of: shard))
+        }
+        try commit(batch)
+    }
+
     func remove(_ pieces: [StoredPiece], of shard: ShardID) throws(CheckpointStoreError) {
         var batch = CheckpointBatch()
         for piece in pieces {
             batch.remove(CheckpointKey(piece, of: shard))
-            if batch.isFull {
-                try commit(batch)
-                batch = CheckpointBatch()
-            }
+            if batch.isFull { try commit(exchange(&batch, with: CheckpointBatch())) }
         }
         try commit(batch)
-    }
-}
-
-extension [UInt8] {
-    fileprivate func read<Value>(
-        _ body: (UnsafeRawBufferPointer) throws(ByteReader.Problem) -> Value
-    ) throws(ByteReader.Problem) -> Value {
-        let result = withUnsafeBytes { bytes in
-            Result { () throws(ByteReader.Problem) in try body(bytes) }
-        }
-        return try result.get()
     }
 }

@@ -11,11 +11,6 @@ internal import Synchronization
 /// the shard takes none that would remove it, for five minutes at most. After that the reader finds pieces missing, and
 /// starts again with a newer one.
 final class CheckpointDesk: Sendable {
-    private struct Key: Hashable {
-        var shard: ShardID
-        var generation: UInt64
-    }
-
     private struct Reading {
         var reader: CheckpointReader
         var since: Duration
@@ -27,24 +22,24 @@ final class CheckpointDesk: Sendable {
     private static let holdMax: Duration = .seconds(300)
 
     private let store: any CheckpointStore
-    private let readings = Mutex<[Key: Reading]>([:])
+    private let readings = Mutex<[CheckpointKey: Reading]>([:])
 
     init(_ store: any CheckpointStore) { self.store = store }
 
     /// Blocks.
     func chunk(_ question: ChunkQuestion, at now: Duration) throws(ServiceError) -> ChunkBytes {
-        let key = Key(shard: ShardID(UInt16(truncatingIfNeeded: question.shard)), generation: question.generation)
+        let key = CheckpointKey(manifest: question.generation, of: ShardID(UInt16(truncatingIfNeeded: question.shard)))
         do throws(CheckpointTransferError) {
             let chunk = try reader(key, at: now).chunk(at: question.place)
             if chunk.isLast { readings.withLock { $0[key] = nil } }
             return ChunkBytes(chunk.encoded)
         } catch {
             readings.withLock { $0[key] = nil }
-            throw .unavailable("checkpoint \(key.generation) of shard \(key.shard): \(error)", retryAfter: 1)
+            throw .unavailable("checkpoint \(key.serial) of shard \(key.shard): \(error)", retryAfter: 1)
         }
     }
 
-    private func reader(_ key: Key, at now: Duration) throws(CheckpointTransferError) -> CheckpointReader {
+    private func reader(_ key: CheckpointKey, at now: Duration) throws(CheckpointTransferError) -> CheckpointReader {
         let (found, isFull) = readings.withLock { readings -> (CheckpointReader?, Bool) in
             readings = readings.filter { now - $0.value.lastUse < Self.patience }
             readings[key]?.lastUse = now
@@ -52,7 +47,7 @@ final class CheckpointDesk: Sendable {
         }
         if let found { return found }
         if isFull { throw .unreadable(.failed("too many checkpoints are read already")) }
-        let reader = try CheckpointReader(store, shard: key.shard, generation: key.generation)
+        let reader = try CheckpointReader(store, shard: key.shard, generation: key.serial)
         readings.withLock { $0[key] = Reading(reader: reader, since: now, lastUse: now) }
         return reader
     }
@@ -60,7 +55,7 @@ final class CheckpointDesk: Sendable {
     /// Whether a node reads a checkpoint and may continue.
     func isReading(_ shard: ShardID, _ generation: UInt64, at now: Duration) -> Bool {
         readings.withLock { readings in
-            guard let reading = readings[Key(shard: shard, generation: generation)] else { return false }
+            guard let reading = readings[CheckpointKey(manifest: generation, of: shard)] else { return false }
             return now - reading.lastUse < Self.patience && now - reading.since < Self.holdMax
         }
     }

@@ -87,21 +87,11 @@ extension ShardActor {
             let generations = try store.serials(of: .shardManifest, shard: id)
             defer { for generation in generations { shelf.forget(id, generation) } }
             // The shard's manifests come first, so that none names missing pieces after a crash.
-            for kind in CheckpointKey.Kind.allCases { try store.removeAll(of: kind, shard: id) }
+            try store.removeManifests(of: id) { _ in true }
+            try store.remove(store.pieces(of: id), of: id)
             return true
         }
         if isDeleted { environment.logger.info("this node has deleted its checkpoints of shard \(id)") }
         return isDeleted
-    }
-}
-
-extension CheckpointStore {
-    fileprivate func removeAll(of kind: CheckpointKey.Kind, shard: ShardID) throws(CheckpointStoreError) {
-        var batch = CheckpointBatch()
-        for serial in try serials(of: kind, shard: shard) {
-            batch.remove(CheckpointKey(kind: kind, shard: shard, serial: serial))
-            if batch.isFull { try commit(exchange(&batch, with: CheckpointBatch())) }
-        }
-        try commit(batch)
     }
 }

@@ -25,11 +25,13 @@ package struct CheckpointReader: Sendable {
         self.generation = generation
         let manifest = try store.manifest(generation, of: shard)
         record = ShardPoint(manifest)
-        let loader = LeaderboardLoader(of: shard, in: store)
+        let loader = LeaderboardLoader(reading: store.reader(of: shard))
         var pieces = manifest.requestPieces
         for stored in manifest.leaderboards {
             do throws(LoadError) {
-                pieces += try loader.pieces(of: stored).inOrder
+                let all = try loader.pieces(of: stored).all
+                // Chunks first: a manifest must not exist before the pieces that it names.
+                pieces += all.dropFirst() + all.prefix(1)
             } catch {
                 if case .missing = error { throw .gone("\(error)") }
                 throw .damaged("\(error)")
@@ -49,7 +51,7 @@ package struct CheckpointReader: Sendable {
             let piece = next.pieces < pieces.count ? pieces[next.pieces] : nil
             let key =
                 piece.map { CheckpointKey($0, of: shard) }
-                ?? CheckpointKey(kind: .shardManifest, shard: shard, serial: generation)
+                ?? CheckpointKey(manifest: generation, of: shard)
             let fragment = try read(key, piece, from: next.bytes, atMost: chunk.room)
             // A small piece isn't divided, since it must be read as a whole.
             let isDivided = next.bytes + fragment.bytes.count < fragment.byteCount
@@ -100,44 +102,27 @@ package enum CheckpointTransferError: Error, Hashable, Sendable {
     }
 }
 
-extension StoredPieces {
-    /// Chunks first: a manifest must not exist before the pieces that it names.
-    fileprivate var inOrder: [StoredPiece] {
-        let all = self.all
-        return Array(all.dropFirst()) + all.prefix(1)
-    }
-}
-
 extension CheckpointStore {
     /// The manifest of a checkpoint.
-    func manifest(_ generation: UInt64, of shard: ShardID) throws(CheckpointTransferError) -> ShardManifest {
-        let key = CheckpointKey(kind: .shardManifest, shard: shard, serial: generation)
-        let found: Result<ShardManifest, ByteReader.Problem>?
+    package func manifest(_ generation: UInt64, of shard: ShardID) throws(CheckpointTransferError) -> ShardManifest {
+        let key = CheckpointKey(manifest: generation, of: shard)
+        let found: Result<ShardManifest, any Error>?
         do throws(CheckpointStoreError) {
-            found = try withPiece(key) { bytes throws(CheckpointStoreError) in
-                Result { () throws(ByteReader.Problem) in try ShardManifest(bytes) }
-            }
+            found = try withPiece(key) { bytes throws(CheckpointStoreError) in Result { try ShardManifest(bytes) } }
         } catch {
             throw CheckpointTransferError(reading: error)
         }
-        switch found {
-        case nil: throw .gone("\(key)")
-        case .failure(let problem)?: throw .damaged("\(key): \(problem)")
-        case .success(let manifest)?: return manifest
-        }
+        guard let found else { throw .gone("\(key)") }
+        do { return try found.get() } catch { throw .damaged("\(key): \(error)") }
     }
-}
 
-extension LeaderboardLoader {
     /// Reads a shard's pieces on the caller's thread.
-    package init(
-        of shard: ShardID, in store: any CheckpointStore, counting: @escaping @Sendable (Int) -> Void = { _ in }
-    ) {
-        self.init(reading: { piece, body throws(LoadError) in
+    func reader(of shard: ShardID, counting: @escaping @Sendable (Int) -> Void = { _ in }) -> LeaderboardLoader.Reader {
+        { piece, body throws(LoadError) in
             var problem: LoadError?
             let found: Void?
             do throws(CheckpointStoreError) {
-                found = try store.withPiece(CheckpointKey(piece, of: shard)) { bytes throws(CheckpointStoreError) in
+                found = try withPiece(CheckpointKey(piece, of: shard)) { bytes throws(CheckpointStoreError) in
                     counting(bytes.count)
                     do throws(LoadError) { try body(bytes) } catch { problem = error }
                 }
@@ -146,6 +131,6 @@ extension LeaderboardLoader {
             }
             if let problem { throw problem }
             if found == nil { throw .missing(piece) }
-        })
+        }
     }
 }

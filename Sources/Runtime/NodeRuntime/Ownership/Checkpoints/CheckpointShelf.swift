@@ -7,14 +7,9 @@ internal import Synchronization
 
 /// The checkpoints in this node's store, and which of them were verified since the process started.
 final class CheckpointShelf: Sendable {
-    private struct Key: Hashable {
-        var shard: ShardID
-        var generation: UInt64
-    }
-
     private struct State {
-        var known: [Key: HeldCheckpoint] = [:]
-        var damaged: Set<Key> = []
+        var known: [CheckpointKey: HeldCheckpoint] = [:]
+        var damaged: Set<CheckpointKey> = []
         /// Shards whose checkpoints are to be verified, in the order of the requests.
         var wanted: [ShardID] = []
         var isStopped = false
@@ -44,7 +39,7 @@ final class CheckpointShelf: Sendable {
         }
         var held: [HeldCheckpoint] = []
         for generation in generations {
-            let key = Key(shard: shard, generation: generation)
+            let key = CheckpointKey(manifest: generation, of: shard)
             if let known = state.withLock({ $0.known[key] }) {
                 held.append(known)
                 continue
@@ -58,7 +53,7 @@ final class CheckpointShelf: Sendable {
         }
         let kept = Set(generations)
         state.withLock { state in
-            for key in state.known.keys where key.shard == shard && !kept.contains(key.generation) {
+            for key in state.known.keys where key.shard == shard && !kept.contains(key.serial) {
                 state.known[key] = nil
             }
         }
@@ -67,7 +62,7 @@ final class CheckpointShelf: Sendable {
 
     /// Forgets that a checkpoint was verified: another is about to be written under its number.
     func forget(_ shard: ShardID, _ generation: UInt64) {
-        let key = Key(shard: shard, generation: generation)
+        let key = CheckpointKey(manifest: generation, of: shard)
         state.withLock { state in
             state.known[key] = nil
             state.damaged.remove(key)
@@ -75,7 +70,7 @@ final class CheckpointShelf: Sendable {
     }
 
     func noteVerified(_ shard: ShardID, _ checkpoint: HeldCheckpoint) {
-        let key = Key(shard: shard, generation: checkpoint.generation)
+        let key = CheckpointKey(manifest: checkpoint.generation, of: shard)
         var verified = checkpoint
         verified.isVerified = true
         state.withLock { [verified] in $0.known[key] = verified }
@@ -107,7 +102,7 @@ final class CheckpointShelf: Sendable {
         var problems: [String] = []
         var isAnyNew = false
         for held in (try? checkpoints(of: shard)) ?? [] where !held.isVerified {
-            let key = Key(shard: shard, generation: held.generation)
+            let key = CheckpointKey(manifest: held.generation, of: shard)
             if state.withLock({ $0.damaged.contains(key) }) { continue }
             do throws(CheckpointTransferError) {
                 var verified = held
@@ -131,8 +126,8 @@ extension CheckpointStore {
         _ generation: UInt64, of shard: ShardID, unless isStopped: () -> Bool
     ) throws(CheckpointTransferError) -> Int {
         let manifest = try manifest(generation, of: shard)
-        let count = ByteCount()
-        let loader = LeaderboardLoader(of: shard, in: self) { count.add($0) }
+        let count = Atomic(0)
+        let loader = LeaderboardLoader(reading: reader(of: shard) { count.add($0, ordering: .relaxed) })
         func check(_ body: () throws(LoadError) -> Void) throws(CheckpointTransferError) {
             if isStopped() { throw .gone(ServiceError.stoppingReason) }
             do throws(LoadError) {
@@ -149,12 +144,6 @@ extension CheckpointStore {
         for stored in manifest.leaderboards { try check { () throws(LoadError) in _ = try loader.verify(stored) } }
         // They never change, so the store's checksum is enough.
         for piece in manifest.requestPieces { try check { () throws(LoadError) in _ = try loader.bytes(of: piece) } }
-        return count.value
+        return count.load(ordering: .relaxed)
     }
-}
-
-private final class ByteCount: Sendable {
-    private let count = Mutex(0)
-    var value: Int { count.withLock { $0 } }
-    func add(_ more: Int) { count.withLock { $0 += more } }
 }

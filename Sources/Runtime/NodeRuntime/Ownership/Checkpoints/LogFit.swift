@@ -48,9 +48,8 @@ extension ShardRecovery {
         var from = position
         for _ in 0..<4 {
             do throws(ReadError) {
-                let entries = try await environment.ownership!.log(of: id).entries(
-                    of: id, from: min(from, end.position), through: end.position, following: nil)
-                var iterator = entries.makeRecoveryIterator()
+                var iterator = try await environment.ownership!.records(
+                    of: id, from: min(from, end.position), through: end.position)
                 return try await iterator.next()?.first
             } catch {
                 if case .corrupted = error { return nil }

@@ -60,9 +60,6 @@ struct PieceAssembly {
 extension CheckpointChunk {
     /// Decodes a chunk from the bytes of an answer.
     init(receiving bytes: [UInt8]) throws(CheckpointTransferError) {
-        let decoded = bytes.withUnsafeBytes { bytes in
-            Result { () throws(ByteReader.Problem) in try CheckpointChunk(bytes) }
-        }
-        do throws(ByteReader.Problem) { self = try decoded.get() } catch { throw .damaged("\(error)") }
+        do { self = try bytes.withUnsafeBytes { try CheckpointChunk($0) } } catch { throw .damaged("\(error)") }
     }
 }

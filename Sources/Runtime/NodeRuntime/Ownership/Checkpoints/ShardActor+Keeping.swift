@@ -59,19 +59,13 @@ extension ShardActor {
             throw .unavailable("this node shares nothing", retryAfter: 5)
         }
         let (shelf, id) = (exchange.shelf, id)
-        let checkpoints: Result<[HeldCheckpoint], CheckpointTransferError>
-        do {
-            checkpoints = try await environment.threads.runIfActive {
-                Result { () throws(CheckpointTransferError) in try shelf.checkpoints(of: id) }
-            }
-        } catch {
-            throw .stopping
-        }
+        guard let checkpoints = try? await environment.threads.runIfActive({ (try? shelf.checkpoints(of: id)) ?? [] })
+        else { throw .stopping }
         let now = environment.clock.uptime()
         let holdings = ShardHoldings(
             role: role, applied: role == .vacant ? .start : tail.position ?? .start,
             aged: exchange.aged(id, at: now), floor: exchange.floor(of: id, at: now),
-            checkpoints: (try? checkpoints.get()) ?? [])
+            checkpoints: checkpoints)
         if role != .vacant { fulfil(wish, exchange) }
         return holdings
     }

@@ -21,24 +21,12 @@ package struct TruncationBound: Sendable {
     package var own: ShardHoldings
     package var others: [NodeID: ShardHoldings]
     /// Nodes that are present and didn't answer.
-    package var silent: Set<NodeID>
+    package var silent: Set<NodeID> = []
     /// Whether no other node was ever heard of.
     package var isAlone: Bool
     package var isNearlyFull: Bool
     /// The consumers that read the shard; nil if they can't be listed.
-    package var consumers: [LogConsumer]?
-
-    package init(
-        own: ShardHoldings, others: [NodeID: ShardHoldings], silent: Set<NodeID> = [], isAlone: Bool,
-        isNearlyFull: Bool, consumers: [LogConsumer]? = []
-    ) {
-        self.own = own
-        self.others = others
-        self.silent = silent
-        self.isAlone = isAlone
-        self.isNearlyFull = isNearlyFull
-        self.consumers = consumers
-    }
+    package var consumers: [LogConsumer]? = []
 
     /// The position below which records may be cut, or why none may.
     package var position: Result<LogPosition, Obstacle> {

@@ -12,11 +12,11 @@ extension Node {
     /// If it fails half-way, the shard is still quarantined, and it can be done again.
     func bridge(_ order: BridgeOrder) async throws(ServiceError) -> CheckpointSight {
         let shard = try inspectedShard(order.shard)
-        let key = CheckpointKey(kind: .shardManifest, shard: shard.id, serial: order.generation)
-        let recovery = ShardRecovery(environment: environment)
+        let key = CheckpointKey(manifest: order.generation, of: shard.id)
         guard let ownership = environment.ownership, orders?.current().quarantines[shard.id] != nil,
             await shard.role == .vacant,
-            var manifest = try await shard.blocking({ recovery.manifest(at: key) }), manifest.number == order.reflected
+            var manifest = try await shard.blocking({ try? self.environment.store.manifest(key.serial, of: key.shard) }
+            ), manifest.number == order.reflected
         else { throw .unavailable("The shard or its checkpoint has changed: ask again", retryAfter: 1) }
 
         let log = ownership.log(of: shard.id)
@@ -56,7 +56,7 @@ extension Node {
         try await environment.threads.runIfActive { [store = environment.store] in
             var batch = CheckpointBatch()
             for other in try store.serials(of: .shardManifest, shard: key.shard) where other != key.serial {
-                batch.remove(CheckpointKey(kind: .shardManifest, shard: key.shard, serial: other))
+                batch.remove(CheckpointKey(manifest: other, of: key.shard))
             }
             batch.write(manifest.encoded(), to: key)
             try store.commit(batch)

@@ -73,9 +73,7 @@ extension Node {
         guard tail.number < end.number else { return }
         let from = basis.map { LogPosition($0.position.value + 1) } ?? .start
         do throws(ReadError) {
-            let entries = try await environment.ownership!.log(of: id).entries(
-                of: id, from: from, through: end.position, following: nil)
-            var iterator = entries.makeRecoveryIterator()
+            var iterator = try await environment.ownership!.records(of: id, from: from, through: end.position)
             while let batch = try await iterator.next() {
                 for entry in batch {
                     guard entry.record.number == tail.number + 1, entry.record.previousHash == tail.hash else {

@@ -96,9 +96,8 @@ struct CommandParserTests {
         // `[` and `{` differ only in the bit that distinguishes capital from small letters.
         #expect(!command.matches("{", at: 4))
         #expect(command.integer(at: 1) == -17 && command.integer(at: 2) == nil)
-        #expect(command.double(at: 1) == -17 && command.double(at: 2) == 1.5 && command.double(at: 3) == nil)
         #expect(command.string(at: 3) == "withSCORES")
-        #expect(command.withBytes(of: 0) { Array($0) } == Array("zAdd".utf8))
+        #expect(Array(command[0]) == Array("zAdd".utf8))
     }
 
     private func randomPipeline(using random: inout SplitMix64) -> [UInt8] {

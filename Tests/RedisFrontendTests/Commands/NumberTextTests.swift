@@ -68,9 +68,11 @@ struct NumberTextTests {
 
     @Test("Ranges contain what lies between their bounds")
     func membership() throws {
-        #expect(try [1, 1.5, 2].map(scores("(1", "2").contains) == [false, true, true])
-        #expect(try ["a", "aa", "b"].map(lex("(a", "[b").contains) == [false, true, true])
-        #expect(try ["a", "\u{7f}"].map(lex("-", "+").contains) == [true, true])
-        #expect(try ["", "a"].map(lex("+", "-").contains) == [false, false])
+        let (numbers, names) = (try scores("(1", "2"), try lex("(a", "[b"))
+        #expect(numbers.min.score == 1 && numbers.min.isExclusive)
+        #expect(numbers.max.score == 2 && !numbers.max.isExclusive)
+        #expect(names.min == .exclusive("a") && names.max == .inclusive("b"))
+        #expect(try lex("-", "+").min == .lowest && lex("-", "+").max == .highest)
+        #expect(try lex("+", "-").min == .highest && lex("+", "-").max == .lowest)
     }
 }

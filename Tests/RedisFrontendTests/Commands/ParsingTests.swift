@@ -121,9 +121,9 @@ struct ParsingTests {
     @Test("Keys")
     func keyspace() throws {
         let examples: [(String, KeyspaceCommand)] = [
-            ("DEL a b", .delete(keys: list("a", "b"), isLazy: false)),
-            ("UNLINK a", .delete(keys: list("a"), isLazy: true)),
-            ("EXISTS a a", .exists(keys: list("a", "a"))), ("TOUCH a", .touch(keys: list("a"))),
+            ("DEL a b", .delete(keys: list("a", "b"))),
+            ("UNLINK a", .delete(keys: list("a"))),
+            ("EXISTS a a", .exists(keys: list("a", "a"))), ("TOUCH a", .exists(keys: list("a"))),
             ("TYPE a", .type(key: "a")),
             ("RENAME a b", .rename(key: "a", to: "b", onlyIfFree: false)),
             ("RENAMENX a b", .rename(key: "a", to: "b", onlyIfFree: true)),
@@ -133,8 +133,8 @@ struct ParsingTests {
             ("EXPIRETIME a", .expireTime(key: "a", .seconds)), ("PEXPIRETIME a", .expireTime(key: "a", .milliseconds)),
             ("PERSIST a", .persist(key: "a")), ("KEYS a*", .keys(GlobPattern("a*"))), ("RANDOMKEY", .randomKey),
             ("OBJECT Encoding a", .object(.encoding, key: "a")), ("OBJECT FREQ a", .object(.freq, key: "a")),
-            ("OBJECT HELP", .help(.object)), ("FLUSHDB", .flush(.byDefault)), ("FLUSHDB sync", .flush(.sync)),
-            ("FLUSHDB ASYNC", .flush(.async)), ("FLUSHALL", .flush(.byDefault)), ("FLUSHALL sync", .flush(.sync)),
+            ("OBJECT HELP", .help(.object)), ("FLUSHDB", .flush), ("FLUSHDB sync", .flush),
+            ("FLUSHDB ASYNC", .flush), ("FLUSHALL", .flush), ("FLUSHALL sync", .flush),
         ]
         for (line, command) in examples { #expect(try parse(line) == .keyspace(command), "\(line)") }
     }

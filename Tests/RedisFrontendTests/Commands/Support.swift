@@ -5,7 +5,9 @@ func arguments(_ line: String) -> Arguments {
     Arguments(line.split(separator: " ").map { bytes($0 == "''" ? "" : $0)[...] })
 }
 
-func parse(_ line: String) throws(CommandError) -> DataCommand { try DataCommand.parse(arguments(line)) }
+func parse(_ line: String) throws(CommandError) -> DataCommand {
+    try PreparedCommand(arguments(line), project: "p").command
+}
 
 /// The error's text, or nil if the arguments are valid as far as can be told without the data.
 func problem(_ line: String) -> String? {

@@ -17,26 +17,12 @@ package struct CommandArguments: Sendable {
         return buffer.viewBytes(at: buffer.readerIndex + range.lowerBound, length: range.count)!
     }
 
-    /// Calls `body` with the bytes of an argument, without a copy.
-    package func withBytes<Result>(of index: Int, _ body: (UnsafeRawBufferPointer) throws -> Result) rethrows -> Result
-    {
-        let range = range(of: index)
-        return try unsafe buffer.withUnsafeReadableBytes { bytes in
-            try unsafe body(UnsafeRawBufferPointer(rebasing: bytes[range]))
-        }
-    }
-
     /// An argument as text; bytes that aren't UTF-8 become U+FFFD.
     package func string(at index: Int) -> String { String(decoding: self[index], as: UTF8.self) }
 
     /// An argument as `parseInteger` reads it.
     package func integer(at index: Int) -> Int64? {
         parseInteger(buffer.readableBytesUInt8Span.extracting(range(of: index)))
-    }
-
-    /// An argument as `parseDouble` reads it.
-    package func double(at index: Int) -> Double? {
-        parseDouble(buffer.readableBytesUInt8Span.extracting(range(of: index)))
     }
 
     /// Whether the command has this name, ignoring ASCII case.

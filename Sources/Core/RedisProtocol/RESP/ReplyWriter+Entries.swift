@@ -26,6 +26,16 @@ extension ReplyWriter {
         }
     }
 
+    /// A double in Redis's format, see `writeDouble(_:to:)`; `inf` and `-inf` for infinities, `nan` for NaN.
+    package mutating func double(_ value: Double) {
+        let isTyped = version == .v3
+        unsafe buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: 40) { bytes in
+            var writer = unsafe EntryWriter(bytes)
+            unsafe writer.double(value, isTyped: isTyped)
+            return writer.count
+        }
+    }
+
     /// Writes a member, and its score if given, as elements of an array. Optimized, because replies can have thousands.
     ///
     /// - Parameter isNested: write them as an array of their own
@@ -111,4 +121,10 @@ extension ReplyWriter {
     let text: StaticString = value.isNaN ? "nan" : value < 0 ? "-inf" : "inf"
     text.withUTF8Buffer { unsafe bytes.copyMemory(from: UnsafeRawBufferPointer($0)) }
     return text.utf8CodeUnitCount
+}
+
+/// The value if `%.17g` writes it as an integer: at most 17 digits, and not negative zero.
+func exactInteger(_ value: Double) -> Int64? {
+    guard value.magnitude < 1e17, !(value.isZero && value.sign == .minus) else { return nil }
+    return Int64(exactly: value)
 }

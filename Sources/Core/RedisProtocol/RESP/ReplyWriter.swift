@@ -118,9 +118,26 @@ extension ReplyWriter {
     /// Starts an array; write its `count` elements next.
     package mutating func arrayHeader(_ count: Int) { header("*", Int64(count)) }
 
+    /// An array of bulk strings.
+    package mutating func array(_ elements: some Collection<some Collection<UInt8>>) {
+        arrayHeader(elements.count)
+        for element in elements { bulk(element) }
+    }
+
     /// Starts a map; write `count` keys next, each followed by its value.
     package mutating func mapHeader(_ count: Int) {
         header(version == .v2 ? "*" : "%", Int64(version == .v2 ? 2 * count : count))
+    }
+
+    /// A key of a map with its value.
+    package mutating func field(_ key: String, _ value: String) {
+        bulk(key)
+        bulk(value)
+    }
+
+    package mutating func field(_ key: String, _ value: Int) {
+        bulk(key)
+        integer(value)
     }
 
     /// Starts a set; write its `count` elements next.

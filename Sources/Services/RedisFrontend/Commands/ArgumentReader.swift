@@ -22,6 +22,12 @@ struct ArgumentReader {
         position += 1
         return true
     }
+
+    /// Reads the next argument, which must be one of the keywords.
+    mutating func choose<Value>(_ choices: KeyValuePairs<String, Value>) throws(CommandError) -> Value {
+        guard let choice = choices.first(where: { take($0.key) }) else { throw .syntax }
+        return choice.value
+    }
 }
 
 extension Argument {

@@ -31,18 +31,18 @@ struct Combination: Equatable, Sendable {
 
 extension Combination {
     /// `[destination] numkeys key [key ...] [options]`
-    init(
-        _ operation: Operation, _ name: CommandName, _ arguments: Arguments, reply: Reply
-    ) throws(CommandError) {
+    init(_ name: CommandName, _ arguments: Arguments, reply: Reply) throws(CommandError) {
         let countIndex = reply == .stored ? 2 : 1
         let keysStart = countIndex + 1
         let keyCount = try arguments[countIndex].integer()
         guard keyCount >= 1 else { throw .noInputKeys(name) }
         guard keyCount <= arguments.count - keysStart else { throw .syntax }
-        self.operation = operation
+        operation = name.setOperation
         keys = arguments[keysStart..<keysStart + keyCount]
         let reader = ArgumentReader(arguments, from: keysStart + keyCount)
-        options = Result { () throws(CommandError) in try Options(reader, operation, keyCount: keyCount, reply: reply) }
+        options = Result { () throws(CommandError) in
+            try Options(reader, name.setOperation, keyCount: keyCount, reply: reply)
+        }
     }
 }
 
@@ -54,9 +54,11 @@ extension Combination.Options {
         let combinesScores = operation != .difference && reply != .cardinality
         while !reader.isAtEnd {
             if combinesScores, reader.take("weights", followedBy: keyCount) {
-                weights = try Self.weights(&reader, count: keyCount)
+                weights = try (0..<keyCount).map { _ throws(CommandError) in
+                    try reader.next().double(or: .weightNotAFloat)
+                }
             } else if combinesScores, reader.take("aggregate", followedBy: 1) {
-                aggregate = try Self.aggregate(&reader)
+                aggregate = try reader.choose(["sum": .sum, "min": .min, "max": .max])
             } else if reply == .members, reader.take("withscores") {
                 withScores = true
             } else if reply == .cardinality, reader.take("limit", followedBy: 1) {
@@ -65,29 +67,6 @@ extension Combination.Options {
                 throw .syntax
             }
         }
-    }
-
-    private static func weights(_ reader: inout ArgumentReader, count: Int) throws(CommandError) -> [Double] {
-        var weights: [Double] = []
-        weights.reserveCapacity(count)
-        for _ in 0..<count { weights.append(try reader.next().double(or: .weightNotAFloat)) }
-        return weights
-    }
-
-    private static func aggregate(_ reader: inout ArgumentReader) throws(CommandError) -> Combination.Aggregate {
-        if reader.take("sum") { return .sum }
-        if reader.take("min") { return .min }
-        if reader.take("max") { return .max }
-        throw .syntax
-    }
-}
-
-extension DataCommand {
-    static func parseStore(
-        _ operation: Combination.Operation, _ name: CommandName, _ arguments: Arguments
-    ) throws(CommandError) -> DataCommand {
-        .storeCombination(
-            destination: arguments[1], try Combination(operation, name, arguments, reply: .stored))
     }
 }
 

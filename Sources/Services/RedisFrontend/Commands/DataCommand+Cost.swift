@@ -25,7 +25,7 @@ extension DataCommand {
 extension KeyspaceCommand {
     fileprivate var cost: Int {
         switch self {
-        case .delete(let keys, _), .exists(let keys), .touch(let keys): keys.count
+        case .delete(let keys), .exists(let keys): keys.count
         case .rename, .copy: 64
         default: 1
         }

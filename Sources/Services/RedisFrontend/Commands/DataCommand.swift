@@ -67,26 +67,19 @@ enum DataCommand: Equatable, Sendable {
 }
 
 extension DataCommand {
-    /// Parses a whole command, which has at least a name.
-    static func parse(_ arguments: Arguments) throws(CommandError) -> DataCommand {
-        guard let definition = CommandDefinition.named(arguments[0]) else { throw .unknownCommand(arguments) }
-        guard definition.admits(argumentCount: arguments.count) else { throw .wrongArgumentCount(definition.name) }
-        return try parse(definition.command, arguments)
-    }
-
     /// Parses the arguments of `name`. Precondition: their number matches its arity.
     static func parse(_ name: CommandName, _ arguments: Arguments) throws(CommandError) -> DataCommand {
         switch name {
         case .zadd: .add(try ZAdd(arguments))
-        case .zincrby: try parseIncrement(arguments)
+        // As in Redis, an argument that looks like an option of ZADD is one, and leaves an incomplete pair.
+        case .zincrby: .increment(key: arguments[1], try ZAdd(arguments).entries[0])
         case .zrem: .remove(key: arguments[1], members: arguments[2...])
         case .zscore: .score(key: arguments[1], member: arguments[2])
         case .zmscore: .scores(key: arguments[1], members: arguments[2...])
         case .zcard: .count(key: arguments[1])
         case .zcount: .countByScore(key: arguments[1], try ScoreRange(min: arguments[2], max: arguments[3]))
         case .zlexcount: .countByLex(key: arguments[1], try LexRange(min: arguments[2], max: arguments[3]))
-        case .zrank: try parseRank(name, arguments, isReversed: false)
-        case .zrevrank: try parseRank(name, arguments, isReversed: true)
+        case .zrank, .zrevrank: try parseRank(name, arguments)
 
         case .zrange: .range(try RangeQuery(arguments))
         case .zrangestore: .storeRange(destination: arguments[1], try RangeQuery(arguments, from: 2, isStored: true))
@@ -95,50 +88,34 @@ extension DataCommand {
         case .zrevrangebyscore: .range(try RangeQuery(arguments, by: .score, isReversed: true))
         case .zrangebylex: .range(try RangeQuery(arguments, by: .lex, isReversed: false))
         case .zrevrangebylex: .range(try RangeQuery(arguments, by: .lex, isReversed: true))
-        case .zremrangebyrank: try parseRemoveRange(arguments, by: .rank)
-        case .zremrangebyscore: try parseRemoveRange(arguments, by: .score)
-        case .zremrangebylex: try parseRemoveRange(arguments, by: .lex)
+        case .zremrangebyrank: .removeRange(key: arguments[1], try RangeSelection(.rank, arguments[2], arguments[3]))
+        case .zremrangebyscore: .removeRange(key: arguments[1], try RangeSelection(.score, arguments[2], arguments[3]))
+        case .zremrangebylex: .removeRange(key: arguments[1], try RangeSelection(.lex, arguments[2], arguments[3]))
 
         case .zpopmin: try parsePop(arguments, .min)
         case .zpopmax: try parsePop(arguments, .max)
-        case .zmpop: try parsePopFirst(arguments)
+        case .zmpop, .bzmpop: try parsePopFirst(arguments, isBlocking: name == .bzmpop)
         case .bzpopmin: try parseBlockingPop(arguments, .min)
         case .bzpopmax: try parseBlockingPop(arguments, .max)
-        case .bzmpop: try parseBlockingPopFirst(arguments)
 
         case .zrandmember: try parseRandomMembers(arguments)
         case .zscan: try parseScan(arguments)
 
-        case .zunion: .combine(try Combination(.union, name, arguments, reply: .members))
-        case .zinter: .combine(try Combination(.intersection, name, arguments, reply: .members))
-        case .zdiff: .combine(try Combination(.difference, name, arguments, reply: .members))
-        case .zunionstore: try parseStore(.union, name, arguments)
-        case .zinterstore: try parseStore(.intersection, name, arguments)
-        case .zdiffstore: try parseStore(.difference, name, arguments)
-        case .zintercard: .countIntersection(try Combination(.intersection, name, arguments, reply: .cardinality))
+        case .zunion, .zinter, .zdiff: .combine(try Combination(name, arguments, reply: .members))
+        case .zunionstore, .zinterstore, .zdiffstore:
+            .storeCombination(destination: arguments[1], try Combination(name, arguments, reply: .stored))
+        case .zintercard: .countIntersection(try Combination(name, arguments, reply: .cardinality))
 
-        case .del, .unlink, .exists, .touch, .type, .rename, .renamenx, .copy, .expire, .pexpire, .expireat, .pexpireat,
-            .ttl, .pttl, .expiretime, .pexpiretime, .persist, .scan, .keys, .object, .memory, .flushdb, .flushall,
-            .randomkey:
-            .keyspace(try KeyspaceCommand(name, arguments))
-
-        // The connection handles all others.
-        default:
-            if name.definition.isOnValues {
-                .value(try ValueCommand(name: name, arguments: arguments))
-            } else {
-                throw .unknownCommand(arguments)
-            }
+        case _ where name.definition.isOnValues: .value(try ValueCommand(name: name, arguments: arguments))
+        default: .keyspace(try KeyspaceCommand(name, arguments))
         }
     }
 
     /// WITHSCORE was added in Redis 7.2; the errors are those of 7.2.
-    private static func parseRank(
-        _ name: CommandName, _ arguments: Arguments, isReversed: Bool
-    ) throws(CommandError) -> DataCommand {
+    private static func parseRank(_ name: CommandName, _ arguments: Arguments) throws(CommandError) -> DataCommand {
         guard arguments.count <= 4 else { throw .wrongArgumentCount(name.rawValue) }
         let withScore = arguments.count == 4
         if withScore, !arguments[3].says("withscore") { throw .syntax }
-        return .rank(key: arguments[1], member: arguments[2], isReversed: isReversed, withScore: withScore)
+        return .rank(key: arguments[1], member: arguments[2], isReversed: name == .zrevrank, withScore: withScore)
     }
 }

@@ -35,40 +35,24 @@ enum IntegerPlace: Equatable, Sendable {
     }
 
     private init(_ magnitude: Magnitude, isNegative: Bool) {
-        let limit: UInt64 = 1 << 63
-        guard let whole = magnitude.whole, isNegative ? whole <= limit : whole < limit else {
-            self = isNegative ? .belowAll : .aboveAll
-            return
-        }
-        guard isNegative else {
-            self = magnitude.hasFraction ? .above(Int64(whole)) : .exactly(Int64(whole))
-            return
-        }
-        let integer = Int64(truncatingIfNeeded: 0 &- whole)
-        if !magnitude.hasFraction {
-            self = .exactly(integer)
+        let floor = isNegative ? -magnitude.whole - (magnitude.hasFraction ? 1 : 0) : magnitude.whole
+        if let integer = Int64(exactly: floor) {
+            self = magnitude.hasFraction ? .above(integer) : .exactly(integer)
         } else {
-            self = whole == limit ? .belowAll : .above(integer - 1)
+            self = isNegative ? .belowAll : .aboveAll
         }
     }
 }
 
 /// A number without its sign, decimal or hexadecimal, split into whole part and fraction.
 private struct Magnitude {
-    /// Nil if it exceeds 64 bits.
-    private(set) var whole: UInt64?
+    /// Inexact if it exceeds 64 bits.
+    private(set) var whole: Int128 = 0
     private(set) var hasFraction = false
 
     init(_ text: Argument) {
-        if text.count > 1, text.dropFirst().first.map({ $0 | 0x20 }) == UInt8(ascii: "x") {
-            self.init(text.dropFirst(2), digitBits: 4, exponentMark: UInt8(ascii: "p"))
-        } else {
-            self.init(text, digitBits: nil, exponentMark: UInt8(ascii: "e"))
-        }
-    }
-
-    /// - Parameter digitBits: binary digits per written digit; nil for decimal
-    private init(_ text: Argument, digitBits: Int?, exponentMark: UInt8) {
+        let isHexadecimal = text.dropFirst().first.map { $0 | 0x20 } == UInt8(ascii: "x")
+        let (text, exponentMark) = (text.dropFirst(isHexadecimal ? 2 : 0), UInt8(ascii: isHexadecimal ? "p" : "e"))
         var digits: [UInt8] = []
         var pointPlace: Int?
         var exponent = 0
@@ -79,38 +63,25 @@ private struct Magnitude {
             } else if byte | 0x20 == exponentMark {
                 exponent = Self.exponent(text[(index + 1)...])
                 break
-            } else if let digitBits {
+            } else if isHexadecimal {
                 let digit = byte.digit.map { UInt8($0) } ?? (byte | 0x20) &- UInt8(ascii: "a") &+ 10
-                for bit in (0..<digitBits).reversed() { digits.append(digit >> UInt8(bit) & 1) }
+                for bit in (0..<4).reversed() { digits.append(digit >> UInt8(bit) & 1) }
             } else {
                 digits.append(byte &- UInt8(ascii: "0"))
             }
         }
-        self.init(digits, base: digitBits == nil ? 10 : 2, wholeCount: (pointPlace ?? digits.count) + exponent)
+        self.init(digits, base: isHexadecimal ? 2 : 10, wholeCount: (pointPlace ?? digits.count) + exponent)
     }
 
     /// - Parameter wholeCount: number of digits before the point; may exceed `digits`, which then count as padded with
     ///   zeros
-    private init(_ digits: [UInt8], base: UInt64, wholeCount: Int) {
+    private init(_ digits: [UInt8], base: Int128, wholeCount: Int) {
         hasFraction = digits[min(max(wholeCount, 0), digits.count)...].contains { $0 != 0 }
-        whole = 0
         guard let first = digits.firstIndex(where: { $0 != 0 }), first < wholeCount else { return }
-        // No 64-bit number has more digits in either base.
-        guard wholeCount - first <= 64 else {
-            whole = nil
-            return
-        }
-        var sum: UInt64 = 0
         for index in first..<wholeCount {
-            let (product, isTooMuch) = sum.multipliedReportingOverflow(by: base)
-            let (next, isTooMuchNow) = product.addingReportingOverflow(index < digits.count ? UInt64(digits[index]) : 0)
-            if isTooMuch || isTooMuchNow {
-                whole = nil
-                return
-            }
-            sum = next
+            whole = whole * base + (index < digits.count ? Int128(digits[index]) : 0)
+            if whole > UInt64.max { return }
         }
-        whole = sum
     }
 
     /// Clamped, because an argument has at most a million digits.

@@ -5,11 +5,10 @@ internal import RedisProtocol
 /// The executor adds the errors "ERR no such key" (RENAME and RENAMENX), "ERR source and destination objects are the
 /// same" (COPY only; RENAME allows it) and that of OBJECT FREQ, see `ObjectQuery`.
 enum KeyspaceCommand: Equatable, Sendable {
-    /// UNLINK frees the memory later; the client sees no difference.
-    case delete(keys: ArgumentList, isLazy: Bool)
-    /// A key given twice counts twice, here and in `touch`.
+    /// Also UNLINK.
+    case delete(keys: ArgumentList)
+    /// Also TOUCH. A key given twice counts twice.
     case exists(keys: ArgumentList)
-    case touch(keys: ArgumentList)
     case type(key: Argument)
     case rename(key: Argument, to: Argument, onlyIfFree: Bool)
     /// Nil for the client's own database. The session adds the database's prefix to the target.
@@ -26,26 +25,20 @@ enum KeyspaceCommand: Equatable, Sendable {
     case memoryUsage(key: Argument)
     /// Of OBJECT or MEMORY.
     case help(CommandName)
-    case flush(FlushMode)
+    case flush
     case randomKey
 }
 
 enum TimeUnit: Sendable { case seconds, milliseconds }
 
-/// Whether FLUSHDB and FLUSHALL reply before the memory is free. By default the server's configuration decides.
-enum FlushMode: Sendable { case byDefault, sync, async }
-
 extension KeyspaceCommand {
     /// Parses the arguments of `name`. Precondition: their number matches its arity.
     init(_ name: CommandName, _ arguments: Arguments) throws(CommandError) {
         switch name {
-        case .del: self = .delete(keys: arguments[1...], isLazy: false)
-        case .unlink: self = .delete(keys: arguments[1...], isLazy: true)
-        case .exists: self = .exists(keys: arguments[1...])
-        case .touch: self = .touch(keys: arguments[1...])
+        case .del, .unlink: self = .delete(keys: arguments[1...])
+        case .exists, .touch: self = .exists(keys: arguments[1...])
         case .type: self = .type(key: arguments[1])
-        case .rename: self = .rename(key: arguments[1], to: arguments[2], onlyIfFree: false)
-        case .renamenx: self = .rename(key: arguments[1], to: arguments[2], onlyIfFree: true)
+        case .rename, .renamenx: self = .rename(key: arguments[1], to: arguments[2], onlyIfFree: name == .renamenx)
         case .copy: self = try Self.parseCopy(arguments)
 
         case .expire, .pexpire, .expireat, .pexpireat: self = try Self.parseExpire(name, arguments)
@@ -59,7 +52,9 @@ extension KeyspaceCommand {
         case .keys: self = .keys(GlobPattern(arguments[1]))
         case .object: self = try Self.parseObject(arguments)
         case .memory: self = try Self.parseMemory(arguments)
-        case .flushdb, .flushall: self = .flush(try Self.flushMode(arguments))
+        case .flushdb, .flushall:
+            guard arguments[1...].isFlushMode else { throw .syntax }
+            self = .flush
         case .randomkey: self = .randomKey
         default: throw .unknownCommand(arguments)
         }
@@ -87,13 +82,9 @@ extension KeyspaceCommand {
         guard let cursor = arguments[1].cursor else { throw .invalidCursor }
         return .scan(cursor: cursor, try ScanOptions(arguments, from: 2, takesType: true))
     }
+}
 
-    /// `FLUSHDB [ASYNC | SYNC]`, and the same for FLUSHALL.
-    private static func flushMode(_ arguments: Arguments) throws(CommandError) -> FlushMode {
-        guard arguments.count > 1 else { return .byDefault }
-        guard arguments.count == 2 else { throw .syntax }
-        if arguments[1].says("sync") { return .sync }
-        if arguments[1].says("async") { return .async }
-        throw .syntax
-    }
+extension ArgumentList {
+    /// `[ASYNC | SYNC]`, which makes no difference here.
+    var isFlushMode: Bool { count <= 1 && allSatisfy { $0.says("sync") || $0.says("async") } }
 }

@@ -8,8 +8,6 @@ struct LexRange: Equatable, Sendable {
         self.min = min
         self.max = max
     }
-
-    func contains(_ member: Argument) -> Bool { min.isBelow(member) && max.isAbove(member) }
 }
 
 /// One end of a `LexRange`. Either infinity is allowed at either end: the range from "+" to "-" is empty.
@@ -29,26 +27,6 @@ enum LexBound: Equatable, Sendable {
         case 0x5B: self = .inclusive(rest)
         case 0x28: self = .exclusive(rest)
         default: return nil
-        }
-    }
-
-    /// Whether a range that starts here may contain `member`.
-    func isBelow(_ member: Argument) -> Bool {
-        switch self {
-        case .lowest: true
-        case .highest: false
-        case .inclusive(let bound): !member.lexicographicallyPrecedes(bound)
-        case .exclusive(let bound): bound.lexicographicallyPrecedes(member)
-        }
-    }
-
-    /// Whether a range that ends here may contain `member`.
-    func isAbove(_ member: Argument) -> Bool {
-        switch self {
-        case .lowest: false
-        case .highest: true
-        case .inclusive(let bound): !bound.lexicographicallyPrecedes(member)
-        case .exclusive(let bound): member.lexicographicallyPrecedes(bound)
         }
     }
 }

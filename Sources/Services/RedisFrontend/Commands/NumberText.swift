@@ -13,7 +13,7 @@ extension Argument {
     /// The number of a score bound. More lenient than `double`: allows leading spaces, an empty text (0), bytes after a
     /// NUL, and numbers outside a double's range.
     var boundDouble: Double? {
-        if let value = smallInteger { return value }
+        if let double { return double }
         let text = cString
         let scan = text.scanDouble()
         return scan.byteCount == text.count && !scan.value.isNaN ? scan.value : nil
@@ -22,7 +22,6 @@ extension Argument {
     /// A timeout in seconds, which Redis reads as a `long double`. Numbers outside a double's range become infinity or
     /// the smallest double. Redis does the same only up to 1e4932 and rejects larger ones.
     var timeoutSeconds: Double? {
-        if let value = smallInteger { return value }
         guard let first, !first.isSpace, count < 5120 else { return nil }
         let scan = scanDouble()
         guard scan.byteCount == count, !scan.value.isNaN else { return nil }
@@ -34,32 +33,12 @@ extension Argument {
 
     /// A cursor, as C's `strtoul` reads it: a sign, leading zeros and an empty text are allowed.
     var cursor: UInt64? {
-        var digits = cString
-        guard let first = digits.first else { return 0 }
-        if first == 0x2B || first == 0x2D { digits = digits.dropFirst() }
-        guard !digits.isEmpty else { return nil }
-        var value: UInt64 = 0
-        for byte in digits {
-            guard let digit = byte.digit else { return nil }
-            let (product, overflowed) = value.multipliedReportingOverflow(by: 10)
-            let (sum, overflowedToo) = product.addingReportingOverflow(digit)
-            if overflowed || overflowedToo { return nil }
-            value = sum
+        let text = cString
+        if text.isEmpty { return 0 }
+        guard let value = Int128(String(decoding: text, as: UTF8.self)), value.magnitude <= UInt64.max else {
+            return nil
         }
-        return first == 0x2D ? 0 &- value : value
-    }
-
-    /// Most scores are integers that a double holds exactly; they don't need `strtod`.
-    private var smallInteger: Double? {
-        let isNegative = first == 0x2D
-        let digits = isNegative ? dropFirst() : self
-        guard (1...15).contains(digits.count) else { return nil }
-        var magnitude: UInt64 = 0
-        for byte in digits {
-            guard let digit = byte.digit else { return nil }
-            magnitude = magnitude * 10 + digit
-        }
-        return isNegative ? -Double(magnitude) : Double(magnitude)
+        return UInt64(truncatingIfNeeded: value)
     }
 
     private func scanDouble() -> (value: Double, byteCount: Int, isBeyondRange: Bool) {

@@ -8,14 +8,10 @@ enum ObjectQuery: String, CaseIterable, Sendable {
 extension KeyspaceCommand {
     /// `OBJECT <ENCODING | REFCOUNT | IDLETIME | FREQ> key` or `OBJECT HELP`
     static func parseObject(_ arguments: Arguments) throws(CommandError) -> KeyspaceCommand {
-        if isSubcommand(arguments[1], "help") {
-            guard arguments.count == 2 else { throw .wrongArgumentCount("object|help") }
+        let name = try CommandName.object.definition.requireSubcommand(arguments).name
+        guard let query = ObjectQuery.allCases.first(where: { name == "object|\($0.rawValue)" }) else {
             return .help(.object)
         }
-        guard let query = ObjectQuery.allCases.first(where: { isSubcommand(arguments[1], $0.rawValue) }) else {
-            throw .unknownSubcommand(arguments)
-        }
-        guard arguments.count == 3 else { throw .wrongArgumentCount("object|\(query.rawValue)") }
         return .object(query, key: arguments[2])
     }
 
@@ -29,11 +25,6 @@ extension KeyspaceCommand {
             guard reader.take("samples", followedBy: 1), try reader.next().integer() >= 0 else { throw .syntax }
         }
         return .memoryUsage(key: arguments[2])
-    }
-
-    /// Unlike an option, a subcommand is compared as a whole: a NUL doesn't end it.
-    private static func isSubcommand(_ argument: Argument, _ name: String) -> Bool {
-        argument.count == name.utf8.count && argument.says(name)
     }
 }
 

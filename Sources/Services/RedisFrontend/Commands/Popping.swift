@@ -35,61 +35,38 @@ extension DataCommand {
         return .pop(key: arguments[1], side, count: try arguments[2].integer(in: 0...Int.max, or: .notPositive))
     }
 
-    /// `ZMPOP numkeys key [key ...] <MIN | MAX> [COUNT count]`
-    static func parsePopFirst(_ arguments: Arguments) throws(CommandError) -> DataCommand {
-        let source = try PopSource(arguments, countIndex: 1)
-        return .popFirst(keys: source.keys, source.side, count: source.count)
-    }
-
     /// `BZPOPMIN key [key ...] timeout`
     static func parseBlockingPop(_ arguments: Arguments, _ side: PopSide) throws(CommandError) -> DataCommand {
         let last = arguments.count - 1
         return .blockingPop(keys: arguments[1..<last], side, try Timeout(arguments[last]))
     }
 
-    /// `BZMPOP timeout numkeys key [key ...] <MIN | MAX> [COUNT count]`
-    static func parseBlockingPopFirst(_ arguments: Arguments) throws(CommandError) -> DataCommand {
-        // The timeout is the first argument and is checked last.
-        let source = try PopSource(arguments, countIndex: 2)
-        let timeout = try Timeout(arguments[1])
-        return .blockingPopFirst(keys: source.keys, source.side, count: source.count, timeout)
-    }
-}
-
-/// Arguments that ZMPOP and BZMPOP share.
-private struct PopSource {
-    let keys: ArgumentList
-    let side: PopSide
-    let count: Int
-
-    init(_ arguments: Arguments, countIndex: Int) throws(CommandError) {
+    /// `ZMPOP numkeys key [key ...] <MIN | MAX> [COUNT count]`, and BZMPOP with a timeout before those
+    static func parsePopFirst(_ arguments: Arguments, isBlocking: Bool) throws(CommandError) -> DataCommand {
+        let countIndex = isBlocking ? 2 : 1
         let keyCount = try arguments[countIndex].integer(in: 1...Int.max, or: .keyCountNotPositive)
         let keysStart = countIndex + 1
         // Not a comparison with `keysStart + keyCount`, which could overflow.
         guard keyCount < arguments.count - keysStart else { throw .syntax }
-        keys = arguments[keysStart..<keysStart + keyCount]
+        let keys = arguments[keysStart..<keysStart + keyCount]
 
         var reader = ArgumentReader(arguments, from: keysStart + keyCount)
-        if reader.take("min") {
-            side = .min
-        } else if reader.take("max") {
-            side = .max
-        } else {
-            throw .syntax
-        }
+        let side: PopSide = try reader.choose(["min": .min, "max": .max])
         var count: Int?
         while !reader.isAtEnd {
             guard count == nil, reader.take("count", followedBy: 1) else { throw .syntax }
             count = try reader.next().integer(in: 1...Int.max, or: .countNotPositive)
         }
-        self.count = count ?? 1
+        guard isBlocking else { return .popFirst(keys: keys, side, count: count ?? 1) }
+        // The timeout is the first argument and is checked last.
+        return .blockingPopFirst(keys: keys, side, count: count ?? 1, try Timeout(arguments[1]))
     }
 }
 
 extension CommandError {
-    fileprivate static let notPositive = CommandError("ERR value is out of range, must be positive")
+    static let notPositive = CommandError("ERR value is out of range, must be positive")
     fileprivate static let timeoutNotAFloat = CommandError("ERR timeout is not a float or out of range")
     fileprivate static let timeoutNegative = CommandError("ERR timeout is negative")
-    fileprivate static let keyCountNotPositive = CommandError("ERR numkeys should be greater than 0")
+    static let keyCountNotPositive = CommandError("ERR numkeys should be greater than 0")
     fileprivate static let countNotPositive = CommandError("ERR count should be greater than 0")
 }

@@ -72,14 +72,6 @@ extension RangeQuery {
     }
 }
 
-extension DataCommand {
-    static func parseRemoveRange(
-        _ arguments: Arguments, by kind: RangeSelection.Kind
-    ) throws(CommandError) -> DataCommand {
-        .removeRange(key: arguments[1], try RangeSelection(kind, arguments[2], arguments[3]))
-    }
-}
-
 extension CommandError {
     fileprivate static let limitWithRanks = CommandError(
         "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX")

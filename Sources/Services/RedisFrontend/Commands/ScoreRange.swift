@@ -8,11 +8,6 @@ struct ScoreRange: Equatable, Sendable {
         self.min = min
         self.max = max
     }
-
-    func contains(_ score: Double) -> Bool {
-        (min.isExclusive ? score > min.score : score >= min.score)
-            && (max.isExclusive ? score < max.score : score <= max.score)
-    }
 }
 
 /// A number, after "(" if the range excludes it.

@@ -49,26 +49,9 @@ extension ZAdd {
         condition = nx ? .onlyNew : xx ? .onlyExisting : .always
         comparison = gt ? .greater : lt ? .less : .any
         reply = incr ? .newScore : ch ? .changedCount : .addedCount
-        entries = try Self.entries(arguments, pairs)
-    }
-
-    private static func entries(_ arguments: Arguments, _ pairs: Range<Int>) throws(CommandError) -> [Entry] {
-        var entries: [Entry] = []
-        entries.reserveCapacity(pairs.count / 2)
-        for index in stride(from: pairs.lowerBound, to: pairs.upperBound, by: 2) {
-            entries.append(
-                Entry(
-                    score: try arguments[index].double(), text: arguments[index], member: arguments[index + 1]))
+        entries = try stride(from: pairs.lowerBound, to: pairs.upperBound, by: 2).map { index throws(CommandError) in
+            Entry(score: try arguments[index].double(), text: arguments[index], member: arguments[index + 1])
         }
-        return entries
-    }
-}
-
-extension DataCommand {
-    /// Redis parses ZINCRBY as a ZADD: an argument that looks like a ZADD option is one, and leaves an incomplete pair.
-    static func parseIncrement(_ arguments: Arguments) throws(CommandError) -> DataCommand {
-        let add = try ZAdd(arguments)
-        return .increment(key: add.key, add.entries[0])
     }
 }
 

@@ -172,7 +172,7 @@ extension DataCommand {
 
     /// The same command for one of its keys. Precondition: it's a blocking one.
     fileprivate func taking(fromKeyAt index: Int) -> DataCommand {
-        func only(_ names: ArgumentList) -> ArgumentList { Arguments([names[names.startIndex + index]])[0...] }
+        func only(_ names: ArgumentList) -> ArgumentList { [names[names.startIndex + index]] }
         switch self {
         case .blockingPop(let names, let side, let timeout): return .blockingPop(keys: only(names), side, timeout)
         case .blockingPopFirst(let names, let side, let count, let timeout):

@@ -6,38 +6,31 @@ extension ClientSession {
         guard arguments.count > 1 else { return describe(CommandDefinition.all) }
         let definition = CommandName.command.definition
         switch try definition.requireSubcommand(arguments).name {
-        case "command|count": answer { $0.integer(CommandDefinition.all.count) }
+        case "command|count": writer.integer(CommandDefinition.all.count)
         case "command|info":
             if arguments.count == 2 { return describe(CommandDefinition.all) }
             describe(try Self.definitions(named: arguments[2...]))
-        case "command|docs": try document(arguments)
+        case "command|docs":
+            if arguments.count == 2 { return writer.document(CommandDefinition.all) }
+            writer.document(try Self.definitions(named: arguments[2...]).compactMap { $0 })
         case "command|list": try listCommands(arguments)
-        case "command|getkeys":
-            let keys = try Self.keys(of: arguments)
-            answer { writer in
-                writer.arrayHeader(keys.count)
-                for key in keys { writer.bulk(key.name) }
-            }
+        case "command|getkeys": writer.array(try Self.keys(of: arguments).map(\.name))
         case "command|getkeysandflags":
             let keys = try Self.keys(of: arguments)
-            answer { writer in
-                writer.arrayHeader(keys.count)
-                for key in keys {
-                    writer.arrayHeader(2)
-                    writer.bulk(key.name)
-                    writer.set(key.flags)
-                }
+            writer.arrayHeader(keys.count)
+            for key in keys {
+                writer.arrayHeader(2)
+                writer.bulk(key.name)
+                writer.set(key.flags)
             }
-        default: answer { $0.help(on: definition) }
+        default: writer.help(on: definition)
         }
     }
 
     private mutating func describe(_ definitions: [CommandDefinition?]) {
-        answer { writer in
-            writer.arrayHeader(definitions.count)
-            for definition in definitions {
-                if let definition { writer.describe(definition) } else { writer.nullArray() }
-            }
+        writer.arrayHeader(definitions.count)
+        for definition in definitions {
+            if let definition { writer.describe(definition) } else { writer.nullArray() }
         }
     }
 
@@ -47,13 +40,6 @@ extension ClientSession {
     private static func definitions(named names: ArgumentList) throws(CommandError) -> [CommandDefinition?] {
         guard names.count <= describedCountMax else { throw .replyTooLarge(entryCountMax: describedCountMax) }
         return names.map { CommandDefinition.called($0) }
-    }
-
-    private mutating func document(_ arguments: Arguments) throws(CommandError) {
-        let definitions =
-            arguments.count == 2
-            ? CommandDefinition.all : try Self.definitions(named: arguments[2...]).compactMap { $0 }
-        answer { $0.document(definitions) }
     }
 
     /// `COMMAND LIST [FILTERBY <MODULE name | ACLCAT category | PATTERN pattern>]`
@@ -74,17 +60,14 @@ extension ClientSession {
                 throw .syntax
             }
         }
-        answer { writer in
-            writer.arrayHeader(all.count)
-            for definition in all { writer.bulk(definition.name) }
-        }
+        writer.array(all.map(\.name.utf8))
     }
 
     /// The keys of the command that starts at the third argument.
     private static func keys(
         of arguments: Arguments
     ) throws(CommandError) -> [(name: Argument, flags: [String])] {
-        let command = Arguments(Array(arguments[2...]))
+        let command = Array(arguments[2...])
         guard let definition = CommandDefinition.named(command[0]),
             definition.subcommands.isEmpty || definition.subcommand(command[1]) != nil
         else { throw CommandError("ERR Invalid command specified") }
@@ -136,10 +119,7 @@ extension ReplyWriter {
 
     private mutating func describe(_ key: KeySpecification) {
         mapHeader(key.notes == nil ? 3 : 4)
-        if let notes = key.notes {
-            bulk("notes")
-            bulk(notes)
-        }
+        if let notes = key.notes { field("notes", notes) }
         bulk("flags")
         set(key.flags)
         search("begin_search", by: "index", [("index", key.start)])
@@ -153,14 +133,10 @@ extension ReplyWriter {
     private mutating func search(_ name: String, by type: String, _ specification: [(name: String, value: Int)]) {
         bulk(name)
         mapHeader(2)
-        bulk("type")
-        bulk(type)
+        field("type", type)
         bulk("spec")
         mapHeader(specification.count)
-        for part in specification {
-            bulk(part.name)
-            integer(part.value)
-        }
+        for part in specification { field(part.name, part.value) }
     }
 
     fileprivate mutating func set(_ words: [String]) {
@@ -174,12 +150,9 @@ extension ReplyWriter {
         for definition in definitions {
             bulk(definition.name)
             mapHeader(definition.subcommands.isEmpty ? 3 : 4)
-            for (name, value) in [
-                ("summary", definition.summary), ("since", definition.since), ("group", definition.group.rawValue),
-            ] {
-                bulk(name)
-                bulk(value)
-            }
+            field("summary", definition.summary)
+            field("since", definition.since)
+            field("group", definition.group.rawValue)
             if definition.subcommands.isEmpty { continue }
             bulk("subcommands")
             document(definition.subcommands)

@@ -8,19 +8,11 @@ internal import Tenancy
 
 // Commands about the connection and the server, which need no data.
 extension ClientSession {
-    /// AUTH, HELLO and RESET. False for any other command.
-    mutating func runClientCommand(_ name: CommandName?, _ arguments: Arguments) throws(CommandError) -> Bool {
-        switch name {
-        case .auth: try authenticate(arguments)
-        case .hello: try greet(arguments)
-        case .reset:
-            (pass, version, transaction, self.name) = (nil, .v2, Transaction(), [])
-            (isReadOnly, database, subscriber) = (false, 0, nil)
-            try useImplicitKey()
-            answer { $0.simpleString("RESET") }
-        default: return false
-        }
-        return true
+    mutating func reset() throws(CommandError) {
+        (pass, version, transaction, self.name) = (nil, .v2, Transaction(), [])
+        (isReadOnly, database, subscriber) = (false, 0, nil)
+        try useImplicitKey()
+        writer.simpleString("RESET")
     }
 
     /// Commands that can be answered at once. False for any other command. Precondition: the number of arguments is
@@ -28,18 +20,14 @@ extension ClientSession {
     mutating func runServerCommand(_ name: CommandName?, _ arguments: Arguments) throws(CommandError) -> Bool {
         switch name {
         case .ping where isOnlyListening && arguments.count <= 2:
-            answer { writer in
-                writer.arrayHeader(2)
-                writer.bulk("pong")
-                writer.bulk(arguments[1...].first ?? [])
-            }
+            writer.array([Argument("pong".utf8), arguments[1...].first ?? []])
         case .ping:
             guard arguments.count <= 2 else { throw .wrongArgumentCount("ping") }
-            answer { if arguments.count == 2 { $0.bulk(arguments[1]) } else { $0.simpleString("PONG") } }
-        case .echo: answer { $0.bulk(arguments[1]) }
+            if arguments.count == 2 { writer.bulk(arguments[1]) } else { writer.simpleString("PONG") }
+        case .echo: writer.bulk(arguments[1])
         case .select:
             database = try arguments[1].databaseNumber()
-            answer { $0.simpleString("OK") }
+            writer.ok()
         case .client: try manageClient(arguments)
         case .command: try describeCommands(arguments)
         case .config: try showConfiguration(arguments)
@@ -47,21 +35,11 @@ extension ClientSession {
         case .script: try manageScripts(arguments)
         case .object, .memory:
             guard let name, arguments.count == 2, arguments[1].says("help") else { return false }
-            answer { $0.help(on: name.definition) }
+            writer.help(on: name.definition)
         case .unwatch:
             transaction.unwatch()
-            answer { $0.simpleString("OK") }
+            writer.ok()
         case .cluster?, .readonly?, .readwrite?: try runClusterCommand(name!, arguments)
-        default: return false
-        }
-        return true
-    }
-
-    /// INFO and DBSIZE. False for any other command.
-    mutating func runSlowServerCommand(_ name: CommandName?, _ arguments: Arguments) async -> Bool {
-        switch name {
-        case .info: await inform(on: ServerInfo.sections(arguments[1...]))
-        case .dbsize: await countKeys()
         default: return false
         }
         return true
@@ -70,10 +48,10 @@ extension ClientSession {
     // MARK: Who it is
 
     /// `AUTH [username] key`. The username is ignored.
-    private mutating func authenticate(_ arguments: Arguments) throws(CommandError) {
+    mutating func authenticate(_ arguments: Arguments) throws(CommandError) {
         guard 2...3 ~= arguments.count else { throw arguments.count < 2 ? .wrongArgumentCount("auth") : .syntax }
         try authenticate(key: arguments[arguments.count - 1])
-        answer { $0.simpleString("OK") }
+        writer.ok()
     }
 
     private mutating func authenticate(key: Argument) throws(CommandError) {
@@ -89,7 +67,7 @@ extension ClientSession {
     }
 
     /// `HELLO [protover [AUTH username password] [SETNAME clientname]]`
-    private mutating func greet(_ arguments: Arguments) throws(CommandError) {
+    mutating func greet(_ arguments: Arguments) throws(CommandError) {
         var wanted = version
         var newName: [UInt8]?
         if arguments.count > 1 {
@@ -123,26 +101,17 @@ extension ClientSession {
         }
         version = wanted
         if let newName { name = newName }
-        let id = id
-        answer { writer in
-            writer.mapHeader(7)
-            writer.bulk("server")
-            writer.bulk("redis")
-            writer.bulk("version")
-            writer.bulk(ServerInfo.redisVersion)
-            writer.bulk("proto")
-            writer.integer(wanted.rawValue)
-            writer.bulk("id")
-            writer.integer(id)
-            // "standalone" in a cluster, too: otherwise some clients without cluster support refuse commands with keys
-            // in several slots. Clients with cluster support look at CLUSTER and at INFO's `cluster_enabled`.
-            writer.bulk("mode")
-            writer.bulk("standalone")
-            writer.bulk("role")
-            writer.bulk("master")
-            writer.bulk("modules")
-            writer.arrayHeader(0)
-        }
+        writer.mapHeader(7)
+        writer.field("server", "redis")
+        writer.field("version", ServerInfo.redisVersion)
+        writer.field("proto", wanted.rawValue)
+        writer.field("id", Int(id))
+        // "standalone" in a cluster, too: otherwise some clients without cluster support refuse commands with keys
+        // in several slots. Clients with cluster support look at CLUSTER and at INFO's `cluster_enabled`.
+        writer.field("mode", "standalone")
+        writer.field("role", "master")
+        writer.bulk("modules")
+        writer.arrayHeader(0)
     }
 
     private static func clientName(_ name: Argument) throws(CommandError) -> [UInt8] {
@@ -153,21 +122,20 @@ extension ClientSession {
     }
 
     private mutating func manageClient(_ arguments: Arguments) throws(CommandError) {
-        let (id, name) = (id, name)
         let definition = CommandName.client.definition
         switch try definition.requireSubcommand(arguments).name {
-        case "client|id": answer { $0.integer(id) }
-        case "client|getname": answer { if name.isEmpty { $0.null() } else { $0.bulk(name) } }
+        case "client|id": writer.integer(id)
+        case "client|getname": if name.isEmpty { writer.null() } else { writer.bulk(name) }
         case "client|setname":
             self.name = try Self.clientName(arguments[2])
-            answer { $0.simpleString("OK") }
+            writer.ok()
         case "client|info", "client|list":
             let text =
                 "id=\(id) name=\(String(decoding: name, as: UTF8.self)) db=\(database) resp=\(version.rawValue)\n"
-            answer { $0.verbatim(text) }
-        case "client|help": answer { $0.help(on: definition) }
+            writer.verbatim(text)
+        case "client|help": writer.help(on: definition)
         // SETINFO, NO-EVICT and NO-TOUCH have no effect.
-        default: answer { $0.simpleString("OK") }
+        default: writer.ok()
         }
     }
 
@@ -175,14 +143,10 @@ extension ClientSession {
 
     private mutating func tellTime() {
         let (seconds, nanoseconds) = Stopwatch.now.quotientAndRemainder(dividingBy: 1_000_000_000)
-        answer { writer in
-            writer.arrayHeader(2)
-            writer.bulk(String(seconds))
-            writer.bulk(String(nanoseconds / 1000))
-        }
+        writer.array([seconds, nanoseconds / 1000].map { String($0).utf8 })
     }
 
-    private mutating func inform(on sections: [ServerInfo.Section]) async {
+    mutating func inform(on sections: [ServerInfo.Section]) async {
         let readiness = await context.service.readiness()
         // Counting asks every shard.
         let counts = sections.contains(.keyspace) ? try? await context.service.keyCounts(of: project ?? "") : nil
@@ -194,7 +158,7 @@ extension ClientSession {
                 isReady: readiness == .ready,
                 isRelaxed: context.configuration.isRelaxed, isInCluster: context.forwarder != nil,
                 keyCounts: counts?.byDatabase ?? []))
-        answer { $0.verbatim(text) }
+        writer.verbatim(text)
     }
 
     private mutating func showConfiguration(_ arguments: Arguments) throws(CommandError) {
@@ -205,21 +169,15 @@ extension ClientSession {
         let found = ServerInfo.settings(isRelaxed: context.configuration.isRelaxed).filter { setting in
             arguments[2...].contains { GlobPattern($0).matches(Array(setting.name.utf8)[...]) }
         }
-        answer { writer in
-            writer.mapHeader(found.count)
-            for setting in found {
-                writer.bulk(setting.name)
-                writer.bulk(setting.value)
-            }
-        }
+        writer.mapHeader(found.count)
+        for setting in found { writer.field(setting.name, setting.value) }
     }
 
-    private mutating func countKeys() async {
+    mutating func countKeys() async {
         do throws(ServiceError) {
-            let count = try await context.service.keyCounts(of: project ?? "").byDatabase[database]
-            answer { $0.integer(count) }
+            writer.integer(try await context.service.keyCounts(of: project ?? "").byDatabase[database])
         } catch {
-            answer { $0.error(CommandError(error)) }
+            writer.error(CommandError(error))
         }
     }
 }

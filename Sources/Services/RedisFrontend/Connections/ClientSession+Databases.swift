@@ -22,7 +22,7 @@ extension PreparedCommand {
             guard keys.allSatisfy({ $0.database == 0 }) else { throw .reservedKey }
             return
         }
-        var words = Array(arguments[0...])
+        var words = arguments
         for place in definition.keyPlaces(in: arguments) ?? [] {
             words[place.index] = try words[place.index].qualified(by: database)
         }
@@ -30,7 +30,7 @@ extension PreparedCommand {
         {
             words[2] = try target.qualified(by: other)
         }
-        try self.init(definition, Arguments(words), project: project)
+        try self.init(definition, words, project: project)
     }
 }
 

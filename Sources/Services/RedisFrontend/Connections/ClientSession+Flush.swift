@@ -17,7 +17,7 @@ extension ClientSession {
             version = context.service.placesVersion
             problem = await flushPlaces(of: keys, project)
         } while version != context.service.placesVersion
-        answer { if let problem { $0.error(CommandError(problem)) } else { $0.simpleString("OK") } }
+        if let problem { writer.error(CommandError(problem)) } else { writer.ok() }
     }
 
     func flushPlaces(of keys: [LeaderboardKey], _ project: String) async -> ServiceError? {
@@ -50,7 +50,7 @@ extension ClientSession {
         _ keys: [LeaderboardKey], at place: ShardPlace, after error: ServiceError, through forwarder: CommandForwarder
     ) async throws(ServiceError) {
         var rest = keys.compactMap { key in
-            try? PreparedCommand(Arguments([Array("del".utf8)[...], key.name[...]]), project: key.project)
+            try? PreparedCommand([Array("del".utf8)[...], key.name[...]], project: key.project)
         }[...]
         var error: ServiceError? = error
         while !rest.isEmpty {

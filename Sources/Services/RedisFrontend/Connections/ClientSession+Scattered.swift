@@ -17,38 +17,33 @@ extension ClientSession {
                     ? runLarge([command], unlessChanged: [:]) : runTogether([command], project)
                 for reply in replies ?? [] { add(reply) }
             } catch {
-                answer { $0.error(error) }
+                writer.error(error)
             }
         }
     }
 
     /// Runs a command about one key, wherever that is.
     private func run(_ arguments: Arguments, _ project: String) async -> ByteBuffer {
-        do throws(CommandError) {
-            let command = try PreparedCommand(arguments, project: project)
-            return await run([command], at: context.service.place(of: command.keys[0]), project)[0]
-        } catch {
-            return ByteBuffer(error)
-        }
+        do { return await run(try PreparedCommand(arguments, project: project)) } catch { return ByteBuffer(error) }
     }
 
     /// A key at a time.
     private mutating func addUp(_ whole: PreparedCommand) async {
         var sum = 0
         for name in whole.arguments[1...] {
-            let reply = await run(Arguments([whole.arguments[0], name]), whole.keys[0].project)
+            let reply = await run([whole.arguments[0], name], whole.keys[0].project)
             guard let count = reply.integerReply else { return add(reply) }
             sum += count
         }
-        answer { $0.integer(sum) }
+        writer.integer(sum)
     }
 
     /// Appends the reply of one command.
     mutating func add(_ reply: ByteBuffer) {
         var reply = reply
         receipt.collect(from: &reply)
-        if reply.isErrorReply { errorCount += 1 }
-        replies.writeImmutableBuffer(reply)
+        if reply.isErrorReply { writer.errorCount += 1 }
+        writer.buffer.writeImmutableBuffer(reply)
     }
 
     // MARK: All keys
@@ -61,8 +56,7 @@ extension ClientSession {
                 // The first key after a random position, or the first of all.
                 var keys = try await page(of: project, from: .random(in: 0..<UInt64(scanPlaces.count)), countMax: 1)
                 if keys.isEmpty { keys = try await page(of: project, from: 0, countMax: 1) }
-                let key = keys.randomElement()
-                return answer { if let key { $0.bulk(key.name[...].unqualified) } else { $0.null() } }
+                return writer.optional(keys.randomElement().map { Array($0.name[...].unqualified) })
             case .flush where name == .flushdb:
                 // A sample leads to most shards, so few keys are left to list.
                 let sample = try await page(of: project, from: 0, countMax: Self.fewKeys)
@@ -73,17 +67,12 @@ extension ClientSession {
             let keys = try await (name == .flushall ? context.service.keys(of: project) : selectedKeys(of: project))
                 .sorted()
             switch command {
-            case .keys(let pattern):
-                let found = keys.map { $0.name[...].unqualified }.filter(pattern.matches)
-                answer { writer in
-                    writer.arrayHeader(found.count)
-                    for name in found { writer.bulk(name) }
-                }
+            case .keys(let pattern): writer.array(keys.map { $0.name[...].unqualified }.filter(pattern.matches))
             case .flush: await flush(keys, project)
             default: preconditionFailure("the command doesn't concern all keys")
             }
         } catch {
-            answer { $0.error(CommandError(error)) }
+            writer.error(CommandError(error))
         }
     }
 
@@ -123,18 +112,15 @@ extension ClientSession {
         var found: [Argument] = []
         for name in seen.map(\.name) where options.pattern?.matches(name[...].unqualified) ?? true {
             if let wanted = options.type {
-                let reply = await run(Arguments([Array("type".utf8)[...], name[...]]), project)
+                let reply = await run([Array("type".utf8)[...], name[...]], project)
                 if reply.isErrorReply { return add(reply) }
                 let type = String(decoding: reply.readableBytesView.dropFirst().dropLast(2), as: UTF8.self)
                 guard type != "none", wanted.says(type) else { continue }
             }
             found.append(name[...].unqualified)
         }
-        answer { writer in
-            writer.arrayHeader(2)
-            writer.bulk(String(next))
-            writer.arrayHeader(found.count)
-            for name in found { writer.bulk(name) }
-        }
+        writer.arrayHeader(2)
+        writer.bulk(String(next))
+        writer.array(found)
     }
 }

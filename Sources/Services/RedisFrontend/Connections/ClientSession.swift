@@ -14,7 +14,7 @@ internal import Tenancy
 struct ClientSession: Sendable {
     let context: SessionContext
     let id: Int64
-    var version = ProtocolVersion.v2
+    var version = ProtocolVersion.v2 { didSet { writer.version = version } }
     var name: [UInt8] = []
     /// Access that the client's API key gives; nil before authentication, and after the key has become invalid.
     var pass: Pass?
@@ -31,10 +31,8 @@ struct ClientSession: Sendable {
     var isClosing = false
     /// Number of routed commands that only read.
     var readCount = 0
-    /// Number of errors outside of runs.
-    var errorCount = 0
-    /// Replies to the current command.
-    var replies = ByteBuffer()
+    /// Has the replies to the current command, and counts the errors outside of runs.
+    var writer = ReplyWriter()
     /// Of the scripts that have replied and aren't settled yet.
     var receipt = ScriptReceipt()
 
@@ -72,7 +70,7 @@ struct ClientSession: Sendable {
             if let routed = try routeOrNil(arguments) { return routed }
         } catch {
             if error != .nestedMulti, error != .watchInMulti { transaction.fail() }
-            answer { $0.error(error) }
+            writer.error(error)
         }
         return .answered(takeReplies())
     }
@@ -84,7 +82,7 @@ struct ClientSession: Sendable {
         switch definition?.command {
         case .auth, .hello, .reset: return .slow(arguments)
         case .quit:
-            answer { $0.simpleString("OK") }
+            writer.ok()
             isClosing = true
             return nil
         default: break
@@ -122,27 +120,36 @@ struct ClientSession: Sendable {
 
     /// The shard of all keys of a command; nil if they are in several shards, if there are none, or for a large ZADD.
     private func place(of command: PreparedCommand) -> ShardPlace? {
-        guard let first = command.keys.first, !isLargeAdd(command) else { return nil }
-        let place = context.service.place(of: first)
-        return command.keys.dropFirst().allSatisfy { context.service.place(of: $0) == place } ? place : nil
+        command.keys.isEmpty || isLargeAdd(command) ? nil : try? context.service.place(ofAll: command.keys)
     }
 
     /// Runs a command that `route` returned as slow, and returns its reply.
     mutating func runSlowly(_ arguments: Arguments) async -> ByteBuffer {
-        let name = CommandName(arguments[0])
-        do throws(CommandError) {
-            if try runClientCommand(name, arguments) {
-            } else if let project, await runSlowTransactionCommand(name, arguments, project) {
-            } else if await runSlowServerCommand(name, arguments) {
-            } else if try await runPubSubCommand(name, arguments) {
-            } else if let name {
-                await runWithoutPlace(try prepare(name.definition, arguments), project ?? "")
-            }
-        } catch {
+        do { try await runTaskCommand(arguments) } catch {
             transaction.fail()
-            answer { $0.error(error) }
+            writer.error(error)
         }
         return takeReplies()
+    }
+
+    /// Precondition: `route` has checked the command.
+    mutating func runTaskCommand(_ arguments: Arguments) async throws(CommandError) {
+        guard let name = CommandName(arguments[0]) else { return }
+        let project = project ?? ""
+        switch name {
+        case .auth: try authenticate(arguments)
+        case .hello: try greet(arguments)
+        case .reset: try reset()
+        case .exec: await execute(project)
+        case .watch: await watch(arguments[1...], project)
+        case .info: await inform(on: ServerInfo.sections(arguments[1...]))
+        case .dbsize: await countKeys()
+        case .subscribe, .psubscribe: try subscribe(name, arguments[1...], project)
+        case .unsubscribe, .punsubscribe: unsubscribe(name, arguments[1...])
+        case .publish: writer.integer(await context.publish(try Publication(arguments, project: project)))
+        case .pubsub: try await describeTopics(arguments, project)
+        default: await runWithoutPlace(try prepare(name.definition, arguments), project)
+        }
     }
 
     private mutating func queue(
@@ -169,58 +176,35 @@ struct ClientSession: Sendable {
             }
         }
         try transaction.queue(command, arguments, of: caller, within: context.configuration.buffers)
-        answer { $0.simpleString("QUEUED") }
+        writer.simpleString("QUEUED")
     }
 
     private mutating func runWithoutPlace(_ command: PreparedCommand, _ project: String) async {
-        if case .keyspace(let keyspace) = command.command, keyspace.isOfAllKeys {
+        if case .keyspace(let keyspace) = command.command, command.name.definition.isOfAllKeys {
             await runOnAllKeys(command.name, keyspace, project)
-        } else if case .keyspace(.help(let name)) = command.command {
-            answer { $0.help(on: name.definition) }
-        } else if let place = place(of: command) {
-            add(await run([command], at: place, project)[0])
+        } else if place(of: command) != nil {
+            add(await run(command))
         } else {
             await runScattered(command, project)
         }
     }
 
-    /// Writes a reply that needs no data.
-    mutating func answer(_ body: (inout ReplyWriter) -> Void) {
-        var writer = ReplyWriter(to: replies, version: version)
-        replies = ByteBuffer()
-        body(&writer)
-        replies = writer.buffer
-        errorCount += writer.errorCount
-    }
+    mutating func takeReplies() -> ByteBuffer { exchange(&writer.buffer, with: ByteBuffer()) }
 
-    mutating func takeReplies() -> ByteBuffer {
-        defer { replies = ByteBuffer() }
-        return replies
-    }
-
-    /// Runs commands in one step on the shard of their keys, and returns a reply for each.
-    func run(_ commands: [PreparedCommand], at place: ShardPlace, _ project: String) async -> [ByteBuffer] {
+    /// Runs a command on the shard of its keys, wherever that is.
+    func run(_ command: PreparedCommand) async -> ByteBuffer {
+        let (place, project) = (context.service.place(of: command.keys[0]), command.keys[0].project)
         do throws(ServiceError) {
             do throws(ServiceError) {
                 return try await context.execution.run(
-                    commands.map { .success($0) }, unlessChanged: [:], project: project, version: version)?.replies
-                    ?? []
+                    [.success(command)], unlessChanged: [:], project: project, version: version)!.bytes
             } catch {
-                guard error.isRouted, commands.count == 1, let forwarder = context.forwarder else { throw error }
+                guard error.isRouted, let forwarder = context.forwarder else { throw error }
                 return try await forwarder.forward(
-                    commands, at: place, project: project, version: version, after: error)
+                    [command], at: place, project: project, version: version, after: error)[0]
             }
         } catch {
-            return Array(repeating: ByteBuffer(CommandError(error)), count: commands.count)
-        }
-    }
-}
-
-extension KeyspaceCommand {
-    var isOfAllKeys: Bool {
-        switch self {
-        case .keys, .scan, .flush, .randomKey: true
-        default: false
+            return ByteBuffer(CommandError(error))
         }
     }
 }

@@ -42,7 +42,7 @@ struct PreparedCommand: Sendable {
     var changedByteCountMax: Int {
         // The id of a key that isn't text is longer than its name.
         isWrite
-            ? arguments[0...].reduce(32) { $0 + $1.count + 16 }
+            ? arguments.reduce(32) { $0 + $1.count + 16 }
                 + keys.reduce(0) { $0 + $1.id.utf8.count - $1.name.count } : 0
     }
 
@@ -50,7 +50,7 @@ struct PreparedCommand: Sendable {
 }
 
 extension Arguments {
-    init(_ command: CommandArguments) { self.init((0..<command.count).map { ArraySlice(command[$0]) }) }
+    init(_ command: CommandArguments) { self = (0..<command.count).map { ArraySlice(command[$0]) } }
 }
 
 extension CommandError {

@@ -1,5 +1,6 @@
 internal import NIOCore
 import NodeCalls
+internal import RedisProtocol
 internal import Tenancy
 
 extension RedisConnection {
@@ -17,9 +18,9 @@ extension RedisConnection {
 
     /// Counts direct reads and errors, and those that the session has counted.
     func note(reads: Int = 0, errors: Int = 0) {
-        let (reads, errors) = (reads + session.readCount, errors + session.errorCount)
+        let (reads, errors) = (reads + session.readCount, errors + session.writer.errorCount)
         guard reads > 0 || errors > 0 else { return }
-        (session.readCount, session.errorCount) = (0, 0)
+        (session.readCount, session.writer.errorCount) = (0, 0)
         guard let pass = session.pass else { return }
         if reads > 0 { shared.gatekeeper.note(reads: reads, of: pass) }
         if errors > 0 { pass.caller.note(errors: errors) }

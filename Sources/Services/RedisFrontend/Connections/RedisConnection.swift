@@ -283,10 +283,9 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     }
 
     private func fail(_ problem: ProtocolError) {
-        var writer = ReplyWriter(version: session.version)
-        writer.error(problem)
-        note(errors: writer.errorCount)
-        output.writeImmutableBuffer(writer.buffer)
+        session.writer.error(problem)
+        note()
+        output.writeImmutableBuffer(session.takeReplies())
         state.input = .ended
     }
 

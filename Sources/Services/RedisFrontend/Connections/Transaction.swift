@@ -34,7 +34,7 @@ struct Transaction: Sendable {
     {
         if isFailed { return }
         // EVALSHA carries its script.
-        byteCount += (command.prepared?.arguments ?? arguments)[0...].reduce(512) { $0 + $1.count + 80 }
+        byteCount += (command.prepared?.arguments ?? arguments).reduce(512) { $0 + $1.count + 80 }
         commands.append(command)
         guard byteCount > Self.unbudgetedByteCount else { return }
         let reservation = reservation ?? .init(of: caller.tenant, in: budget)
@@ -70,7 +70,7 @@ extension ClientSession {
         case .multi:
             if transaction.isOpen { throw .nestedMulti }
             transaction.open()
-            answer { $0.simpleString("OK") }
+            writer.ok()
             return true
         case .exec:
             guard arguments.count == 1 else {
@@ -81,7 +81,7 @@ extension ClientSession {
         case .discard:
             guard transaction.isOpen else { throw .discardWithoutMulti }
             transaction.end()
-            answer { $0.simpleString("OK") }
+            writer.ok()
             return true
         case .watch: if transaction.isOpen { throw .watchInMulti }
         default: break
@@ -89,29 +89,17 @@ extension ClientSession {
         return false
     }
 
-    /// EXEC and WATCH, after `runTransactionCommand` has checked them. False for any other command.
-    mutating func runSlowTransactionCommand(
-        _ name: CommandName?, _ arguments: Arguments, _ project: String
-    ) async -> Bool {
-        switch name {
-        case .exec: await execute(project)
-        case .watch: await watch(arguments[1...], project)
-        default: return false
-        }
-        return true
-    }
-
-    private mutating func watch(_ names: ArgumentList, _ project: String) async {
+    mutating func watch(_ names: ArgumentList, _ project: String) async {
         do throws(ServiceError) {
             for name in names {
-                guard let name = try? name.qualified(by: database) else { return answer { $0.error(.reservedKey) } }
+                guard let name = try? name.qualified(by: database) else { return writer.error(.reservedKey) }
                 let key = LeaderboardKey(project: project, name: name)
                 if transaction.watched[key] != nil { continue }
                 transaction.watched[key] = try await fingerprint(of: key)
             }
-            answer { $0.simpleString("OK") }
+            writer.ok()
         } catch {
-            answer { $0.error(CommandError(error)) }
+            writer.error(CommandError(error))
         }
     }
 
@@ -125,24 +113,22 @@ extension ClientSession {
     }
 
     /// Runs all commands so that nothing comes between them, and a crash leaves all or none.
-    private mutating func execute(_ project: String) async {
+    mutating func execute(_ project: String) async {
         let (queued, watched, isFailed) = (transaction.commands, transaction.watched, transaction.isFailed)
         transaction.end()
-        if isFailed { return answer { $0.error(.aborted) } }
+        if isFailed { return writer.error(.aborted) }
         let (steps, byteCountMax) = (Self.steps(queued), context.configuration.transactionByteCountMax)
         // A large step can be refused as a whole, which would be too late after an earlier one.
         let sizes = queued.lazy.compactMap(\.prepared).filter { steps.count > 1 || $0.name != .zadd }.map(
             \.changedByteCountMax)
         guard (steps.count > 1 ? sizes.reduce(0, +) : sizes.max() ?? 0) <= byteCountMax else {
-            return answer { $0.error(.tooLarge(byteCountMax)) }
+            return writer.error(.tooLarge(byteCountMax))
         }
         let problem = await run(steps, unlessChanged: watched, project)
         var replies = takeReplies()
-        if let problem { return answer(problem) }
-        answer { writer in
-            writer.arrayHeader(queued.count)
-            writer.buffer.writeBuffer(&replies)
-        }
+        if let problem { return problem(&writer) }
+        writer.arrayHeader(queued.count)
+        writer.buffer.writeBuffer(&replies)
     }
 
     /// Appends a reply for each command, or returns a single reply for the whole transaction.
@@ -168,15 +154,15 @@ extension ClientSession {
             for command in step {
                 switch command {
                 case .data(let command): add(allowance.admit(replies.removeFirst(), to: command))
-                case .wrong(let error): answer { $0.error(error) }
+                case .wrong(let error): writer.error(error)
                 case .session(let arguments):
-                    let start = self.replies.writerIndex
+                    let start = writer.buffer.writerIndex
                     await runQueued(arguments)
                     // It counts as a write, because it may have had an effect, as SELECT has.
-                    let count = self.replies.writerIndex - start
+                    let count = writer.buffer.writerIndex - start
                     guard let error = allowance.refusal(ofByteCount: count, isWrite: true) else { continue }
-                    self.replies.moveWriterIndex(to: start)
-                    answer { $0.error(error) }
+                    writer.buffer.moveWriterIndex(to: start)
+                    writer.error(error)
                 }
             }
         }
@@ -238,15 +224,9 @@ extension ClientSession {
         // The messages of earlier scripts precede those of a PUBLISH.
         await settleScripts()
         do throws(CommandError) {
-            let name = CommandName(arguments[0])
-            if try runServerCommand(name, arguments) { return }
-            if await runSlowServerCommand(name, arguments) { return }
-            if try await runPubSubCommand(name, arguments) { return }
-            if let name, case .keyspace(let command) = try prepare(name.definition, arguments).command {
-                await runOnAllKeys(name, command, project ?? "")
-            }
+            if try !runServerCommand(CommandName(arguments[0]), arguments) { try await runTaskCommand(arguments) }
         } catch {
-            answer { $0.error(error) }
+            writer.error(error)
         }
     }
 }

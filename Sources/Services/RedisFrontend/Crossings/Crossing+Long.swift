@@ -66,7 +66,7 @@ extension Crossing {
         }
     }
 
-    private func require(_ action: CrossingStep.Action, of key: LeaderboardKey) async throws(CommandError) {
+    func require(_ action: CrossingStep.Action, of key: LeaderboardKey) async throws(CommandError) {
         let answer: CrossingAnswer
         do throws(ServiceError) { answer = try await ask(action, of: key) } catch { throw CommandError(error) }
         guard let failure = answer.failure else { return }

@@ -76,7 +76,7 @@ final class Crossing {
         guard max(plan.changedByteCountMax, intent.count) <= byteCountMax else {
             return try await runLong(unlessChanged: watched, background)
         }
-        if hasIntent { try await intend(intent) }
+        if hasIntent { try await require(.intend(intent), of: anchor) }
         return try await runIntended(unlessChanged: watched, since: start, background)
     }
 
@@ -108,12 +108,6 @@ final class Crossing {
         return replies.map {
             plan.replies(of: $0, version: version, byteCountMax: courier.configuration.replyByteCountMax)
         }
-    }
-
-    private func intend(_ intent: [UInt8]) async throws(CommandError) {
-        let answer: CrossingAnswer
-        do { answer = try await ask(.intend(intent), of: anchor) } catch { throw CommandError(error) }
-        if answer.failure != nil { throw .scatteredDuringUpgrade }
     }
 
     /// False if a watched key has changed.
@@ -277,8 +271,6 @@ final class Crossing {
 }
 
 extension CommandError {
-    fileprivate static let scatteredDuringUpgrade = CommandError(
-        "CROSSSLOT keys in different shards can be changed together after all nodes have been upgraded")
     fileprivate static let finishedByAnother = CommandError(
         "ERR the command has taken effect, but so slowly that another node finished it: its reply is lost")
 

@@ -40,13 +40,7 @@ struct CrossingCourier: Sendable {
 
     private func deliver(_ step: CrossingStep) async throws(ServiceError) -> CrossingAnswer {
         guard let routing = execution.service.routing else { return try await execution.carryOut(step) }
-        if let region = routing.region(at: place(of: step.keys[0])) {
-            return try await routing.ask(region: region, .crossingStep, step, isRepeatable: step.isRepeatable)
-        }
-        return try await routing.route(isRepeatable: step.isRepeatable, after: nil) { () async throws(ServiceError) in
-            try await execution.carryOut(step)
-        } there: { (owner, time) async throws(ServiceError) in
-            try await routing.ask(owner, .crossingStep, step, within: time)
-        }
+        return try await routing.send(.crossingStep, step, to: place(of: step.keys[0]), isRepeatable: step.isRepeatable)
+        { () async throws(ServiceError) in try await execution.carryOut(step) }
     }
 }

@@ -83,7 +83,7 @@ struct CrossingPlan: Sendable {
             if let only = parts.count == 1 ? parts.first : parts.first(where: \.isErrorReply) { return only }
             var writer = ReplyWriter(version: version)
             switch command.name {
-            case .mset: writer.simpleString("OK")
+            case .mset: writer.ok()
             case .mget where parts.reduce(0, { $0 + $1.readableBytes }) > byteCountMax:
                 writer.error(.replyTooLong(byteCountMax))
             case .mget:
@@ -120,7 +120,7 @@ extension PreparedCommand {
 
     /// Another command of the same project. Precondition: it is valid, because its arguments are taken from this one.
     func derived(_ words: [Argument]) -> PreparedCommand {
-        do throws(CommandError) { return try PreparedCommand(Arguments(words), project: keys[0].project) } catch {
+        do throws(CommandError) { return try PreparedCommand(words, project: keys[0].project) } catch {
             preconditionFailure("a part of a valid command is invalid: \(error.text)")
         }
     }

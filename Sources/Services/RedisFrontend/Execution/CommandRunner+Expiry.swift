@@ -17,16 +17,10 @@ extension CommandRunner {
         reply.integer(1)
     }
 
-    mutating func timeToLive(_ name: Argument, in unit: TimeUnit) {
+    mutating func writeDeadline(of name: Argument, in unit: TimeUnit, since milliseconds: Int64) {
         guard let item = item(name) else { return reply.integer(-2) }
         guard let deadline = item.deadline else { return reply.integer(-1) }
-        reply.integer(unit.count(of: deadline.milliseconds - now.milliseconds))
-    }
-
-    mutating func expireTime(_ name: Argument, in unit: TimeUnit) {
-        guard let item = item(name) else { return reply.integer(-2) }
-        guard let deadline = item.deadline else { return reply.integer(-1) }
-        reply.integer(unit.count(of: deadline.milliseconds))
+        reply.integer(unit.count(of: deadline.milliseconds - milliseconds))
     }
 
     mutating func persist(_ name: Argument, _ record: inout RecordBuilder) {

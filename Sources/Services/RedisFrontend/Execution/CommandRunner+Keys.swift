@@ -7,8 +7,8 @@ internal import ShardModel
 extension CommandRunner {
     mutating func run(_ command: KeyspaceCommand, _ record: inout RecordBuilder) throws(CommandError) {
         switch command {
-        case .delete(let names, _): try delete(names, &record)
-        case .exists(let names), .touch(let names): reply.integer(names.count { item($0) != nil })
+        case .delete(let names): try delete(names, &record)
+        case .exists(let names): reply.integer(names.count { item($0) != nil })
         case .type(let name): reply.simpleString(item(name)?.type ?? "none")
         case .rename(let name, let new, let onlyIfFree): try rename(name, to: new, onlyIfFree: onlyIfFree, &record)
         case .copy(let name, let target, _, let replaces):
@@ -17,8 +17,8 @@ extension CommandRunner {
             try copy(name, item, to: target, isMoved: false, &record)
             reply.integer(1)
         case .expire(let name, let expiry, let conditions): try expire(name, expiry, when: conditions, &record)
-        case .timeToLive(let name, let unit): timeToLive(name, in: unit)
-        case .expireTime(let name, let unit): expireTime(name, in: unit)
+        case .timeToLive(let name, let unit): writeDeadline(of: name, in: unit, since: now.milliseconds)
+        case .expireTime(let name, let unit): writeDeadline(of: name, in: unit, since: 0)
         case .persist(let name): persist(name, &record)
         case .object(let query, let name): try inspect(query, name)
         case .memoryUsage(let name):
@@ -70,7 +70,7 @@ extension CommandRunner {
             try copy(name, item, to: new, isMoved: true, &record)
             delete(name, item, &record)
         }
-        if onlyIfFree { reply.integer(1) } else { reply.simpleString("OK") }
+        if onlyIfFree { reply.integer(1) } else { reply.ok() }
     }
 
     /// The copy expires together with the original.

@@ -85,17 +85,17 @@ extension ClientSession {
         guard let routing = context.forwarder?.routing else { throw .noCluster }
         guard name == .cluster else {
             isReadOnly = name == .readonly
-            return answer { $0.simpleString("OK") }
+            return writer.ok()
         }
         let subcommand = try name.definition.requireSubcommand(arguments)
         let map = ClusterMap(routing, reachedAt: localHost, project: project, for: clientIdentity)
         switch subcommand.name {
-        case "cluster|keyslot": answer { $0.integer(HashSlot.of(arguments[2])) }
-        case "cluster|slots": answer { $0.slots(map) }
-        case "cluster|shards": answer { $0.shards(map) }
-        case "cluster|nodes": answer { $0.verbatim(map.nodesText) }
-        case "cluster|myid": answer { $0.bulk(ClusterMap.Member(number: map.me, host: "", port: 0).id) }
-        case "cluster|info": answer { $0.verbatim(map.infoText) }
+        case "cluster|keyslot": writer.integer(HashSlot.of(arguments[2]))
+        case "cluster|slots": writer.slots(map)
+        case "cluster|shards": writer.shards(map)
+        case "cluster|nodes": writer.verbatim(map.nodesText)
+        case "cluster|myid": writer.bulk(ClusterMap.Member(number: map.me, host: "", port: 0).id)
+        case "cluster|info": writer.verbatim(map.infoText)
         default: throw .unknownSubcommand(arguments)
         }
     }
@@ -161,18 +161,13 @@ extension ReplyWriter {
         arrayHeader(map.members.count)
         for (index, member) in map.members.enumerated() {
             mapHeader(7)
-            for (name, value) in [("id", member.id), ("endpoint", member.host), ("ip", member.host)] {
-                bulk(name)
-                bulk(value)
-            }
-            bulk("port")
-            integer(member.port)
-            for (name, value) in [("role", index == 0 ? "master" : "replica"), ("health", "online")] {
-                bulk(name)
-                bulk(value)
-            }
-            bulk("replication-offset")
-            integer(0)
+            field("id", member.id)
+            field("endpoint", member.host)
+            field("ip", member.host)
+            field("port", member.port)
+            field("role", index == 0 ? "master" : "replica")
+            field("health", "online")
+            field("replication-offset", 0)
         }
     }
 }

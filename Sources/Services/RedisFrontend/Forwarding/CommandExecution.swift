@@ -12,10 +12,8 @@ struct CommandExecution: Sendable {
     /// Runs commands in one step on the shard of their keys. Returns the replies to all of them, or to the first ones
     /// if there was no room for more.
     func run(_ request: CommandsRequest) async throws(ServiceError) -> CommandReplies {
-        let keys = KeyCache(service: service, slotCount: 16)
-        guard let part = try request.part(service, configuration, keys) else { return CommandReplies([]) }
-        return try await withCheckedContinuation { continuation in
-            service.enqueue(ForwardedWork(part, service) { continuation.resume(returning: $0) }, at: part.place)
+        try await withCheckedContinuation { continuation in
+            begin(request, KeyCache(service: service, slotCount: 16)) { continuation.resume(returning: $0) }
         }.get()
     }
 
@@ -129,10 +127,7 @@ extension CommandRunner {
         return commands.map { command in
             switch command {
             case .success(let command): return allowance.reply(to: command) { reply(to: command.command, &record) }
-            case .failure(let error):
-                reply.buffer = ByteBuffer()
-                reply.error(error)
-                return reply.buffer
+            case .failure(let error): return ByteBuffer(error)
             }
         }
     }

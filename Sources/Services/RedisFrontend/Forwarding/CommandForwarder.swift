@@ -44,18 +44,9 @@ final class CommandForwarder: Sendable {
     func forward(
         _ commands: ForwardedCommands, at place: ShardPlace, after error: ServiceError?, from owner: UInt64? = nil
     ) async throws(ServiceError) -> CommandReplies {
-        if let region = routing.region(at: place) {
-            let replies: CommandReplies = try await routing.ask(
-                region: region, .commands, commands.request, isRepeatable: commands.isRepeatable)
-            return try Self.checked(replies, upTo: commands.count)
-        }
-        let replies: CommandReplies = try await routing.route(
-            isRepeatable: commands.isRepeatable, after: error, from: owner
-        ) { () async throws(ServiceError) in
-            try await execution.run(commands.request)
-        } there: { (owner, time) async throws(ServiceError) in
-            try await routing.ask(owner, .commands, commands.request, within: time)
-        }
+        let replies: CommandReplies = try await routing.send(
+            .commands, commands.request, to: place, isRepeatable: commands.isRepeatable, after: error, from: owner
+        ) { () async throws(ServiceError) in try await execution.run(commands.request) }
         return try Self.checked(replies, upTo: commands.count)
     }
 
@@ -83,25 +74,14 @@ final class CommandForwarder: Sendable {
         let request = TransactionRequest(
             CommandsRequest(project: project, version: version, commands), unlessChanged: watched)
         let isRepeatable = !commands.contains { $0.isWrite }
-        if let region = routing.region(at: place) {
-            let answer: TransactionAnswer = try await routing.ask(
-                region: region, .transaction, request, isRepeatable: isRepeatable)
-            return try Self.checked(answer, of: commands.count)
-        }
-        let answer: TransactionAnswer = try await routing.route(isRepeatable: isRepeatable, after: error) {
-            () async throws(ServiceError) in
+        let answer: TransactionAnswer = try await routing.send(
+            .transaction, request, to: place, isRepeatable: isRepeatable, after: error
+        ) { () async throws(ServiceError) in
             TransactionAnswer(
                 try await execution.run(
-                    commands.map { .success($0) }, unlessChanged: watched, project: project,
-                    version: version))
-        } there: { (owner, time) async throws(ServiceError) in
-            try await routing.ask(owner, .transaction, request, within: time)
+                    commands.map { .success($0) }, unlessChanged: watched, project: project, version: version))
         }
-        return try Self.checked(answer, of: commands.count)
-    }
-
-    private static func checked(_ answer: TransactionAnswer, of count: Int) throws(ServiceError) -> [ByteBuffer]? {
-        guard answer.replies.map({ $0.count == count }) ?? true else {
+        guard answer.replies.map({ $0.count == commands.count }) ?? true else {
             throw .outcomeUnknown("another node sent an unexpected response")
         }
         return answer.replies?.replies
@@ -110,13 +90,23 @@ final class CommandForwarder: Sendable {
     func fingerprint(
         of key: LeaderboardKey, after error: ServiceError?
     ) async throws(ServiceError) -> SetFingerprint {
-        if let region = routing.region(at: routing.place(of: key)) {
-            return try await routing.ask(region: region, .fingerprints, key, isRepeatable: true)
+        try await routing.send(.fingerprints, key, to: routing.place(of: key), isRepeatable: true, after: error) {
+            () async throws(ServiceError) in try await execution.fingerprint(of: key)
         }
-        return try await routing.route(isRepeatable: true, after: error) { () async throws(ServiceError) in
-            try await execution.fingerprint(of: key)
-        } there: { (owner, time) async throws(ServiceError) in
-            try await routing.ask(owner, .fingerprints, key, within: time)
+    }
+}
+
+extension ShardRouting {
+    /// Gets the answer from the shard's owner: this node, another one, or one in another region.
+    func send<Answer: PeerMessage>(
+        _ operation: PeerOperation, _ request: some PeerMessage, to place: ShardPlace, isRepeatable: Bool,
+        after error: ServiceError? = nil, from owner: UInt64? = nil, here: () async throws(ServiceError) -> Answer
+    ) async throws(ServiceError) -> Answer {
+        if let region = region(at: place) {
+            return try await ask(region: region, operation, request, isRepeatable: isRepeatable)
+        }
+        return try await route(isRepeatable: isRepeatable, after: error, from: owner, here: here) {
+            (owner, time) async throws(ServiceError) in try await ask(owner, operation, request, within: time)
         }
     }
 }

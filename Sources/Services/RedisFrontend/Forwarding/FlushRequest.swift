@@ -21,7 +21,7 @@ struct FlushRequest {
 
     var commands: CommandsRequest {
         var writer = ReplyWriter()
-        writer.command(Arguments([Argument((isOfAll ? "FLUSHALL" : "FLUSHDB").utf8), key.name[...]]))
+        writer.command([Argument((isOfAll ? "FLUSHALL" : "FLUSHDB").utf8), key.name[...]])
         return CommandsRequest(project: project, version: .v2, writer)
     }
 
@@ -49,13 +49,12 @@ extension CommandForwarder {
         _ flush: FlushRequest, at place: ShardPlace, after error: ServiceError
     ) async throws(ServiceError) -> Bool {
         if routing.region(at: place) != nil { return false }
-        let request = flush.commands
-        let replies: CommandReplies = try await routing.route(isRepeatable: true, after: error) {
+        let replies: CommandReplies = try await routing.send(
+            .commands, flush.commands, to: place, isRepeatable: true, after: error
+        ) {
             () async throws(ServiceError) in
             try await routing.deletePlainSets(of: flush.project, database: flush.database, at: place)
             return FlushRequest.done
-        } there: { (owner, time) async throws(ServiceError) in
-            try await routing.ask(owner, .commands, request, within: time)
         }
         return replies.count == 1
     }

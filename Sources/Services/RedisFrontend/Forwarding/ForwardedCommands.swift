@@ -42,7 +42,7 @@ struct ForwardedCommands: Sendable {
 extension ReplyWriter {
     mutating func command(_ arguments: Arguments) {
         arrayHeader(arguments.count)
-        for argument in arguments[0...] { bulk(argument) }
+        for argument in arguments { bulk(argument) }
     }
 
     /// Copies a command as it was received.

@@ -91,9 +91,7 @@ extension CommandsRequest {
                     if isScattered { break }
                     part.add(command)
                 } catch {
-                    var writer = ReplyWriter(version: version)
-                    writer.error(error)
-                    part.add(answer: writer.buffer)
+                    part.add(answer: ByteBuffer(error))
                 }
             }
         }

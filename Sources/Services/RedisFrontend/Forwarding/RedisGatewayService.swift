@@ -61,11 +61,6 @@ package struct RedisGatewayService: PeerHandler {
     ) throws(ServiceError) -> ShardPlace? {
         let keys = commands.flatMap(\.keys) + others
         try gateway.expectHome(keys)
-        guard let first = keys.first else { return nil }
-        let place = forwarder.routing.place(of: first)
-        guard keys.allSatisfy({ forwarder.routing.place(of: $0) == place }) else {
-            throw .unavailable("keys of one request lie in different places", retryAfter: 1)
-        }
-        return place
+        return keys.isEmpty ? nil : try forwarder.routing.place(ofAll: keys)
     }
 }

@@ -20,14 +20,14 @@ extension PipelineCommand {
     ) -> PipelineCommand? {
         let name = UnsafeRawBufferPointer(rebasing: name)
         switch (name.count, arguments.count) {
-        case (4, 4) where name.letters(4) == Word.zadd: return adding(.add, arguments, bytes)
-        case (7, 4) where name.letters(7) == Word.zincrby: return adding(.increment, arguments, bytes)
-        case (6, 3) where name.letters(6) == Word.zscore: return about(.score, arguments)
-        case (5, 3) where name.letters(5) == Word.zrank: return about(.rank, arguments)
-        case (8, 3) where name.letters(8) == Word.zrevrank: return about(.rank, arguments, isReversed: true)
-        case (5, 2) where name.letters(5) == Word.zcard: return PipelineCommand(.count)
-        case (6, 4...5) where name.letters(6) == Word.zrange: return range(arguments, bytes, isReversed: false)
-        case (9, 4...5) where name.letters(8) == Word.zrevrang && name[8] | 0x20 == UInt8(ascii: "e"):
+        case (4, 4) where name.letters(4) == word("zadd"): return adding(.add, arguments, bytes)
+        case (7, 4) where name.letters(7) == word("zincrby"): return adding(.increment, arguments, bytes)
+        case (6, 3) where name.letters(6) == word("zscore"): return about(.score, arguments)
+        case (5, 3) where name.letters(5) == word("zrank"): return about(.rank, arguments)
+        case (8, 3) where name.letters(8) == word("zrevrank"): return about(.rank, arguments, isReversed: true)
+        case (5, 2) where name.letters(5) == word("zcard"): return PipelineCommand(.count)
+        case (6, 4...5) where name.letters(6) == word("zrange"): return range(arguments, bytes, isReversed: false)
+        case (9, 4...5) where name.letters(8) == word("zrevrang") && name[8] | 0x20 == UInt8(ascii: "e"):
             return range(arguments, bytes, isReversed: true)
         default: return nil
         }
@@ -61,7 +61,7 @@ extension PipelineCommand {
         else { return nil }
         if arguments.count == 5 {
             let option = UnsafeRawBufferPointer(rebasing: bytes[arguments[4].range])
-            guard option.count == 10, option.letters(8) == Word.withscor, option[8] | 0x20 == UInt8(ascii: "e"),
+            guard option.count == 10, option.letters(8) == word("withscor"), option[8] | 0x20 == UInt8(ascii: "e"),
                 option[9] | 0x20 == UInt8(ascii: "s")
             else { return nil }
             command.withScores = true
@@ -94,15 +94,8 @@ extension UnsafeRawBufferPointer {
     }
 }
 
-/// Words in the form that `letters` returns: their ASCII codes.
-private enum Word {
-    static var zadd: UInt64 { 0x7A61_6464 }
-    static var zincrby: UInt64 { 0x7A_696E_6372_6279 }
-    static var zscore: UInt64 { 0x7A73_636F_7265 }
-    static var zrank: UInt64 { 0x7A_7261_6E6B }
-    static var zrevrank: UInt64 { 0x7A72_6576_7261_6E6B }
-    static var zcard: UInt64 { 0x7A_6361_7264 }
-    static var zrange: UInt64 { 0x7A72_616E_6765 }
-    static var zrevrang: UInt64 { 0x7A72_6576_7261_6E67 }
-    static var withscor: UInt64 { 0x7769_7468_7363_6F72 }
+/// A word of up to eight letters in the form that `letters` returns. The optimiser folds it into a constant.
+@inline(__always)
+func word(_ text: StaticString) -> UInt64 {
+    UnsafeRawBufferPointer(start: text.utf8Start, count: text.utf8CodeUnitCount).letters(text.utf8CodeUnitCount)
 }

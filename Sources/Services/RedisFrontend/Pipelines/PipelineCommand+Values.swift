@@ -30,24 +30,24 @@ extension PipelineCommand {
     private static func verb(of arguments: Ranges, _ bytes: UnsafeRawBufferPointer) -> (ValueVerb, operand: Int)? {
         let (name, count) = (bytes[arguments[0]], arguments.count)
         switch name.letters(min(name.count, 8)) {
-        case Word.get where count == 2: return (.get, 0)
-        case Word.set where count >= 3: return setting(arguments, bytes)
-        case Word.hget where count == 3: return (.hget, 0)
-        case Word.hset where count >= 4 && count % 2 == 0: return (.hset, 0)
-        case Word.hgetall where count == 2: return (.hgetall, 0)
-        case Word.hmget where count >= 3: return (.hmget, 0)
-        case Word.hmset where count >= 4 && count % 2 == 0: return (.hmset, 0)
-        case Word.hexists where count == 3: return (.hexists, 0)
-        case Word.hlen where count == 2: return (.hlen, 0)
-        case Word.hincrby where count == 4: return bytes.integer(arguments[3]).map { (.hincrby, $0) }
-        case Word.incr where count == 2: return (.incrby, 1)
-        case Word.decr where count == 2: return (.incrby, -1)
-        case Word.incrby where count == 3: return bytes.integer(arguments[2]).map { (.incrby, $0) }
-        case Word.setex where count == 4: return lifetime(arguments[2], bytes).map { (.setex, $0 * 1000) }
-        case Word.expire where count == 3: return lifetime(arguments[2], bytes).map { (.expire, $0 * 1000) }
-        case Word.sadd where count >= 3: return (.sadd, 0)
-        case Word.scard where count == 2: return (.scard, 0)
-        case Word.sismembe where count == 3 && name.count == 9 && name[8] | 0x20 == UInt8(ascii: "r"):
+        case word("get") where count == 2: return (.get, 0)
+        case word("set") where count >= 3: return setting(arguments, bytes)
+        case word("hget") where count == 3: return (.hget, 0)
+        case word("hset") where count >= 4 && count % 2 == 0: return (.hset, 0)
+        case word("hgetall") where count == 2: return (.hgetall, 0)
+        case word("hmget") where count >= 3: return (.hmget, 0)
+        case word("hmset") where count >= 4 && count % 2 == 0: return (.hmset, 0)
+        case word("hexists") where count == 3: return (.hexists, 0)
+        case word("hlen") where count == 2: return (.hlen, 0)
+        case word("hincrby") where count == 4: return bytes.integer(arguments[3]).map { (.hincrby, $0) }
+        case word("incr") where count == 2: return (.incrby, 1)
+        case word("decr") where count == 2: return (.incrby, -1)
+        case word("incrby") where count == 3: return bytes.integer(arguments[2]).map { (.incrby, $0) }
+        case word("setex") where count == 4: return lifetime(arguments[2], bytes).map { (.setex, $0 * 1000) }
+        case word("expire") where count == 3: return lifetime(arguments[2], bytes).map { (.expire, $0 * 1000) }
+        case word("sadd") where count >= 3: return (.sadd, 0)
+        case word("scard") where count == 2: return (.scard, 0)
+        case word("sismembe") where count == 3 && name.count == 9 && name[8] | 0x20 == UInt8(ascii: "r"):
             return (.sismember, 0)
         default: return nil
         }
@@ -60,14 +60,14 @@ extension PipelineCommand {
             guard arguments[index].count == 2 else { return nil }
             let option = bytes[arguments[index]].letters(2)
             index += 1
-            if verb == .set, option == Word.nx || option == Word.xx {
-                verb = option == Word.nx ? .setIfAbsent : .setIfPresent
+            if verb == .set, option == word("nx") || option == word("xx") {
+                verb = option == word("nx") ? .setIfAbsent : .setIfPresent
                 continue
             }
-            guard milliseconds == 0, option == Word.ex || option == Word.px, index < arguments.count,
+            guard milliseconds == 0, option == word("ex") || option == word("px"), index < arguments.count,
                 let time = lifetime(arguments[index], bytes)
             else { return nil }
-            (milliseconds, index) = (option == Word.ex ? time * 1000 : time, index + 1)
+            (milliseconds, index) = (option == word("ex") ? time * 1000 : time, index + 1)
         }
         return (verb, milliseconds)
     }
@@ -76,30 +76,4 @@ extension PipelineCommand {
     private static func lifetime(_ argument: ArgumentRange, _ bytes: UnsafeRawBufferPointer) -> Int? {
         bytes.integer(argument).flatMap { 1..<1 << 36 ~= $0 ? $0 : nil }
     }
-}
-
-/// Words in the form that `letters` returns: their ASCII codes.
-private enum Word {
-    static var get: UInt64 { 0x67_6574 }
-    static var set: UInt64 { 0x73_6574 }
-    static var setex: UInt64 { 0x73_6574_6578 }
-    static var incr: UInt64 { 0x696E_6372 }
-    static var decr: UInt64 { 0x6465_6372 }
-    static var incrby: UInt64 { 0x696E_6372_6279 }
-    static var expire: UInt64 { 0x6578_7069_7265 }
-    static var hget: UInt64 { 0x6867_6574 }
-    static var hmget: UInt64 { 0x68_6D67_6574 }
-    static var hgetall: UInt64 { 0x68_6765_7461_6C6C }
-    static var hexists: UInt64 { 0x68_6578_6973_7473 }
-    static var hlen: UInt64 { 0x686C_656E }
-    static var hset: UInt64 { 0x6873_6574 }
-    static var hmset: UInt64 { 0x68_6D73_6574 }
-    static var hincrby: UInt64 { 0x68_696E_6372_6279 }
-    static var sadd: UInt64 { 0x7361_6464 }
-    static var scard: UInt64 { 0x73_6361_7264 }
-    static var sismembe: UInt64 { 0x7369_736D_656D_6265 }
-    static var ex: UInt64 { 0x6578 }
-    static var px: UInt64 { 0x7078 }
-    static var nx: UInt64 { 0x6E78 }
-    static var xx: UInt64 { 0x7878 }
 }

@@ -22,76 +22,54 @@ extension ClientSession {
         }
     }
 
-    /// False for any other command. Precondition: the command is authorised, and its number of arguments is valid.
-    mutating func runPubSubCommand(_ name: CommandName?, _ arguments: Arguments) async throws(CommandError) -> Bool {
-        guard let name, let project else { return false }
-        switch name {
-        case .subscribe, .psubscribe: try subscribe(name, arguments[1...], project)
-        case .unsubscribe, .punsubscribe: unsubscribe(name, arguments[1...])
-        case .publish:
-            let count = await context.publish(try Publication(arguments, project: project))
-            answer { $0.integer(count) }
-        case .pubsub: try await describeTopics(arguments, project)
-        default: return false
-        }
-        return true
-    }
-
-    private mutating func subscribe(_ command: CommandName, _ names: ArgumentList, _ project: String)
+    mutating func subscribe(_ command: CommandName, _ names: ArgumentList, _ project: String)
         throws(CommandError)
     {
         let topics = try names.map { name throws(CommandError) in try Topic(name, isPattern: command == .psubscribe) }
         let subscriber = subscriber ?? Subscriber(project: project, context.configuration.broker)
-        answer { subscriber.drain(into: &$0) }
+        subscriber.drain(into: &writer)
         for (topic, count) in zip(topics, try subscriber.subscribe(to: topics)) { confirm(command, topic, count) }
         self.subscriber = subscriber
     }
 
-    private mutating func unsubscribe(_ command: CommandName, _ names: ArgumentList) {
+    mutating func unsubscribe(_ command: CommandName, _ names: ArgumentList) {
         let (subscriber, isPattern) = (subscriber, command == .punsubscribe)
         var topics = names.map { Topic(name: Array($0), isPattern: isPattern) }
         if topics.isEmpty, let subscriber { topics = subscriber.topics.filter { $0.isPattern == isPattern } }
         let counts = topics.map { subscriber?.unsubscribe(from: $0) ?? 0 }
         // Clients expect no message after the confirmation.
-        answer { subscriber?.drain(into: &$0) }
+        subscriber?.drain(into: &writer)
         if topics.isEmpty { confirm(command, nil, subscriber?.topics.count ?? 0) }
         for (topic, count) in zip(topics, counts) { confirm(command, topic, count) }
         if counts.last == 0 { self.subscriber = nil }
     }
 
     private mutating func confirm(_ command: CommandName, _ topic: Topic?, _ count: Int) {
-        answer { writer in
-            writer.pushHeader(3)
-            writer.bulk(command.rawValue)
-            if let topic { writer.bulk(topic.name) } else { writer.null() }
-            writer.integer(count)
-        }
+        writer.pushHeader(3)
+        writer.bulk(command.rawValue)
+        if let topic { writer.bulk(topic.name) } else { writer.null() }
+        writer.integer(count)
     }
 
-    private mutating func describeTopics(_ arguments: Arguments, _ project: String) async throws(CommandError) {
+    mutating func describeTopics(_ arguments: Arguments, _ project: String) async throws(CommandError) {
         let definition = CommandName.pubsub.definition
         let names = arguments[2...].map { Array($0) }
         switch try definition.requireSubcommand(arguments).name {
         case "pubsub|channels":
             guard names.count <= 1 else { throw .wrongArgumentCount("pubsub|channels") }
             let counts = await context.subscriberCounts(TopicsQuestion(.matchingChannels, names, project: project))
-            answer { writer in
-                writer.arrayHeader(counts.count)
-                for name in counts.keys { writer.bulk(name) }
-            }
+            writer.array(counts.keys)
         case "pubsub|numsub":
             let counts = await context.subscriberCounts(TopicsQuestion(.namedChannels, names, project: project))
-            answer { writer in
-                writer.arrayHeader(2 * names.count)
-                for name in names {
-                    writer.bulk(name)
-                    writer.integer(counts[name] ?? 0)
-                }
+            writer.arrayHeader(2 * names.count)
+            for name in names {
+                writer.bulk(name)
+                writer.integer(counts[name] ?? 0)
             }
         case "pubsub|numpat":
             let counts = await context.subscriberCounts(TopicsQuestion(.patterns, [], project: project))
-            answer { $0.integer(counts.count) }
-        default: answer { $0.help(on: definition) }
+            writer.integer(counts.count)
+        default: writer.help(on: definition)
         }
     }
 }

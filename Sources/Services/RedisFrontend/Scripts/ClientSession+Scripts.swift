@@ -58,22 +58,20 @@ extension ClientSession {
         switch try definition.requireSubcommand(arguments).name {
         case "script|load":
             let script = try load(arguments[2], caller)
-            answer { $0.bulk(script.digest) }
+            writer.bulk(script.digest)
         case "script|exists":
             let found = arguments[2...].map { cached($0, caller) == nil ? 0 : 1 }
-            answer { writer in
-                writer.arrayHeader(found.count)
-                for number in found { writer.integer(number) }
-            }
+            writer.arrayHeader(found.count)
+            for number in found { writer.integer(number) }
         case "script|flush":
-            guard arguments.count <= 3, arguments[2...].allSatisfy({ $0.says("sync") || $0.says("async") }) else {
+            guard arguments[2...].isFlushMode else {
                 throw CommandError("ERR SCRIPT FLUSH only support SYNC|ASYNC option")
             }
             scripts.cache.withLock { $0.flush(caller.project.text) }
-            answer { $0.ok() }
+            writer.ok()
         // Redis accepts it only once a script has run for 5 s, which none does here.
         case "script|kill": throw CommandError("NOTBUSY No scripts in execution right now.")
-        default: answer { $0.help(on: definition) }
+        default: writer.help(on: definition)
         }
     }
 

@@ -91,8 +91,7 @@ extension CommandRunner {
             guard found.next == 0 else { return .limit("reply size") }
         default: return .refused(.syntax)
         }
-        reply.arrayHeader(found.keys.count)
-        for key in found.keys { reply.bulk(key.name[...].unqualified) }
+        reply.array(found.keys.map { $0.name[...].unqualified })
         return nil
     }
 }

@@ -44,7 +44,7 @@ final class ScriptCall: Sendable {
 
     var forwarded: Arguments {
         let head = [Argument("EVAL".utf8), script.source[...], Argument(String(names.count).utf8)]
-        return Arguments(head + names + values + [grant.encoded[...]])
+        return head + names + values + [grant.encoded[...]]
     }
 
     /// Whether all of the project's keys are in one shard.

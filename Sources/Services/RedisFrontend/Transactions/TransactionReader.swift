@@ -121,11 +121,10 @@ struct TransactionReader {
     }
 
     private mutating func add(_ command: PreparedCommand) -> Bool {
-        guard let first = command.keys.first, !command.logsStoredData, !command.isScript else { return false }
+        guard !command.keys.isEmpty, !command.logsStoredData, !command.isScript else { return false }
         // With a negative count, even a small key gives a huge reply.
         if command.name == .hrandfield || command.name == .srandmember { return false }
-        let place = service.place(of: first)
-        guard command.keys.dropFirst().allSatisfy({ service.place(of: $0) == place }) else { return false }
+        guard let place = try? service.place(ofAll: command.keys) else { return false }
         if command.scans {
             scanned.append((place.index, command.keys))
             if !command.trims { hasLongReplies = true }
@@ -168,7 +167,7 @@ extension PreparedCommand {
     }
 
     fileprivate var weight: Int {
-        let byteCount = arguments[0...].reduce(0) { $0 + $1.count }
+        let byteCount = arguments.reduce(0) { $0 + $1.count }
         return max(command.cost, keys.count, trims ? 16 : 1) + byteCount / TransactionReader.unitByteCount
     }
 }

@@ -14,7 +14,7 @@ extension CommandRunner {
                 ValueField(Array(arguments[$0]), Array(arguments[$0 + 1]))
             }
             let added = try put(fields, into: key, .hash, &record)
-            if name == .hset { reply.integer(added) } else { reply.simpleString("OK") }
+            if name == .hset { reply.integer(added) } else { reply.ok() }
         case .hsetnx:
             if try field(arguments) != nil { return reply.integer(0) }
             try setField(arguments, to: Array(arguments[3]), &record)
@@ -28,9 +28,7 @@ extension CommandRunner {
             try writeEach(of: arguments[2...]) { _, field in hash?[Array(field)] }
         case .hdel: reply.integer(try remove(arguments[2...].map(Array.init), from: key, .hash, &record))
         case .hkeys, .hvals:
-            let fields = try fields(of: value(key, .hash))
-            reply.arrayHeader(fields.count)
-            for field in fields { reply.bulk(name == .hkeys ? field.name : field.value) }
+            reply.array(try fields(of: value(key, .hash)).lazy.map { name == .hkeys ? $0.name : $0.value })
         case .hgetall:
             let fields = try fields(of: value(key, .hash))
             reply.mapHeader(fields.count)

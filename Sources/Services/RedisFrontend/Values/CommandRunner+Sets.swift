@@ -22,8 +22,7 @@ extension CommandRunner {
             guard arguments.count <= 3 else { throw .syntax }
             if arguments.count == 2 { return reply.optional(try draw(-1, from: value(key, .set)).first?.name) }
             let drawn = try draw(arguments[2].integer(in: -Int.max...Int.max), from: value(key, .set))
-            reply.arrayHeader(drawn.count)
-            for member in drawn { reply.bulk(member.name) }
+            reply.array(drawn.lazy.map(\.name))
         case .smove: try move(Array(arguments[3]), from: key, to: arguments[2], &record)
         case .sscan: try scan(arguments, .set)
         case .sinter, .sunion, .sdiff:
@@ -48,7 +47,7 @@ extension CommandRunner {
     /// `SPOP key [count]`
     private mutating func pop(_ arguments: Arguments, _ record: inout RecordBuilder) throws(CommandError) {
         guard arguments.count <= 3 else { throw .syntax }
-        let count = arguments.count == 2 ? nil : try arguments[2].integer(in: 0...Int.max, or: .mustBePositive)
+        let count = arguments.count == 2 ? nil : try arguments[2].integer(in: 0...Int.max, or: .notPositive)
         let set = try value(arguments[1], .set)
         let drawn = try draw(count ?? 1, from: set)
         if drawn.count == set?.count {
@@ -99,8 +98,4 @@ extension CommandName {
         default: .intersection
         }
     }
-}
-
-extension CommandError {
-    fileprivate static let mustBePositive = CommandError("ERR value is out of range, must be positive")
 }

@@ -74,7 +74,7 @@ extension CommandRunner {
         }
         if options.returnsOld { return reply.optional(old) }
         if name == .setnx { return reply.integer(isDone ? 1 : 0) }
-        if isDone { reply.simpleString("OK") } else { reply.null() }
+        if isDone { reply.ok() } else { reply.null() }
     }
 
     private mutating func setAll(
@@ -89,7 +89,7 @@ extension CommandRunner {
         var growth = 0
         for pair in pairs { growth += try requireRoom(toSet: pair.key, item(pair.key), to: pair.bytes, beside: growth) }
         for pair in pairs { replace(pair.key, item(pair.key), by: pair.bytes, until: nil, &record) }
-        if name == .msetnx { reply.integer(1) } else { reply.simpleString("OK") }
+        if name == .msetnx { reply.integer(1) } else { reply.ok() }
     }
 
     /// Returns the growth.

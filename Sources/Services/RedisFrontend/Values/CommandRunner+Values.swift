@@ -9,8 +9,6 @@ struct ValueCommand: Equatable, Sendable {
     let name: CommandName
     let arguments: Arguments
 
-    static func == (left: ValueCommand, right: ValueCommand) -> Bool { left.arguments[0...] == right.arguments[0...] }
-
     /// Throws if the keys can't be found.
     init(name: CommandName, arguments: Arguments) throws(CommandError) {
         if name == .sintercard { _ = try Self.keyCount(in: arguments) }
@@ -20,7 +18,7 @@ struct ValueCommand: Equatable, Sendable {
 
     /// Of SINTERCARD.
     static func keyCount(in arguments: Arguments) throws(CommandError) -> Int {
-        let count = try arguments[1].integer(in: 1...Int.max, or: CommandError("ERR numkeys should be greater than 0"))
+        let count = try arguments[1].integer(in: 1...Int.max, or: .keyCountNotPositive)
         if count <= arguments.count - 2 { return count }
         throw CommandError("ERR Number of keys can't be greater than number of args")
     }

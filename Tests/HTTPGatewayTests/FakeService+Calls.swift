@@ -1,5 +1,7 @@
 import Leaderboards
+import ShardEngine
 import ShardModel
+import Synchronization
 
 @testable import NodeCalls
 
@@ -36,15 +38,18 @@ extension FakeService {
                 if !state.failures.isEmpty, let failure = state.failures.removeFirst() { throw failure }
                 return NameLookup()
             }
-        case is ProfileQuestion, is ProfileSearchQuestion: throw .unknownOperation
         case is StrikesQuestion: answer = try await describe(question.key).map { _ in [PlayerScore]() }
         case is ReceiptQuestion, is ResultQuestion, is RewardQuestion, is GroupQuestion:
             throw await noContest(in: question.key)
-        // As an older node does. Tests/API has a player's view on real nodes.
-        case is ReviewRulesQuestion, is ReviewsQuestion, is ReviewedBoardsQuestion: throw .unknownOperation
-        case is TrashQuestion, is AbsencesQuestion, is AdoptionsQuestion: throw .unknownOperation
-        case _ where question is HiddenAmongQuestion || Question.operation.rawValue.hasPrefix("player-"):
-            throw .unknownOperation
+        case is ProfileQuestion, is ProfileSearchQuestion, is ReviewsQuestion, is ReviewedBoardsQuestion,
+            is TrashQuestion, is AdoptionsQuestion:
+            return try answerFromShard(question)
+        case let question as ReviewRulesQuestion:
+            answer = (try? answerFromShard(question)) ?? Positioned([[ReviewRule]](), at: .start)
+        case is AbsencesQuestion: answer = Positioned([Absence](), at: .start)
+        // Tests/API has a player's view on real nodes.
+        case is HiddenAmongQuestion: answer = Positioned(UserNames([]), at: .start)
+        case let question as any WrappingQuestion: answer = try await question.askWrapped(self)
         default: preconditionFailure("the stand-in does not know \(Question.self)")
         }
         return answer as! Positioned<Question.Answer>
@@ -92,12 +97,15 @@ extension FakeService {
             answer = Positioned(PeerNothing(), at: try await delete(change.key, ifVersion: change.version))
         case let change as RemovalRequest:
             answer = Positioned(PeerNothing(), at: try await removeEntry(change.key, user: change.user))
-        // As an older node does.
-        case is ReportedHidingRequest, is ReviewRulesRequest, is ReviewImportRequest: throw .unknownOperation
-        case is TrashErasureRequest, is RestoreStepRequest: throw .unknownOperation
+        case is ReviewRulesRequest, is ReviewImportRequest, is ReviewDecisionRequest:
+            if let definition = state.withLock({ $0.boards[change.key]?.definition }) {
+                _ = try? applyToShard(CreationRequest(change.key, definition))
+            }
+            return try applyToShard(change)
+        case is TrashErasureRequest, is RestoreStepRequest: return try applyToShard(change)
         case is UndeletionRequest, is TrashPurgeRequest: throw .refused(.unknownLeaderboard)
-        case let change as HidingRequest:
-            answer = Positioned(PeerNothing(), at: try setHidden(change))
+        case let change as ReportedHidingRequest:
+            answer = Positioned(PeerFlag(true), at: try setHidden(change.request))
         case is NamingRequest: answer = Positioned([NamingOutcome.done], at: .start)
         case is NameRemovalRequest: answer = Positioned(PeerFlag(false), at: .start)
         case is PlayerDataRequest: answer = try read { _ in PlayerData() }
@@ -131,5 +139,38 @@ extension FakeService {
         default: preconditionFailure("the stand-in does not know \(Change.self)")
         }
         return answer as! Positioned<Change.Answer>
+    }
+
+    func answerFromShard<Question: LeaderboardQuestion>(_ question: Question) throws(ServiceError) -> Positioned<
+        Question.Answer
+    > {
+        try inShard { shard throws(Refusal) in try question.answer(from: shard, at: Self.now) }
+    }
+
+    private func applyToShard<Change: LeaderboardChange>(_ change: Change) throws(ServiceError) -> Positioned<
+        Change.Answer
+    > {
+        try inShard { shard throws(Refusal) in
+            var record = shard.makeRecord(at: Self.now)
+            return try change.apply(to: shard, into: &record) { 1 }
+        }
+    }
+
+    private func inShard<Value: Sendable>(_ body: @Sendable (Shard) throws(Refusal) -> Value) throws(ServiceError)
+        -> Positioned<Value>
+    {
+        do throws(Refusal) {
+            return Positioned(try shard.withLock { shard throws(Refusal) in try body(shard) }, at: .start)
+        } catch { throw .refused(error) }
+    }
+}
+
+private protocol WrappingQuestion {
+    func askWrapped(_ service: FakeService) async throws(ServiceError) -> any Sendable
+}
+
+extension PlayerQuestion: WrappingQuestion {
+    fileprivate func askWrapped(_ service: FakeService) async throws(ServiceError) -> any Sendable {
+        try await service.answer(question)
     }
 }

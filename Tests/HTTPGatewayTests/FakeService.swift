@@ -1,5 +1,6 @@
 import Leaderboards
 import NodeCalls
+import ShardEngine
 import ShardModel
 import Synchronization
 
@@ -58,6 +59,8 @@ final class FakeService: LeaderboardService {
 
     static let now = Timestamp(rfc3339: "2026-11-23T12:00:00Z")!
     let state = Mutex(State())
+    /// Serves the calls that the arrays don't model. It has no scores.
+    let shard = Mutex(Shard(id: ShardID(0)))
 
     /// The number of calls that change or read anything.
     var callCount: Int { state.withLock { $0.callCount } }

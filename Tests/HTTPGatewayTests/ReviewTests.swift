@@ -8,8 +8,8 @@ import Synchronization
 import Testing
 
 @testable import HTTPGateway
+@testable import NodeCalls
 
-/// The fake service acts as an older node, so reviews stay in the history. Tests/API has those in shards.
 @Suite struct ReviewTests {
     private let key = LeaderboardKey(project: "default", id: "race")
 
@@ -61,9 +61,8 @@ import Testing
     func decisions() async throws {
         let history = InMemoryHistory()
         try await history.setReviewRules([ReviewRule(.beyond, 500)], of: key)
-        let start = try await history.reviewPlace(of: "default")
         let reviews = [review("ann", ReviewRule(.beyond, 500, .hide)), review("bobby", ReviewRule(.jump, 2))]
-        #expect(try await history.store(reviews, of: "default", from: start, to: start))
+        try history.add(reviews)
         var gateway = Gateway()
         gateway.configuration.history = history
         let service = gateway.service
@@ -82,9 +81,9 @@ import Testing
 
             let id = reviews[1].id
             #expect(try await decide("hide", id).text("state") == "hidden")
-            #expect(service.hidden == ["bobby"])
+            #expect(try service.hidden(in: key) == ["bobby"])
             #expect(try await decide("reopen", id).text("state") == "open")
-            #expect(service.hidden == [])
+            #expect(try service.hidden(in: key) == [])
             // The rule has hidden her, and a person takes that back.
             let kept = try await decide("keep", reviews[0].id)
             #expect(kept.text("state") == "kept" && kept.text("note") == "seen" && kept.text("decided_by") != nil)
@@ -97,7 +96,8 @@ import Testing
 }
 
 extension FakeService {
-    fileprivate var hidden: [String] {
-        state.withLock { $0.hidden.map { String(decoding: $0, as: UTF8.self) }.sorted() }
+    fileprivate func hidden(in key: LeaderboardKey) throws -> [String] {
+        let question = HiddenAmongQuestion(key: key, options: ReadOptions(), users: UserNames([Array("bobby".utf8)]))
+        return try answerFromShard(question).value.names.map { String(decoding: $0, as: UTF8.self) }
     }
 }

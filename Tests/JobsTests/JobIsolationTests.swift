@@ -17,51 +17,11 @@ struct JobIsolationTests {
 
     init() async throws {
         stage = try await TwoProjects()
-        let rules = [ReviewRule(.beyond, 30, .hide), ReviewRule(.pace, 1), ReviewRule(.outlier, 10)]
-        for key in stage.keys { try await stage.history.setReviewRules(rules, of: key) }
         try await stage.score("eve")
     }
 
-    private var reviewer: Reviewer { Reviewer(history, of: stage, post: { _ in }, logger: log.logger) }
     private var replayer: Replayer {
         Replayer(history, of: stage, choosing: { _ in .all }, now: { [stage] in stage.now }, logger: log.logger)
-    }
-
-    /// For each review, whether it hides its player.
-    private func reviews(of project: String) async throws -> [Bool] {
-        try await history.reviews(ReviewQuery(project: project)).map(\.hides)
-    }
-
-    @Test func `Reviews continue with other projects, and catch up without counting a score twice`() async throws {
-        var judges: [String: [LeaderboardKey: ScoreJudge]] = [:]
-        stage.fail(writes: .noSpace)
-        try await reviewer.check(&judges)
-        #expect(try await reviews(of: "a") == [])
-        #expect(try await reviews(of: "b") == [true])
-        #expect(log.lines == ["checking scores failed for project a and will be retried: the disk is full"])
-        stage.fail()
-        try await reviewer.check(&judges)
-        #expect(try await reviews(of: "a") == [true])
-        #expect(try stage.shard.hiddenMembers(of: stage.keys[0], after: nil, limit: 9, now: stage.now).count == 1)
-    }
-
-    @Test func `A player who can't be hidden is noted instead`() async throws {
-        var judges: [String: [LeaderboardKey: ScoreJudge]] = [:]
-        stage.fail(writes: .refused(.limitReached(what: "hidden users", limit: 5)))
-        try await reviewer.check(&judges)
-        #expect(try await reviews(of: "a") == [false])
-        #expect(log.text.contains("of a/race can't hide its player: at most 5 hidden users are allowed"))
-    }
-
-    @Test func `A sorted set under a deleted leaderboard's name blocks neither checks nor decisions`() async throws {
-        var judges: [String: [LeaderboardKey: ScoreJudge]] = [:]
-        try await reviewer.check(&judges)
-        try await stage.score("bob")
-        try stage.replaceWithSortedSet(stage.keys[0])
-        try await reviewer.check(&judges)
-        let found = try await history.reviews(ReviewQuery(project: "a"))
-        try #require(found.count == 2 && log.lines == [])
-        #expect(try await stage.decide(found[0], .kept, nil, in: history)?.state == .kept)
     }
 
     @Test(arguments: [ServiceError.noSpace, .refused(.objection(.busy))])

@@ -22,7 +22,6 @@ final class TwoProjects: LeaderboardService, EventOutlet {
     private let outlet = Mutex<[String]>([])
 
     init() async throws {
-        shard.mayUseNewOperations = true
         for key in keys { _ = try await create(key, definition) }
     }
 

@@ -29,8 +29,8 @@ extension OpenNode {
     var historyJobs: [any Service] {
         guard let history, let sender else { return [] }
         let (directory, share) = (control.directory, share)
-        let reviewer = Reviewer(history.store, of: service, post: { try await sender.post($0) }, logger: context.logger)
-        let migration = ReviewMigration(history.store, to: service, logger: context.logger)
+        let migration = ReviewMigration(
+            history.store, to: service, post: { try await sender.post($0) }, logger: context.logger)
         let replayer = Replayer(
             history.store, of: service, choosing: { ProjectID($0).map(directory.historyChoice) ?? .changes },
             since: { ProjectID($0).flatMap(directory.historyChangedAt) },
@@ -43,10 +43,9 @@ extension OpenNode {
                 let own = await share()
                 try await history.store.finishErasures { own.includes($0) }
             },
-            job("score review", every: .seconds(1), state: Reviewer.State(), isSpread: false) { state in
-                try await migration.run(&state.handovers) { SystemClock().now() }
-                try await reviewer.check(&state.judges, after: state.handovers)
-                if state.handovers.isEmpty, let awaitReviews, try await history.store.reviewedProjects().isEmpty {
+            job("score review", every: .seconds(1), state: ReviewMigration.Handovers(), isSpread: false) { handovers in
+                try await migration.run(&handovers) { SystemClock().now() }
+                if handovers.isEmpty, let awaitReviews, try await history.store.reviewedProjects().isEmpty {
                     await awaitReviews()
                 }
             },

@@ -2,9 +2,7 @@ package import Events
 package import Leaderboards
 package import ShardModel
 
-/// The rules and reviews that earlier releases keep in the history database.
-///
-/// They stay here while a cluster has older nodes, and then migrate to their leaderboards.
+/// The rules and reviews that 0.2.0 kept in the history database, until they have migrated to their leaderboards.
 package protocol ReviewStore: Sendable {
     /// The projects that have rules or reviews, in order.
     func reviewedProjects() async throws(FeedError) -> [String]
@@ -12,29 +10,17 @@ package protocol ReviewStore: Sendable {
     /// The rules of one project. It doesn't matter whether those of others can be read.
     func reviewRules(of project: String) async throws(FeedError) -> [LeaderboardKey: [ReviewRule]]
 
-    /// Replaces the rules of a leaderboard. None ends its checks. The first rules of a project count for scores from now
-    /// on.
-    func setReviewRules(_ rules: [ReviewRule], of key: LeaderboardKey) async throws(FeedError)
+    /// Deletes rules that have migrated.
+    func removeReviewRules(of key: LeaderboardKey) async throws(FeedError)
 
     /// The place up to which a project's events were checked.
     func reviewPlace(of project: String) async throws(FeedError) -> EventPlace
-
-    /// Stores what was found between two places, together with the new one. Leaves out what is there already: a player
-    /// is reviewed once for each rule of a leaderboard.
-    ///
-    /// Returns false, and stores nothing, if the place isn't `start` any more: another node was faster.
-    func store(
-        _ reviews: [Review], of project: String, from start: EventPlace, to end: EventPlace
-    ) async throws(FeedError) -> Bool
 
     /// The reviews of a project, the latest first.
     func reviews(_ query: ReviewQuery) async throws(FeedError) -> [Review]
 
     /// Deletes reviews that have migrated.
     func remove(_ reviews: [Review]) async throws(FeedError)
-
-    /// Changes how a review stands. Returns nil if there is no such review, or if it has already been changed since.
-    func decide(_ review: Review, was: Review.State) async throws(FeedError) -> Review?
 }
 
 /// A player whose score broke a rule.

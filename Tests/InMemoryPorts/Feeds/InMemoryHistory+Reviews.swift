@@ -33,17 +33,10 @@ extension InMemoryHistory: ReviewStore {
         try withReviews { reviews, _ in reviews.places[project] ?? .start }
     }
 
-    package func store(
-        _ found: [Review], of project: String, from start: EventPlace, to end: EventPlace
-    ) async throws(FeedError) -> Bool {
-        try withReviews { reviews, _ in
-            guard reviews.places[project] == start else { return false }
-            reviews.places[project] = end
-            for review in found where !reviews.all.contains(where: { $0.isAbout(review) }) {
-                reviews.all.append(review)
-            }
-            return true
-        }
+    package func add(_ found: [Review]) throws(FeedError) { try withReviews { reviews, _ in reviews.all += found } }
+
+    package func removeReviewRules(of key: LeaderboardKey) async throws(FeedError) {
+        try await setReviewRules([], of: key)
     }
 
     package func reviews(_ query: ReviewQuery) async throws(FeedError) -> [Review] {
@@ -64,24 +57,8 @@ extension InMemoryHistory: ReviewStore {
             for review in removed { reviews.all.removeAll { $0.id == review.id && $0.key == review.key } }
         }
     }
-
-    package func decide(_ review: Review, was state: Review.State) async throws(FeedError) -> Review? {
-        try withReviews { reviews, _ in
-            guard
-                let index = reviews.all.firstIndex(where: { $0.id == review.id && $0.key == review.key }),
-                reviews.all[index].state == state
-            else { return nil }
-            reviews.all[index] = review
-            return review
-        }
-    }
 }
 
 extension Review {
     fileprivate var place: (Timestamp, String) { (finding.at, id) }
-
-    /// Whether it is about the same player and rule.
-    fileprivate func isAbout(_ other: Review) -> Bool {
-        key == other.key && finding.user == other.finding.user && finding.rule.kind == other.finding.rule.kind
-    }
 }

@@ -31,7 +31,7 @@ package enum HistoryConformance {
     }
 
     package static let checks =
-        takingChecks + searchChecks + reviewChecks + deliveryChecks + replayChecks + playChecks + backlogChecks
+        takingChecks + searchChecks + deliveryChecks + replayChecks + playChecks + backlogChecks
 }
 
 // MARK: - Taking

@@ -29,24 +29,10 @@ extension SQLHistory: ReviewStore {
         }
     }
 
-    package func setReviewRules(_ rules: [ReviewRule], of key: LeaderboardKey) async throws(FeedError) {
-        let place: [SQLValue] = [.text(key.project), .text(key.id)]
+    package func removeReviewRules(of key: LeaderboardKey) async throws(FeedError) {
         try await write { (connection) throws(SQLError) in
-            // Scores that arrived while the project had no rules aren't checked later.
-            if !rules.isEmpty {
-                try connection.run(
-                    "DELETE FROM history_review_places WHERE project = $1"
-                        + " AND NOT EXISTS (SELECT 1 FROM history_rules WHERE project = $1)", .text(key.project))
-            }
-            try connection.run("DELETE FROM history_rules WHERE project = $1 AND leaderboard = $2", place)
-            if rules.isEmpty { return }
-            try connection.run(
-                "INSERT INTO history_rules (project, leaderboard, rules) VALUES ($1, $2, $3)",
-                place + [.text(rules.text)])
-            try connection.run(
-                "INSERT INTO history_review_places (project, turn, number) SELECT $1, value, $2 FROM history_turn"
-                    + " WHERE id = 1 ON CONFLICT (project) DO NOTHING",
-                .text(key.project), .integer(.max))
+            _ = try connection.run(
+                "DELETE FROM history_rules WHERE project = $1 AND leaderboard = $2", .text(key.project), .text(key.id))
         }
     }
 
@@ -56,25 +42,6 @@ extension SQLHistory: ReviewStore {
                 "SELECT turn, number FROM history_review_places WHERE project = $1", .text(project))
             guard var row = rows.first else { return .start }
             return EventPlace(turn: try row.integer(), number: try row.integer())
-        }
-    }
-
-    package func store(
-        _ reviews: [Review], of project: String, from start: EventPlace, to end: EventPlace
-    ) async throws(FeedError) -> Bool {
-        try await write { (connection) throws(SQLError) in
-            let moved = try connection.run(
-                "UPDATE history_review_places SET turn = $1, number = $2 WHERE project = $3 AND turn = $4"
-                    + " AND number = $5 RETURNING project",
-                .integer(end.turn), .integer(end.number), .text(project), .integer(start.turn),
-                .integer(start.number))
-            if moved.isEmpty { return false }
-            for review in reviews {
-                try connection.run(
-                    "INSERT INTO history_reviews (\(Review.columns)) VALUES (\(Review.parameters))"
-                        + " ON CONFLICT DO NOTHING", review.values)
-            }
-            return true
         }
     }
 
@@ -113,18 +80,6 @@ extension SQLHistory: ReviewStore {
             }
         }
     }
-
-    package func decide(_ review: Review, was state: Review.State) async throws(FeedError) -> Review? {
-        try await write { (connection) throws(SQLError) in
-            let changed = try connection.run(
-                "UPDATE history_reviews SET state = $1, decided_at = $2, decided_by = $3, note = $4"
-                    + " WHERE project = $5 AND id = $6 AND state = $7 RETURNING id",
-                .text(review.state.rawValue), SQLValue(review.decision?.at.milliseconds),
-                SQLValue(review.decision?.by), SQLValue(review.decision?.note), .text(review.key.project),
-                .text(review.id), .text(state.rawValue))
-            return changed.isEmpty ? nil : review
-        }
-    }
 }
 
 extension ReviewRule {
@@ -136,24 +91,12 @@ extension ReviewRule {
 
 extension Review {
     fileprivate static let columns =
-        "project, id, leaderboard, member, kind, rule, event, at, score, reason, state, decided_at, decided_by, note"
-    fileprivate static let parameters = (1...14).map { "$\($0)" }.joined(separator: ", ")
-
-    fileprivate var values: [SQLValue] {
-        [
-            .text(key.project), .text(id), .text(key.id), .text(finding.user), .text(finding.rule.kind.rawValue),
-            .text([finding.rule].text), .text(finding.event), .integer(finding.at.milliseconds),
-            .text(finding.score), .text(finding.reason), .text(state.rawValue),
-            SQLValue(decision?.at.milliseconds), SQLValue(decision?.by), SQLValue(decision?.note),
-        ]
-    }
+        "project, leaderboard, member, rule, event, at, score, reason, state, decided_at, decided_by, note"
 
     fileprivate init(_ row: inout SQLRow) throws(SQLError) {
         let project = try row.text()
-        _ = try row.text()
         let key = LeaderboardKey(project: project, id: try row.text())
         let user = try row.text()
-        _ = try row.text()
         guard let rule = try ReviewRule.all(in: try row.text()).first else {
             throw .failed("a review in the history has no rule")
         }

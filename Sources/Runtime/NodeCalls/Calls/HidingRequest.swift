@@ -43,7 +43,7 @@ package struct ReportedHidingRequest: LeaderboardChange {
     package typealias Answer = PeerFlag
     package static let operation: PeerOperation = "hide-user-reported"
 
-    private let request: HidingRequest
+    let request: HidingRequest
     package var key: LeaderboardKey { request.key }
 
     init(_ request: HidingRequest) { self.request = request }

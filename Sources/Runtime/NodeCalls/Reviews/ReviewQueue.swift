@@ -25,12 +25,7 @@ package struct ReviewQueue: Sendable {
     }
 
     package func setRules(_ rules: [ReviewRule], of key: LeaderboardKey) async throws {
-        do throws(ServiceError) {
-            _ = try await service.apply(ReviewRulesRequest(key: key, rules: rules, isMigration: false))
-        } catch {
-            guard error.awaitsUpgrade, let legacy else { throw error }
-            try await legacy.setReviewRules(rules, of: key)
-        }
+        _ = try await service.apply(ReviewRulesRequest(key: key, rules: rules, isMigration: false))
     }
 
     package func leaderboardsWithRules(in project: String) async throws -> Set<LeaderboardKey> {
@@ -63,19 +58,14 @@ package struct ReviewQueue: Sendable {
         if let legacy, !ScoreReview.isMadeByShard(review.id) {
             var query = ReviewQuery(project: review.key.project)
             (query.leaderboard, query.user) = (review.key.id, review.finding.user)
-            guard try await migrate(legacy.reviews(query), of: review.key) else {
-                return try await service.decide(review, state, decision, in: legacy)
-            }
+            try await migrate(legacy.reviews(query), of: review.key)
         }
         let request = ReviewDecisionRequest(key: review.key, id: review.id, state: state, decision: decision)
         return try await service.apply(request).value.first.map { Review($0, on: review.key) }
     }
 
     private func rulesInShard(of key: LeaderboardKey) async throws(ServiceError) -> [ReviewRule]? {
-        do throws(ServiceError) { return try await service.answer(ReviewRulesQuestion(key: key)).value.first } catch {
-            guard error.awaitsUpgrade else { throw error }
-            return nil
-        }
+        try await service.answer(ReviewRulesQuestion(key: key)).value.first
     }
 
     private func leaderboards(for query: ReviewQuery) async throws -> [LeaderboardKey] {
@@ -91,7 +81,7 @@ package struct ReviewQueue: Sendable {
         do throws(ServiceError) {
             return try await service.answer(ReviewsQuestion(key: key, filter: filter)).value.map { Review($0, on: key) }
         } catch {
-            guard error.awaitsUpgrade || error.isGone else { throw error }
+            guard error.isGone else { throw error }
             return []
         }
     }
@@ -101,12 +91,7 @@ package struct ReviewQueue: Sendable {
     {
         let shards = try await service.keysOfShards(of: project)
         let found = try await shards.concurrentMap { key throws(ServiceError) -> [ReviewedBoardsQuestion.Board] in
-            do throws(ServiceError) {
-                return try await service.answer(ReviewedBoardsQuestion(key: key, scope: scope)).value
-            } catch {
-                guard error.awaitsUpgrade else { throw error }
-                return []
-            }
+            try await service.answer(ReviewedBoardsQuestion(key: key, scope: scope)).value
         }
         // During a split, several keys reach the same shard.
         var seen: Set<LeaderboardKey> = []
@@ -122,15 +107,13 @@ extension ReviewQueue {
         do throws(ServiceError) {
             isTaken = try await service.apply(ReviewRulesRequest(key: key, rules: rules, isMigration: true)).value.value
         } catch {
-            if error.awaitsUpgrade { return false }
             guard error.isGone else { throw error }
         }
-        try await legacy?.setReviewRules([], of: key)
+        try await legacy?.removeReviewRules(of: key)
         return isTaken
     }
 
-    /// Returns false if they have to wait for an upgrade.
-    package func migrate(_ reviews: [Review], of key: LeaderboardKey) async throws -> Bool {
+    package func migrate(_ reviews: [Review], of key: LeaderboardKey) async throws {
         let stored = try reviews.map { review in
             guard var stored = ScoreReview(review.finding) else {
                 throw ServiceError.corrupted("review \(review.id) in the history is damaged")
@@ -139,16 +122,13 @@ extension ReviewQueue {
             return stored
         }
         do throws(ServiceError) { _ = try await service.apply(ReviewImportRequest(key: key, reviews: stored)) } catch {
-            if error.awaitsUpgrade { return false }
             guard error.isGone else { throw error }
         }
         try await legacy?.remove(reviews)
-        return true
     }
 }
 
 extension ServiceError {
-    fileprivate var awaitsUpgrade: Bool { self == .unknownOperation || self == .refused(.objection(.olderNodes)) }
     /// The leaderboard was deleted. A sorted set may have taken its name.
     fileprivate var isGone: Bool { self == .refused(.unknownLeaderboard) || self == .refused(.objection(.plainSet)) }
 }

@@ -4,7 +4,7 @@ package import ShardModel
 
 /// Finds suspicious scores among the events of one leaderboard, which it gets in their order.
 ///
-/// Shards check live scores. This tries rules on past ones, and enforces them while a cluster has older nodes.
+/// Shards check live scores. This tries rules on past ones.
 package struct ScoreJudge: Sendable {
     package struct Finding: Hashable, Sendable {
         package var event: String
@@ -28,7 +28,7 @@ package struct ScoreJudge: Sendable {
 
     package let rules: [ReviewRule]
     /// The leaderboard's first column.
-    package var column: Column
+    private let column: Column
     /// The score that it takes to be in the best tenth. Nil if there are too few to say.
     package var bestTenth: Double?
     /// The times of each player's last scores, as far as `pace` looks back.
@@ -48,10 +48,7 @@ package struct ScoreJudge: Sendable {
     }
 
     /// The seconds that it looks back.
-    package var memory: Int? { rules.first { $0.kind == .pace }?.seconds }
-
-    /// Notes an event that was judged before.
-    package mutating func remember(_ event: EventDocument) { _ = pace(of: event) }
+    private var memory: Int? { rules.first { $0.kind == .pace }?.seconds }
 
     /// Leaves out what is found of the same player by the same rule from now on.
     package mutating func settle(_ finding: Finding) {
@@ -85,9 +82,7 @@ package struct ScoreJudge: Sendable {
 
     /// Counts the player's scores up to this one.
     private mutating func pace(of event: EventDocument) -> Int {
-        guard let memory, let user = event.user, event.type == .scoreChanged || event.type == .scoreKept else {
-            return 0
-        }
+        guard let memory, let user = event.user else { return 0 }
         // Bounds memory. The counts of all players start again.
         if times.count >= Self.playerCountMax { times = [:] }
         let now = event.at.milliseconds

@@ -58,7 +58,7 @@ struct NameCacheTests {
         #expect(shown(cache) == nil)
     }
 
-    @Test("A page that requires names fails without the roster, unless that is on an older node")
+    @Test("A page that requires names fails without the roster")
     func requiredNames() async throws {
         var gateway = Gateway()
         let roster = FakeService()
@@ -68,7 +68,7 @@ struct NameCacheTests {
             try await client.submit("a", "ann", "1")
             let path = "/v1/leaderboards/a/top"
             #expect(try await client.get(path).status == 200)
-            roster.fail(.unavailable("no owner", retryAfter: 1), .unknownOperation)
+            roster.fail(.unavailable("no owner", retryAfter: 1))
             #expect(try await client.get(path, headers: [.laurelNames: "required"]).status == 503)
             #expect(try await client.get(path, headers: [.laurelNames: "required"]).status == 200)
             #expect(try await client.get(path, headers: [.laurelNames: "all"]).status == 400)

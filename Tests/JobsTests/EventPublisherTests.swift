@@ -24,9 +24,9 @@ struct EventPublisherTests {
         }
     }
 
-    @Test(arguments: [(1000, true, 1000), (3000, true, 2000), (3000, false, 3000)])
+    @Test(arguments: [(1000, 1000), (3000, 2000)])
     func `A rare event overtakes only a backlog, and is published once`(
-        scoreCount: Int, mayOvertake: Bool, expectedIndex: Int
+        scoreCount: Int, expectedIndex: Int
     ) async throws {
         let (history, outlet, now) = (InMemoryHistory(), Outlet(), Timestamp(seconds: 1_800_000_000))
         let (shard, key) = (ShardID(1), LeaderboardKey(project: "p", id: "race"))
@@ -41,7 +41,7 @@ struct EventPublisherTests {
             return FeedEvent(id: id, at: now, key: key, content: type.isScore ? .score(run) : .deletion)
         }
         _ = try await history.take([part], upTo: nil, at: now)
-        let publisher = EventPublisher(history, to: outlet, logger: KeptLog(.warning).logger) { mayOvertake }
+        let publisher = EventPublisher(history, to: outlet, logger: KeptLog(.warning).logger)
         for isComplete in [false, true] {
             var places: [String: OutletPlace] = [:]
             #expect(try await publisher.publish(&places) == isComplete)

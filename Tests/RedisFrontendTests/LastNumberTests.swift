@@ -7,7 +7,6 @@ struct LastNumberTests {
     @Test("It refuses to create or rename a sorted set, and serves those that it has")
     func refusals() {
         let shard = ShardOfCommands()
-        shard.shard.mayUseNewOperations = true
         let many = (0..<2000).map { "\($0) player-\($0)" }.joined(separator: " ")
         #expect(shard.replies("ZADD large \(many)", "SET word a") == ":2000 +OK")
         shard.shard.nextNumber = .max - (1 << 20) - 1

@@ -29,29 +29,37 @@ struct ScriptRollbackTests {
         return "redis.pcall(\(words.joined(separator: ",")))\n"
     }
 
-    /// Does what the HTTP API can do to sorted sets, and returns the number of scores that were accepted with metadata.
-    private static func useHTTP(on shard: Shard, _ chance: inout SplitMix64, _ record: inout RecordBuilder) throws
-        -> Int
+    /// Does what the HTTP API can do to sorted sets, and counts the scores that were accepted with metadata.
+    private static func useHTTP(on shard: Shard, at now: Timestamp, asOlderRelease: Bool, _ chance: inout SplitMix64)
+        throws -> (payloads: [[UInt8]], acceptedCount: Int)
     {
         func user() -> [UInt8] { Array("\(Int.random(in: 0..<5, using: &chance))".utf8) }
-        if shard.areNodesCurrent {
+        var record = shard.makeRecord(at: now)
+        if !asOlderRelease {
             let adoption = SetAdoption(pattern: "key*", rules: [ReviewRule(.beyond, 6, .hide)])
             try shard.adopt(adoption, in: project, into: &record)
             let key = LeaderboardKey(project: project, id: "key\(Int.random(in: 0..<5, using: &chance))")
             try shard.setHidden(.random(using: &chance), key, user: user(), into: &record)
         }
         try shard.setBanned(.random(using: &chance), project: project, user: user(), isTold: true, into: &record)
-        var (batch, outcomes) = (SubmissionBatch(), [SubmissionOutcome]())
+        var (payloads, acceptedCount) = (record.isEmpty ? [] : [record.payload], 0)
         for number in 0..<5 {
+            var (batch, outcomes) = (SubmissionBatch(), [SubmissionOutcome]())
             var submission = Submission()
             submission.leaderboard = batch.append("key\(number)".utf8)
             submission.user = batch.append(user())
             submission.score = Score([.decimal([-0.0, 1, 2.5, 9].randomElement(using: &chance)!)])
             submission.metadata = batch.append(#"{"skin":\#(chance.next() % 1000)}"#.utf8)
             batch.submissions.append(submission)
+            record = shard.makeRecord(at: now)
+            shard.submit(batch, project: project, outcomes: &outcomes, into: &record)
+            if outcomes[0].isAccepted { acceptedCount += 1 }
+            if record.isEmpty { continue }
+            // Without adoptions, only operation 79 follows a score. Its five bytes remove the marks.
+            let keepsMarks = asOlderRelease && record.operationCount > 1 && record.payload.suffix(5).first == 79
+            payloads.append(record.payload.dropLast(keepsMarks ? 5 : 0))
         }
-        shard.submit(batch, project: project, outcomes: &outcomes, into: &record)
-        return outcomes.count { $0.isAccepted }
+        return (payloads, acceptedCount)
     }
 
     private static let project = "p~redis"
@@ -61,13 +69,20 @@ struct ScriptRollbackTests {
     func rollback(seed: Int) throws {
         var (chance, metadataCount) = (SplitMix64(seed: UInt64(seed)), 0)
         let (owner, follower) = (Shard(id: ShardID(0)), Shard(id: ShardID(0)))
-        owner.areNodesCurrent = seed < 16
+        var log: [[UInt8]] = []
+        func apply(_ payloads: [[UInt8]], to shard: Shard) throws {
+            for payload in payloads { try payload.withUnsafeBytes { try shard.apply(payload: $0) } }
+        }
         defer { #expect((metadataCount > 20) == (seed >= 8)) }
         for second in 0..<Int64(100) {
             if seed >= 8 {
-                var record = owner.makeRecord(at: Timestamp(seconds: 1_800_000_000 + second))
-                metadataCount += try Self.useHTTP(on: owner, &chance, &record)
-                if !record.isEmpty { try record.payload.withUnsafeBytes { try follower.apply(payload: $0) } }
+                let (isOld, now) = (seed >= 16, Timestamp(seconds: 1_800_000_000 + second))
+                let writer = isOld ? Shard(id: ShardID(0)) : owner
+                if isOld { try apply(log, to: writer) }
+                let (payloads, count) = try Self.useHTTP(on: writer, at: now, asOlderRelease: isOld, &chance)
+                for shard in [owner, follower] where shard !== writer { try apply(payloads, to: shard) }
+                log += payloads
+                metadataCount += count
             }
             let stops = Bool.random(using: &chance)
             let source = (0..<6).map { _ in Self.call(&chance) }.joined() + (stops ? "string.rep('x', 2^27)" : "")
@@ -83,7 +98,9 @@ struct ScriptRollbackTests {
             receipt.collect(from: &reply)
             let isEmpty = record.isEmpty
             try #require(receipt.commandCount == 6 && reply.isErrorReply == stops && (isEmpty || !stops), "\(source)")
-            if !isEmpty { try record.payload.withUnsafeBytes { try follower.apply(payload: $0) } }
+            let payloads = isEmpty ? [] : [record.payload]
+            try apply(payloads, to: follower)
+            log += payloads
             try #require(owner.stateHash() == follower.stateHash() && owner.usageProblems().isEmpty, "\(source)")
         }
     }

@@ -41,7 +41,7 @@ extension SQLHistory {
             try await history.store(part(0, 1, ["slow"]))
             let stalled = FeedTransaction(
                 [part(0, 2, ["slow"])], upTo: nil, VolumeChoice(at: noon, .day, keepingDays: 90), .stopped,
-                compresses: false)
+                packs: true, compresses: false)
             let (written, signal) = AsyncStream<Void>.makeStream()
             let release = DispatchSemaphore(value: 0)
             async let commit: Void = history.write { (connection) throws(SQLError) in

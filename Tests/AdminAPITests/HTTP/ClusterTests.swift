@@ -161,10 +161,6 @@ import Testing
             _ = try await client.post("tenants", #"{"id":"big","name":"Big"}"#)
             let (path, order) = ("tenants/big/pool", #"{"pool":"gold"}"#)
             site.cluster.change { $0.sights[2].member.pool = "gold" }
-            #expect(
-                try await client.send(.put, path, order).json["detail"]
-                    == "Node 1 runs version 0.1.0. Upgrade all nodes before you move a tenant.")
-            site.cluster.change { state in for index in 0..<3 { state.sights[index].member.version = "" } }
             #expect(try await client.send(.put, path, #"{"pool":"tin"}"#).code == "not_possible")
             #expect(try await client.send(.put, path, #"{"pool":""}"#).code == "invalid_fields")
             #expect(try await client.send(.put, path, #"{"pool":"gold","dry_run":true}"#).json["pool"] == "gold")

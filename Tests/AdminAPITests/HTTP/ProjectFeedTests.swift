@@ -31,16 +31,4 @@ import Testing
         office.history.fail(with: .unavailable("away"))
         #expect(try await office.administration.feed(of: game, Office.chief).gaps == nil)
     }
-
-    @Test("Backpressure can't be turned on next to older nodes")
-    func olderNodes() async throws {
-        let office = try await Office(areNodesCurrent: false)
-        _ = try await office.tenant()
-        _ = try await office.project()
-        let admin = office.administration
-        _ = try await admin.configureProject(game, by: ["history_backpressure": .boolean(false)], Office.chief)
-        await #expect(throws: AdminProblem.self) {
-            try await admin.configureProject(game, by: ["history_backpressure": .boolean(true)], Office.chief)
-        }
-    }
 }

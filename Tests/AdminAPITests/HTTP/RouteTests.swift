@@ -8,21 +8,6 @@ import Testing
 @testable import AdminUseCases
 @testable import UseCases
 
-@Suite struct RouteTests {
-    @Test("A project for Redis waits for the end of an upgrade, and others don't")
-    func duringUpgrade() async throws {
-        let site = try await AdminSite()
-        site.cluster.change { $0.hasOlderNodes = true }
-        try await site.run { client async throws in
-            #expect(try await client.post("tenants", #"{"id":"acme","name":"Acme","plan":"studio"}"#).status == 201)
-            let (path, body) = ("tenants/acme/projects", #"{"id":"shop~redis","name":"Shop"}"#)
-            #expect(try await client.post(path, body).code == "not_possible")
-            #expect(try await client.post(path, #"{"id":"game","name":"Game"}"#).status == 201)
-            site.cluster.change { $0.hasOlderNodes = false }
-            #expect(try await client.post(path, body).status == 201)
-        }
-    }
-
     @Test("From a new tenant to a key and its rotation, over HTTP")
     func story() async throws {
         let site = try await AdminSite()

@@ -25,12 +25,10 @@ final class FakeCluster: ClusterInspection {
         var plans: [PlacementOrders] = []
         var asked: [String] = []
         var layout = ShardLayout(4)
-        var hasOlderNodes = false
     }
 
     let clusterName: String?
     var layout: ShardLayout { state.withLock { $0.layout } }
-    var hasOlderNodes: Bool { state.withLock { $0.hasOlderNodes } }
     let state = Mutex(State())
 
     init(clusterName: String? = "test") {

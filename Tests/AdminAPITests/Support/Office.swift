@@ -43,8 +43,7 @@ struct Office: Sendable {
     /// With the plans that every node has.
     init(
         seed: UInt64 = 7, use: [String: Int64]? = [:], anomalies: [FoundAnomaly] = [],
-        filtered: [FilterRule: FilterCounts] = [:], cluster: FakeCluster? = nil, regions: FakeRegions? = nil,
-        areNodesCurrent: Bool = true
+        filtered: [FilterRule: FilterCounts] = [:], cluster: FakeCluster? = nil, regions: FakeRegions? = nil
     ) async throws {
         let state = State(seed: seed)
         self.state = state
@@ -66,7 +65,6 @@ struct Office: Sendable {
         hooks.history = HistoryHooks(history) {
             FeedStatus(waitingBytes: 7, heldBytesMax: 100, problem: "the disk is gone")
         }
-        hooks.history?.areNodesCurrent = { areNodesCurrent }
         hooks.webhooks = WebhookHooks(history, rules: TargetRules()) { _, leaderboard in
             guard leaderboard != "none" else { return nil }
             return EventDocument(

@@ -6,6 +6,7 @@ import Logging
 import LoggingSupport
 import NodeCalls
 import NodeRuntime
+import ServiceLifecycle
 import ShardModel
 import StoragePorts
 import Synchronization
@@ -14,6 +15,36 @@ import Testing
 /// Nodes of two versions. The newer one writes records that the older one doesn't know.
 @Suite("Scenario 31: an upgrade, node by node", .timeLimit(.minutes(20)))
 struct UpgradeTests {
+    @Test(
+        "A node that joins one from before the last release stops, says why and writes nothing",
+        arguments: ["0.1.0", "0.2.0", "0.2.0+1"])
+    func joinsOutdatedNode(version: String) async throws {
+        let place = ClusterPlace(shardCount: 1)
+        let member = place.member(1)
+        place.rumours.set(NodeID(2), .alive)
+        member.membership.versions.withLock { $0[NodeID(2)] = version }
+        let failure = await #expect(throws: NodeFailure.self) { try await member.group.run() }
+        #expect(failure?.reason.contains("runs version \(version), which is too old") == true)
+        #expect(try await place.records.tail(of: ShardID(0)) == nil)
+    }
+
+    @Test("The last release may run beside this one, and an outdated newcomer is reported but stops nobody")
+    func outdatedNewcomer() async throws {
+        let (place, said) = (ClusterPlace(shardCount: 1), KeptLog(.error))
+        let members = (1...2).map { place.member($0, logger: said.logger) }
+        let (first, key) = (members[0], LeaderboardKey.spread(over: 1)[0])
+        first.membership.versions.withLock { $0[NodeID(2)] = "0.2.0+2" }
+        try await place.run(members) {
+            try await place.pass { await members.owner(of: key) != nil }
+            await place.pass(.seconds(65))
+            #expect(first.node.clusterSupports(revision: 2) && !first.node.clusterSupports(revision: 3))
+            first.membership.versions.withLock { $0[NodeID(2)] = "0.2.0" }
+            await place.pass(.seconds(5))
+            #expect(said.lines.filter { $0.contains("which is too old") }.count == 1)
+            #expect(await first.node.readiness() == .ready)
+        }
+    }
+
     @Test(
         "Older nodes stop before a record of a newer format, say so and claim nothing; a node that knows it takes over"
     )

@@ -237,6 +237,8 @@ final class ToldMembership: ClusterMembership {
     private let rumours: Rumours
     /// Replaces this node's profile in its own view.
     let profile = Mutex<NodeProfile?>(nil)
+    /// The versions that nodes announce. The others have this build's.
+    let versions = Mutex<[NodeID: String]>([:])
     private let beliefs = Mutex<[NodeID]?>(nil)
 
     init(_ me: NodeID, _ rumours: Rumours) { (self.me, self.rumours) = (me, rumours) }
@@ -256,6 +258,15 @@ final class ToldMembership: ClusterMembership {
         }
         if let own = profile.withLock({ $0 }) { view.profiles = view.profiles.map { $0.id == me ? own : $0 } }
         return view
+    }
+
+    func members() -> [ClusterMember] {
+        let (view, versions) = (view(), versions.withLock { $0 })
+        return view.members.map { member in
+            var member = member
+            member.version = versions[member.id] ?? ""
+            return member
+        }
     }
 
     func publish(_ notes: [ShardNote]) { rumours.note(notes) }

@@ -185,7 +185,7 @@ struct CrossingTests {
         #expect(shards.holdings.entries == 2)
     }
 
-    @Test("Beside older nodes only what changes a single shard is possible, and what is too large is refused at once")
+    @Test("What is too large is refused at once")
     func refusals() async throws {
         let shards = try await prepared()
         let (before, long) = (shards.contents, String(repeating: "x", count: 5000))
@@ -195,10 +195,6 @@ struct CrossingTests {
         // Each key would get a footprint.
         let pairs = (0..<60).map { "key\($0) ''" }.joined(separator: " ")
         #expect(try await shards.transaction(["MSETNX \(pairs)"]).hasPrefix("-ERR one command can change"))
-        shards.refuseNewOperations()
-        #expect(try await shards.transaction(["SET a0 \(long)", "SET b1 \(long)"]).contains("have been upgraded"))
-        #expect(try await shards.transaction(["ZADD day0 1 x", "ZADD week1 1 x"]).hasPrefix("-CROSSSLOT"))
-        #expect(try await shards.transaction(["COPY day0 copy1"]).contains("after all nodes have been upgraded"))
         #expect(shards.contents == before)
         #expect(try await shards.transaction(["ZINTERSTORE both2 2 day0 week1"]) == ":1")
     }

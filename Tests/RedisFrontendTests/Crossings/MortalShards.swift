@@ -140,8 +140,6 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
 
     func changeOwners() { lock.withLock { _ in for shard in shards { shard.holdInterruptedProjects() } } }
 
-    func refuseNewOperations() { lock.withLock { _ in for shard in shards { shard.mayUseNewOperations = false } } }
-
     // MARK: SortedSetService
 
     /// The last digit of a key names its shard.

@@ -71,11 +71,11 @@ struct CoalescedRequestTests {
         }
     }
 
-    @Test("Pipelines of reads, of one shard, or beside older nodes aren't combined", arguments: 0..<3)
+    @Test("Pipelines of reads or of one shard aren't combined", arguments: 0..<2)
     func uncombined(kind: Int) async throws {
-        let owner = HandOwner(HandShards(count: 2), areNodesCurrent: kind != 2)
+        let owner = HandOwner(HandShards(count: 2))
         let lines = (0..<200).map {
-            ["ZSCORE \(keys[$0 % 2]) m", "ZADD \(keys[0]) 1 m", "ZADD \(keys[$0 % 2]) 1 m"][kind]
+            ["ZSCORE \(keys[$0 % 2]) m", "ZADD \(keys[0]) 1 m"][kind]
         }
         try await Crowd.connect(2, to: owner) { crowd in
             _ = try await crowd.send([lines, lines])

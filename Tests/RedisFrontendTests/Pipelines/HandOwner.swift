@@ -10,13 +10,12 @@ import ShardModel
 ///
 /// Sendable because the requests are accessed on one event loop.
 final class HandOwner: ShardRouting, @unchecked Sendable {
-    let areNodesCurrent: Bool
     private let shards: HandShards
     private let owned: Set<Int>
     private var requests: [(operation: PeerOperation, bytes: [UInt8], answered: PeerAnswered)] = []
 
-    init(_ shards: HandShards, owning owned: Set<Int> = [], areNodesCurrent: Bool = true) {
-        (self.shards, self.owned, self.areNodesCurrent) = (shards, owned, areNodesCurrent)
+    init(_ shards: HandShards, owning owned: Set<Int> = []) {
+        (self.shards, self.owned) = (shards, owned)
     }
 
     /// Runs or fails the requests that were sent so far, and returns their number.

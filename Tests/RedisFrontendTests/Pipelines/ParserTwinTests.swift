@@ -15,24 +15,15 @@ struct ParserTwinTests {
         "Random commands give the same replies and state either way, also in a replay", arguments: UInt64(0)..<20,
         [ProtocolVersion.v2, .v3])
     func twin(seed: UInt64, version: ProtocolVersion) throws {
-        let (direct, full) = twins(seed: seed, version: version, areNodesCurrent: true)
+        let (direct, full) = twins(seed: seed, version: version)
         let follower = TwinShard(version, isDirect: false).shard
         for payload in direct.payloads { try payload.withUnsafeBytes { try follower.apply(payload: $0) } }
         #expect(follower.stateHash() == full.shard.stateHash())
     }
 
-    @Test(
-        "Beside older nodes, where a run is logged entry by entry, they also give the same records",
-        arguments: UInt64(0)..<20, [ProtocolVersion.v2, .v3])
-    func records(seed: UInt64, version: ProtocolVersion) {
-        let (direct, full) = twins(seed: seed, version: version, areNodesCurrent: false)
-        #expect(direct.payloads == full.payloads)
-    }
-
-    private func twins(seed: UInt64, version: ProtocolVersion, areNodesCurrent: Bool) -> (TwinShard, TwinShard) {
+    private func twins(seed: UInt64, version: ProtocolVersion) -> (TwinShard, TwinShard) {
         var random = SplitMix64(seed: seed)
         let (direct, full) = (TwinShard(version, isDirect: true), TwinShard(version, isDirect: false))
-        for twin in [direct, full] { twin.shard.areNodesCurrent = areNodesCurrent }
         for _ in 0..<40 {
             let commands = (0..<(1 + random.below(80))).map { _ in randomCommand(&random) }
             let replies = (direct.replies(to: commands), full.replies(to: commands))

@@ -23,40 +23,43 @@ final class CommandDefinition: Sendable {
     let since: String
     let summary: String
 
-    enum Group: String, Sendable {
+    enum Group: String, CaseIterable, Sendable {
         case sortedSet = "sorted-set"
         case pubsub
         case string, hash, set, generic, server, transactions, connection, cluster, scripting
+
+        fileprivate var category: CommandCategories {
+            switch self {
+            case .sortedSet: .sortedSet
+            case .string: .string
+            case .hash: .hash
+            case .set: .set
+            case .generic: .keyspace
+            case .transactions: .transaction
+            case .connection: .connection
+            case .scripting: .scripting
+            case .pubsub, .server, .cluster: []
+            }
+        }
     }
 
-    /// A row of the table. Debug builds fail to infer `Sendable` for it, because it contains itself through a tuple.
-    struct Row: Sendable {
-        var arity: Int
-        var flags: CommandFlags
-        var categories: CommandCategories
-        var keys: [KeySpecification] = []
-        var tips: [String] = []
-        var scopes: Scopes = []
-        var group: Group
-        var since: String
-        var summary: String
-        /// By their names without the command's.
-        var subcommands: [(name: String, row: Row)] = []
+    convenience init(_ command: CommandName) {
+        let group = Group.allCases.first { command.row(in: $0) != nil }!
+        self.init(command, command.rawValue, command.row(in: group)!, in: group)
     }
 
-    convenience init(_ command: CommandName) { self.init(command, command.rawValue, command.row) }
-
-    private init(_ command: CommandName, _ name: String, _ row: Row) {
+    private init(_ command: CommandName, _ name: String, _ row: CommandRow, in group: Group) {
         self.command = command
         self.name = name
         arity = row.arity
         flags = row.keys.contains { $0.isCounted } ? row.flags.union(.movableKeys) : row.flags
-        categories = row.categories.union(row.flags.categories)
+        // A command that only has subcommands has no flags, and lacks the category of its group.
+        categories = [row.categories, row.flags.categories, row.flags.isEmpty ? [] : group.category]
         tips = row.tips
         keys = row.keys
-        subcommands = row.subcommands.map { CommandDefinition(command, "\(name)|\($0.name)", $0.row) }
+        subcommands = row.subcommands.map { CommandDefinition(command, "\(name)|\($0.key)", $0.value, in: group) }
         scopes = row.scopes
-        group = row.group
+        self.group = group
         since = row.since
         summary = row.summary
     }

@@ -1,40 +1,50 @@
 internal import ControlPlane
 
-private typealias Row = CommandDefinition.Row
-
 // One row per command. `COMMAND` returns the same as Redis 7.0, because clients rely on it; WITHSCORE of ZRANK and
 // ZREVRANK and some subcommands of CLIENT are from 7.2.
 //
 // Scopes are the same as over HTTP: writing scores doesn't require reading rankings, and removing anything requires
 // `admin`. Commands that return what they remove, or copy what they read, need both.
 extension CommandName {
-    var row: CommandDefinition.Row {
+    typealias Row = CommandRow
+
+    /// Nil if the command belongs to another group.
+    func row(in group: CommandDefinition.Group) -> Row? {
+        switch group {
+        case .sortedSet: sortedSetRow
+        case .generic: genericRow
+        case .string: stringRow
+        case .hash: hashRow
+        case .set: setRow
+        case .pubsub: pubSubRow
+        case .scripting: scriptRow
+        case .transactions: transactionRow
+        case .connection: connectionRow
+        case .server: serverRow
+        case .cluster: clusterRow
+        }
+    }
+
+    private var sortedSetRow: Row? {
         switch self {
-        case .zadd:
-            sortedSet(
-                -4, [.write, .denyOOM, .fast], [.one("RW update")], .write, "1.2.0",
-                "Adds members, or updates their scores")
-        case .zincrby:
-            sortedSet(
-                4, [.write, .denyOOM, .fast], [.one("RW access update")], .write, "1.2.0",
-                "Increments the score of a member")
-        case .zrem: sortedSet(-3, [.write, .fast], [.one("RW delete")], .admin, "1.2.0", "Removes members")
-        case .zscore: reading(3, .fast, "1.2.0", "Returns the score of a member")
-        case .zmscore: reading(-3, .fast, "6.2.0", "Returns the scores of several members")
-        case .zcard:
-            sortedSet(2, [.readonly, .fast], [.one("RO")], .read, "1.2.0", "Returns the number of members")
-        case .zcount: reading(4, .fast, "2.0.0", "Counts the members with scores in a range")
-        case .zlexcount: reading(4, .fast, "2.8.9", "Counts the members with names in a range")
-        case .zrank: reading(-3, .fast, "2.0.0", "Returns the rank of a member, the lowest score first")
-        case .zrevrank: reading(-3, .fast, "2.0.0", "Returns the rank of a member, the highest score first")
-        case .zrange: reading(-4, [], "1.2.0", "Returns members in a range of ranks, scores or names")
-        case .zrevrange: reading(-4, [], "1.2.0", "Returns members in a range of ranks, the highest score first")
-        case .zrangebyscore: reading(-4, [], "1.0.5", "Returns members in a range of scores")
-        case .zrevrangebyscore: reading(-4, [], "2.2.0", "Returns members in a range of scores, the highest first")
-        case .zrangebylex: reading(-4, [], "2.8.9", "Returns members in a range of names")
-        case .zrevrangebylex: reading(-4, [], "2.8.9", "Returns members in a range of names, in reverse order")
+        case .zadd: writes(-4, .fast, .one("RW update"), .write, "1.2.0", "Adds members, or updates their scores")
+        case .zincrby: writes(4, .fast, Self.updated, .write, "1.2.0", "Increments the score of a member")
+        case .zrem: Row(-3, [.write, .fast], [.one("RW delete")], .admin, "1.2.0", "Removes members")
+        case .zscore: reads(3, .fast, "1.2.0", "Returns the score of a member")
+        case .zmscore: reads(-3, .fast, "6.2.0", "Returns the scores of several members")
+        case .zcard: reads(2, .fast, "1.2.0", "Returns the number of members", .one("RO"))
+        case .zcount: reads(4, .fast, "2.0.0", "Counts the members with scores in a range")
+        case .zlexcount: reads(4, .fast, "2.8.9", "Counts the members with names in a range")
+        case .zrank: reads(-3, .fast, "2.0.0", "Returns the rank of a member, the lowest score first")
+        case .zrevrank: reads(-3, .fast, "2.0.0", "Returns the rank of a member, the highest score first")
+        case .zrange: reads(-4, [], "1.2.0", "Returns members in a range of ranks, scores or names")
+        case .zrevrange: reads(-4, [], "1.2.0", "Returns members in a range of ranks, the highest score first")
+        case .zrangebyscore: reads(-4, [], "1.0.5", "Returns members in a range of scores")
+        case .zrevrangebyscore: reads(-4, [], "2.2.0", "Returns members in a range of scores, the highest first")
+        case .zrangebylex: reads(-4, [], "2.8.9", "Returns members in a range of names")
+        case .zrevrangebylex: reads(-4, [], "2.8.9", "Returns members in a range of names, in reverse order")
         case .zrangestore:
-            sortedSet(
+            Row(
                 -5, [.write, .denyOOM], [.one("OW update"), .one("RO access", at: 2)], [.read, .admin], "6.2.0",
                 "Stores a range of members in another set")
         case .zremrangebyrank: removing("2.0.0", "Removes the members in a range of ranks")
@@ -52,8 +62,8 @@ extension CommandName {
             taking(
                 -5, .blocking, .counted(Self.taken, at: 2), "7.0.0",
                 "Removes and returns members of the first non-empty set; blocks if there is none")
-        case .zrandmember: reading(-2, [], "6.2.0", "Returns random members", tips: [Self.random])
-        case .zscan: reading(-3, [], "2.8.0", "Iterates over the members of a set", tips: [Self.random])
+        case .zrandmember: reads(-2, [], "6.2.0", "Returns random members", tips: [Self.random])
+        case .zscan: reads(-3, [], "2.8.0", "Iterates over the members of a set", tips: [Self.random])
         case .zunion: combining("6.2.0", "Returns the union of several sets")
         case .zinter: combining("6.2.0", "Returns the intersection of several sets")
         case .zdiff: combining("6.2.0", "Returns the difference of several sets")
@@ -61,60 +71,57 @@ extension CommandName {
         case .zunionstore: storing("2.0.0", "Stores the union of several sets")
         case .zinterstore: storing("2.0.0", "Stores the intersection of several sets")
         case .zdiffstore: storing("6.2.0", "Stores the difference of several sets")
+        default: nil
+        }
+    }
 
-        case .del: key(-2, .write, [.all("RM delete")], .admin, "1.0.0", "Deletes keys", tips: Self.summed)
+    private var genericRow: Row? {
+        switch self {
+        case .del: Row(-2, .write, [.all("RM delete")], .admin, "1.0.0", "Deletes keys", tips: Self.summed)
         case .unlink:
-            key(-2, [.write, .fast], [.all("RM delete")], .admin, "4.0.0", "Deletes keys", tips: Self.summed)
+            Row(-2, [.write, .fast], [.all("RM delete")], .admin, "4.0.0", "Deletes keys", tips: Self.summed)
         case .exists:
-            key(-2, [.readonly, .fast], [.all("RO")], .read, "1.0.0", "Counts the keys that exist", tips: Self.summed)
+            Row(-2, [.readonly, .fast], [.all("RO")], .read, "1.0.0", "Counts the keys that exist", tips: Self.summed)
         case .touch:
-            key(-2, [.readonly, .fast], [.all("RO")], .read, "3.2.1", "Counts the keys that exist", tips: Self.summed)
-        case .type: key(2, [.readonly, .fast], [.one("RO")], .read, "1.0.0", "Returns the type of a key")
+            Row(-2, [.readonly, .fast], [.all("RO")], .read, "3.2.1", "Counts the keys that exist", tips: Self.summed)
+        case .type: Row(2, [.readonly, .fast], [.one("RO")], .read, "1.0.0", "Returns the type of a key")
         case .rename:
-            key(
+            Row(
                 3, .write, [.one(Self.taken), .one("OW update", at: 2)], .admin, "1.0.0", "Renames a key")
         case .renamenx:
-            key(
+            Row(
                 3, [.write, .fast], [.one(Self.taken), .one("OW insert", at: 2)], .admin, "1.0.0",
                 "Renames a key if the new name isn't in use")
         case .copy:
-            key(
+            Row(
                 -3, [.write, .denyOOM], [.one("RO access"), .one("OW update", at: 2)], [.read, .admin], "6.2.0",
                 "Copies a key")
         case .expire: expiring("1.0.0", "Sets the expiry of a key in seconds from now")
         case .pexpire: expiring("2.6.0", "Sets the expiry of a key in milliseconds from now")
         case .expireat: expiring("1.2.0", "Sets the expiry of a key to a Unix time in seconds")
         case .pexpireat: expiring("2.6.0", "Sets the expiry of a key to a Unix time in milliseconds")
-        case .ttl: remaining("1.0.0", "Returns the seconds until a key expires", tips: [Self.random])
-        case .pttl: remaining("2.6.0", "Returns the milliseconds until a key expires", tips: [Self.random])
-        case .expiretime: remaining("7.0.0", "Returns the expiry of a key as a Unix time in seconds")
-        case .pexpiretime: remaining("7.0.0", "Returns the expiry of a key as a Unix time in milliseconds")
-        case .persist: key(2, [.write, .fast], [.one("RW update")], .admin, "2.2.0", "Removes the expiry of a key")
+        case .ttl: reads(2, .fast, "1.0.0", "Returns the seconds until a key expires", tips: [Self.random])
+        case .pttl: reads(2, .fast, "2.6.0", "Returns the milliseconds until a key expires", tips: [Self.random])
+        case .expiretime: reads(2, .fast, "7.0.0", "Returns the expiry of a key as a Unix time in seconds")
+        case .pexpiretime: reads(2, .fast, "7.0.0", "Returns the expiry of a key as a Unix time in milliseconds")
+        case .persist: Row(2, [.write, .fast], [.one("RW update")], .admin, "2.2.0", "Removes the expiry of a key")
         case .scan:
-            key(
+            Row(
                 -2, .readonly, [], .read, "2.8.0", "Iterates over the keys",
                 tips: [Self.random, "request_policy:special"])
         case .keys:
-            key(
-                2, .readonly, [], .read, "1.0.0", "Returns the keys that match a pattern",
-                tips: [Self.everywhere, "nondeterministic_output_order"], .dangerous)
+            Row(
+                2, .readonly, "1.0.0", "Returns the keys that match a pattern", scopes: .read,
+                tips: [Self.everywhere, Self.unordered], categories: .dangerous)
         case .randomkey:
-            key(1, .readonly, [], .read, "1.0.0", "Returns a random key", tips: [Self.everywhere, Self.random])
+            Row(1, .readonly, [], .read, "1.0.0", "Returns a random key", tips: [Self.everywhere, Self.random])
         case .object: inspecting
-        case .flushdb: flushing("Deletes all keys of the database but leaderboards")
-        case .flushall: flushing("Deletes all keys but leaderboards")
-        case .dbsize:
-            key(
-                1, [.readonly, .fast], [], .read, "1.0.0", "Returns the number of keys",
-                tips: [Self.everywhere, "response_policy:agg_sum"], group: .server)
-
-        case .memory: memoryRow
-
-        default: valueRow ?? scriptRow ?? pubSubRow ?? sessionRow
+        default: nil
         }
     }
 
     static let random = "nondeterministic_output"
+    static let unordered = "nondeterministic_output_order"
     static let everywhere = "request_policy:all_shards"
     private static let taken = "RW access delete"
     private static let summed = ["request_policy:multi_shard", "response_policy:agg_sum"]
@@ -122,79 +129,43 @@ extension CommandName {
 
 // Shared by many rows.
 extension CommandName {
-    private func sortedSet(
-        _ arity: Int, _ flags: CommandFlags, _ keys: [KeySpecification], _ scopes: Scopes, _ since: String,
-        _ summary: String, tips: [String] = []
-    ) -> Row {
-        Row(
-            arity: arity, flags: flags, categories: .sortedSet, keys: keys, tips: tips, scopes: scopes,
-            group: .sortedSet, since: since, summary: summary)
-    }
-
-    private func reading(
-        _ arity: Int, _ flags: CommandFlags, _ since: String, _ summary: String, tips: [String] = []
-    ) -> Row {
-        sortedSet(arity, flags.union(.readonly), [.one("RO access")], .read, since, summary, tips: tips)
-    }
-
     private func removing(_ since: String, _ summary: String) -> Row {
-        sortedSet(4, .write, [.one("RW delete")], .admin, since, summary)
+        Row(4, .write, [.one("RW delete")], .admin, since, summary)
     }
 
     private func taking(
         _ arity: Int, _ flags: CommandFlags, _ key: KeySpecification, _ since: String, _ summary: String
-    ) -> Row { sortedSet(arity, flags.union(.write), [key], [.read, .admin], since, summary) }
+    ) -> Row { Row(arity, flags.union(.write), [key], [.read, .admin], since, summary) }
 
     private func waiting(_ summary: String) -> Row {
         taking(-3, [.noScript, .blocking, .fast], .all(Self.taken, upTo: -2), "5.0.0", summary)
     }
 
     private func combining(_ since: String, _ summary: String) -> Row {
-        sortedSet(-3, .readonly, [.counted("RO access")], .read, since, summary)
+        Row(-3, .readonly, [.counted("RO access")], .read, since, summary)
     }
 
     private func storing(_ since: String, _ summary: String) -> Row {
-        sortedSet(
+        Row(
             -4, [.write, .denyOOM], [.one("OW update"), .counted("RO access", at: 2)], [.read, .admin], since, summary)
     }
 
-    private func key(
-        _ arity: Int, _ flags: CommandFlags, _ keys: [KeySpecification], _ scopes: Scopes, _ since: String,
-        _ summary: String, tips: [String] = [], _ category: CommandCategories = [],
-        group: CommandDefinition.Group = .generic
-    ) -> Row {
-        Row(
-            arity: arity, flags: flags, categories: category.union(.keyspace), keys: keys, tips: tips, scopes: scopes,
-            group: group, since: since, summary: summary)
-    }
-
     private func expiring(_ since: String, _ summary: String) -> Row {
-        key(-3, [.write, .fast], [.one("RW update")], .admin, since, summary)
-    }
-
-    private func remaining(_ since: String, _ summary: String, tips: [String] = []) -> Row {
-        key(2, [.readonly, .fast], [.one("RO access")], .read, since, summary, tips: tips)
-    }
-
-    private func flushing(_ summary: String) -> Row {
-        key(
-            -1, .write, [], .admin, "1.0.0", summary, tips: [Self.everywhere, "response_policy:all_succeeded"],
-            .dangerous, group: .server)
+        Row(-3, [.write, .fast], [.one("RW update")], .admin, since, summary)
     }
 
     private var inspecting: Row {
         func part(_ since: String, _ summary: String) -> Row {
-            key(3, .readonly, [.one("RO", at: 2)], .read, since, summary, tips: [Self.random])
+            Row(3, .readonly, [.one("RO", at: 2)], .read, since, summary, tips: [Self.random])
         }
         return Row(
-            arity: -2, flags: [], categories: [], scopes: .read, group: .generic, since: "2.2.3",
-            summary: "Returns details of a key",
+            -2, [], "2.2.3", "Returns details of a key", scopes: .read,
             subcommands: [
-                ("encoding", part("2.2.3", "Returns the encoding of a key")),
-                ("freq", part("4.0.0", "Returns the access frequency of a key")),
-                ("help", key(2, [.loading, .stale], [], .read, "6.2.0", "Lists the subcommands")),
-                ("idletime", part("2.2.3", "Returns the time since the last access")),
-                ("refcount", part("2.2.3", "Returns the reference count of a key")),
+                "encoding": part("2.2.3", "Returns the encoding of a key"),
+                "freq": part("4.0.0", "Returns the access frequency of a key"),
+                "help": Row(2, [.loading, .stale], [], .read, "6.2.0", "Lists the subcommands"),
+                "idletime": part("2.2.3", "Returns the time since the last access"),
+                "refcount": part("2.2.3", "Returns the reference count of a key"),
             ])
     }
 }

@@ -1,15 +1,8 @@
 internal import ControlPlane
 
-private typealias Row = CommandDefinition.Row
-
 // The rows of strings, hashes and sets. SET and its kin replace a key of any type, so they need `admin` as DEL does.
 extension CommandName {
-    /// Nil for other commands.
-    var valueRow: CommandDefinition.Row? {
-        stringRow?.of(.string, .string) ?? hashRow?.of(.hash, .hash) ?? setRow?.of(.set, .set)
-    }
-
-    private var stringRow: Row? {
+    var stringRow: Row? {
         switch self {
         case .get: reads(2, .fast, "1.0.0", "Returns a string")
         case .set:
@@ -52,7 +45,7 @@ extension CommandName {
         }
     }
 
-    private var hashRow: Row? {
+    var hashRow: Row? {
         switch self {
         case .hset, .hmset: writes(-4, .fast, .one("RW update"), .write, "2.0.0", "Sets fields")
         case .hsetnx: writes(4, .fast, .one("RW insert"), .write, "2.0.0", "Sets a field if it is new")
@@ -73,7 +66,7 @@ extension CommandName {
         }
     }
 
-    private var setRow: Row? {
+    var setRow: Row? {
         switch self {
         case .sadd: writes(-3, .fast, .one("RW insert"), .write, "1.0.0", "Adds members")
         case .srem: removes(-3, .one("RW delete"), .admin, "1.0.0", "Removes members")
@@ -87,8 +80,9 @@ extension CommandName {
                 tips: [Self.random])
         case .srandmember: reads(-2, [], "1.0.0", "Returns random members", tips: [Self.random])
         case .smove:
-            removes(4, .one("RW access delete"), [.read, .admin], "1.0.0", "Moves a member to another set")
-                .with(.one("RW insert", at: 2))
+            Row(
+                4, [.write, .fast], [.one("RW access delete"), .one("RW insert", at: 2)], [.read, .admin], "1.0.0",
+                "Moves a member to another set")
         case .sinter: combines("Returns the intersection of sets")
         case .sunion: combines("Returns the union of sets")
         case .sdiff: combines("Returns the difference of sets")
@@ -100,50 +94,31 @@ extension CommandName {
         default: nil
         }
     }
-
-    var memoryRow: CommandDefinition.Row {
-        let help = Row(
-            arity: 2, flags: [.loading, .stale], categories: [], group: .server, since: "4.0.0",
-            summary: "Lists the subcommands")
-        return Row(
-            arity: -2, flags: [], categories: [], scopes: .read, group: .server, since: "4.0.0",
-            summary: "Returns details of memory",
-            subcommands: [
-                ("help", help), ("usage", reads(-3, [], "4.0.0", "Estimates the memory of a key", .one("RO", at: 2))),
-            ])
-    }
 }
 
 // Shared by many rows.
 extension CommandName {
-    private static let updated = KeySpecification.one("RW access update")
-    private static let unordered = "nondeterministic_output_order"
+    static let updated = KeySpecification.one("RW access update")
     private static let spread = "request_policy:multi_shard"
 
-    private func reads(
+    func reads(
         _ arity: Int, _ flags: CommandFlags, _ since: String, _ summary: String,
         _ key: KeySpecification = .one("RO access"), tips: [String] = []
     ) -> Row {
-        Row(
-            arity: arity, flags: flags.union(.readonly), categories: [], keys: [key], tips: tips, scopes: .read,
-            group: .server, since: since, summary: summary)
+        Row(arity, flags.union(.readonly), [key], .read, since, summary, tips: tips)
     }
 
-    private func writes(
+    func writes(
         _ arity: Int, _ flags: CommandFlags, _ key: KeySpecification, _ scopes: Scopes, _ since: String,
         _ summary: String, tips: [String] = []
     ) -> Row {
-        var row = removes(arity, key, scopes, since, summary, tips: tips)
-        row.flags = flags.union([.write, .denyOOM])
-        return row
+        Row(arity, flags.union([.write, .denyOOM]), [key], scopes, since, summary, tips: tips)
     }
 
     private func removes(
         _ arity: Int, _ key: KeySpecification, _ scopes: Scopes, _ since: String, _ summary: String, tips: [String] = []
     ) -> Row {
-        Row(
-            arity: arity, flags: [.write, .fast], categories: [], keys: [key], tips: tips, scopes: scopes,
-            group: .server, since: since, summary: summary)
+        Row(arity, [.write, .fast], [key], scopes, since, summary, tips: tips)
     }
 
     private func combines(_ summary: String) -> Row {
@@ -151,20 +126,6 @@ extension CommandName {
     }
 
     private func stores(_ flags: String, _ summary: String) -> Row {
-        writes(-3, [], .one(flags), [.read, .admin], "1.0.0", summary).with(.all("RO access", from: 2))
-    }
-}
-
-extension CommandDefinition.Row {
-    fileprivate func of(_ group: CommandDefinition.Group, _ category: CommandCategories) -> Self {
-        var row = self
-        (row.group, row.categories) = (group, category)
-        return row
-    }
-
-    fileprivate func with(_ key: KeySpecification) -> Self {
-        var row = self
-        row.keys.append(key)
-        return row
+        Row(-3, [.write, .denyOOM], [.one(flags), .all("RO access", from: 2)], [.read, .admin], "1.0.0", summary)
     }
 }

@@ -20,14 +20,10 @@ struct AccountTests {
         return batch
     }
 
-    @Test("A player's retry counts once across an upgrade, in both directions", arguments: [false, true])
-    func retries(areNodesNewFirst: Bool) throws {
-        let harness = makeHarness()
-        harness.shard.areNodesCurrent = areNodesNewFirst
-        _ = try harness.submit(batch(of: "ann"))
-        harness.shard.areNodesCurrent.toggle()
+    @Test("A player's retry counts once across an upgrade")
+    func retries() throws {
+        let harness = try ShardHarness(replaying: "player-key")
         let retry = try harness.submit(batch(of: "ann"))[0]
-        harness.shard.areNodesCurrent = true
         let other = try harness.submit(batch(of: "bob"))[0]
         harness.commit()
         #expect(try harness.replayed().stateHash() == harness.stateHash())

@@ -111,16 +111,10 @@ struct AttachmentTests {
         #expect(try shows(child, "ann", 1))
     }
 
-    @Test("Nothing is logged beside older nodes, and a later attachment removes the parts of a failed one")
+    @Test("A later attachment removes the parts of a failed one")
     func failures() throws {
         let harness = makeHarness()
         harness.commit()
-        let count = harness.payloads.count
-        harness.shard.areNodesCurrent = false
-        let refused = try step(harness, "ann", 1)
-        #expect(refused == SubmissionOutcome(status: .refused(.objection(.olderNodes))))
-        #expect(harness.payloads.count == count)
-        harness.shard.areNodesCurrent = true
         _ = try step(harness, "ann", 1)
         harness.now = harness.now.advanced(by: .seconds(61))
         try submit(harness, "bob", 2)

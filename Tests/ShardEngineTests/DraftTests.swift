@@ -115,15 +115,6 @@ struct DraftTests {
             #expect((status != nil) == isKept)
         }
     }
-
-    @Test("Nothing is logged while older nodes follow")
-    func olderNodes() throws {
-        let stage = try DraftStage(DraftStage.rules(.best))
-        let hash = try stage.harness.stateHash()
-        stage.harness.shard.areNodesCurrent = false
-        #expect(throws: Refusal.objection(.olderNodes)) { try stage.start(DraftPlan(rules: DraftStage.rules(.sum))) }
-        #expect(try stage.harness.stateHash() == hash)
-    }
 }
 
 /// A leaderboard with a complete history, and the job's part of a replay.

@@ -168,18 +168,9 @@ struct EntryExpiryTests {
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 
-    @Test("Older nodes can't read such a rule, so it waits for their upgrade")
-    func upgrade() {
+    @Test("Idle days and kept seasons have limits")
+    func limits() {
         var random = SplitMix64(seed: 1)
-        let harness = ShardHarness(at: RandomDefinitions.start, asVersion1: true)
-        guard
-            case .failure(.invalidDefinition(let problems)) = harness.create(
-                Examples.key, definition(&random, Expiry(idleDays: 5)))
-        else {
-            Issue.record("taken before the upgrade")
-            return
-        }
-        #expect(problems.map(\.field) == ["expire"])
         let wrong = definition(&random, Expiry(idleDays: 0, seasonsKept: 1001))
         #expect(wrong.problems().map(\.field) == ["expire.idle_days", "expire.seasons_kept"])
     }

@@ -34,18 +34,15 @@ struct EntryRunTests {
         }.get()
     }
 
-    @Test(
-        "have the results and checkpoints of single commands, and beside older nodes their records",
-        arguments: [1, 2] as [UInt64], [false, true])
-    func twin(seed: UInt64, areNodesCurrent: Bool) throws {
+    @Test("have the results and checkpoints of single commands", arguments: [1, 2] as [UInt64])
+    func twin(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         let (runs, singles) = (ShardHarness(at: Timestamp(seconds: 1000)), ShardHarness(at: Timestamp(seconds: 1000)))
-        for harness in [runs, singles] { harness.shard.areNodesCurrent = areNodesCurrent }
         let scores: [Double] = [-0.0, 1, -1, 2.5, .infinity, -.infinity, 0x1p53, -0x1p53, 0x1p53 + 2, -0x1p63, 1e300]
         for step in 0..<200 {
             let entries = (0..<Int.random(in: 1...Shard.entryRunCountMax, using: &random)).map { _ -> Entry in
                 let number = Int.random(in: 0..<(step % 5 == 0 ? 6 : 3000), using: &random)
-                let isPlain = seed == 1 || !areNodesCurrent
+                let isPlain = seed == 1
                 let name = String(repeating: "\(number).", count: isPlain ? 1 + number % 51 : number % 60)
                 let start = isPlain || step % 7 > 0 ? "" : String(repeating: "x", count: 300)
                 return (Array((start + name).utf8), (scores + [Double(number)]).randomElement(using: &random)!)
@@ -56,11 +53,7 @@ struct EntryRunTests {
                     == enter(entries, into: id, of: singles, asRun: false))
             if step % 3 == 1 { for harness in [runs, singles] { harness.commit() } }
         }
-        if areNodesCurrent {
-            #expect(runs.payloads.joined().count < singles.payloads.joined().count)
-        } else {
-            #expect(runs.payloads == singles.payloads)
-        }
+        #expect(runs.payloads.joined().count < singles.payloads.joined().count)
         let expected = try singles.stateHash()
         #expect(try runs.stateHash() == expected)
         #expect(try runs.stateHash(of: runs.replayed()) == expected)
@@ -126,8 +119,10 @@ struct EntryRunTests {
 
     @Test("leave a member that must be refused to single commands")
     func refused() throws {
-        let harness = ShardHarness(at: Timestamp(seconds: 1000), asVersion1: true)
+        let harness = ShardHarness(at: Timestamp(seconds: 1000))
         #expect(try enter([([1], 1)], into: "a", of: harness, asRun: false) == [true])
-        #expect(try enter([([2], 1), ([], 1)], into: "a", of: harness, asRun: true).isEmpty)
+        #expect(
+            try enter([([2], 1), ([UInt8](repeating: 3, count: 65_537), 1)], into: "a", of: harness, asRun: true)
+                .isEmpty)
     }
 }

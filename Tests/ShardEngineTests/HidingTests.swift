@@ -102,22 +102,15 @@ struct HidingTests {
         #expect(names == [Array("m1".utf8), Array("m2".utf8)])
     }
 
-    @Test("Only members of leaderboards can be shown, and nobody is hidden until all nodes can read it")
+    @Test("Only members of leaderboards can be shown")
     func refusals() throws {
         var random = SplitMix64(seed: 1)
         let harness = try harness(&random)
         #expect(hide(false, "nobody", harness) == .unknownUser)
-        harness.shard.areNodesCurrent = false
-        #expect(hide(true, "nobody", harness) == .unknownUser)
         harness.commit()
         let count = harness.payloads.count
         #expect(hide(false, "m1", harness) == nil)
         harness.commit()
         #expect(harness.payloads.count == count, "nothing changes, so nothing is recorded")
-        harness.mayUseNewOperations = false
-        guard case .invalidDefinition? = hide(true, "m1", harness) else {
-            Issue.record("hidden before the upgrade is complete")
-            return
-        }
     }
 }

@@ -75,11 +75,8 @@ struct ProfileTests {
         #expect(try lookup(since: revision).renamed == nil)
     }
 
-    @Test("The roster waits for older nodes, and goes with its project")
+    @Test("The roster goes with its project")
     func lifecycle() throws {
-        harness.shard.areNodesCurrent = false
-        #expect(throws: Refusal.objection(.olderNodes)) { try rename(users[0], "Mona") }
-        harness.shard.areNodesCurrent = true
         try rename(users[0], "Mona")
         #expect(harness.shard.leaderboardCount == 1)
         _ = try harness.command { shard, record throws(Refusal) in try shard.purge("p", into: &record) }.get()

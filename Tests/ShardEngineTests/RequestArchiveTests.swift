@@ -160,14 +160,13 @@ struct RequestArchiveTests {
         }
     }
 
-    @Test("Nothing is archived while older nodes follow, and earlier keys stay valid afterwards")
-    func olderNodes() throws {
-        let harness = Examples.harness(Self.sum)
-        for (isCurrent, count) in [(false, 500), (true, 1000)] {
-            harness.shard.areNodesCurrent = isCurrent
-            #expect(try send(0..<count, harness) == count - 500)
+    @Test("The keys of an older log stay valid when the archive begins")
+    func olderLog() throws {
+        let harness = try ShardHarness(replaying: "unarchived-keys")
+        for isArchiving in [false, true] {
+            if isArchiving { #expect(try send(0..<1000, harness) == 100) }
             harness.checkpoint()
-            #expect(try harness.store.manifest(harness.generation)?.version == (isCurrent ? 7 : 3))
+            #expect(try harness.store.manifest(harness.generation)?.version == (isArchiving ? 7 : 3))
         }
         #expect(try send(0..<1000, harness) == 1000)
     }

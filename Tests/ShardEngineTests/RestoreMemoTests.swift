@@ -33,8 +33,6 @@ struct RestoreMemoTests {
         #expect(page.entries.count == 1 && page.next == 2)
         #expect(harness.shard.usage(of: "p").holdings == holdings)
         #expect(try harness.replayed().stateHash() == harness.stateHash())
-        harness.shard.areNodesCurrent = false
-        #expect(try perform(.listErasure(user: ann), harness) == .objection(.olderNodes))
     }
 
     @Test("Beyond the limit of tombstones, commitments are unknown rather than absent")

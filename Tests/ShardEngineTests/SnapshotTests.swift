@@ -108,16 +108,8 @@ struct SnapshotTests {
         #expect(try page(harness, season: "2026-12-01").entries.map(\.user) == [Array("cid".utf8)])
     }
 
-    @Test("Snapshots wait for the upgrade of all nodes, and need a day, week, month or year")
+    @Test("Snapshots need a day, week, month or year")
     func refusals() {
-        var random = SplitMix64(seed: 1)
-        let harness = ShardHarness(at: Timestamp(rfc3339: "2026-12-01T12:00:00Z")!, asVersion1: true)
-        guard case .failure(.invalidDefinition(let problems)) = harness.create(key, definition(&random, keeping: 5))
-        else {
-            Issue.record("taken before the upgrade")
-            return
-        }
-        #expect(problems.map(\.code) == ["upgrade"])
         let cron = WindowDefinition(
             name: "w", schedule: .cron(try! CronExpression("0 * * * *")), grace: .seconds(1), keepingSnapshots: 0)
         #expect(cron.problems(at: "w").map(\.field) == ["w.snapshots", "w.grace_seconds", "w.every"])

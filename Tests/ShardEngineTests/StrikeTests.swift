@@ -72,25 +72,9 @@ struct StrikeTests {
 
     @Test("A strike reaches the snapshots of a window that an older version removed", arguments: [true, false])
     func removedWindow(hadSnapshots: Bool) throws {
-        let plain = LeaderboardDefinition(columns: Self.definition.columns)
-        let window = WindowDefinition(
-            name: "day", schedule: .every(CalendarCycle(.day)), keepingSnapshots: hadSnapshots ? 3 : nil)
-        let harness = Examples.harness(plain)
-        func define(_ definition: LeaderboardDefinition, replacing version: UInt32) throws {
-            _ = try harness.command { shard, record throws(Refusal) in
-                try shard.update(Self.key, definition, replacing: version, into: &record)
-            }.get()
-        }
-        _ = try harness.submit(SubmissionBatch([Entrant(user: "eve", score: [.integer(9999)])]))
-        let cheat = RecordedScore(id: "cheat", receivedAt: harness.now, at: harness.now, score: Score([.integer(9999)]))
-        try define(LeaderboardDefinition(columns: plain.columns, windows: [window]), replacing: 1)
-        _ = try harness.submit(SubmissionBatch([Entrant(user: "eve", score: [.integer(5)])]))
-        harness.commit()
-        harness.now = harness.now.advanced(by: .seconds(2 * 86400))
-        try harness.closeDueSeasons()
-        harness.shard.areNodesCurrent = false
-        try define(plain, replacing: 2)
-        harness.shard.areNodesCurrent = true
+        let harness = try ShardHarness(replaying: hadSnapshots ? "removed-snapshots" : "removed-window")
+        let cheat = RecordedScore(
+            id: "cheat", receivedAt: Examples.start, at: Examples.start, score: Score([.integer(9999)]))
 
         _ = watch(harness)
         harness.shard.noteSealedRecord(7)
@@ -100,13 +84,6 @@ struct StrikeTests {
             try shard.strike(command, on: Self.key, into: &record)
         }.get()
         #expect(result.changes.compactMap(\.season?.window) == (hadSnapshots ? ["day"] : []))
-    }
-
-    @Test("Strikes are refused while older nodes run")
-    func olderNodes() {
-        let harness = Examples.harness(Self.definition)
-        harness.shard.areNodesCurrent = false
-        #expect(watch(harness).refusal == .objection(.olderNodes))
     }
 
     private func watch(_ harness: ShardHarness) -> Result<LogMark?, Refusal> {

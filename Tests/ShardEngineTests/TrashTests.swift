@@ -103,14 +103,6 @@ struct TrashTests {
         #expect(try harness.top().isEmpty)
     }
 
-    @Test("Beside older nodes, a deletion is permanent")
-    func olderNodes() throws {
-        let harness = try played()
-        harness.shard.areNodesCurrent = false
-        #expect(harness.delete(Examples.key) == nil)
-        #expect(harness.shard.leaderboardCount == 0)
-    }
-
     @Test("The seasons of a deleted project wait for its undeletion")
     func pausedProject() throws {
         let (shard, later) = (try played().shard, Examples.start.advanced(by: .seconds(3 * 86_400)))

@@ -8,6 +8,7 @@ import Testing
 @testable import AdminUseCases
 @testable import UseCases
 
+@Suite struct RouteTests {
     @Test("From a new tenant to a key and its rotation, over HTTP")
     func story() async throws {
         let site = try await AdminSite()

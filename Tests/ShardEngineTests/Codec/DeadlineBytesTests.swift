@@ -9,7 +9,7 @@ struct DeadlineBytesTests {
     private let key = LeaderboardKey(project: "p", id: "s")
 
     private func harness() throws -> ShardHarness {
-        let harness = ShardHarness(at: Timestamp(seconds: 1_792_929_600), asVersion1: true)
+        let harness = ShardHarness(at: Timestamp(seconds: 1_792_929_600))
         _ = try harness.zadd(key, "m", 1.5)
         harness.expire(key, after: .milliseconds(0x10))
         return harness

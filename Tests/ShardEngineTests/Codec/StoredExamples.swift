@@ -20,9 +20,12 @@ enum StoredExamples {
             WindowDefinition(name: "hourly", schedule: .cron(try! CronExpression("0 * * * *"))),
         ], dimensions: ["country"])
 
-    /// One record for each operation.
-    static func harness() throws -> ShardHarness {
-        let harness = ShardHarness(at: Timestamp(seconds: 1_792_929_600), asVersion1: true)
+    /// One record for each operation, in the forms of 0.1.0.
+    static func harness() throws -> ShardHarness { try ShardHarness(replaying: "every-operation") }
+
+    /// Runs the commands behind those records.
+    static func written() throws -> ShardHarness {
+        let harness = ShardHarness(at: Timestamp(seconds: 1_792_929_600))
         func commit() {
             harness.commit()
             harness.now = harness.now.advanced(by: .seconds(1))

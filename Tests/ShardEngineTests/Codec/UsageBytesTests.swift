@@ -7,7 +7,7 @@ import Testing
 @Suite("Stored usage")
 struct UsageBytesTests {
     private func harness() throws -> ShardHarness {
-        let harness = ShardHarness(at: Timestamp(seconds: 1_792_929_600), asVersion1: true)
+        let harness = ShardHarness(at: Timestamp(seconds: 1_792_929_600))
         harness.report(ReportedUsage(project: "p", reads: 300, requests: 2))
         _ = try harness.zadd(LeaderboardKey(project: "q", id: "s"), "m", 1.5)
         return harness

@@ -85,30 +85,28 @@ struct ContestTests {
         #expect(try harness.garbage() == [])
     }
 
-    @Test(
-        "An ended season keeps its groups once all nodes know that rule, and both forms replay",
-        arguments: [false, true])
-    func endedGroups(areNodesNew: Bool) throws {
+    @Test("An ended season keeps its groups, except in older logs")
+    func endedGroups() throws {
         let window = WindowDefinition(name: "day", schedule: .every(CalendarCycle(.day)), grace: .seconds(2 * 86400))
         var definition = LeaderboardDefinition(
             columns: Self.definition.columns, windows: [window], dimensions: ["clan"])
         definition.contest.groups = [GroupRule(dimension: "clan")]
         let harness = Examples.harness(definition)
-        harness.shard.areNodesCurrent = areNodesNew
         try harness.enter("ann", 1, attributes: [("clan", "owls")])
         harness.now = harness.now.advanced(by: .seconds(86400))
         try harness.enter("ann", 1, attributes: [("clan", "bees")])
         let ended = BoardSelector(window: "day", season: BoardSelector.previousSeason)
-        let page = try harness.shard.groups(Self.key, ended, at: 0..<10, now: harness.now)
-        let clan = areNodesNew ? "owls" : "bees"
-        #expect(page.groups.map(\.name) == [Array(clan.utf8)])
+        let old = try ShardHarness(replaying: "unlocked-groups")
+        for (harness, clan) in [(harness, "owls"), (old, "bees")] {
+            let page = try harness.shard.groups(Self.key, ended, at: 0..<10, now: harness.now)
+            #expect(page.groups.map(\.name) == [Array(clan.utf8)])
+        }
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 
     @Test("Rules, terms, notes, claims and memberships are stored as they always were")
     func bytes() throws {
         let (harness, ann) = (Examples.harness(Self.definition), Array("ann".utf8))
-        harness.shard.areNodesCurrent = false
         var batch = SubmissionBatch([Entrant(user: "ann", score: [.integer(5)])])
         var submission = batch.submissions[0]
         batch.changeTerms(of: &submission) {
@@ -123,16 +121,19 @@ struct ContestTests {
             _ = try shard.setClock(of: Self.key, to: nil, advancedBy: .seconds(86400), into: &record)
         }
         #expect(try claim(ann, in: harness))
-        harness.checkpoint()
-        let manifest = try #require(harness.store.pieces.first { $0.kind == .leaderboardManifest })
-        let stored = harness.payloads + [try #require(harness.store.bytes(of: manifest))]
+        harness.commit()
+        #expect(try harness.payloads == RecordedLog("contest-revision-2").payloads)
+
+        let old = try ShardHarness(replaying: "contest")
+        old.checkpoint()
+        let manifest = try #require(old.store.pieces.first { $0.kind == .leaderboardManifest })
+        let stored = old.payloads + [try #require(old.store.bytes(of: manifest))]
         #expect(stored.map(StoredExamples.hex) == Self.golden)
     }
 
-    @Test("Added leagues get numbers, up to a limit, once all nodes understand them", arguments: [false, true])
-    func addedLeagues(areNodesNew: Bool) throws {
+    @Test("Added leagues get numbers, up to a limit")
+    func addedLeagues() throws {
         let harness = Examples.harness(Self.definition)
-        harness.shard.areNodesCurrent = areNodesNew
         try harness.enter("ann", 1)
         let refused = (UInt32(1)...400).first { version in
             var definition = Self.definition
@@ -142,21 +143,12 @@ struct ContestTests {
                 try shard.update(Self.key, definition, replacing: version, into: &record)
             }.refusal != nil
         }
-        #expect(refused == (areNodesNew ? 385 : nil))
+        #expect(refused == 385)
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 
-    @Test("While older nodes follow the shard, there are no contests")
-    func olderNodes() {
-        let harness = ShardHarness(at: Examples.start, asVersion1: true)
-        #expect(harness.create(Self.key, Self.definition).refusal != nil)
-        #expect(harness.shard.leaderboardCount == 0)
-    }
-
-    @Test(
-        "An event moves only when all nodes can read that, with or without a draft", arguments: [false, true],
-        [false, true])
-    func movedEvent(areNodesNew: Bool, hasDraft: Bool) throws {
+    @Test("An event moves, with or without a draft", arguments: [false, true])
+    func movedEvent(hasDraft: Bool) throws {
         func event(hours: Int) -> LeaderboardDefinition {
             let until = Examples.start.advanced(by: .seconds(3600 * hours))
             let window = WindowDefinition(name: "cup", schedule: .fixed(from: Examples.start, until: until))
@@ -166,12 +158,11 @@ struct ContestTests {
         try harness.enter("ann", 1)
         let result = harness.command { shard, record throws(Refusal) in
             if hasDraft { try shard.startDraft("r", of: Self.key, DraftPlan(rules: event(hours: 1)), into: &record) }
-            shard.areNodesCurrent = areNodesNew
             _ = try shard.update(Self.key, event(hours: 2), replacing: hasDraft ? 2 : 1, into: &record)
         }
         harness.commit()
-        #expect((result.refusal == nil) == areNodesNew)
-        #expect(harness.shard.nextDeadline == Examples.start.advanced(by: .seconds(areNodesNew ? 7200 : 3600)))
+        #expect(result.refusal == nil)
+        #expect(harness.shard.nextDeadline == Examples.start.advanced(by: .seconds(7200)))
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 

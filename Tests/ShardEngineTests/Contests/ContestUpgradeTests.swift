@@ -24,7 +24,7 @@ struct ContestUpgradeTests {
         return definition
     }
 
-    @Test("An option is refused while older nodes run, and survives its encoding", arguments: 0..<8)
+    @Test("An option survives its encoding", arguments: 0..<8)
     func options(number: Int) throws {
         var definition = Self.definition
         switch number {
@@ -38,9 +38,6 @@ struct ContestUpgradeTests {
         default: definition.contest.claimHold = .confirmation
         }
         let harness = ShardHarness(at: Examples.start)
-        harness.shard.areNodesCurrent = false
-        #expect(harness.create(Self.key, definition).refusal != nil)
-        harness.shard.areNodesCurrent = true
         #expect(harness.create(Self.key, definition).refusal == nil)
         harness.commit()
         harness.checkpoint()
@@ -50,19 +47,19 @@ struct ContestUpgradeTests {
     }
 
     @Test("A season keeps the order of groups that it closed with", arguments: [false, true])
-    func groups(areNodesNew: Bool) throws {
-        let harness = Examples.harness(Self.definition)
-        harness.shard.areNodesCurrent = areNodesNew
-        try harness.enter("ann", 2, attributes: [("clan", "pair")])
-        try harness.enter("bob", 3, attributes: [("clan", "pair")])
-        try harness.enter("cid", 4, attributes: [("clan", "solo")])
-        _ = try harness.command { shard, record throws(Refusal) in
-            try shard.setClock(of: Self.key, to: nil, advancedBy: .seconds(86400), into: &record)
-        }.get()
-        harness.shard.areNodesCurrent = true
+    func groups(isNew: Bool) throws {
+        let harness = try isNew ? Examples.harness(Self.definition) : ShardHarness(replaying: "group-order")
+        if isNew {
+            try harness.enter("ann", 2, attributes: [("clan", "pair")])
+            try harness.enter("bob", 3, attributes: [("clan", "pair")])
+            try harness.enter("cid", 4, attributes: [("clan", "solo")])
+            _ = try harness.command { shard, record throws(Refusal) in
+                try shard.setClock(of: Self.key, to: nil, advancedBy: .seconds(86400), into: &record)
+            }.get()
+        }
         let closed = BoardSelector(window: "day", season: BoardSelector.previousSeason)
         let before = try harness.shard.groups(Self.key, closed, at: 0..<2, now: harness.now)
-        #expect(before.groups.first?.name == Array((areNodesNew ? "pair" : "solo").utf8))
+        #expect(before.groups.first?.name == Array((isNew ? "pair" : "solo").utf8))
         for top in [1, 3] {
             var definition = try harness.shard.describe(Self.key, now: harness.now).definition
             definition.contest.groups[0].top = top
@@ -77,15 +74,12 @@ struct ContestUpgradeTests {
 
     @Test("Cohorts whose notes an older version left at one player have their real size")
     func cohorts() throws {
-        let harness = Examples.harness(Self.definition)
-        harness.shard.areNodesCurrent = false
-        for number in 1...5 { try harness.enter("user-\(number)", 1) }
+        let harness = try ShardHarness(replaying: "uncounted-cohorts")
         let leaderboard = try harness.shard.resident(Self.key, at: harness.now)
         func sizes(_ numbers: ClosedRange<Int>) -> [Int] {
             numbers.map { leaderboard.playerCount(of: Cohort(number: $0, playerCount: 1), in: leaderboard.seasons[0]) }
         }
         #expect(sizes(1...2) == [3, 2])
-        harness.shard.areNodesCurrent = true
         for number in 6...7 { try harness.enter("user-\(number)", 1) }
         #expect(sizes(1...3) == [3, 3, 1])
     }

@@ -8,20 +8,23 @@ struct ResultTests {
     private let key = Examples.key
     private let ended = BoardSelector(window: "day", season: BoardSelector.previousSeason)
 
-    /// Ann has won a closed season, ahead of Bob.
-    private func closedSeason(hold: ClaimHold? = nil, areNodesCurrent: Bool) throws -> ShardHarness {
+    /// Ann has won a closed season, ahead of Bob, and is then erased.
+    private func erasedWinner() throws -> ShardHarness {
         var definition = LeaderboardDefinition(
             columns: [Examples.column("points", .integer, .descending, .best)],
             windows: [WindowDefinition(name: "day", schedule: .every(CalendarCycle(.day)))])
         var gold = Reward(name: "gold", window: "day")
         gold.rank = 1
-        (definition.contest.rewards, definition.contest.claimHold) = ([gold], hold)
+        definition.contest.rewards = [gold]
         let harness = Examples.harness(definition)
-        harness.shard.areNodesCurrent = areNodesCurrent
         try harness.enter("ann", 2)
         try harness.enter("bob", 1)
         harness.now = harness.now.advanced(by: .seconds(86400))
         try harness.closeDueSeasons()
+        harness.commit()
+        _ = try harness.command { shard, record throws(Refusal) in
+            try shard.erase(key, user: Array("ann".utf8), into: &record)
+        }.get()
         harness.commit()
         return harness
     }
@@ -31,23 +34,19 @@ struct ResultTests {
     }
 
     @Test(
-        "Places are kept and ids are stable once all nodes are current, and both forms replay",
+        "Places are kept and ids are stable except in older logs, and both forms replay",
         arguments: [false, true])
-    func forms(areNodesCurrent: Bool) throws {
-        let harness = try closedSeason(areNodesCurrent: areNodesCurrent)
-        _ = try harness.command { shard, record throws(Refusal) in
-            try shard.erase(key, user: Array("ann".utf8), into: &record)
-        }.get()
-        harness.commit()
+    func forms(isNew: Bool) throws {
+        let harness = try isNew ? erasedWinner() : ShardHarness(replaying: "erased-winner")
         let expected = try result(in: harness.shard, of: harness)
-        #expect(expected.places.map(\.rank) == [areNodesCurrent ? 2 : 1])
+        #expect(expected.places.map(\.rank) == [isNew ? 2 : 1])
         #expect(try SeasonResult.decode(expected.encoded) == expected)
         #expect(try result(in: harness.replayed(), of: harness) == expected)
         #expect(try harness.replayed().stateHash() == harness.stateHash())
 
         var (places, boards) = (RecordPlaces(), FeedBoards())
         let stable = try places.events(of: harness.payloads, &boards).filter { $0.id.seasonIdentity != nil }
-        #expect(stable.map(\.type) == (areNodesCurrent ? [.seasonClosed, .seasonSettled] : []))
+        #expect(stable.map(\.type) == (isNew ? [.seasonClosed, .seasonSettled] : []))
 
         harness.checkpoint()
         try harness.restart()
@@ -55,9 +54,9 @@ struct ResultTests {
         #expect(try result(in: harness.shard, of: harness) == expected)
     }
 
-    @Test("A hold applies while node versions are unknown, and a leaderboard on disk settles afterwards")
+    @Test("A result that was held during an upgrade settles afterwards, also from disk")
     func settlesLater() throws {
-        let harness = try closedSeason(hold: .reviews, areNodesCurrent: false)
+        let harness = try ShardHarness(replaying: "held-result")
         #expect(try result(in: harness.shard, of: harness).state == .held)
         harness.checkpoint()
         try harness.restart()

@@ -76,9 +76,4 @@ struct ScreeningTests {
         #expect(harness.shard.hasStored)
         #expect(try harness.stateHash() == hash)
     }
-
-    @Test func `Rules aren't logged while older nodes follow`() {
-        harness.shard.areNodesCurrent = false
-        #expect(throws: Refusal.objection(.olderNodes)) { try set(ReviewRule(.beyond, 9)) }
-    }
 }

@@ -6,12 +6,11 @@ import Testing
 @Suite("Work that a restore redoes")
 struct CauseTests {
     /// Lets four days of seasons and entries run out, and returns the events that no request caused directly.
-    private func events(delay: Duration, areNodesCurrent: Bool = true) throws -> [FeedEvent] {
+    private func events(delay: Duration) throws -> [FeedEvent] {
         var definition = LeaderboardDefinition(
             columns: [Examples.column()], windows: [WindowDefinition(name: "daily", schedule: .every(.daily))])
         (definition.expiry.idleDays, definition.expiry.seasonsKept) = (1, 1)
         let harness = Examples.harness(definition)
-        harness.shard.areNodesCurrent = areNodesCurrent
         harness.now = harness.now.advanced(by: delay)
         for user in ["ann", "bob", "ann", "cid"] {
             try harness.enter(user, 1)
@@ -35,8 +34,10 @@ struct CauseTests {
         #expect(first.last?.id.chain != second.last?.id.chain)
     }
 
-    @Test("Beside older nodes, no cause is logged")
-    func olderNodes() throws {
-        #expect(try events(delay: .zero, areNodesCurrent: false).allSatisfy { $0.id.record == 1 })
+    @Test("Older logs have no causes")
+    func olderLog() throws {
+        var (places, boards) = (RecordPlaces(), FeedBoards())
+        let events = try places.events(of: RecordedLog("expiry-without-causes").payloads, &boards)
+        #expect(events.allSatisfy { $0.id.identity == 0 || $0.id.record == 1 })
     }
 }

@@ -13,14 +13,19 @@ struct FeedTests {
         var run = ModelRun(seed: seed)
         for _ in 0..<300 { try run.advance() }
         run.harness.commit()
+        try compareFold(with: run.harness)
+    }
+
+    @Test("The same holds for the forms of 0.1.0", arguments: [1, 2, 5, 7])
+    func olderFold(number: Int) throws { try compareFold(with: ShardHarness(replaying: "random-\(number)")) }
+
+    private func compareFold(with harness: ShardHarness) throws {
         var fold = FeedFold()
         var (places, boards) = (RecordPlaces(), FeedBoards())
-        try fold.read(run.harness.payloads, &places, &boards)
+        try fold.read(harness.payloads, &places, &boards)
         #expect(fold.ids.count == fold.events.count, "an id occurs twice")
         #expect(fold.events.count > 50)
-        for key in ModelRun.keys {
-            #expect(fold.visible(key) == (try entries(of: key, run.harness)), "seed \(seed), \(key)")
-        }
+        for key in ModelRun.keys { #expect(fold.visible(key) == (try entries(of: key, harness)), "\(key)") }
     }
 
     /// All entries of the all-time ranking. Nil if there is no such leaderboard.

@@ -26,19 +26,11 @@ struct ModelRun {
         random = SplitMix64(seed: seed)
         harness = ShardHarness(settings: settings, at: RandomDefinitions.start)
         twin = Twin(settings: settings)
-        setForms(newOperations: seed % 3 == 0)
-    }
-
-    /// A third of the runs start with new operations enabled, a third enables them on the way, and a third never does.
-    private mutating func setForms(newOperations: Bool) {
-        harness.mayUseNewOperations = newOperations
-        twin.goesByTime = newOperations
     }
 
     /// Gives one command to both.
     mutating func advance() throws {
         step += 1
-        if seed % 3 == 1, step == 100 { setForms(newOperations: true) }
         if random.chance(4) { harness.commit() }
         switch random.below(42) {
         case 0..<24: try submit()
@@ -146,7 +138,6 @@ struct ModelRun {
     }
 
     private mutating func hide() throws {
-        guard harness.mayUseNewOperations else { return }
         let key = random.pick(Self.keys)
         let isHidden = !random.chance(3)
         for _ in 0..<(1 + random.below(3)) {
@@ -161,7 +152,6 @@ struct ModelRun {
     }
 
     private mutating func ban() throws {
-        guard harness.mayUseNewOperations else { return }
         let isBanned = !random.chance(3)
         let user = Array(RandomDefinitions.user(&random).utf8)
         // Some leaderboards may be on disk: they must follow when they are loaded.
@@ -173,7 +163,6 @@ struct ModelRun {
     }
 
     private mutating func erase() throws {
-        guard harness.mayUseNewOperations else { return }
         let user = Array(RandomDefinitions.user(&random).utf8)
         for key in Self.keys where twin.leaderboards[key] != nil {
             try harness.load(harness.shard.missing(for: key))
@@ -190,7 +179,6 @@ struct ModelRun {
     }
 
     private mutating func endSeason() throws {
-        guard harness.mayUseNewOperations else { return }
         let key = random.pick(Self.keys)
         let window = random.pick(RandomDefinitions.windows).name
         try harness.load(harness.shard.missing(for: key))

@@ -49,8 +49,6 @@ struct Twin {
     }
 
     let settings: ShardSettings
-    /// Whether times decide among equal scores, from a leaderboard's next submission on.
-    var goesByTime = true
     var leaderboards: [LeaderboardKey: Leaderboard] = [:]
     var answers: [String: Answer] = [:]
     /// By upload and block of 64 lines, which expire together.
@@ -111,16 +109,7 @@ struct Twin {
 
     mutating func remove(_ user: [UInt8], from key: LeaderboardKey) -> Refusal? {
         guard var leaderboard = leaderboards[key] else { return .unknownLeaderboard }
-        if goesByTime { return withdraw(user, &leaderboard, key) }
-        var wasThere = leaderboard.allTime.rows.removeValue(forKey: user) != nil
-        for index in leaderboard.seasons.indices where !leaderboard.seasons[index].isClosed {
-            if leaderboard.seasons[index].board.rows.removeValue(forKey: user) != nil { wasThere = true }
-        }
-        guard wasThere else { return .unknownUser }
-        // Sealed seasons keep showing the member, so its attributes stay, too.
-        if !leaderboard.seasons.contains(where: \.isClosed) { leaderboard.forget(user) }
-        leaderboards[key] = leaderboard
-        return nil
+        return withdraw(user, &leaderboard, key)
     }
 
     /// Removes a member from every ranking.
@@ -257,7 +246,7 @@ struct Twin {
     private mutating func enter(
         _ entrant: Entrant, _ submitted: [Column.Value], _ at: Timestamp, _ key: LeaderboardKey, at time: Timestamp
     ) throws(Refusal) -> SubmissionOutcome {
-        if goesByTime, !leaderboards[key]!.isByTime { orderByTime(&leaderboards[key]!) }
+        if !leaderboards[key]!.isByTime { orderByTime(&leaderboards[key]!) }
         var leaderboard = leaderboards[key]!
         let definition = leaderboard.definition
         var places: [Int] = []

@@ -23,19 +23,12 @@ final class ShardHarness {
     private var outcomes: [SubmissionOutcome] = []
     var page = Page()
     private(set) var generation: UInt64 = 0
-    /// Whether the shard may write operations that version 1 can't read.
-    var mayUseNewOperations: Bool { didSet { shard.mayUseNewOperations = mayUseNewOperations } }
 
-    init(
-        settings: ShardSettings = ShardSettings(), at now: Timestamp, asVersion1: Bool = false,
-        id: ShardID = ShardHarness.id
-    ) {
+    init(settings: ShardSettings = ShardSettings(), at now: Timestamp, id: ShardID = ShardHarness.id) {
         self.id = id
         self.settings = settings
         self.now = now
-        mayUseNewOperations = !asVersion1
         shard = Shard(id: id, settings: settings, limits: Self.limits)
-        shard.mayUseNewOperations = mayUseNewOperations
     }
 
     // MARK: Commands
@@ -91,6 +84,19 @@ final class ShardHarness {
     }
 
     // MARK: Replay
+
+    /// Continues a `RecordedLog` at the time of its last record.
+    convenience init(replaying name: String) throws {
+        self.init(at: Examples.start)
+        for payload in try RecordedLog(name).payloads { try replay(payload) }
+        now = shard.time
+    }
+
+    /// Applies a record that another owner has written.
+    func replay(_ payload: [UInt8]) throws {
+        try Self.apply(payload, to: shard, from: store)
+        payloads.append(payload)
+    }
 
     /// A new shard that has applied every record.
     func replayed(_ payloads: [[UInt8]]? = nil) throws -> Shard {
@@ -170,7 +176,6 @@ final class ShardHarness {
     func restart() throws {
         commit()
         shard = generation == 0 ? try replayed() : try recovered(from: generation)
-        shard.mayUseNewOperations = mayUseNewOperations
         // Removes what an unfinished checkpoint has left, like a node.
         let first = try store.manifest(generation)?.nextSerial ?? 0
         for piece in store.pieces where piece.serial >= first { store.remove(piece) }

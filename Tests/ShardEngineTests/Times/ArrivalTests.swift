@@ -76,18 +76,9 @@ struct ArrivalTests {
 
     @Test("The next score sorts an old leaderboard by time, in every open board")
     func oldLeaderboard() throws {
-        let daily = WindowDefinition(name: "daily", schedule: .every(.daily))
-        let harness = ShardHarness(at: Examples.start, asVersion1: true)
-        _ = harness.create(
-            Examples.key,
-            LeaderboardDefinition(columns: [Examples.column()], windows: [daily], dimensions: ["country"]))
-        for minute in [5, 50, 20, 35] {
-            try harness.enter(
-                "m\(minute)", 100, attributes: [("country", "NO")], at: harness.now.advanced(by: .seconds(-60 * minute))
-            )
-        }
+        // Equal scores, from as many minutes ago as the names say.
+        let harness = try ShardHarness(replaying: "ties-by-arrival")
         #expect(try harness.top() == ["1 m5", "2 m50", "3 m20", "4 m35"])
-        harness.mayUseNewOperations = true
         try harness.enter("m1", 100)
         let expected = ["1 m50", "2 m35", "3 m20", "4 m5", "5 m1"]
         #expect(try harness.top() == expected)

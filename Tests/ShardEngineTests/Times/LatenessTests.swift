@@ -12,10 +12,9 @@ struct LatenessTests {
         return batch
     }
 
-    @Test("They are marked only when all nodes can read that, and both forms replay", arguments: [false, true])
-    func forms(areNodesNew: Bool) throws {
+    @Test("They are marked except in older logs")
+    func forms() throws {
         let harness = ShardHarness(at: Timestamp(rfc3339: "2026-11-02T12:00:00Z")!)
-        harness.shard.areNodesCurrent = areNodesNew
         let column = Column(name: "points", type: .integer, order: .descending, operator: .best)
         let window = WindowDefinition(name: "weekly", schedule: .every(.weekly))
         _ = harness.create(
@@ -28,12 +27,19 @@ struct LatenessTests {
         try harness.closeDueSeasons()
         harness.commit()
         #expect(try harness.replayed().stateHash() == harness.stateHash())
+        #expect(try backfills(in: harness.payloads) == ["2020-W18": true])
+        #expect(
+            try backfills(in: RecordedLog("unmarked-backfills").payloads) == ["2019-W18": false, "2020-W18": false])
+    }
+
+    /// For each closed season, whether it was a backfill.
+    private func backfills(in payloads: [[UInt8]]) throws -> [String: Bool] {
         var (places, boards) = (RecordPlaces(), FeedBoards())
         var closed: [String: Bool] = [:]
-        for case .seasonClosed(let end) in try places.events(of: harness.payloads, &boards).map(\.content) {
+        for case .seasonClosed(let end) in try places.events(of: payloads, &boards).map(\.content) {
             closed[end.season] = end.isBackfill
         }
-        #expect(closed == (areNodesNew ? ["2020-W18": true] : ["2019-W18": false, "2020-W18": false]))
+        return closed
     }
 
     @Test("A batch's trailer is part of its texts for older nodes, and texts can't forge one")

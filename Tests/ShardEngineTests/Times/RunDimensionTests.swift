@@ -223,14 +223,4 @@ struct RunDimensionTests {
         harness.checkpoint()
         #expect(try harness.stateHash(of: harness.recovered(from: harness.generation)) == harness.stateHash())
     }
-
-    @Test("Such a leaderboard can only be created when all nodes support it")
-    func upgrade() {
-        let harness = ShardHarness(at: Examples.start, asVersion1: true)
-        guard case .invalidDefinition(let problems)? = harness.create(Examples.key, Self.definition).refusal else {
-            Issue.record("it was made")
-            return
-        }
-        #expect(problems.map(\.code) == ["upgrade"])
-    }
 }

@@ -74,10 +74,10 @@ struct WithdrawalTests {
     @Test("Removing a player works if they played only in seasons long ago")
     func longGone() throws {
         let harness = try harness()
-        harness.mayUseNewOperations = false
-        #expect(harness.removeEntry(of: "m4") == nil)
+        // Operation 6 on leaderboard 1, as 0.1.0 logged a removal. It leaves sealed seasons alone.
+        let header = try #require(harness.payloads.last).prefix(9)
+        try harness.replay(Array(header) + [6, 1, 2] + Array("m4".utf8))
         #expect(try harness.top(yesterday).count == 20)
-        harness.mayUseNewOperations = true
         #expect(harness.removeEntry(of: "m4") == nil)
         try check(harness, isWithout: "m4")
     }

@@ -152,13 +152,6 @@ struct ValueTests {
         #expect(counts[0] > 1 && counts[1] == 1)
     }
 
-    @Test("Values and long members wait until older nodes are gone")
-    func olderNodes() {
-        let shard = ShardHarness(at: Examples.start, asVersion1: true).shard
-        #expect(throws: Refusal.objection(.olderNodes)) { try shard.requireRoom(forValue: Examples.key, growingBy: 1) }
-        #expect([0, 1, 255, 256].map(shard.admits(memberOf:)) == [false, true, true, false])
-    }
-
     @Test("Members of any length are there again after a checkpoint")
     func longMembers() throws {
         let harness = ShardHarness(at: Examples.start)

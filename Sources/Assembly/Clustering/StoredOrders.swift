@@ -61,21 +61,14 @@ package final class StoredOrders: ClusterOrders, Service {
     package func completeMove(of shard: ShardID) { state.withLock { _ = $0.completedMoves.insert(shard) } }
 
     package func refresh() async {
-        let isReachable: Bool
         do throws(ControlError) {
             try await reports.write(at: AccessClock.system.now())
             try await putPinsInForce()
             try await read()
-            isReachable = true
+            state.withLock { $0.isReachable = true }
         } catch {
             logger.debug("the orders of operators can't be read, and will be read later: \(error)")
-            isReachable = false
-        }
-        let wasReachable = state.withLock { state in
-            defer { state.isReachable = isReachable }
-            return state.isReachable
-        }
-        if wasReachable, !isReachable {
+            guard state.withLock({ exchange(&$0.isReachable, with: false) }) else { return }
             logger.warning("the control database can't be reached: the last orders of operators hold")
         }
     }

@@ -70,8 +70,5 @@ extension DataDirectory {
 
     package static func hasPepper(at path: String) -> Bool { FileManager.default.fileExists(atPath: path + "/pepper") }
 
-    package static func randomBytes(_ count: Int) -> [UInt8] {
-        var generator = SystemRandomNumberGenerator()
-        return (0..<count).map { _ in UInt8.random(in: 0...255, using: &generator) }
-    }
+    package static func randomBytes(_ count: Int) -> [UInt8] { (0..<count).map { _ in UInt8.random(in: 0...255) } }
 }

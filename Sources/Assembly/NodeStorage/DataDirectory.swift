@@ -1,3 +1,4 @@
+import ShardEngine
 import ControlPlane
 import Foundation
 package import Leaderboards
@@ -25,13 +26,9 @@ package struct DataDirectory {
     static let format = 1
 
     package let path: String
-    private let identity: Identity
+    package let shardCount: Int
+    package let nodeNumber: UInt64
     let keysSeed: KeyPepper?
-
-    struct Identity {
-        var shardCount: Int
-        var node: UInt64
-    }
 
     package var keyPath: String { path + "/admin.key" }
     package var operatorTokenPath: String { path + "/operator.key" }
@@ -55,7 +52,7 @@ package struct DataDirectory {
         try Self.create(path)
         let file = path + "/node.yaml"
         let stored = try Self.read(file).map { try Self.parse($0, file) }
-        identity = Identity(shardCount: settings.shardCount, node: stored?.node ?? UInt64.random(in: 1...UInt64.max))
+        (shardCount, nodeNumber) = (settings.shardCount, stored?.node ?? UInt64.random(in: 1...UInt64.max))
         if let stored {
             if stored.shardCount == settings.shardCount { return }
             // A node that a cluster has refused for its shard count has stored nothing, and may try another.
@@ -65,7 +62,7 @@ package struct DataDirectory {
                 )
             }
         }
-        let text = "format: \(Self.format)\nshards: \(identity.shardCount)\nnode: \(identity.node)\n"
+        let text = "format: \(Self.format)\nshards: \(shardCount)\nnode: \(nodeNumber)\n"
         try Self.write(text, to: file, mode: 0o644)
     }
 
@@ -81,7 +78,7 @@ package struct DataDirectory {
         }
     }
 
-    private static func parse(_ text: String, _ file: String) throws -> Identity {
+    private static func parse(_ text: String, _ file: String) throws -> (shardCount: Int, node: UInt64) {
         var values: [String: UInt64] = [:]
         for line in text.split(separator: "\n") {
             let parts = line.split(separator: ":", maxSplits: 1)
@@ -94,7 +91,7 @@ package struct DataDirectory {
         guard format == Self.format else {
             throw StartError("\(file): format \(format) is from a newer version of Laurel")
         }
-        return Identity(shardCount: shards, node: node)
+        return (shards, node)
     }
 
     /// - Parameter foundations: the points that the first records of a new log continue from, by shard
@@ -124,11 +121,7 @@ package struct DataDirectory {
     /// The checkpoints of a mirrored region.
     package func openStore(ofRegion region: String) throws -> RocksDBCheckpointStore {
         let directory = path + "/mirrors/" + region
-        do {
-            try Self.make(directory)
-        } catch {
-            throw StartError("\(directory) can't be created: \(error.localizedDescription)")
-        }
+        try Self.create(directory)
         return try RocksDBCheckpointStore(.init(directory: directory + "/checkpoints"))
     }
 
@@ -160,30 +153,26 @@ package struct DataDirectory {
                 + "Start with an empty directory, or bring the data along with laurel migrate")
     }
 
-    package var shardCount: Int { identity.shardCount }
-
     package func nodeConfiguration(_ settings: Settings, incarnation: UInt64) -> NodeConfiguration {
         var configuration = NodeConfiguration()
-        configuration.shardCount = identity.shardCount
+        configuration.shardCount = shardCount
         configuration.durability = settings.durability == .relaxed ? .relaxed : .durable
         configuration.memoryBytesMax = settings.memoryBytesMax
         configuration.checkpointBytes = settings.checkpointBytes
-        configuration.idempotencyBytes = settings.idempotencyBytes
-        configuration.attachmentBytes = settings.attachmentBytes
-        configuration.trashRetention = .seconds(settings.purgeAfterSeconds)
+        configuration.shard.requestByteCountMax = settings.idempotencyBytes
+        configuration.shard.attachmentByteCountMax = settings.attachmentBytes
+        configuration.shard.trashRetention = .seconds(settings.purgeAfterSeconds)
         configuration.checkpointAge = .seconds(settings.checkpointSeconds)
         configuration.scrubInterval = configuration.checkpointAge
         configuration.hotReads = settings.cluster.hotReads
-        configuration.node = identity.node
+        configuration.node = nodeNumber
         configuration.incarnation = incarnation
         if settings.limits == .small { configuration.shrinkLimits() }
         return configuration
     }
 
-    package var nodeNumber: UInt64 { identity.node }
-
     /// The same for all starts of a node.
-    package var nodeName: String { "\(identity.node)" }
+    package var nodeName: String { "\(nodeNumber)" }
 
     /// Nil if there is no such file. An unreadable file is an error, or it would be overwritten with a new one.
     static func read(_ path: String) throws -> String? {

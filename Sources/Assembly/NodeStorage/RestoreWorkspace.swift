@@ -32,9 +32,7 @@ package final class RestoreWorkspace: Sendable {
                 throw StartError("\(target) is not empty: it has '\(other)', and a restore overwrites nothing")
             }
         }
-        do { try DataDirectory.make(path) } catch {
-            throw StartError("\(path) can't be created: \(error.localizedDescription)")
-        }
+        try DataDirectory.create(path)
         self.target = target
         self.path = path
         self.isInside = isInside

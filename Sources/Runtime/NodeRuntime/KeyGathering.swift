@@ -76,16 +76,23 @@ extension Node {
     package func keys(
         of project: String, from place: KeyPlace, countMax: Int
     ) async throws(ServiceError) -> [LeaderboardKey] {
-        var gathering = KeyGathering(from: place, countMax: countMax, shards: places.all(of: project).map(\.number))
-        while true {
-            let questions = gathering.nextQuestions()
-            if questions.isEmpty { return gathering.keys }
-            var answers: [(question: KeyGathering.Question, keys: [LeaderboardKey])] = []
-            for (question, answer) in zip(questions, await keys(KeysQuestion(project: project, questions))) {
-                answers.append((question, try answer.get().elements))
+        try await gatherKeys(of: project, from: place, countMax: countMax) { questions async throws(ServiceError) in
+            try await keys(KeysQuestion(project: project, questions)).map { answer throws(ServiceError) in
+                try answer.get()
             }
-            gathering.add(answers)
         }
+    }
+
+    package func gatherKeys(
+        of project: String, from place: KeyPlace, countMax: Int,
+        asking ask: ([KeyGathering.Question]) async throws(ServiceError) -> [PeerList<LeaderboardKey>]
+    ) async throws(ServiceError) -> [LeaderboardKey] {
+        var gathering = KeyGathering(from: place, countMax: countMax, shards: places.all(of: project).map(\.number))
+        while case let questions = gathering.nextQuestions(), !questions.isEmpty {
+            let answers = try await ask(questions)
+            gathering.add(zip(questions, answers).map { ($0, $1.elements) })
+        }
+        return gathering.keys
     }
 
     package func keyCounts(of project: String) async throws(ServiceError) -> KeyCounts {
@@ -96,18 +103,7 @@ extension Node {
     func askShards<Answer: Sendable>(
         _ body: @escaping @Sendable (ShardActor) async throws(ServiceError) -> Answer
     ) async throws(ServiceError) -> [Answer] {
-        var answers: [Answer] = []
-        for answer in await askEach(try shards(), { _, shard throws(ServiceError) in try await body(shard) }) {
-            answers.append(try answer.get())
-        }
-        return answers
-    }
-
-    /// Asks several questions at the same time. Returns the answers in order.
-    package func askEach<Question: Sendable, Answer: Sendable>(
-        _ questions: [Question], _ body: @escaping @Sendable (Node, Question) async throws(ServiceError) -> Answer
-    ) async -> [Result<Answer, ServiceError>] {
-        await questions.concurrentResults { question throws(ServiceError) in try await body(self, question) }
+        try await shards().concurrentResults(body).map { answer throws(ServiceError) in try answer.get() }
     }
 }
 

@@ -1,3 +1,4 @@
+import AsyncIO
 internal import Leaderboards
 import ShardEngine
 package import NodeCalls
@@ -23,13 +24,24 @@ extension Node: UsageService {
     }
 
     package func report(usage: [ReportedUsage]) async -> [ReportedUsage] {
-        guard let shards = try? shards() else { return usage }
-        let parts = Dictionary(grouping: usage) { $0.place(among: shardCount) }
+        await report(usage) { part, shard throws(ServiceError) in try await self.report(part, in: shard) }
+    }
+
+    /// Passes each shard its reports in parts. Returns those that certainly weren't counted.
+    package func report(
+        _ usage: [ReportedUsage],
+        to count: @escaping @Sendable ([ReportedUsage], _ shard: Int) async throws(ServiceError) -> Void
+    ) async -> [ReportedUsage] {
         // All at the same time, so that one sync serves them.
-        return await withTaskGroup(of: [ReportedUsage].self) { group in
-            for (place, reports) in parts { group.addTask { await shards[place].report(reports) } }
-            return await group.reduce(into: []) { $0 += $1 }
-        }
+        await Dictionary(grouping: usage) { $0.place(among: shardCount) }.concurrentMap { group -> [ReportedUsage] in
+            for start in stride(from: 0, to: group.value.count, by: ReportedUsage.countAtOnce) {
+                let part = Array(group.value[start...].prefix(ReportedUsage.countAtOnce))
+                do throws(ServiceError) { try await count(part, group.key) } catch {
+                    return Array(group.value.dropFirst(error.mayHaveHappened ? start + part.count : start))
+                }
+            }
+            return []
+        }.flatMap { $0 }
     }
 }
 
@@ -42,21 +54,6 @@ extension ShardActor {
         [(project: String, usage: ProjectUsage)]
     > {
         try await show(at: place) { shard in shard.usageOfAll }
-    }
-
-    /// Returns the reports that certainly weren't counted.
-    fileprivate func report(_ reports: [ReportedUsage]) async -> [ReportedUsage] {
-        var rest = reports[...]
-        while !rest.isEmpty {
-            let part = rest.prefix(ReportedUsage.countAtOnce)
-            do throws(ServiceError) {
-                try await count(part)
-                rest = rest.dropFirst(part.count)
-            } catch {
-                return Array(error.mayHaveHappened ? rest.dropFirst(part.count) : rest)
-            }
-        }
-        return []
     }
 
     /// Precondition: at most `countAtOnce` reports.

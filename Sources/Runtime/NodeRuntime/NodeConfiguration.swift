@@ -43,24 +43,6 @@ package struct NodeConfiguration: Sendable {
     /// A random number for each start of the process.
     package var incarnation: UInt64 = 1
 
-    /// The limit for one leaderboard's attachments.
-    package var attachmentBytes: Int {
-        get { shard.attachmentByteCountMax }
-        set { shard.attachmentByteCountMax = newValue }
-    }
-
-    /// The limit for one project's request keys in a shard.
-    package var idempotencyBytes: Int {
-        get { shard.requestByteCountMax }
-        set { shard.requestByteCountMax = newValue }
-    }
-
-    /// How long a deleted leaderboard can be brought back.
-    package var trashRetention: Duration {
-        get { shard.trashRetention }
-        set { shard.trashRetention = newValue }
-    }
-
     package init() {}
 
     /// Shrinks the limits, so that tests reach them with a few small requests.

@@ -1,3 +1,4 @@
+import AsyncIO
 package import Leaderboards
 package import NIOCore
 internal import NIOPosix
@@ -104,7 +105,7 @@ package struct PeerService: PeerHandler {
     ) async -> [UInt8] {
         await carryOut(request) { (question: ShardQuestion) async throws(ServiceError) in
             // Together, because each idle shard first renews its lease.
-            let answers = await node.askEach(question.shards) { _, shard throws(ServiceError) in
+            let answers = await question.shards.concurrentResults { shard throws(ServiceError) in
                 try await body(shard, question)
             }
             return PeerList(answers.map { PeerAnswer($0) })
@@ -121,8 +122,8 @@ extension Node {
     /// The keys of each shard in question.
     package func keys(_ question: KeysQuestion) async -> [Result<PeerList<LeaderboardKey>, ServiceError>] {
         let project = question.project
-        return await askEach(question.questions) { node, question throws(ServiceError) in
-            let shard = try node.shard(numbered: question.shard)
+        return await question.questions.concurrentResults { question throws(ServiceError) in
+            let shard = try self.shard(numbered: question.shard)
             return PeerList(
                 try await shard.keys(
                     of: project, from: question.place, countMax: question.countMax,

@@ -72,7 +72,7 @@ extension RoutedService: LeaderboardService {
         return try await route(isRepeatable: false, at: node.place(of: change.key)) { () async throws(ServiceError) in
             try await self.node.apply(change)
         } there: { (owner, time) async throws(ServiceError) in
-            try await self.ask(owner, change, within: time)
+            try await self.ask(owner, Change.operation, change, within: time)
         }
     }
 
@@ -88,22 +88,14 @@ extension RoutedService: LeaderboardService {
                 () async throws(ServiceError) in
                 try await self.node.answer(question)
             } there: { (owner, time) async throws(ServiceError) in
-                try await self.ask(owner, question, within: time)
+                try await self.ask(owner, Question.operation, question, within: time)
             }
         } catch {
             if case .refused = error { throw error }
             guard let bound = options.ageMaxOnError else { throw error }
-            var options = options
-            (options.ageMax, options.ageMaxOnError) = (bound, nil)
-            do throws(ServiceError) { return try await node.answer(question, options) } catch {}
+            if let old = try? await node.answer(question, within: bound) { return old }
             throw error
         }
-    }
-
-    private func ask<Call: LeaderboardCall>(
-        _ owner: UInt64, _ call: Call, within time: Duration
-    ) async throws(ServiceError) -> Positioned<Call.Answer> {
-        try await ask(owner, Call.operation, call, within: time)
     }
 
     /// Takes a step of a leaderboard that comes from another region.

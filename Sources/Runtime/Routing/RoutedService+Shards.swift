@@ -1,3 +1,4 @@
+import AsyncIO
 package import Leaderboards
 package import NodeCalls
 import NodeRuntime
@@ -36,31 +37,14 @@ extension RoutedService: UsageService {
     }
 
     package func report(usage: [ReportedUsage]) async -> [ReportedUsage] {
-        let parts = Dictionary(grouping: usage) { $0.place(among: shardCount) }
-        return await withTaskGroup(of: [ReportedUsage].self) { group in
-            for (shard, reports) in parts { group.addTask { await self.report(reports, in: shard) } }
-            return await group.reduce(into: []) { $0 += $1 }
-        }
-    }
-
-    /// Returns the reports that certainly weren't counted.
-    private func report(_ reports: [ReportedUsage], in shard: Int) async -> [ReportedUsage] {
-        var rest = reports[...]
-        while !rest.isEmpty {
-            let part = Array(rest.prefix(ReportedUsage.countAtOnce))
-            do throws(ServiceError) {
-                let _: PeerNothing = try await route(isRepeatable: false, at: nil) { () async throws(ServiceError) in
-                    try await self.node.report(part, in: shard)
-                    return PeerNothing()
-                } there: { (owner, time) async throws(ServiceError) in
-                    try await self.ask(owner, .reportUsage, UsageReport(shard: shard, reports: part), within: time)
-                }
-                rest = rest.dropFirst(part.count)
-            } catch {
-                return Array(error.mayHaveHappened ? rest.dropFirst(part.count) : rest)
+        await node.report(usage) { part, shard throws(ServiceError) in
+            let _: PeerNothing = try await self.route(isRepeatable: false, at: nil) { () async throws(ServiceError) in
+                try await self.node.report(part, in: shard)
+                return PeerNothing()
+            } there: { (owner, time) async throws(ServiceError) in
+                try await self.ask(owner, .reportUsage, UsageReport(shard: shard, reports: part), within: time)
             }
         }
-        return []
     }
 }
 
@@ -75,44 +59,18 @@ extension RoutedService {
         of project: String, from place: KeyPlace, countMax: Int
     ) async throws(ServiceError) -> [LeaderboardKey] {
         try await repeating(while: .divided) { () async throws(ServiceError) in
-            try await keys(
-                of: project,
-                KeyGathering(from: place, countMax: countMax, shards: node.places.all(of: project).map(\.number)))
-        }
-    }
-
-    private func keys(of project: String, _ gathering: KeyGathering) async throws(ServiceError) -> [LeaderboardKey] {
-        var gathering = gathering
-        while true {
-            let questions = gathering.nextQuestions()
-            if questions.isEmpty { return gathering.keys }
-            let byShard = Dictionary(uniqueKeysWithValues: questions.map { ($0.shard, $0) })
-            let answers = try await gather(questions.map(\.shard)) { (shards) async in
-                await self.node.keys(KeysQuestion(project: project, shards.map { byShard[$0]! }))
-            } there: { (owner, shards) async in
-                var answers: [Result<PeerList<LeaderboardKey>, ServiceError>] = []
-                for start in stride(from: 0, to: shards.count, by: Self.askedAtOnce) {
-                    let some = shards[start..<min(start + Self.askedAtOnce, shards.count)]
-                    answers += await self.ask(owner, KeysQuestion(project: project, some.map { byShard[$0]! }))
+            try await node.gatherKeys(of: project, from: place, countMax: countMax) {
+                questions async throws(ServiceError) in
+                let byShard = Dictionary(uniqueKeysWithValues: questions.map { ($0.shard, $0) })
+                func question(_ shards: [Int]) -> KeysQuestion {
+                    KeysQuestion(project: project, shards.map { byShard[$0]! })
                 }
-                return answers
+                return try await gather(questions.map(\.shard)) { (shards) async in
+                    await self.node.keys(question(shards))
+                } there: { (owner, shards) async in
+                    await self.ask(owner, .keysFrom, about: shards, question)
+                }
             }
-            gathering.add(zip(questions, answers).map { ($0, $1.elements) })
-        }
-    }
-
-    private func ask(
-        _ owner: UInt64, _ question: KeysQuestion
-    ) async -> [Result<PeerList<LeaderboardKey>, ServiceError>] {
-        do throws(ServiceError) {
-            let answers: PeerList<PeerAnswer<PeerList<LeaderboardKey>>> = try await ask(
-                owner, .keysFrom, question, within: askedWithin)
-            guard answers.elements.count == question.questions.count else {
-                throw .outcomeUnknown("another node sent an unexpected answer")
-            }
-            return answers.elements.map(\.result)
-        } catch {
-            return question.questions.map { _ in .failure(error) }
         }
     }
 
@@ -134,9 +92,9 @@ extension RoutedService {
         return try await repeating(while: .divided) { () async throws(ServiceError) in
             let places = isUsage ? node.places.all : node.places.all(of: project)
             return try await gather(places.map(\.number)) { (shards) async in
-                await node.askEach(shards) { _, shard throws(ServiceError) in try await here(shard) }
+                await shards.concurrentResults(here)
             } there: { (owner, shards) async in
-                await self.ask(owner, operation, shards, project)
+                await self.ask(owner, operation, about: shards) { ShardQuestion(shards: $0, project: project) }
             }
         }
     }
@@ -186,7 +144,7 @@ extension RoutedService {
                 }
                 failed = []
                 for (owner, shards) in nextThere.sorted(by: { $0.key < $1.key }) {
-                    try spend(routes[shards[0]]!)
+                    guard mayBeSent(routes[shards[0]]!) else { throw Route.tooMuch }
                     let begun = clock.uptime()
                     collect(await there(owner, shards), of: shards, at: owner, since: begun)
                 }
@@ -196,16 +154,15 @@ extension RoutedService {
         }
     }
 
-    private func ask<Share: PeerMessage>(
-        _ owner: UInt64, _ operation: PeerOperation, _ shards: [Int], _ project: String
+    private func ask<Question: PeerMessage, Share: PeerMessage>(
+        _ owner: UInt64, _ operation: PeerOperation, about shards: [Int], _ question: ([Int]) -> Question
     ) async -> [Result<Share, ServiceError>] {
         var results: [Result<Share, ServiceError>] = []
         for start in stride(from: 0, to: shards.count, by: Self.askedAtOnce) {
             let part = Array(shards[start..<min(start + Self.askedAtOnce, shards.count)])
             do throws(ServiceError) {
-                let question = ShardQuestion(shards: part, project: project)
                 let answers: PeerList<PeerAnswer<Share>> = try await ask(
-                    owner, operation, question, within: askedWithin)
+                    owner, operation, question(part), within: askedWithin)
                 guard answers.elements.count == part.count else {
                     throw .outcomeUnknown("another node sent an unexpected answer")
                 }

@@ -133,12 +133,8 @@ package final class RoutedService: Sendable {
     /// The number of no node.
     private static var nobody: UInt64 { .max }
 
-    /// Throws if the retry budget is empty.
-    func spend(_ route: Route) throws(ServiceError) {
-        guard mayBeSent(route) else { throw Route.tooMuch }
-    }
-
-    private func mayBeSent(_ route: Route) -> Bool {
+    /// False if the retry budget is empty.
+    func mayBeSent(_ route: Route) -> Bool {
         state.withLock { state in
             if route.isRetry { return state.budget.takeOne() }
             if route.sendCount == 1 { state.budget.noteFirst() }

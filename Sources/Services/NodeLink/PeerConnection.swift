@@ -105,7 +105,8 @@ final class PeerConnection: ChannelDuplexHandler, @unchecked Sendable {
             var writer = ReplyWriter()
             writer.arrayHeader(2)
             writer.integer(version)
-            writer.bulkInteger(shared.configuration.node)
+            // Node numbers have 64 bits and no sign.
+            writer.integer(Int64(bitPattern: shared.configuration.node))
             send(writer.buffer)
         }
     }
@@ -193,9 +194,4 @@ final class PeerConnection: ChannelDuplexHandler, @unchecked Sendable {
         shared.logger.warning("a connection of another node failed: \(error)")
         context.close(promise: nil)
     }
-}
-
-extension ReplyWriter {
-    /// Node numbers have 64 bits and no sign.
-    fileprivate mutating func bulkInteger(_ number: UInt64) { integer(Int64(bitPattern: number)) }
 }

@@ -34,7 +34,7 @@ struct CheckpointRelay {
 
     /// Asks again for each attempt: during a slow transfer the node may have replaced the checkpoint by a newer one.
     private func next(without failed: Set<CheckpointOffer>) async throws -> CheckpointOffer? {
-        guard let end = try await environment.log(for: id)?.tail(of: id) else { return nil }
+        guard let end = try await environment.ownership?.log(of: id).tail(of: id) else { return nil }
         let recovery = ShardRecovery(environment: environment)
         for offer in try await exchange.offers(of: id, reaching: 1) where !failed.contains(offer) {
             if try await recovery.fit(offer.checkpoint.record, of: id, before: end) == .fits { return offer }
@@ -55,8 +55,7 @@ struct CheckpointRelay {
                 guard manifest.map({ ShardPoint($0) }) == offer.checkpoint.record else {
                     throw CheckpointTransferError.damaged("it reflects another record")
                 }
-                try await body(
-                    CheckpointKey(kind: .shardManifest, shard: id, serial: offer.checkpoint.generation), bytes)
+                try await body(CheckpointKey(manifest: offer.checkpoint.generation, of: id), bytes)
             }
         }
     }

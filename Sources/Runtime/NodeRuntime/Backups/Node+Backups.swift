@@ -14,7 +14,7 @@ extension Node {
 
     /// Whether the log has everything behind a checkpoint, or its whole history.
     package func logContinues(_ shard: ShardID, behind manifest: ShardManifest?) async throws -> Bool {
-        guard let end = try await environment.log(for: shard)?.tail(of: shard) else { return manifest == nil }
+        guard let end = try await environment.ownership?.log(of: shard).tail(of: shard) else { return manifest == nil }
         let record = manifest.map { ShardPoint($0) }
         return try await ShardRecovery(environment: environment).fit(record, of: shard, before: end) == .fits
     }
@@ -27,9 +27,4 @@ extension Node {
         guard let exchange = environment.ownership?.exchange else { return false }
         return try await CheckpointRelay(environment: environment, exchange: exchange, id: shard).send(body)
     }
-}
-
-extension ShardEnvironment {
-    /// Nil for a standalone node.
-    func log(for shard: ShardID) -> (any SharedLog)? { ownership?.log(of: shard) }
 }

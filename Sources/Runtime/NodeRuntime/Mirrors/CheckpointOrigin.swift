@@ -23,21 +23,14 @@ package struct CheckpointOrigin: Sendable {
     /// Checkpoints of a shard that reflect record `number` or a later one, the best first.
     func offers(of id: ShardID, reaching number: UInt64) async throws(ServiceError) -> [CheckpointOffer] {
         let question = OriginQuestion(shard: Int(id.number), number: number)
-        let answer: PeerList<CheckpointOffer> = try await ask(.originCheckpoints, question, within: Self.askingTime)
-        return answer.elements
+        let bytes = try await links.call(.originCheckpoints, question.encoded, to: region, within: Self.askingTime)
+        return try (decodeAnswer(bytes) as PeerList<CheckpointOffer>).elements
     }
 
     func chunk(_ question: ChunkQuestion, of node: NodeID) async throws(ServiceError) -> [UInt8] {
         let question = OriginChunkQuestion(node: node.number, chunk: question)
-        let answer: ChunkBytes = try await ask(.originChunk, question, within: Self.chunkTime)
-        return answer.bytes
-    }
-
-    private func ask<Request: PeerMessage, Value: PeerMessage>(
-        _ operation: PeerOperation, _ request: Request, within time: Duration
-    ) async throws(ServiceError) -> Value {
-        let bytes = try await links.call(operation, request.encoded, to: region, within: time)
-        return try decodeAnswer(bytes)
+        let bytes = try await links.call(.originChunk, question.encoded, to: region, within: Self.chunkTime)
+        return try (decodeAnswer(bytes) as ChunkBytes).bytes
     }
 }
 

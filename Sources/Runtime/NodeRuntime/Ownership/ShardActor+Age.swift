@@ -39,8 +39,9 @@ extension ShardActor {
                 if let answer { return answer }
             }
         } catch {
+            if case .refused = error { throw error }
             // A node that isn't the owner says so first: the owner may have an answer.
-            guard let bound = options.ageMaxOnError, !error.isRouted, !error.isRefusal,
+            guard let bound = options.ageMaxOnError, !error.isRouted,
                 let old = try await old(key, board, within: bound, body)
             else { throw error }
             return old
@@ -150,11 +151,5 @@ extension ShardActor {
             return work.finish(.failure(error))
         }
         attempt(work, at: place)
-    }
-}
-
-extension ServiceError {
-    fileprivate var isRefusal: Bool {
-        if case .refused = self { true } else { false }
     }
 }

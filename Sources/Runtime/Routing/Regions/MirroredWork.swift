@@ -45,7 +45,7 @@ extension RegionalService {
 }
 
 extension Node {
-    /// Answers from a mirror, if that isn't older.
+    /// Answers from memory, if that isn't older.
     func answer<Question: LeaderboardQuestion>(_ question: Question, within age: Duration) async throws(ServiceError)
         -> Positioned<Question.Answer>
     {

@@ -4,20 +4,16 @@ import Synchronization
 /// Runs an asynchronous body while the main thread waits, and returns its result.
 func runBlocking<Value: Sendable>(_ body: @escaping @Sendable () async throws -> Value) throws -> Value {
     let done = DispatchSemaphore(value: 0)
-    let outcome = Outcome<Value>()
+    let outcome = Mutex<Result<Value, any Error>?>(nil)
     Task {
         do {
             let value = try await body()
-            outcome.result.withLock { $0 = .success(value) }
+            outcome.withLock { $0 = .success(value) }
         } catch {
-            outcome.result.withLock { $0 = .failure(error) }
+            outcome.withLock { $0 = .failure(error) }
         }
         done.signal()
     }
     done.wait()
-    return try outcome.result.withLock { $0 }!.get()
-}
-
-private final class Outcome<Value: Sendable>: Sendable {
-    let result = Mutex<Result<Value, any Error>?>(nil)
+    return try outcome.withLock { $0 }!.get()
 }

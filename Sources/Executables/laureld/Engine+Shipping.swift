@@ -30,7 +30,7 @@ extension Engine {
             name: BackupManifest.Source(cluster: settings.cluster.name, node: context.directory.nodeNumber), node: node,
             logs: shippedLogs, origin: origin(context, checkpoints, control, node), control: control, scratch: scratch)
         if let history {
-            let snapshots = historyOrigin(history, node)
+            let snapshots = HistoryOrigin(history, logs: logs, node: node)
             source.history = history
             source.baseOptions.history = { try await snapshots.send($0) }
         }

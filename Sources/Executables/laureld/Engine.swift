@@ -1,3 +1,4 @@
+import NATS
 import ArgumentParser
 import BackupStorage
 import BackupTools
@@ -35,7 +36,7 @@ enum Engine {
         _ = try RegionsFile.region(of: context.settings.cluster)
         try context.directory.requireNoStandaloneData()
         let incarnation = UInt64.random(in: 1 ... .max)
-        let node = context.directory.nodeConfiguration(context.settings, incarnation: incarnation).node
+        let node = context.directory.nodeNumber
         let cluster = try await OpenCluster(context, node: node, incarnation: incarnation, closing: &closer)
         self = .shared(cluster, try await OpenMirrors(context, closing: &closer), incarnation: incarnation)
     }
@@ -48,66 +49,50 @@ enum Engine {
         }
     }
 
+    var logs: [any CommitLog] {
+        switch self {
+        case .alone(let log): [log]
+        case .shared(let cluster, _, _): cluster.logs
+        }
+    }
+
+    /// Nil on a standalone node.
+    private var cluster: OpenCluster? { if case .shared(let cluster, _, _) = self { cluster } else { nil } }
+
     func node(
         _ configuration: NodeConfiguration, _ context: StartContext, _ checkpoints: any CheckpointStore,
         limits: any ProjectLimits, orders: StoredOrders?, feed: NodeFeed?
     ) -> Node {
-        switch self {
-        case .alone(let log):
-            Node(
-                configuration: configuration, log: log, store: checkpoints, clock: SystemClock(),
-                eventLoops: MultiThreadedEventLoopGroup.singleton, limits: limits, feed: feed,
-                logger: context.logger,
-                progress: { context.console.show($0) })
-        case .shared(let cluster, _, _):
-            Node(
-                configuration: sharing(configuration, context.settings), cluster: cluster.nodeCluster(orders),
-                store: checkpoints,
-                clock: SystemClock(),
-                eventLoops: MultiThreadedEventLoopGroup.singleton, limits: limits, feed: feed, logger: context.logger)
-        }
-    }
-
-    private func sharing(_ configuration: NodeConfiguration, _ settings: Settings) -> NodeConfiguration {
-        let records = records(settings)
         var configuration = configuration
-        configuration.shard.records = records
-        configuration.pendingBytesMax = records.pendingByteCountMax
-        return configuration
+        if cluster != nil {
+            configuration.shard.records = records(context.settings)
+            configuration.pendingBytesMax = configuration.shard.records.pendingByteCountMax
+        }
+        return Node(
+            configuration: configuration, log: logs[0], store: checkpoints, clock: SystemClock(),
+            eventLoops: MultiThreadedEventLoopGroup.singleton, limits: limits, cluster: cluster?.nodeCluster(orders),
+            feed: feed, logger: context.logger, progress: { context.console.show($0) })
     }
 
     /// How the space of a record is divided. Records of a shared log are shorter.
     func records(_ settings: Settings) -> RecordRoom {
-        switch self {
-        case .alone(let log): settings.limits == .small ? .small : RecordRoom(recordsOf: log)
-        case .shared(let cluster, _, _):
-            cluster.logs.map { RecordRoom(recordsOf: $0) }.min { $0.byteCountMax < $1.byteCountMax }!
-        }
+        if settings.limits == .small { return .small }
+        return RecordRoom(byteCountMax: logs.map(\.recordByteCountMax).min()! - LogRecord.headerByteCount - 8)
     }
 
     /// Services that start before the node and stop after it.
-    var services: [any Service] {
-        switch self {
-        case .alone: []
-        case .shared(let cluster, _, _): [cluster.gossip, cluster.names, cluster.membership]
-        }
-    }
+    var services: [any Service] { cluster.map { [$0.gossip, $0.names, $0.membership] } ?? [] }
 
     /// The source of backups of this node while it serves.
     func origin(
         _ context: StartContext, _ checkpoints: any CheckpointStore, _ control: SQLControlStore, _ node: Node
     ) -> StoredOrigin {
-        let (logs, aid): ([any CommitLog], SharedLogAid?) =
-            switch self {
-            case .alone(let log): ([log], nil)
-            case .shared(let cluster, _, _): (cluster.logs, SharedLogAid(node))
-            }
         let source = BackupManifest.Source(
             cluster: context.settings.cluster.name, node: context.directory.nodeNumber)
         return StoredOrigin(
             store: checkpoints, logs: logs, shardCount: context.directory.shardCount,
             laurel: Release.version, source: source, dump: control.dumper,
-            aid: aid)
+            aid: cluster.map { _ in SharedLogAid(node) })
     }
 
     /// Mirrors of other regions. Nil on a standalone node.
@@ -121,11 +106,5 @@ enum Engine {
     {
         guard case .shared(let cluster, let mirrors, _) = self else { return nil }
         return try PeerTransport(context, node, cluster.membership, mirrors, redis: redis, gatekeeper: gatekeeper)
-    }
-}
-
-extension RecordRoom {
-    fileprivate init(recordsOf log: any CommitLog) {
-        self.init(byteCountMax: log.recordByteCountMax - LogRecord.headerByteCount - 8)
     }
 }

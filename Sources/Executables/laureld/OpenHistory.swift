@@ -14,7 +14,7 @@ import Tenancy
 struct OpenHistory {
     let store: SQLHistory
     /// For other programs. Nil if they get no events.
-    let stream: EventStream?
+    private(set) var stream: EventStream?
     let feed: NodeFeed
 
     /// Nil if no events are kept.
@@ -42,8 +42,6 @@ struct OpenHistory {
                 try LogAccess(settings.cluster).client, logger: context.logger)
             closer.add { await stream.close() }
             self.stream = stream
-        } else {
-            stream = nil
         }
         let directory = control.directory
         var feed = NodeFeed(reader: store) { ProjectID($0).map(directory.historyChoice) ?? .changes }

@@ -137,7 +137,7 @@ extension OpenNode {
             mailer: mailer)
         hooks.payments = paymentHooks
         hooks.backup = BackupHooks(engine.origin(context, checkpoints, control.store, node))
-        if let origin = history.map({ engine.historyOrigin($0.store, node) }) {
+        if let origin = history.map({ HistoryOrigin($0.store, logs: engine.logs, node: node) }) {
             hooks.backup?.history = { try await origin.send($0) }
         }
         hooks.cluster = ClusterInspector(node, routed: peers?.service, clusterName: context.settings.cluster.name)

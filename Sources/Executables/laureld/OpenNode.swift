@@ -112,6 +112,9 @@ struct OpenNode {
             of: service, named: peers == nil ? context.directory.nodeName : "cluster", context.logger,
             isDue: isResponsible)
         let anomalies = control.anomalyWatch(of: service, named: context.directory.nodeName, context.logger)
+        let lookups = NamedService(description: "name lookups") { [names] in
+            await cancelWhenGracefulShutdown { await names.runLookups() }
+        }
         var services =
             (telemetry.services(probing: probes, watchdog, context, deadline) + transport.services + engine.services)
             .map(Self.configuration)
@@ -132,7 +135,7 @@ struct OpenNode {
             .init(usage), .init(bookkeeper),
             // Stops before them, when the servers have ended and nothing more can be counted.
             .init(control.usageReporter(to: service, context.logger)),
-            .init(anomalies), .init(NameLookups(directory: names)),
+            .init(anomalies), .init(lookups),
         ]
         services += (historyJobs + retentionJobs + [settler, crossingFinisher]).map(Self.configuration)
         if history != nil { services.append(.init(backpressure)) }
@@ -142,7 +145,6 @@ struct OpenNode {
         if let demonstration = try await demonstrationService(isResponsible: isResponsible) {
             services.append(.init(demonstration))
         }
-        let addresses = context.settings.listeningAddresses
         let (http, redis) = (httpServer(), redisServer())
         let (admin, dashboard) = try adminServers(anomalies)
         let servers = [
@@ -153,10 +155,8 @@ struct OpenNode {
             service: service, listeners: listeners, serverCount: servers.count { $0.1 != nil }, console: context.console
         ) { [watchdog, node, context] in watchdog.watch(node, logger: context.logger) }
         services.append(.init(announcement))
-        for (key, server) in servers {
-            guard let server else { continue }
-            let address = addresses.first { $0.setting == key }
-            services.append(.init(deadline.cutting(Listening(server: server, address: address))))
+        for case (let key, let server?) in servers {
+            services.append(.init(deadline.listener(server, for: key, context.settings)))
         }
         services.append(.init(deadline))
         return services

@@ -1,3 +1,5 @@
+import NodeSettings
+import NIOCore
 import Foundation
 import HostProcess
 import ServiceLifecycle
@@ -50,56 +52,41 @@ final class StopDeadline: Service {
         _exit(failure == nil ? 0 : 1)
     }
 
-    /// A service that is cancelled when the time for its requests is over.
-    func cutting(_ service: any Service) -> any Service { BoundedServer(server: service, deadline: self) }
+    /// A server that is cancelled when the time for its requests is over, and says in one sentence why it can't listen.
+    ///
+    /// Addresses are checked before anything is opened, but another program may take one in the meantime.
+    func listener(_ server: any Service, for setting: String, _ settings: Settings) -> any Service {
+        let address = settings.listeningAddresses.first { $0.setting == setting }
+        return NamedService(description: "the listener \(setting)") {
+            do { try await self.runUntilCut(server) } catch let error as IOError {
+                guard let address else { throw error }
+                throw StartError(address.meaning(of: error.errnoCode))
+            }
+        }
+    }
+
+    private func runUntilCut(_ server: any Service) async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await server.run() }
+            group.addTask {
+                try await gracefulShutdown()
+                // It was set before this service was stopped.
+                if let cut = self.state.withLock({ $0.cut }) { try await Task.sleep(until: cut) }
+            }
+            try await group.next()
+            // A cancelled server may throw. The group waits for it, and drops that error.
+            group.cancelAll()
+        }
+    }
 
     /// A service whose failure stops all others, and is reported as the reason.
-    func noting(_ service: any Service) -> any Service { NotedService(service: service, deadline: self) }
-
-    fileprivate func note(_ error: any Error) { state.withLock { $0.failure = "\(error)" } }
-
-    fileprivate func untilCut() async throws {
-        try await gracefulShutdown()
-        // It was set before this service was stopped.
-        if let cut = state.withLock({ $0.cut }) { try await Task.sleep(until: cut) }
-    }
-}
-
-private struct BoundedServer: Service, CustomStringConvertible {
-    let server: any Service
-    let deadline: StopDeadline
-
-    /// Appears in the log.
-    var description: String { "\(server)" }
-
-    func run() async throws {
-        try await withThrowingTaskGroup(of: Bool.self) { group in
-            group.addTask {
-                try await server.run()
-                return true
+    func noting(_ service: any Service) -> any Service {
+        NamedService(description: "\(service)") {
+            do { try await service.run() } catch {
+                self.state.withLock { $0.failure = "\(error)" }
+                throw error
             }
-            group.addTask {
-                try await deadline.untilCut()
-                return false
-            }
-            let hasEnded = try await group.next()
-            group.cancelAll()
-            // A cancelled server may throw, which is expected.
-            if hasEnded == false { _ = try? await group.next() }
         }
     }
-}
 
-private struct NotedService: Service, CustomStringConvertible {
-    let service: any Service
-    let deadline: StopDeadline
-
-    var description: String { "\(service)" }
-
-    func run() async throws {
-        do { try await service.run() } catch {
-            deadline.note(error)
-            throw error
-        }
-    }
 }

@@ -11,8 +11,8 @@ import UnixSignals
 
 /// What the listeners share: the certificate and the access log. SIGHUP reloads both.
 struct Transport {
-    let certificates: CertificateStore?
-    let accessLog: AccessLog?
+    private(set) var certificates: CertificateStore?
+    private(set) var accessLog: AccessLog?
     private let logger: Logger
 
     init(_ settings: Settings, _ logger: Logger) throws {
@@ -23,8 +23,6 @@ struct Transport {
             } catch {
                 throw StartError("TLS: \(error.description)")
             }
-        } else {
-            certificates = nil
         }
         if let path = settings.accessLog {
             do {
@@ -32,8 +30,6 @@ struct Transport {
             } catch {
                 throw StartError(error.description)
             }
-        } else {
-            accessLog = nil
         }
     }
 
@@ -61,28 +57,23 @@ struct Transport {
         if let accessLog { services.append(accessLog) }
         if let certificates { services.append(CertificateWatcher(certificates)) }
         // With nothing to reload, a closed terminal ends the process as usual. Without a terminal, SIGHUP must come from a service manager.
-        if !services.isEmpty || !StandardStreams.hasTerminal { services.append(Reloading(transport: self)) }
+        if !services.isEmpty || !StandardStreams.hasTerminal {
+            services.append(NamedService(description: "reloading") { await reloadOnSignals() })
+        }
         return services
     }
 
-    fileprivate func reload() async {
+    private func reloadOnSignals() async {
+        let signals = await UnixSignalsSequence(trapping: .sighup)
+        await cancelWhenGracefulShutdown { for await _ in signals { await reload() } }
+    }
+
+    private func reload() async {
         guard certificates != nil || accessLog != nil else {
             return logger.notice("SIGHUP: there is neither a certificate nor an access log to reload")
         }
         logger.notice("SIGHUP: reloading the certificate and reopening the access log")
         await certificates?.reload()
         accessLog?.reopen()
-    }
-}
-
-/// Reloads on SIGHUP.
-private struct Reloading: Service {
-    let transport: Transport
-
-    func run() async throws {
-        let signals = await UnixSignalsSequence(trapping: .sighup)
-        await cancelWhenGracefulShutdown {
-            for await _ in signals { await transport.reload() }
-        }
     }
 }

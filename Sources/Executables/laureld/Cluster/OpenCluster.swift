@@ -19,17 +19,14 @@ struct OpenCluster {
     let gossip: GossipService
     let membership: GossipMembership
     let names: any Service
-    let lease: LeaseTerms
-    let followers: Int
-    let logKeep: Duration
-    /// The part of the time for a stop that may be spent waiting for the log.
-    private let logPatience: Duration
+    private let lease: LeaseTerms
+    private let settings: Settings
 
     /// - Parameter incarnation: of this start
     init(
         _ context: StartContext, node: UInt64, incarnation: UInt64, closing closer: inout Closer
     ) async throws {
-        let settings = context.settings
+        settings = context.settings
         var cluster = settings.cluster
         if cluster.createsLogOnce, !context.directory.hasStore { cluster.createsLog = true }
         let keys = try GossipKeyRing.read(cluster.keyFile ?? "")
@@ -40,9 +37,6 @@ struct OpenCluster {
         logs = try await StreamLog.openGroups(
             cluster, name: cluster.name ?? "", originDomain: nil, shardCount: settings.shardCount, context.logger,
             closing: &closer)
-        followers = cluster.followers
-        logKeep = .seconds(cluster.logKeepSeconds)
-        logPatience = Duration.seconds(settings.shutdownSeconds) / 2
         gossip = GossipService(
             gossipConfiguration, on: MultiThreadedEventLoopGroup.singleton.next(), logger: context.logger
         ) { address in
@@ -55,9 +49,11 @@ struct OpenCluster {
 
     func nodeCluster(_ orders: StoredOrders?) -> NodeCluster {
         var nodeCluster = NodeCluster(
-            logs: logs, membership: membership, terms: lease, followerCount: followers, orders: orders)
-        nodeCluster.keeping.keep = logKeep
-        nodeCluster.limitLogs = { [logs, logPatience] isOverdue in
+            logs: logs, membership: membership, terms: lease, followerCount: settings.cluster.followers, orders: orders)
+        nodeCluster.keeping.keep = .seconds(settings.cluster.logKeepSeconds)
+        // The part of the time for a stop that may be spent waiting for the log.
+        let logPatience = Duration.seconds(settings.shutdownSeconds) / 2
+        nodeCluster.limitLogs = { [logs] isOverdue in
             for log in logs { log.limit(to: isOverdue ? .zero : logPatience) }
         }
         return nodeCluster

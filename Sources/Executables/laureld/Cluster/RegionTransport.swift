@@ -1,3 +1,5 @@
+import NodeCalls
+import Synchronization
 import ClusterTopology
 import Clustering
 import NIOCore
@@ -29,12 +31,13 @@ struct RegionTransport {
         let cluster = context.settings.cluster
         guard let path = cluster.regionsFile, let (name, map) = try RegionsFile.region(of: cluster) else { return nil }
         let loops = MultiThreadedEventLoopGroup.singleton
-        let epochs = EpochNews()
+        // The gateways report epochs to the routing, which is created after them.
+        let listener = Mutex<RegionRouting?>(nil)
         let gateways = RegionGateways(
             name, of: map, configuration: configuration, eventLoops: loops, logger: context.logger,
-            heard: { epochs.heard($0) })
+            heard: { greeting in listener.withLock { $0 }?.note(epoch: greeting.epoch, of: greeting.region) })
         let routing = RegionRouting(name, of: map, links: gateways, moved: routed.node.homes)
-        epochs.use(routing)
+        listener.withLock { $0 = routing }
         service = RegionalService(forClients, routing, mirrors: mirrors.nodes)
         let mover = HomeMover(service, logger: context.logger)
         for (mirrored, node) in mirrors.nodes { node.use(CheckpointOrigin(mirrored, links: gateways)) }

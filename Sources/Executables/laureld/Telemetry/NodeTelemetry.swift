@@ -73,9 +73,7 @@ struct NodeTelemetry {
                     guard let address = channel.listeningAddress else { return }
                     context.console.say("Metrics are at http://\(address)/metrics")
                 }, logger: context.logger)
-            let listening = Listening(
-                server: server, address: context.settings.listeningAddresses.first { $0.setting == "telemetry" })
-            services.append(deadline.cutting(listening))
+            services.append(deadline.listener(server, for: "telemetry", context.settings))
         }
         return services
     }

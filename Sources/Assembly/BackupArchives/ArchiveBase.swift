@@ -1,3 +1,4 @@
+import AsyncIO
 import BackupStorage
 import StoragePorts
 
@@ -72,8 +73,7 @@ extension BackupArchive {
 
     /// The oldest first. Leaves out those with a damaged description.
     func bases(onDamage: @escaping @Sendable (String) throws -> Void = { _ in }) async throws -> [ArchiveBase] {
-        var bases: [ArchiveBase] = []
-        try await store.list(prefix: "bases/").inParallel(16) { object -> ArchiveBase? in
+        let bases = try await store.list(prefix: "bases/").inParallel(16) { object -> ArchiveBase? in
             var base: ArchiveBase?
             do {
                 base = try await document(object.key, as: ArchiveBase.self)
@@ -83,10 +83,8 @@ extension BackupArchive {
                 try onDamage(reason)
             }
             return base
-        } then: {
-            if let base = $0 { bases.append(base) }
         }
-        return bases.sorted { $0.time < $1.time }
+        return bases.compactMap { $0 }.sorted { $0.time < $1.time }
     }
 
     func upload(_ base: ArchiveBase, _ manifest: BackupManifest, from directory: BackupDirectory) async throws {

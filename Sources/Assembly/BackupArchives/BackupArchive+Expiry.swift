@@ -1,3 +1,4 @@
+import AsyncIO
 import StoragePorts
 
 /// Which bases the retention period no longer needs.

@@ -1,7 +1,7 @@
+package import NodeRuntime
 package import BackupStorage
 import Foundation
 import Leaderboards
-import NodeRuntime
 import ShardModel
 import StoragePorts
 
@@ -97,5 +97,14 @@ package struct BackupVerification {
         }
         try folding.loadAll()
         return folding
+    }
+}
+
+extension ShardFolding {
+    /// Checks a shard's files, and applies all its records.
+    package convenience init(_ history: ShardHistory) throws {
+        try history.checkFiles()
+        try self.init(history.shard, from: history.openCheckpoint())
+        while let entry = try history.next() { try apply(entry) }
     }
 }

@@ -1,22 +1,5 @@
 import Synchronization
 
-extension Array where Element: Sendable {
-    /// Runs `work` for up to `width` elements at once, and passes the results to `take` as they arrive.
-    func inParallel<Value: Sendable>(
-        _ width: Int, _ work: @escaping @Sendable (Element) async throws -> Value,
-        then take: (Value) -> Void = { _ in }
-    ) async throws {
-        try await withThrowingTaskGroup(of: Value.self) { group in
-            for (index, element) in enumerated() {
-                if index >= width, let value = try await group.next() { take(value) }
-                try Task.checkCancellation()
-                group.addTask { try await work(element) }
-            }
-            while let value = try await group.next() { take(value) }
-        }
-    }
-}
-
 /// Reports a download every two seconds, and at its end.
 final class TransferProgress: Sendable {
     private let name: String

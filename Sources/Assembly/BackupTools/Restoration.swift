@@ -200,7 +200,7 @@ struct Restoration: Sendable {
         _ history: ShardHistory, into stores: [RocksDBCheckpointStore], _ heir: ShardSettling.Heir, epochMax: UInt64,
         _ progress: inout RestoreProgress
     ) throws -> ShardSettling? {
-        let source = try history.checkpoint.map { try backup.checkpoint($0, of: history.shard) }
+        let source = try history.openCheckpoint()
         let folding = try ShardFolding(history.shard, from: source)
         if let checkpoint = history.checkpoint {
             guard folding.number == checkpoint.number, folding.end.hash.description == checkpoint.hash else {
@@ -219,8 +219,7 @@ struct Restoration: Sendable {
         }
         var pieces: [CheckpointKey] = []
         if let source {
-            let key = CheckpointKey(
-                kind: .shardManifest, shard: history.shard, serial: source.manifest.generation)
+            let key = CheckpointKey(manifest: source.manifest.generation, of: history.shard)
             guard let all = try source.pieces(ofCheckpoint: key) else {
                 throw BackupError.damaged("the checkpoint of shard \(history.shard) lacks pieces")
             }

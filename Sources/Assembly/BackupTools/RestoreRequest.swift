@@ -56,12 +56,7 @@ package struct RestoreRequest: Sendable {
             return ShardLayout(manifest.shardCount)
         }
         let point = records[first.shard].map(RestorePoint.record) ?? time.map(RestorePoint.time) ?? .end
-        let history = try ShardHistory(first, to: point, in: backup)
-        for file in history.files { try backup.check(file) }
-        let checkpoint = try history.checkpoint.map { try backup.checkpoint($0, of: history.shard) }
-        let folding = try ShardFolding(history.shard, from: checkpoint)
-        while let entry = try history.next() { try folding.apply(entry) }
-        return folding.layout(among: manifest.shardCount)
+        return try ShardFolding(ShardHistory(first, to: point, in: backup)).layout(among: manifest.shardCount)
     }
 
     private func withShardCount(_ settings: Settings, _ layout: ShardLayout, _ say: (String) -> Void) throws

@@ -27,6 +27,23 @@ extension Collection where Element: Sendable {
         return try outcome.get()
     }
 
+    /// Runs `work` for up to `width` elements at once, and returns the values in any order.
+    @discardableResult
+    package func inParallel<Value: Sendable>(_ width: Int, _ work: @escaping @Sendable (Element) async throws -> Value)
+        async throws -> [Value]
+    {
+        try await withThrowingTaskGroup(of: Value.self) { group in
+            var values: [Value] = []
+            for (index, element) in enumerated() {
+                if index >= width, let value = try await group.next() { values.append(value) }
+                try Task.checkCancellation()
+                group.addTask { try await work(element) }
+            }
+            while let value = try await group.next() { values.append(value) }
+            return values
+        }
+    }
+
     /// Like `concurrentMap`, but an error cancels nothing: each element has its own result.
     package func concurrentResults<Value: Sendable, Failure: Error>(
         _ transform: @escaping @Sendable (Element) async throws(Failure) -> Value

@@ -21,8 +21,8 @@ struct Housekeeping: Sendable {
             group.addTask {
                 try await every(.milliseconds(500)) {
                     let due = await shards.matching { $0.hasDueWork() }
-                    await doDueWork(in: due)
-                    await deleteExpiredSets(in: due)
+                    await attempt("close seasons", in: due) { try await $0.doDueWork() }
+                    await attempt("delete expired sets", in: due) { try await $0.deleteExpiredSets() }
                     let deadline = environment.clock.uptime() + .milliseconds(250)
                     for shard in due { await shard.searchLeaders(until: deadline) }
                 }
@@ -75,22 +75,10 @@ struct Housekeeping: Sendable {
         }
     }
 
-    private func doDueWork(in shards: [ShardActor]) async {
+    private func attempt(_ work: String, in shards: [ShardActor], _ body: (ShardActor) async throws -> Void) async {
         for shard in shards {
-            do throws(ServiceError) {
-                try await shard.doDueWork()
-            } catch {
-                environment.logger.warning("seasons of shard \(shard.id) will be closed later: \(error)")
-            }
-        }
-    }
-
-    private func deleteExpiredSets(in shards: [ShardActor]) async {
-        for shard in shards {
-            do throws(ServiceError) {
-                try await shard.deleteExpiredSets()
-            } catch {
-                environment.logger.warning("expired sets of shard \(shard.id) will be deleted later: \(error)")
+            do { try await body(shard) } catch {
+                environment.logger.warning("shard \(shard.id) will \(work) later: \(error)")
             }
         }
     }

@@ -30,12 +30,9 @@ extension Housekeeping {
 
     /// Shards in which a checkpoint lets leaderboards leave, the most productive first.
     private func shardsWorthStoring() async -> [ShardActor] {
-        var found: [(shard: ShardActor, byteCount: Int)] = []
-        for shard in shards {
-            let byteCount = await shard.unstoredBytes()
-            if byteCount > 0 { found.append((shard, byteCount)) }
-        }
-        return found.sorted { $0.byteCount > $1.byteCount }.map(\.shard)
+        let shards = shards
+        let sizes = await shards.inspect { $0.unstoredBytes() }
+        return zip(shards, sizes).filter { $0.1 > 0 }.sorted { $0.1 > $1.1 }.map(\.0)
     }
 }
 

@@ -10,13 +10,11 @@ extension BackupDirectory {
         var remaining = file.bytes
         while remaining > 0 {
             try Task.checkCancellation()
-            var part = [UInt8](repeating: 0, count: min(remaining, 1 << 20))
-            let count = part.withUnsafeMutableBytes { read(descriptor, $0.baseAddress, $0.count) }
-            if count < 0, errno == EINTR { continue }
-            guard count > 0 else { throw Disk.failure("read", path(of: file)) }
-            part.removeLast(part.count - count)
-            remaining -= count
-            try await body(part)
+            guard let part = try Disk.readPart(of: descriptor, at: path(of: file)) else {
+                throw Disk.failure("read", path(of: file))
+            }
+            try await body(Array(part.prefix(remaining)))
+            remaining -= part.count
         }
     }
 
@@ -26,7 +24,7 @@ extension BackupDirectory {
             throw BackupError.damaged("\(file.path) isn't a file of a backup")
         }
         let target = path(of: file)
-        try Self.createWithParents(Disk.directory(of: target))
+        try Self.createWithParents(ObjectFiles.parent(of: target))
         try Disk.append([], to: target)
         var hash = SHA256()
         try await source { part in
@@ -60,7 +58,7 @@ extension BackupDirectory {
 
     private static func createWithParents(_ path: String) throws {
         if access(path, F_OK) == 0 { return }
-        let parent = Disk.directory(of: path)
+        let parent = ObjectFiles.parent(of: path)
         if parent != path { try createWithParents(parent) }
         if mkdir(path, 0o700) != 0, errno != EEXIST { throw Disk.failure("created", path) }
     }

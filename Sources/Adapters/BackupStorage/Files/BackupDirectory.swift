@@ -40,11 +40,9 @@ package struct BackupDirectory: Sendable {
 
     /// Replaces the manifest, which completes the backup, and then removes the dumps that it doesn't list.
     package func commit(_ manifest: BackupManifest) throws(BackupError) {
-        let temporary = path + "/" + Self.manifestName + Self.partial
-        try Disk.remove(temporary)
-        try Disk.append(manifest.encoded(), to: temporary)
-        try Disk.sync(temporary)
-        try Disk.rename(temporary, to: path + "/" + Self.manifestName)
+        let file = try FileInTheMaking(Self.manifestName, in: self)
+        try file.write(manifest.encoded())
+        _ = try file.finish { _ in Self.manifestName }
         let listed = Set(manifest.databaseFiles.map(\.path))
         for name in try Disk.contents(of: path) ?? [] where Self.isDump(name) && !listed.contains(name) {
             try Disk.remove(path + "/" + name)
@@ -74,7 +72,8 @@ package struct BackupDirectory: Sendable {
         try Disk.makeDirectory(path + "/shards")
     }
 
-    static func controlName(sha256: String) -> String { "control-\(sha256.prefix(16)).jsonl" }
+    static func controlDump(_ digest: Substring) -> String { "control-\(digest).jsonl" }
+    static func historyDump(_ digest: Substring) -> String { "history-\(digest).bin" }
 
     private static func isDump(_ name: String) -> Bool {
         name.wholeMatch(of: /control(-[0-9a-f]{16})?\.jsonl|history-[0-9a-f]{16}\.bin|history\.partial/) != nil

@@ -52,16 +52,15 @@ package final class BackupExtension {
 
     package func add(historyChanges bytes: ArraySlice<UInt8>) throws {
         if bytes.isEmpty || manifest.history == nil { return }
-        if history == nil { history = try FileInTheMaking(temporary: directory.path + "/history.partial") }
+        if history == nil { history = try FileInTheMaking("history", in: directory) }
         try history?.write(bytes)
     }
 
     /// - Parameter time: when an earlier dump was taken; nil for the latest
     package func add(control dump: [UInt8], earlierAt time: Int64? = nil) throws {
-        let file = try FileInTheMaking(
-            temporary: directory.path + "/" + BackupDirectory.controlName + BackupDirectory.partial)
+        let file = try FileInTheMaking(BackupDirectory.controlName, in: directory)
         try file.write(dump)
-        let seal = try finish(file, as: BackupDirectory.controlName(sha256: try file.sha256()))
+        let seal = try file.finish(as: BackupDirectory.controlDump)
         if let time { manifest.earlierControls = [.init(file: seal, time: time)] } else { manifest.control = seal }
     }
 
@@ -70,15 +69,7 @@ package final class BackupExtension {
         for shard in shards { try shard.finishRecords() }
         manifest.shardCount = shardCount
         manifest.shards = shards.prefix(shardCount).map(\.backup).filter { $0.end != nil }
-        if let history {
-            let sha256 = try history.sha256()
-            manifest.historyChanges = try finish(history, as: "history-\(sha256.prefix(16)).bin")
-        }
+        if let history { manifest.historyChanges = try history.finish(as: BackupDirectory.historyDump) }
         return manifest
-    }
-
-    private func finish(_ file: FileInTheMaking, as name: String) throws -> FileSeal {
-        let (byteCount, sha256) = try file.finish(as: directory.path + "/" + name)
-        return FileSeal(path: name, bytes: byteCount, sha256: sha256)
     }
 }

@@ -38,11 +38,6 @@ package struct BackupManifest: Hashable, Sendable, Codable {
         package var file: FileSeal
         /// It has all changes until this time, in milliseconds since 1970.
         package var time: Int64
-
-        package init(file: FileSeal, time: Int64) {
-            self.file = file
-            self.time = time
-        }
     }
 
     /// The source of a backup: a standalone node or a cluster.

@@ -21,15 +21,5 @@ package struct BackupOutline: Hashable, Sendable, Codable {
     /// Position of each shard's last record, by shard number. Shards without records are missing.
     package var ends: [UInt16: UInt64]
 
-    package init(
-        laurel: String, source: BackupManifest.Source, shardCount: Int, groups: [UInt64], ends: [UInt16: UInt64]
-    ) {
-        self.laurel = laurel
-        self.source = source
-        self.shardCount = shardCount
-        self.groups = groups
-        self.ends = ends
-    }
-
     package func group(of shard: ShardID) -> Int { Int(shard.number) % groups.count }
 }

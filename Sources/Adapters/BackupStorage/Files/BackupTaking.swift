@@ -61,15 +61,15 @@ package struct BackupTaking {
             try shard.tidy()
             return shard
         }
-        var pace = Pace(bytesPerSecond: options.bytesPerSecond)
+        let pace = Pace(bytesPerSecond: options.bytesPerSecond)
         if before == nil {
             let written = shards.filter { outline.ends[$0.shard.number] != nil }
-            try await skipToCheckpoints(written, &pace)
+            try await skipToCheckpoints(written, pace)
         } else if options.isFull {
-            try await takeCheckpoints(shards.filter { isOutdated($0, outline) }, &pace)
+            try await takeCheckpoints(shards.filter { isOutdated($0, outline) }, pace)
         }
         // A later run tries the records first, since every moment that they cover can be restored.
-        try await takeRecords(shards, outline, &pace)
+        try await takeRecords(shards, outline, pace)
         if let time = before.flatMap({ Timestamp(rfc3339: $0.begun) }) {
             for shard in shards { shard.noteGap(after: known[shard.shard.number]?.end?.number ?? 0, since: time) }
         }
@@ -82,14 +82,14 @@ package struct BackupTaking {
         if before == nil, options.removesErased {
             for shard in shards { try await shard.removeErased() }
         }
-        if options.findsCut { manifest.cut = try await takeCauses(shards, &pace) }
+        if options.findsCut { manifest.cut = try await takeCauses(shards, pace) }
         if options.hasControl { manifest.control = try await takeControl() ?? manifest.control }
         manifest.keepControls(of: before)
         // Last: a restore can remove later events, but can't make those of records that were truncated meanwhile.
         do {
-            manifest.history = try await takeHistory(&pace) ?? before?.history
+            manifest.history = try await takeHistory(pace) ?? before?.history
         } catch BackupError.unavailable(let reason) where options.toleratesHistoryFailure {
-            try Disk.remove(partialHistoryPath)
+            try Disk.remove(directory.path + "/history" + BackupDirectory.partial)
             manifest.history = before?.history
             manifest.historyFailure = reason
         }
@@ -125,23 +125,21 @@ package struct BackupTaking {
 
     /// Lets shards continue from checkpoints, and fetches those that aren't there yet. Returns the shards without one.
     @discardableResult
-    private func skipToCheckpoints(_ shards: [ShardCollection], _ pace: inout Pace) async throws -> [ShardCollection] {
+    private func skipToCheckpoints(_ shards: [ShardCollection], _ pace: Pace) async throws -> [ShardCollection] {
         let lacking = shards.filter { !$0.skipToCheckpoint() }
-        try await takeCheckpoints(lacking, &pace)
+        try await takeCheckpoints(lacking, pace)
         return lacking.filter { !$0.skipToCheckpoint() }
     }
 
-    private func takeCheckpoints(_ shards: [ShardCollection], _ pace: inout Pace) async throws {
+    private func takeCheckpoints(_ shards: [ShardCollection], _ pace: Pace) async throws {
         for (index, shard) in shards.enumerated() {
             do {
-                var counter = pace
                 try await shard.takeCheckpoint { body in
                     try await origin.checkpoint(of: shard.shard) { part in
                         try await body(part)
-                        try await counter.count(part.count)
+                        try await pace.count(part.count)
                     }
                 }
-                pace = counter
             } catch BackupError.noCheckpoint {
                 // The log may have the shard's whole history.
             }
@@ -151,21 +149,21 @@ package struct BackupTaking {
         }
     }
 
-    private func takeRecords(_ shards: [ShardCollection], _ outline: BackupOutline, _ pace: inout Pace) async throws {
+    private func takeRecords(_ shards: [ShardCollection], _ outline: BackupOutline, _ pace: Pace) async throws {
         for group in outline.groups.indices {
             let own = shards.filter { outline.group(of: $0.shard) == group }
             var first = LogPosition(outline.groups[group])
             var attempt = 1
             while true {
                 do {
-                    try await readRecords(of: own, group, from: first, outline, &pace)
+                    try await readRecords(of: own, group, from: first, outline, pace)
                     let late = own.filter { $0.lacksRecords || isBehind($0, outline) }
                     if late.isEmpty { break }
                     guard attempt < Self.attemptCountMax else { throw BackupError.truncated }
-                    try await bridge(late, &pace)
+                    try await bridge(late, pace)
                 } catch BackupError.truncated where attempt < Self.attemptCountMax {
                     // Otherwise a slow run would follow the truncation for ever.
-                    try await bridge(own.filter(\.lacksRecords), &pace)
+                    try await bridge(own.filter(\.lacksRecords), pace)
                     first = LogPosition(try await origin.outline().groups[group])
                 }
                 attempt += 1
@@ -176,21 +174,21 @@ package struct BackupTaking {
 
     /// Whatever a record depends on was durable before it. So one pass brings the causes of the checkpoints, and another
     /// those of that pass. Returns the shards' ends between the two, or nil if they haven't changed since.
-    private func takeCauses(_ shards: [ShardCollection], _ pace: inout Pace) async throws -> [UInt64]? {
+    private func takeCauses(_ shards: [ShardCollection], _ pace: Pace) async throws -> [UInt64]? {
         var ends: [[UInt64]] = []
         for _ in 0..<2 {
             let outline = try await origin.outline()
             guard shards.contains(where: { isBehind($0, outline) }) else { return nil }
-            try await takeRecords(shards, outline, &pace)
+            try await takeRecords(shards, outline, pace)
             ends.append(shards.map { $0.end?.number ?? 0 })
         }
         return ends[0]
     }
 
     /// For shards whose records were truncated in the meantime, after a newer checkpoint: fetches that checkpoint.
-    private func bridge(_ shards: [ShardCollection], _ pace: inout Pace) async throws {
+    private func bridge(_ shards: [ShardCollection], _ pace: Pace) async throws {
         for shard in shards { shard.abandonRecords() }
-        if let shard = try await skipToCheckpoints(shards, &pace).first { throw BackupError.noCheckpoint(shard.shard) }
+        if let shard = try await skipToCheckpoints(shards, pace).first { throw BackupError.noCheckpoint(shard.shard) }
     }
 
     private static let attemptCountMax = 20
@@ -198,14 +196,13 @@ package struct BackupTaking {
 
     private func readRecords(
         of shards: [ShardCollection], _ group: Int, from first: LogPosition, _ outline: BackupOutline,
-        _ pace: inout Pace
+        _ pace: Pace
     ) async throws {
         let wanting = shards.filter { isBehind($0, outline) }
         guard let start = wanting.map({ $0.end?.position ?? 0 }).min() else { return }
         // The other shards are complete. Newer records needn't follow without a gap.
         let byNumber = Dictionary(uniqueKeysWithValues: wanting.map { ($0.shard, $0) })
         var decoder = RecordDecoder()
-        var counter = pace
         try await origin.records(group: group, from: max(LogPosition(start), first)) { part in
             decoder.feed(part)
             while let entry = try decoder.next() {
@@ -215,45 +212,30 @@ package struct BackupTaking {
             if wanting.reduce(0, { $0 + $1.bufferedByteCount }) > Self.bufferedByteCountMax {
                 for shard in wanting { try shard.flush() }
             }
-            try await counter.count(part.count)
+            try await pace.count(part.count)
         }
-        pace = counter
         guard decoder.isAtEnd else { throw BackupError.unavailable("the node's answer is incomplete") }
         say("Log group \(group + 1) of \(outline.groups.count): read.")
     }
 
-    private var partialHistoryPath: String { directory.path + "/history" + BackupDirectory.partial }
-
-    private func takeHistory(_ pace: inout Pace) async throws -> FileSeal? {
+    private func takeHistory(_ pace: Pace) async throws -> FileSeal? {
         guard let history = options.history else { return nil }
-        let file = try FileInTheMaking(temporary: partialHistoryPath)
-        var (counter, saidAt) = (pace, ContinuousClock.now)
+        let file = try FileInTheMaking("history", in: directory)
+        var saidAt = ContinuousClock.now
         try await history { part in
             try file.write(part)
-            try await counter.count(part.count)
+            try await pace.count(part.count)
             guard saidAt.duration(to: .now) >= .seconds(2) else { return }
             say("History: \(file.byteCount) bytes.")
             saidAt = .now
         }
-        guard counter.byteCount > pace.byteCount else { return nil }
-        pace = counter
-        let name = "history-\(try file.sha256().prefix(16)).bin"
-        let (count, sha256) = try file.finish(as: directory.path + "/" + name)
-        return FileSeal(path: name, bytes: count, sha256: sha256)
+        return file.isEmpty ? nil : try file.finish(as: BackupDirectory.historyDump)
     }
 
     private func takeControl() async throws -> FileSeal? {
-        let path = directory.path + "/" + BackupDirectory.controlName
-        let file = try FileInTheMaking(temporary: path + BackupDirectory.partial)
-        var byteCount = 0
-        try await origin.control { part in
-            byteCount += part.count
-            try file.write(part)
-        }
-        guard byteCount > 0 else { return nil }
-        let name = BackupDirectory.controlName(sha256: try file.sha256())
-        let (count, sha256) = try file.finish(as: directory.path + "/" + name)
-        return FileSeal(path: name, bytes: count, sha256: sha256)
+        let file = try FileInTheMaking(BackupDirectory.controlName, in: directory)
+        try await origin.control { try file.write($0) }
+        return file.isEmpty ? nil : try file.finish(as: BackupDirectory.controlDump)
     }
 }
 
@@ -268,7 +250,7 @@ extension BackupManifest {
 }
 
 /// Limits the speed of a backup.
-struct Pace {
+private final class Pace {
     private let bytesPerSecond: Int?
     private let begun = ContinuousClock.now
     private(set) var byteCount = 0
@@ -276,7 +258,7 @@ struct Pace {
     init(bytesPerSecond: Int?) { self.bytesPerSecond = bytesPerSecond }
 
     /// Counts received bytes, and waits if they came too fast.
-    mutating func count(_ more: Int) async throws {
+    func count(_ more: Int) async throws {
         byteCount += more
         guard let bytesPerSecond else { return }
         let due = begun + .seconds(Double(byteCount) / Double(bytesPerSecond))

@@ -1,3 +1,4 @@
+import StoragePorts
 internal import Cryptography
 internal import Glibc
 
@@ -19,17 +20,20 @@ package struct FileSeal: Hashable, Sendable, Codable {
 ///
 /// Closed between writes, so that thousands can be written at the same time.
 final class FileInTheMaking {
+    private let directory: String
     let temporary: String
     private var hash = SHA256()
     private(set) var byteCount = 0
     private var buffer: [UInt8] = []
 
-    /// - Parameter temporary: path while it is being written; an existing file is replaced
-    init(temporary: String) throws(BackupError) {
-        self.temporary = temporary
+    /// - Parameter name: for the path while it is being written; an existing file is replaced
+    init(_ name: String, in backup: BackupDirectory) throws(BackupError) {
+        directory = backup.path
+        temporary = backup.path + "/" + name + BackupDirectory.partial
         try Disk.remove(temporary)
     }
 
+    var isEmpty: Bool { byteCount == 0 && buffer.isEmpty }
     var bufferedByteCount: Int { buffer.count }
 
     func write(_ bytes: some Collection<UInt8>) throws(BackupError) {
@@ -47,19 +51,15 @@ final class FileInTheMaking {
         buffer.removeAll(keepingCapacity: true)
     }
 
-    /// Of what has been written so far.
-    func sha256() throws(BackupError) -> String {
+    /// Makes the file durable under its final name, which may contain the start of its SHA-256.
+    func finish(as name: (_ digest: Substring) -> String) throws(BackupError) -> FileSeal {
         try flush()
-        return hash.digest.bytes.hexadecimal
-    }
-
-    /// Makes the file durable under its final name.
-    func finish(as path: String) throws(BackupError) -> (byteCount: Int, sha256: String) {
-        try flush()
+        let sha256 = hash.digest.bytes.hexadecimal
+        let seal = FileSeal(path: name(sha256.prefix(16)), bytes: byteCount, sha256: sha256)
         if byteCount == 0 { try Disk.append([], to: temporary) }
         try Disk.sync(temporary)
-        try Disk.rename(temporary, to: path)
-        return (byteCount, try sha256())
+        try Disk.rename(temporary, to: directory + "/" + seal.path)
+        return seal
     }
 }
 
@@ -88,7 +88,7 @@ enum Disk {
     /// Renames a file durably.
     static func rename(_ old: String, to new: String) throws(BackupError) {
         if Glibc.rename(old, new) != 0 { throw failure("renamed to \(new)", old) }
-        try sync(directory(of: new))
+        try sync(ObjectFiles.parent(of: new))
     }
 
     /// Does nothing if there is no such file.
@@ -97,25 +97,14 @@ enum Disk {
     }
 
     static func makeDirectory(_ path: String) throws(BackupError) {
-        if mkdir(path, 0o700) == 0 { return try sync(directory(of: path)) }
+        if mkdir(path, 0o700) == 0 { return try sync(ObjectFiles.parent(of: path)) }
         if errno != EEXIST { throw failure("made", path) }
     }
 
     /// Nil if there is no such directory.
     static func contents(of path: String) throws(BackupError) -> [String]? {
-        guard let directory = opendir(path) else {
-            if errno == ENOENT { return nil }
-            throw failure("listed", path)
-        }
-        defer { closedir(directory) }
-        var names: [String] = []
-        while let entry = readdir(directory) {
-            let name = withUnsafePointer(to: &entry.pointee.d_name) {
-                $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
-            }
-            if name != ".", name != ".." { names.append(name) }
-        }
-        return names.sorted()
+        if access(path, F_OK) != 0, errno == ENOENT { return nil }
+        do { return try ObjectFiles.names(in: path).sorted() } catch { throw .file("\(error)") }
     }
 
     /// Nil if there is no such file.
@@ -126,21 +115,21 @@ enum Disk {
         return bytes
     }
 
-    static func forEachPart(of path: String, _ body: (ArraySlice<UInt8>) throws(BackupError) -> Void)
-        throws(BackupError)
-    {
+    static func forEachPart(of path: String, _ body: ([UInt8]) throws(BackupError) -> Void) throws(BackupError) {
         let file = try open(path, O_RDONLY)
         defer { close(file) }
-        var buffer = [UInt8](repeating: 0, count: 1 << 20)
-        while true {
-            let count = buffer.withUnsafeMutableBytes { Glibc.read(file, $0.baseAddress!, $0.count) }
-            if count < 0 {
-                if errno == EINTR { continue }
-                throw failure("read", path)
-            }
-            if count == 0 { return }
-            try body(buffer[..<count])
+        while let part = try readPart(of: file, at: path) { try body(part) }
+    }
+
+    /// Up to a mebibyte. Nil at the end.
+    static func readPart(of file: Int32, at path: String) throws(BackupError) -> [UInt8]? {
+        var count = 0
+        let part = [UInt8](unsafeUninitializedCapacity: 1 << 20) { buffer, filled in
+            repeat { count = Glibc.read(file, buffer.baseAddress, 1 << 20) } while count < 0 && errno == EINTR
+            filled = max(count, 0)
         }
+        if count < 0 { throw failure("read", path) }
+        return count == 0 ? nil : part
     }
 
     static func open(_ path: String, _ flags: Int32) throws(BackupError) -> Int32 {
@@ -158,11 +147,6 @@ enum Disk {
             byteCount += part.count
         }
         return (byteCount, hash.digest.bytes.hexadecimal)
-    }
-
-    static func directory(of path: String) -> String {
-        guard let slash = path.lastIndex(of: "/") else { return "." }
-        return slash == path.startIndex ? "/" : String(path[..<slash])
     }
 
     static func failure(_ what: String, _ path: String) -> BackupError {

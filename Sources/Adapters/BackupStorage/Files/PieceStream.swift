@@ -31,14 +31,8 @@ package enum PieceStream {
     package static let pieceByteCountMax = 1 << 30
 
     package static func header(of shard: ShardID) -> [UInt8] {
-        var bytes: [UInt8] = []
-        append(magic, to: &bytes)
-        append(formatVersion, to: &bytes)
-        append(shard.number, to: &bytes)
-        append(UInt16(0), to: &bytes)
-        append(checksum(bytes[...], seed: 0), to: &bytes)
-        append(UInt32(0), to: &bytes)
-        return bytes
+        let bytes = magic.littleEndianBytes + formatVersion.littleEndianBytes + UInt32(shard.number).littleEndianBytes
+        return bytes + UInt64(checksum(bytes[...], seed: 0)).littleEndianBytes
     }
 
     package static func frame(_ key: CheckpointKey, _ piece: [UInt8]) -> [UInt8] {
@@ -53,21 +47,9 @@ package enum PieceStream {
     }
 
     private static func frame(kind: UInt8, serial: UInt64, _ payload: [UInt8]) -> [UInt8] {
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(frameByteCount + payload.count)
-        append(UInt32(payload.count), to: &bytes)
-        append(UInt32(0), to: &bytes)
-        bytes.append(kind)
-        bytes += [0, 0, 0, 0, 0, 0, 0]
-        append(serial, to: &bytes)
-        bytes += payload
-        let sum = checksum(bytes[8...], seed: UInt32(payload.count))
-        withUnsafeBytes(of: sum.littleEndian) { bytes.replaceSubrange(4..<8, with: $0) }
+        var bytes = [UInt64(UInt32(payload.count)), UInt64(kind), serial].flatMap(\.littleEndianBytes) + payload
+        bytes.replaceSubrange(4..<8, with: checksum(bytes[8...], seed: UInt32(payload.count)).littleEndianBytes)
         return bytes
-    }
-
-    static func append(_ value: some FixedWidthInteger, to bytes: inout [UInt8]) {
-        withUnsafeBytes(of: value.littleEndian) { bytes.append(contentsOf: $0) }
     }
 
     static func checksum(_ bytes: ArraySlice<UInt8>, seed: UInt32) -> UInt32 {
@@ -89,33 +71,24 @@ package struct PieceDecoder {
     }
 
     private let shard: ShardID
-    private var bytes: [UInt8] = []
+    private var rest: ArraySlice<UInt8> = []
+    /// Offset of `rest` in the stream.
     private var consumed = 0
-    /// Offset of `bytes` in the stream.
-    private var base = 0
     private var frameCount = 0
-    private var hasHeader = false
+    private var hasHeader: Bool { consumed > 0 }
     package private(set) var isAtEnd = false
 
     package init(of shard: ShardID) { self.shard = shard }
 
-    package mutating func feed(_ more: some Collection<UInt8>) {
-        if consumed > 1 << 20 {
-            bytes.removeFirst(consumed)
-            base += consumed
-            consumed = 0
-        }
-        bytes.append(contentsOf: more)
-    }
+    package mutating func feed(_ more: some Collection<UInt8>) { rest += more }
 
     /// The next frame. Nil if more bytes are needed.
     package mutating func next() throws(BackupError) -> Frame? {
         if isAtEnd {
-            guard consumed == bytes.count else { throw .damaged("there is data after the end") }
+            guard rest.isEmpty else { throw .damaged("there is data after the end") }
             return nil
         }
         if !hasHeader { try readHeader() }
-        let rest = bytes[consumed...]
         guard hasHeader, rest.count >= PieceStream.frameByteCount else { return nil }
         let length = Int(PieceStream.load(rest, 0, as: UInt32.self))
         guard length <= PieceStream.pieceByteCountMax else { throw .damaged("a piece has \(length) bytes") }
@@ -124,10 +97,11 @@ package struct PieceDecoder {
         guard
             PieceStream.checksum(frame.dropFirst(8), seed: UInt32(length))
                 == PieceStream.load(frame, 4, as: UInt32.self)
-        else { throw .damaged("a piece at \(base + consumed) fails its checksum") }
+        else { throw .damaged("a piece at \(consumed) fails its checksum") }
         let serial = PieceStream.load(frame, 16, as: UInt64.self)
-        let offset = base + consumed + PieceStream.frameByteCount
+        let offset = consumed + PieceStream.frameByteCount
         consumed += frame.count
+        rest = rest.dropFirst(frame.count)
         let kind = frame[frame.startIndex + 8]
         if kind == PieceStream.endKind {
             guard serial == frameCount else { throw .damaged("it has \(frameCount) pieces instead of \(serial)") }
@@ -148,8 +122,8 @@ package struct PieceDecoder {
     }
 
     private mutating func readHeader() throws(BackupError) {
-        guard bytes.count >= PieceStream.headerByteCount else { return }
-        let header = bytes[..<PieceStream.headerByteCount]
+        guard rest.count >= PieceStream.headerByteCount else { return }
+        let header = rest.prefix(PieceStream.headerByteCount)
         guard PieceStream.load(header, 0, as: UInt64.self) == PieceStream.magic,
             PieceStream.load(header, 16, as: UInt32.self) == PieceStream.checksum(header.prefix(16), seed: 0)
         else { throw .damaged("isn't a checkpoint of a shard") }
@@ -160,7 +134,10 @@ package struct PieceDecoder {
         guard PieceStream.load(header, 12, as: UInt16.self) == shard.number else {
             throw .damaged("doesn't belong to shard \(shard)")
         }
-        hasHeader = true
-        consumed = PieceStream.headerByteCount
+        (consumed, rest) = (header.count, rest.dropFirst(header.count))
     }
+}
+
+extension FixedWidthInteger {
+    var littleEndianBytes: [UInt8] { withUnsafeBytes(of: littleEndian) { Array($0) } }
 }

@@ -13,25 +13,13 @@ package enum RecordStream {
     package static func frame(_ entry: LogEntry) throws(BackupError) -> [UInt8] {
         let record = entry.record.encoded()
         guard record.hash == entry.hash else { throw .damaged("record \(record.number) of shard \(record.shard)") }
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(8 + record.bytes.count)
-        PieceStream.append(entry.position.value, to: &bytes)
-        bytes += record.bytes
-        return bytes
+        return entry.position.value.littleEndianBytes + record.bytes
     }
 
-    package static func end(after count: Int) -> [UInt8] {
-        var bytes: [UInt8] = []
-        PieceStream.append(UInt64.max, to: &bytes)
-        PieceStream.append(UInt64(count), to: &bytes)
-        return bytes
-    }
+    package static func end(after count: Int) -> [UInt8] { [UInt64.max, UInt64(count)].flatMap(\.littleEndianBytes) }
 
     package static func failure(_ error: any Error) -> [UInt8] {
-        var bytes: [UInt8] = []
-        PieceStream.append(UInt64.max - 1, to: &bytes)
-        PieceStream.append(BackupFailure(error).code.rawValue, to: &bytes)
-        return bytes
+        [UInt64.max - 1, BackupFailure(error).code.rawValue].flatMap(\.littleEndianBytes)
     }
 
     /// The record at the start of `bytes`. Nil if it is incomplete.
@@ -50,24 +38,14 @@ package enum RecordStream {
 }
 
 /// Decodes records with their positions as their bytes arrive.
-package struct RecordDecoder {
-    private var bytes: [UInt8] = []
-    private var consumed = 0
+struct RecordDecoder {
+    private var rest: ArraySlice<UInt8> = []
     private var count = 0
-    package private(set) var isAtEnd = false
+    private(set) var isAtEnd = false
 
-    package init() {}
+    mutating func feed(_ more: [UInt8]) { rest += more }
 
-    package mutating func feed(_ more: some Collection<UInt8>) {
-        if consumed > 1 << 20 {
-            bytes.removeFirst(consumed)
-            consumed = 0
-        }
-        bytes.append(contentsOf: more)
-    }
-
-    package mutating func next() throws(BackupError) -> LogEntry? {
-        let rest = bytes[consumed...]
+    mutating func next() throws(BackupError) -> LogEntry? {
         if isAtEnd {
             guard rest.isEmpty else { throw .damaged("there is data after the end") }
             return nil
@@ -80,12 +58,12 @@ package struct RecordDecoder {
         if position == .max {
             let total = PieceStream.load(rest, 8, as: UInt64.self)
             guard total == count else { throw .damaged("it has \(count) records instead of \(total)") }
-            consumed += 16
+            rest = rest.dropFirst(16)
             isAtEnd = true
             return try next()
         }
         guard let (record, byteCount, hash) = try RecordStream.record(rest.dropFirst(8)) else { return nil }
-        consumed += 8 + byteCount
+        rest = rest.dropFirst(8 + byteCount)
         count += 1
         return LogEntry(position: LogPosition(position), record: record, hash: hash)
     }
@@ -95,9 +73,7 @@ package struct RecordDecoder {
 package final class RecordFile {
     private let path: String
     private let file: Int32
-    private var bytes: [UInt8] = []
-    private var consumed = 0
-    private var isAtEnd = false
+    private var rest: ArraySlice<UInt8> = []
 
     package init(_ path: String) throws(BackupError) {
         self.path = path
@@ -108,31 +84,19 @@ package final class RecordFile {
 
     package func next() throws(BackupError) -> LogEntry? {
         while true {
-            let rest = bytes[consumed...]
             do throws(BackupError) {
                 if !rest.isEmpty, let (record, byteCount, hash) = try RecordStream.record(rest) {
-                    consumed += byteCount
+                    rest = rest.dropFirst(byteCount)
                     return LogEntry(position: LogPosition(record.number), record: record, hash: hash)
                 }
             } catch {
                 throw .damaged("\(path): \(error)")
             }
-            if isAtEnd {
+            guard let part = try Disk.readPart(of: file, at: path) else {
                 guard rest.isEmpty else { throw .damaged("\(path): ends in the middle of a record") }
                 return nil
             }
-            try readMore()
+            rest += part
         }
-    }
-
-    private func readMore() throws(BackupError) {
-        bytes.removeFirst(consumed)
-        consumed = 0
-        var part = [UInt8](repeating: 0, count: 1 << 20)
-        let count = part.withUnsafeMutableBytes { Glibc.read(file, $0.baseAddress!, $0.count) }
-        if count < 0, errno == EINTR { return }
-        guard count >= 0 else { throw Disk.failure("read", path) }
-        isAtEnd = count == 0
-        bytes += part[..<count]
     }
 }

@@ -54,7 +54,7 @@ final class ShardCollection {
     /// Stores a checkpoint as it arrives. The records before it are still wanted, until `skipToCheckpoint`.
     func takeCheckpoint(_ stream: (([UInt8]) async throws -> Void) async throws -> Void) async throws {
         try Disk.makeDirectory(folder)
-        let file = try FileInTheMaking(temporary: folder + "/checkpoint" + BackupDirectory.partial)
+        let file = try FileInTheMaking(BackupDirectory.folder(of: shard) + "/checkpoint", in: directory)
         var decoder = PieceDecoder(of: shard)
         var newest: [UInt8]?
         try await stream { part in
@@ -79,9 +79,7 @@ final class ShardCollection {
             // The same state can have other bytes, such as on another node.
             if try directory.isIntact(known.file) { return try Disk.remove(file.temporary) }
         }
-        let path = BackupDirectory.folder(of: shard) + "/checkpoint-\(manifest.number)"
-        let (byteCount, sha256) = try file.finish(as: directory.path + "/" + path)
-        add(manifest, FileSeal(path: path, bytes: byteCount, sha256: sha256))
+        add(manifest, try file.finish { _ in BackupDirectory.folder(of: shard) + "/checkpoint-\(manifest.number)" })
     }
 
     /// Replaces all files by one checkpoint if they may have data of erased players. Precondition: no manifest lists them.
@@ -140,7 +138,7 @@ final class ShardCollection {
         }
         if file == nil {
             try Disk.makeDirectory(folder)
-            file = try FileInTheMaking(temporary: folder + "/log" + BackupDirectory.partial)
+            file = try FileInTheMaking(BackupDirectory.folder(of: shard) + "/log", in: directory)
         }
         try file!.write(record.encoded().bytes)
         let time = record.time?.milliseconds
@@ -167,10 +165,7 @@ final class ShardCollection {
 
     func finishRecords() throws(BackupError) {
         guard var log, let file else { return }
-        log.file.path = BackupDirectory.folder(of: shard) + "/log-\(log.first)-\(log.last)"
-        let (byteCount, sha256) = try file.finish(as: directory.path + "/" + log.file.path)
-        log.file.bytes = byteCount
-        log.file.sha256 = sha256
+        log.file = try file.finish { _ in BackupDirectory.folder(of: shard) + "/log-\(log.first)-\(log.last)" }
         backup.logs.append(log)
         base = (log.last, log.hash, log.position)
         // They belong to the earlier state.

@@ -1,33 +1,5 @@
 import BackupStorage
-import Glibc
-import NIOPosix
 import Synchronization
-
-/// A thread of its own for a task that blocks or computes, which would otherwise occupy one that serves requests.
-package final class DedicatedThread: TaskExecutor {
-    private let pool = NIOThreadPool(numberOfThreads: 1)
-
-    package static func run(isLowPriority: Bool = false, _ body: @escaping @Sendable () async throws -> Void)
-        async throws
-    {
-        let thread = DedicatedThread()
-        thread.pool.start()
-        defer { thread.pool.shutdownGracefully { _ in } }
-        // On Linux this affects only the calling thread.
-        if isLowPriority {
-            thread.pool.submit { _ in _ = setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, 10) }
-        }
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask(executorPreference: thread) { try await body() }
-            try await group.waitForAll()
-        }
-    }
-
-    package func enqueue(_ job: consuming ExecutorJob) {
-        let job = UnownedJob(job)
-        pool.submit { _ in job.runSynchronously(on: self.asUnownedTaskExecutor()) }
-    }
-}
 
 /// Runs `body`, and cancels it if `watch` ends first.
 func runWatched(

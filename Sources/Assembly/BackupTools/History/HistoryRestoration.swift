@@ -1,4 +1,3 @@
-import BackupArchives
 package import BackupStorage
 package import ControlDatabase
 import ControlPlane

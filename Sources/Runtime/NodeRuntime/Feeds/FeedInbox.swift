@@ -10,11 +10,18 @@ internal import Synchronization
 final class FeedInbox: Sendable {
     private static let byteCountMax = 32 << 20
 
-    fileprivate struct State {
+    private struct State {
         /// Has keys only for the shards that the feed wants.
         var entries: [ShardID: [LogEntry]] = [:]
         var byteCount = 0
         var hasNews = false
+
+        mutating func take(of id: ShardID, isWanted: Bool = true) -> [LogEntry] {
+            guard let taken = entries[id] else { return [] }
+            entries[id] = isWanted ? [] : nil
+            byteCount -= taken.reduce(0) { $0 + $1.record.payload.count }
+            return taken
+        }
     }
 
     private let state = Mutex(State())
@@ -22,7 +29,7 @@ final class FeedInbox: Sendable {
     /// From now on only records of these shards are kept.
     func want(_ shards: Set<ShardID>) {
         state.withLock { state in
-            for id in state.entries.keys where !shards.contains(id) { state.drop(id) }
+            for id in state.entries.keys where !shards.contains(id) { _ = state.take(of: id, isWanted: false) }
             for id in shards where state.entries[id] == nil { state.entries[id] = [] }
         }
     }
@@ -39,8 +46,7 @@ final class FeedInbox: Sendable {
             let byteCount = entries.reduce(0) { $0 + $1.record.payload.count }
             guard state.byteCount + byteCount <= Self.byteCountMax else {
                 // A hole in the middle would be read from the log again and again.
-                state.drop(id)
-                state.entries[id] = []
+                _ = state.take(of: id)
                 return
             }
             state.entries[id]!.append(contentsOf: entries)
@@ -52,19 +58,5 @@ final class FeedInbox: Sendable {
     func takeNews() -> Bool { state.withLock { exchange(&$0.hasNews, with: false) } }
 
     /// The records that came since the last call.
-    func take(of id: ShardID) -> [LogEntry] {
-        state.withLock { state in
-            guard let entries = state.entries[id], !entries.isEmpty else { return [] }
-            state.drop(id)
-            state.entries[id] = []
-            return entries
-        }
-    }
-}
-
-extension FeedInbox.State {
-    fileprivate mutating func drop(_ id: ShardID) {
-        guard let entries = entries.removeValue(forKey: id) else { return }
-        byteCount -= entries.reduce(0) { $0 + $1.record.payload.count }
-    }
+    func take(of id: ShardID) -> [LogEntry] { state.withLock { $0.take(of: id) } }
 }

@@ -20,7 +20,6 @@ final class FeedKeeper: Sendable {
     let inbox = FeedInbox()
     let spool: FeedSpool?
     let bookmarks: FeedBookmarks
-    private let executor = FeedExecutor()
     private let stored = Mutex<[ShardID: (place: ShardPoint, boards: FeedBoards)]>([:])
     private let backlogs = Mutex<[FeedBacklog]>([])
     private let problem = Mutex<String?>(nil)
@@ -62,7 +61,7 @@ final class FeedKeeper: Sendable {
     }
 
     /// Runs until cancelled.
-    func run() async { await executor.run { await self.readRounds() } }
+    func run() async { try? await DedicatedThread.run { await self.readRounds() } }
 
     private func readRounds() async {
         var backoff = Backoff(Self.patience)
@@ -196,10 +195,7 @@ final class FeedKeeper: Sendable {
 
     /// Logs each new problem once, and its end.
     private func note(_ reason: String?) {
-        let last = problem.withLock { problem in
-            defer { problem = reason }
-            return problem
-        }
+        let last = problem.withLock { exchange(&$0, with: reason) }
         guard reason != last else { return }
         if let reason {
             environment.logger.warning("the history waits: \(reason)")

@@ -1,3 +1,4 @@
+import AsyncIO
 internal import ClusterTopology
 internal import Leaderboards
 package import NodeCalls
@@ -17,30 +18,21 @@ extension Node {
 
     /// Nil if that of one shard is unknown.
     private func oldestAge() async -> Duration? {
-        guard let shards = try? shards() else { return nil }
-        var oldest = Duration.zero
-        for shard in shards {
-            guard let age = await shard.age else { return nil }
-            oldest = max(oldest, age)
-        }
-        return oldest
+        guard let ages = await (try? shards())?.inspect({ $0.age }), !ages.contains(nil) else { return nil }
+        return ages.compactMap { $0 }.reduce(.zero, max)
     }
 
     private func logSights() async -> [MirrorLogSight] {
-        await withTaskGroup(of: MirrorLogSight.self) { group in
-            for (number, log) in (cluster?.logs ?? []).enumerated() {
-                group.addTask {
-                    var sight = MirrorLogSight(group: number)
-                    do throws(ReadError) {
-                        sight.end = try await log.fill().end
-                        sight.originEnd = LogPosition((try await log.end().last?.value ?? 0) + 1)
-                    } catch {
-                        sight.problem = "\(error)"
-                    }
-                    return sight
-                }
+        let logs = cluster?.logs ?? []
+        return await logs.indices.concurrentMap { number in
+            var sight = MirrorLogSight(group: number)
+            do throws(ReadError) {
+                sight.end = try await logs[number].fill().end
+                sight.originEnd = LogPosition((try await logs[number].end().last?.value ?? 0) + 1)
+            } catch {
+                sight.problem = "\(error)"
             }
-            return await group.reduce(into: []) { $0.append($1) }.sorted { $0.group < $1.group }
+            return sight
         }
     }
 }

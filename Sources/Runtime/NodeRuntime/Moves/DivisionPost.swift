@@ -1,3 +1,4 @@
+import AsyncIO
 internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
@@ -126,17 +127,7 @@ struct DivisionPost: Sendable {
     private func each<Item: Sendable, Value: Sendable>(
         _ items: [Item], atOnce: Int, _ body: @escaping @Sendable (Item) async throws(ServiceError) -> Value
     ) async throws(ServiceError) -> [Value] {
-        do {
-            return try await withThrowingTaskGroup(of: Value.self) { group in
-                var values: [Value] = []
-                for (index, item) in items.enumerated() {
-                    if index >= atOnce, let value = try await group.next() { values.append(value) }
-                    group.addTask { try await body(item) }
-                }
-                for try await value in group { values.append(value) }
-                return values
-            }
-        } catch {
+        do { return try await items.inParallel(atOnce) { try await body($0) } } catch {
             throw error as? ServiceError ?? .stopping
         }
     }

@@ -1,4 +1,3 @@
-internal import Glibc
 internal import Leaderboards
 internal import Logging
 internal import NIOPosix
@@ -22,7 +21,7 @@ struct CheckpointVerification: Sendable {
             }
             let shelf = exchange.shelf
             let result = try? await exchange.verifier.runIfActive {
-                Self.yieldToOthers()
+                DedicatedThread.lowerPriority()
                 return shelf.verify(id)
             }
             await shard.endVerification(isAnyNew: result?.isAnyNew ?? false)
@@ -32,7 +31,4 @@ struct CheckpointVerification: Sendable {
         }
         for id in later { exchange.shelf.want(id) }
     }
-
-    /// Sets the priority of this thread only, on Linux.
-    private static func yieldToOthers() { _ = setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, 10) }
 }

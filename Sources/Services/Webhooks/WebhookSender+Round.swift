@@ -40,7 +40,7 @@ extension WebhookSender {
 
         init(_ wakeup: Wakeup = Wakeup()) { inbox = Inbox(wakeup) }
 
-        /// Nil if everything should be read, since nodes of older versions don't mark their changes of endpoints. The
+        /// Nil if everything should be read, since a database that was replaced can have changes before the mark. The
         /// more that costs, the less often it happens.
         mutating func mark(at uptime: Duration) -> HistoryMark? {
             if uptime - lastScan >= .milliseconds(5000 + 10 * max(posts.count, ends.count)) { lastMark = nil }

@@ -84,3 +84,12 @@ package struct SQLRow: Hashable, Sendable {
 
     private func unexpected(_ what: String) -> SQLError { .failed("column \(next) of a row is \(what)") }
 }
+
+extension [SQLRow] {
+    func decode<Value>(_ body: (inout SQLRow) throws(SQLError) -> Value) throws(SQLError) -> [Value] {
+        try map { row throws(SQLError) in
+            var row = row
+            return try body(&row)
+        }
+    }
+}

@@ -56,20 +56,11 @@ extension SQLConnection {
         throws(SQLError) -> [String]
     {
         let statement = "SELECT \(table.columns.joined(separator: ", ")) FROM \(table.name) WHERE \(condition)"
-        let (encoder, kinds) = (JSONEncoder(), table.isInteger)
+        let encoder = JSONEncoder()
         encoder.outputFormatting = .withoutEscapingSlashes
-        var lines: [String] = []
-        for var row in try run(statement, values) {
-            var cells: [DumpValue] = []
-            for isInteger in kinds {
-                cells.append(
-                    isInteger
-                        ? try row.optionalInteger().map(DumpValue.integer) ?? .null
-                        : try row.optionalText().map(DumpValue.text) ?? .null)
-            }
+        return try run(statement, values).decode(table.values(of:)).map {
             // They contain only what JSON can represent.
-            lines.append(String(decoding: try! encoder.encode(cells), as: UTF8.self))
+            String(decoding: try! encoder.encode($0), as: UTF8.self)
         }
-        return lines
     }
 }

@@ -27,10 +27,10 @@ package struct ControlDump: Sendable {
             guard !isOver else { throw Self.damaged(index) }
             let data = Data(line)
             if line.first == UInt8(ascii: "[") {
-                guard let table, let values = try? decoder.decode([DumpValue].self, from: data),
+                guard let table, let values = try? decoder.decode([SQLValue].self, from: data),
                     values.count == table.columns.count
                 else { throw Self.damaged(index) }
-                rows.append(Row(table: table.layout, columns: table.columns, values: values.map(\.stored)))
+                rows.append(Row(table: table.layout, columns: table.columns, values: values))
                 continue
             }
             guard let mark = try? decoder.decode(DumpMark.self, from: data) else { throw Self.damaged(index) }
@@ -52,23 +52,20 @@ package struct ControlDump: Sendable {
     }
 
     package static func bytes(of connection: any SQLConnection, schema: Int) throws(SQLError) -> [UInt8] {
-        var lines = Lines()
-        lines.add(DumpMark(format: format, schema: schema))
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        var (bytes, rowCount) = ([UInt8](), 0)
+        // They contain only what JSON can represent.
+        func add(_ line: some Encodable) { bytes += try! encoder.encode(line) + [0x0A] }
+        add(DumpMark(format: format, schema: schema))
         for table in DumpTable.all {
-            lines.add(DumpMark(table: table.name, columns: table.columns))
-            for var row in try connection.run(table.select) {
-                var values: [DumpValue] = []
-                for isInteger in table.isInteger {
-                    values.append(
-                        isInteger
-                            ? try row.optionalInteger().map(DumpValue.integer) ?? .null
-                            : try row.optionalText().map(DumpValue.text) ?? .null)
-                }
-                lines.add(row: values)
-            }
+            add(DumpMark(table: table.name, columns: table.columns))
+            let rows = try connection.run(table.select)
+            for var row in rows { add(try table.values(of: &row)) }
+            rowCount += rows.count
         }
-        lines.add(DumpMark(rows: lines.rowCount))
-        return lines.bytes
+        add(DumpMark(rows: rowCount))
+        return bytes
     }
 
     package func insert(into connection: any SQLConnection) throws(SQLError) {
@@ -83,24 +80,5 @@ package struct ControlDump: Sendable {
 
     private static func damaged(_ line: Int) -> SQLError {
         .failed("the dump of the control database is damaged in line \(line + 1)")
-    }
-}
-
-private struct Lines {
-    var bytes: [UInt8] = []
-    var rowCount = 0
-    private let encoder: JSONEncoder
-
-    init() {
-        encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-    }
-
-    // They contain only what JSON can represent.
-    mutating func add(_ mark: DumpMark) { bytes += try! encoder.encode(mark) + [0x0A] }
-
-    mutating func add(row: [DumpValue]) {
-        bytes += try! encoder.encode(row) + [0x0A]
-        rowCount += 1
     }
 }

@@ -24,9 +24,15 @@ struct DumpTable: Sendable {
 
     var columns: [String] { marked.map { $0.hasPrefix("#") ? String($0.dropFirst()) : $0 } }
     var keyColumns: [String] { order.split { $0 == "," || $0 == " " }.map(String.init) }
-    var isInteger: [Bool] { marked.map { $0.hasPrefix("#") } }
 
     var select: String { "SELECT \(columns.joined(separator: ", ")) FROM \(name) ORDER BY \(order)" }
+
+    /// Gives the values of a row their types, since Postgres returns only text.
+    func values(of row: inout SQLRow) throws(SQLError) -> [SQLValue] {
+        try marked.map { column throws(SQLError) in
+            try column.hasPrefix("#") ? SQLValue(row.optionalInteger()) : SQLValue(row.optionalText())
+        }
+    }
 
     func insert(_ columns: [String]) -> String {
         let places = (1...columns.count).map { "$\($0)" }.joined(separator: ", ")
@@ -80,13 +86,9 @@ struct DumpTable: Sendable {
     ]
 }
 
-/// A value of a row in JSON.
-enum DumpValue: Codable {
-    case null
-    case integer(Int64)
-    case text(String)
-
-    init(from decoder: any Decoder) throws {
+// A value of a row in JSON. No dumped column is binary.
+extension SQLValue: Codable {
+    package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         if container.decodeNil() {
             self = .null
@@ -97,20 +99,13 @@ enum DumpValue: Codable {
         }
     }
 
-    func encode(to encoder: any Encoder) throws {
+    package func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         switch self {
         case .null: try container.encodeNil()
         case .integer(let number): try container.encode(number)
         case .text(let text): try container.encode(text)
-        }
-    }
-
-    var stored: SQLValue {
-        switch self {
-        case .null: .null
-        case .integer(let number): .integer(number)
-        case .text(let text): .text(text)
+        case .bytes(let bytes): try container.encode(bytes)
         }
     }
 }

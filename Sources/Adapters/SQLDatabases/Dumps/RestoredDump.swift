@@ -4,12 +4,12 @@ package import Leaderboards
 
 /// A dump of the control database, adapted to the node or cluster that it is restored into.
 package struct RestoredDump {
-    private typealias Row = [String: DumpValue]
+    private typealias Row = [String: SQLValue]
 
     private struct Table {
         let name: String
         let columns: [String]
-        var rows: [[DumpValue]] = []
+        var rows: [[SQLValue]] = []
     }
 
     private var header = DumpMark()
@@ -28,7 +28,7 @@ package struct RestoredDump {
         for (index, line) in bytes.split(separator: 0x0A).enumerated() {
             do {
                 if line.first == UInt8(ascii: "["), !tables.isEmpty {
-                    tables[tables.count - 1].rows.append(try decoder.decode([DumpValue].self, from: Data(line)))
+                    tables[tables.count - 1].rows.append(try decoder.decode([SQLValue].self, from: Data(line)))
                     continue
                 }
                 last = try decoder.decode(DumpMark.self, from: Data(line))
@@ -132,14 +132,14 @@ package struct RestoredDump {
             for row in newValue {
                 let widest = sections.last { tables[$0].columns.allSatisfy { row[$0] != nil } }
                 guard let index = widest ?? sections.first else { return }
-                let values = tables[index].columns.map { row[$0] ?? DumpValue.null }
+                let values = tables[index].columns.map { row[$0] ?? SQLValue.null }
                 tables[index].rows.append(values)
             }
         }
     }
 }
 
-extension [String: DumpValue] {
+extension [String: SQLValue] {
     fileprivate var revision: Int64 { number("revision") }
 
     fileprivate func number(_ column: String) -> Int64 {

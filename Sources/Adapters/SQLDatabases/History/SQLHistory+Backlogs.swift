@@ -74,18 +74,13 @@ enum BacklogSchema {
 
 extension SQLHistory {
     package func backlogs() async throws(FeedError) -> [FeedBacklog] {
-        try await read { (connection) throws(SQLError) in
-            try connection.run(BacklogSchema.selection).map(FeedBacklog.init(row:))
-        }
+        try await select(BacklogSchema.selection, as: FeedBacklog.init(row:))
     }
 
     package func backlogNotes(of shard: ShardID) async throws(FeedError) -> [BacklogNote] {
-        try await read { (connection) throws(SQLError) in
-            try connection.run(
-                "SELECT record, number, name, project, definition FROM history_backlog_notes WHERE shard = $1"
-                    + " ORDER BY record, number", .shard(shard)
-            ).map(BacklogNote.init(row:))
-        }
+        try await select(
+            "SELECT record, number, name, project, definition FROM history_backlog_notes WHERE shard = $1"
+                + " ORDER BY record, number", [.shard(shard)], as: BacklogNote.init(row:))
     }
 }
 
@@ -93,7 +88,7 @@ extension SQLConnection {
     func hasBacklogs(expectedBy part: FeedPart) throws(SQLError) -> Bool {
         guard let update = part.backlogs else { return true }
         let rows = try run(BacklogSchema.selection + " WHERE shard = $1", .shard(part.shard))
-        return Set(try rows.map(FeedBacklog.init(row:))) == update.expected
+        return Set(try rows.decode(FeedBacklog.init(row:))) == update.expected
     }
 
     func storeBacklogs(of part: FeedPart, at now: Timestamp) throws(SQLError) {
@@ -115,9 +110,13 @@ extension SQLConnection {
         }
     }
 
-    func scoreGaps() throws(SQLError) -> [ShardGap] {
-        try run("SELECT \(BacklogSchema.gapColumns) FROM history_score_gaps ORDER BY at, 1, 2, 4").map(
-            ShardGap.init(row:))
+    /// Those of whole records, then those of single projects' scores.
+    func gaps() throws(SQLError) -> [ShardGap] {
+        let whole = try run(
+            "SELECT shard, '', last_record, first_record, reason, at, NULL, NULL FROM history_gaps ORDER BY turn, shard"
+        )
+        let partial = try run("SELECT \(BacklogSchema.gapColumns) FROM history_score_gaps ORDER BY at, 1, 2, 4")
+        return try (whole + partial).decode(ShardGap.init(row:))
     }
 
     /// Removes the first records from a gap. Returns no row if the gap has changed.
@@ -132,18 +131,16 @@ extension SQLConnection {
     /// Merges the gap with one that ends right before it. Unreadable records, which may be scattered, merge for an hour.
     private func addScoreGap(_ gap: FeedGap, of shard: ShardID, at now: Timestamp) throws(SQLError) {
         var gap = gap
-        for row in try run(
+        for var row in try run(
             "DELETE FROM history_score_gaps WHERE shard = $1 AND project = $2 AND reason = $3"
                 + " AND (last_record = $4 OR at > $5) RETURNING \(BacklogSchema.gapColumns)",
             .shard(shard), .text(gap.project ?? ""), .text(gap.reason.rawValue), .bits(gap.records.lowerBound &- 1),
             .integer(gap.reason == .unreadable ? now.milliseconds - 3_600_000 : .max))
         {
-            gap.merge(try ShardGap(row: row).gap)
+            gap.merge(try ShardGap(row: &row).gap)
         }
         var values: [SQLValue] = gap.key(in: shard) + [.text(gap.reason.rawValue), .integer(now.milliseconds)]
-        for time in [gap.period?.lowerBound, gap.period?.upperBound] {
-            values.append(time.map { .integer($0.milliseconds) } ?? .null)
-        }
+        values += [gap.period?.lowerBound, gap.period?.upperBound].map { SQLValue($0?.milliseconds) }
         try run(
             "INSERT INTO history_score_gaps (\(BacklogSchema.gapColumns))"
                 + " VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING", values)
@@ -151,8 +148,7 @@ extension SQLConnection {
 }
 
 extension ShardGap {
-    fileprivate init(row: SQLRow) throws(SQLError) {
-        var row = row
+    fileprivate init(row: inout SQLRow) throws(SQLError) {
         let (shard, project) = (ShardID(UInt16(truncatingIfNeeded: try row.integer())), try row.text())
         let (last, first) = (try row.bits(), try row.bits())
         let reason = FeedGap.Reason(rawValue: try row.text()) ?? .cut
@@ -171,8 +167,7 @@ extension FeedGap {
 }
 
 extension FeedBacklog {
-    fileprivate init(row: SQLRow) throws(SQLError) {
-        var row = row
+    fileprivate init(row: inout SQLRow) throws(SQLError) {
         let (shard, project) = (ShardID(UInt16(truncatingIfNeeded: try row.integer())), try row.text())
         let (next, last, position) = (try row.bits(), try row.bits(), LogPosition(try row.bits()))
         self.init(of: project, in: shard, next: next, at: position, since: Timestamp(milliseconds: try row.integer()))
@@ -193,8 +188,7 @@ extension FeedBacklog {
 }
 
 extension BacklogNote {
-    fileprivate init(row: SQLRow) throws(SQLError) {
-        var row = row
+    fileprivate init(row: inout SQLRow) throws(SQLError) {
         let (record, number, name) = (try row.bits(), try row.integer(), try row.text())
         guard let project = try row.optionalText() else {
             self.init(.erasure(digest: name, operation: Int(number)), in: record)

@@ -72,14 +72,10 @@ extension SQLHistory: DeliveryStore {
     private static let delivered = MergedTable("history_delivered", key: ["project"], ["total": .added])
 
     package func deliveredTotals() async throws(FeedError) -> [String: Int64] {
-        try await read { (connection) throws(SQLError) in
-            var totals: [String: Int64] = [:]
-            for var row in try connection.run("SELECT project, total FROM history_delivered") {
-                let project = try row.text()
-                totals[project] = try row.integer()
-            }
-            return totals
+        let totals = try await select("SELECT project, total FROM history_delivered") { row throws(SQLError) in
+            (try row.text(), try row.integer())
         }
+        return Dictionary(totals) { $1 }
     }
 
     package func waiting(for endpoint: EndpointKey, limit: Int) async throws(FeedError) -> [Delivery] {
@@ -117,32 +113,24 @@ extension SQLHistory: DeliveryStore {
         let statement =
             "SELECT \(Delivery.columns) FROM history_deliveries WHERE \(conditions.joined(separator: " AND "))"
             + " ORDER BY queued_at DESC, event DESC LIMIT $\(values.count + 1)"
-        return try await read(for: query.endpoint.project) { [values] (connection) throws(SQLError) in
-            var found: [Delivery] = []
-            for var row in try connection.run(statement, values + [.count(query.limit)]) {
-                found.append(try Delivery(&row))
-            }
-            return found
-        }
+        return try await select(
+            for: query.endpoint.project, statement, values + [.count(query.limit)], as: Delivery.init(_:))
     }
 
     package func attempts(
         of event: String, to endpoint: EndpointKey
     ) async throws(FeedError) -> [DeliveryAttempt] {
-        try await read(for: endpoint.project) { (connection) throws(SQLError) in
-            var attempts: [DeliveryAttempt] = []
-            for var row in try connection.run(
-                "SELECT at, status, milliseconds, problem, answer FROM history_attempts"
-                    + " WHERE project = $1 AND endpoint = $2 AND event = $3 ORDER BY at",
-                endpoint.values + [.text(event)])
-            {
-                let at = Timestamp(milliseconds: try row.integer())
-                let result = DeliveryAttempt.Result(
-                    status: try row.optionalInteger().map { Int($0) }, milliseconds: Int(try row.integer()),
-                    problem: try row.optionalText())
-                attempts.append(DeliveryAttempt(at: at, result, answer: try row.text()))
-            }
-            return attempts
+        try await select(
+            for: endpoint.project,
+            "SELECT at, status, milliseconds, problem, answer FROM history_attempts"
+                + " WHERE project = $1 AND endpoint = $2 AND event = $3 ORDER BY at",
+            endpoint.values + [.text(event)]
+        ) { row throws(SQLError) in
+            let at = Timestamp(milliseconds: try row.integer())
+            let result = DeliveryAttempt.Result(
+                status: try row.optionalInteger().map { Int($0) }, milliseconds: Int(try row.integer()),
+                problem: try row.optionalText())
+            return DeliveryAttempt(at: at, result, answer: try row.text())
         }
     }
 
@@ -210,24 +198,18 @@ extension SQLHistory {
                 WHERE d.project = e.project AND d.endpoint = e.id AND d.queued_at < $1 AND d.state <> 'waiting'
                 ORDER BY d.queued_at LIMIT 1) IS NOT NULL
             """
-        let endpoints = try await read { (connection) throws(SQLError) in
-            var keys: [EndpointKey] = []
-            for var row in try connection.run(statement, .integer(time.milliseconds)) {
-                keys.append(EndpointKey(project: try row.text(), id: try row.text()))
-            }
-            return keys
+        let endpoints = try await select(statement, [.integer(time.milliseconds)]) { row throws(SQLError) in
+            EndpointKey(project: try row.text(), id: try row.text())
         }
         for key in endpoints { try await removeDeliveries(of: key, before: time.milliseconds, "state <> 'waiting'") }
     }
 
     package func trimDeliveries(of endpoint: EndpointKey, to countMax: Int) async throws(FeedError) {
         let oldest = try await read(for: endpoint.project) { (connection) throws(SQLError) in
-            var last = try connection.run(
+            try connection.integer(
                 "SELECT queued_at FROM history_deliveries WHERE project = $1 AND endpoint = $2"
                     + " AND state <> 'waiting' ORDER BY queued_at DESC LIMIT 1 OFFSET $3",
-                endpoint.values + [.count(countMax - 1)]
-            ).first
-            return try last?.integer()
+                .text(endpoint.project), .text(endpoint.id), .count(countMax - 1))
         }
         guard let oldest else { return }
         try await removeDeliveries(
@@ -242,15 +224,12 @@ extension SQLHistory {
         var count = countMax
         while count == countMax {
             count = try await write(for: endpoint.project) { (connection) throws(SQLError) in
-                var events: [[SQLValue]] = []
-                for var row in try connection.run(
+                let events: [[SQLValue]] = try connection.run(
                     "DELETE FROM history_deliveries WHERE \(own) AND \(condition) AND event IN"
                         + " (SELECT event FROM history_deliveries WHERE \(own) AND queued_at < $3 AND \(condition)"
                         + " ORDER BY queued_at LIMIT \(countMax)) RETURNING event",
-                    endpoint.values + [.integer(milliseconds)])
-                {
-                    events.append([.text(try row.text())])
-                }
+                    endpoint.values + [.integer(milliseconds)]
+                ).decode { row throws(SQLError) in [.text(try row.text())] }
                 try connection.run(endpoint.values, each: events) {
                     "DELETE FROM history_attempts WHERE \(own) AND event IN (\($0))"
                 }

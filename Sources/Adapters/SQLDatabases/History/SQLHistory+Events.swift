@@ -28,8 +28,7 @@ extension SQLHistory: EventHistory {
                 let rows = try connection.run(
                     EventStatements.latest(volume, ofMember: user != nil),
                     [.text(project)] + (user.map { [.text($0)] } ?? []) + [.count(limit - events.count)])
-                var found: [PlacedEvent] = []
-                for var row in rows { found.append((try row.place(), try EventDocument(row))) }
+                var found = try rows.events()
                 if let user, let scores = try connection.scores(of: project, in: volume) {
                     found += try scores.events(ScoreRange(of: [user]), backwards: true, limit: limit - events.count)
                 }
@@ -40,22 +39,7 @@ extension SQLHistory: EventHistory {
     }
 
     package func gaps() async throws(FeedError) -> [ShardGap] {
-        try await read { (connection) throws(SQLError) in
-            var gaps: [ShardGap] = []
-            for var row in try connection.run(
-                "SELECT shard, first_record, last_record, reason, at FROM history_gaps ORDER BY turn, shard")
-            {
-                let shard = ShardID(UInt16(truncatingIfNeeded: try row.integer()))
-                let first = UInt64(bitPattern: try row.integer())
-                let last = UInt64(bitPattern: try row.integer())
-                let reason = FeedGap.Reason(rawValue: try row.text()) ?? .cut
-                gaps.append(
-                    ShardGap(
-                        shard: shard, gap: FeedGap(records: first...max(first, last), reason: reason),
-                        at: Timestamp(milliseconds: try row.integer())))
-            }
-            return gaps + (try connection.scoreGaps())
-        }
+        try await read { (connection) throws(SQLError) in try connection.gaps() }
     }
 }
 
@@ -90,35 +74,18 @@ extension SQLConnection {
     func start(of query: EventQuery) throws(SQLError) -> EventPlace {
         guard let since = query.since else { return query.after }
         // Taken later than it happened, so the hour in which it happened is early enough.
-        guard
-            var row = try run(
-                "SELECT first_turn FROM history_hours WHERE hour <= $1 ORDER BY hour DESC LIMIT 1",
-                .integer(since.hour)
-            ).first
-        else { return query.after }
-        return max(query.after, EventPlace(turn: try row.integer() - 1, number: .max))
+        let statement = "SELECT first_turn FROM history_hours WHERE hour <= $1 ORDER BY hour DESC LIMIT 1"
+        guard let turn = try integer(statement, .integer(since.hour)) else { return query.after }
+        return max(query.after, EventPlace(turn: turn - 1, number: .max))
     }
 
     /// The volumes that have events behind a place, in order.
     func volumes(from place: EventPlace, through turn: Int64 = .max) throws(SQLError) -> [Int64] {
-        var volumes: [(number: Int64, firstTurn: Int64)] = []
-        for var row in try run("SELECT number, first_turn FROM history_volumes ORDER BY number") {
-            volumes.append((try row.integer(), try row.integer()))
-        }
+        let volumes: [(number: Int64, firstTurn: Int64)] = try run(
+            "SELECT number, first_turn FROM history_volumes ORDER BY number"
+        ).decode { row throws(SQLError) in (try row.integer(), try row.integer()) }
         let first = volumes.lastIndex { $0.firstTurn <= place.turn } ?? 0
         return volumes.dropFirst(first).filter { $0.firstTurn <= turn }.map(\.number)
-    }
-
-    private func events(
-        _ query: EventQuery, behind place: EventPlace, upTo end: EventPlace, in volume: Int64, limit: Int
-    ) throws(SQLError) -> [(place: EventPlace, event: EventDocument)] {
-        let rows = try run(
-            EventStatements.page(volume, query), query.values(place, end, limit))
-        var events: [(place: EventPlace, event: EventDocument)] = []
-        for var row in rows {
-            events.append((try row.place(), try EventDocument(row)))
-        }
-        return events
     }
 
     /// The next events of a volume, and the place at which a search that finds little ends for now.
@@ -150,7 +117,8 @@ extension SQLConnection {
         while true {
             let next = query.isSelective ? try self.cut(query, min(length, left), behind: start, in: volume) : nil
             let cut = next.flatMap { $0 < end ? $0 : nil }
-            found += try events(query, behind: start, upTo: cut ?? end, in: volume, limit: limit - found.count)
+            found += try run(EventStatements.page(volume, query), query.values(start, cut ?? end, limit - found.count))
+                .events()
             guard let cut, found.count < limit, length < left else { return (found, cut) }
             (start, length, left) = (cut, 4 * length, left - length)
         }
@@ -186,6 +154,12 @@ extension EventDocument {
             id: id, type: type, at: Timestamp(milliseconds: try row.integer()), leaderboard: try row.text(),
             user: try row.optionalText(), details: try row.text())
         extractMark()
+    }
+}
+
+extension [SQLRow] {
+    func events() throws(SQLError) -> [PlacedEvent] {
+        try decode { row throws(SQLError) in (try row.place(), try EventDocument(row)) }
     }
 }
 

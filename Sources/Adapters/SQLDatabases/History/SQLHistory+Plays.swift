@@ -15,15 +15,8 @@ extension SQLHistory: PlayStore {
     }
 
     package func projects(playedSince time: Timestamp) async throws(FeedError) -> [String] {
-        try await read { (connection) throws(SQLError) in
-            var projects: [String] = []
-            for var row in try connection.run(
-                "SELECT project FROM history_counted WHERE as_of >= $1 ORDER BY project", .integer(time.milliseconds))
-            {
-                projects.append(try row.text())
-            }
-            return projects
-        }
+        let statement = "SELECT project FROM history_counted WHERE as_of >= $1 ORDER BY project"
+        return try await select(statement, [.integer(time.milliseconds)]) { row throws(SQLError) in try row.text() }
     }
 
     package func players(of project: String) async throws(FeedError) -> PlayerCourse {
@@ -76,14 +69,9 @@ extension SQLHistory: PlayStore {
     }
 
     package func trends(of project: String, today: Int, limit: Int) async throws(FeedError) -> [BoardTrend] {
-        try await read(for: project) { (connection) throws(SQLError) in
-            var trends: [BoardTrend] = []
-            for var row in try connection.run(Self.trends, .number(today), .text(project), .number(limit)) {
-                trends.append(
-                    BoardTrend(
-                        try row.text(), today: try row.number(), week: try row.number(), weekBefore: try row.number()))
-            }
-            return trends
+        try await select(for: project, Self.trends, [.number(today), .text(project), .number(limit)]) {
+            row throws(SQLError) in
+            BoardTrend(try row.text(), today: try row.number(), week: try row.number(), weekBefore: try row.number())
         }
     }
 
@@ -109,20 +97,17 @@ extension SQLHistory: PlayStore {
     }
 
     package func spreads(of key: LeaderboardKey, days: ClosedRange<Int>) async throws(FeedError) -> [ScoreSpread] {
-        try await read(for: key.project) { (connection) throws(SQLError) in
-            var spreads: [ScoreSpread] = []
-            for var row in try connection.run(
-                "SELECT day, entries, scores FROM history_spreads WHERE project = $1 AND leaderboard = $2"
-                    + " AND day >= $3 AND day <= $4 ORDER BY day",
-                .text(key.project), .text(key.id), .number(days.lowerBound), .number(days.upperBound))
-            {
-                let spread = ScoreSpread(
-                    day: try row.number(), entryCount: try row.number(),
-                    scores: try row.text().split(separator: " ").compactMap(Column.Value.init(stored:)))
-                guard let spread else { throw .failed("a distribution of \(key) in the history is damaged") }
-                spreads.append(spread)
-            }
-            return spreads
+        try await select(
+            for: key.project,
+            "SELECT day, entries, scores FROM history_spreads WHERE project = $1 AND leaderboard = $2"
+                + " AND day >= $3 AND day <= $4 ORDER BY day",
+            [.text(key.project), .text(key.id), .number(days.lowerBound), .number(days.upperBound)]
+        ) { row throws(SQLError) in
+            let spread = ScoreSpread(
+                day: try row.number(), entryCount: try row.number(),
+                scores: try row.text().split(separator: " ").compactMap(Column.Value.init(stored:)))
+            guard let spread else { throw .failed("a distribution of \(key) in the history is damaged") }
+            return spread
         }
     }
 }

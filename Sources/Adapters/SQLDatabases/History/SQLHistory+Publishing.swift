@@ -2,17 +2,11 @@ package import EventHistories
 
 extension SQLHistory: PublicationStore {
     package func unpublished() async throws(FeedError) -> [String: OutletPlace] {
-        try await read { (connection) throws(SQLError) in
-            var places: [String: OutletPlace] = [:]
-            for var row in try connection.run(
-                "SELECT project, published_turn, published_number, published_rare_turn, published_rare_number"
-                    + " FROM history_projects WHERE (turn, number) > (published_turn, published_number)")
-            {
-                let project = try row.text()
-                places[project] = try OutletPlace(&row)
-            }
-            return places
-        }
+        let places = try await select(
+            "SELECT project, published_turn, published_number, published_rare_turn, published_rare_number"
+                + " FROM history_projects WHERE (turn, number) > (published_turn, published_number)"
+        ) { row throws(SQLError) in (try row.text(), try OutletPlace(&row)) }
+        return Dictionary(places) { $1 }
     }
 
     package func notePublished(_ places: [String: OutletPlace]) async throws(FeedError) {
@@ -29,10 +23,7 @@ extension SQLHistory: PublicationStore {
 }
 
 extension OutletPlace {
-    init(_ row: inout SQLRow) throws(SQLError) {
-        let all = EventPlace(turn: try row.integer(), number: try row.integer())
-        self.init(all, rare: EventPlace(turn: try row.integer(), number: try row.integer()))
-    }
+    init(_ row: inout SQLRow) throws(SQLError) { self.init(try row.place(), rare: try row.place()) }
 
     var values: [SQLValue] { [all.turn, all.number, rare.turn, rare.number].map(SQLValue.integer) }
 }

@@ -17,14 +17,10 @@ extension SQLHistory: PurgeableHistory {
     private static let purgedRowCountMax = 2000
 
     package func lastEventPlaces() async throws(FeedError) -> [String: EventPlace] {
-        try await read { (connection) throws(SQLError) in
-            var places: [String: EventPlace] = [:]
-            for var row in try connection.run("SELECT project, turn, number FROM history_projects") {
-                let project = try row.text()
-                places[project] = EventPlace(turn: try row.integer(), number: try row.integer())
-            }
-            return places
+        let places = try await select("SELECT project, turn, number FROM history_projects") { row throws(SQLError) in
+            (try row.text(), try row.place())
         }
+        return Dictionary(places) { $1 }
     }
 
     package func erasures(in project: String, after place: EventPlace) async throws(FeedError) -> [String: Timestamp] {

@@ -6,12 +6,8 @@ import ShardModel
 
 extension SQLHistory: ReplayStore {
     package func replayedLeaderboards() async throws(FeedError) -> [LeaderboardKey] {
-        try await read { (connection) throws(SQLError) in
-            var keys: [LeaderboardKey] = []
-            for var row in try connection.run("SELECT project, leaderboard FROM history_replays ORDER BY 1, 2") {
-                keys.append(LeaderboardKey(project: try row.text(), id: try row.text()))
-            }
-            return keys
+        try await select("SELECT project, leaderboard FROM history_replays ORDER BY 1, 2") { row throws(SQLError) in
+            LeaderboardKey(project: try row.text(), id: try row.text())
         }
     }
 

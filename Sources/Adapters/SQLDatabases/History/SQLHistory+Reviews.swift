@@ -5,28 +5,16 @@ package import ShardModel
 
 extension SQLHistory: ReviewStore {
     package func reviewedProjects() async throws(FeedError) -> [String] {
-        try await read { (connection) throws(SQLError) in
-            var projects: [String] = []
-            for var row in try connection.run(
-                "SELECT project FROM history_rules UNION SELECT project FROM history_reviews ORDER BY project")
-            {
-                projects.append(try row.text())
-            }
-            return projects
-        }
+        let statement = "SELECT project FROM history_rules UNION SELECT project FROM history_reviews ORDER BY project"
+        return try await select(statement) { row throws(SQLError) in try row.text() }
     }
 
     package func reviewRules(of project: String) async throws(FeedError) -> [LeaderboardKey: [ReviewRule]] {
-        try await read { (connection) throws(SQLError) in
-            var rules: [LeaderboardKey: [ReviewRule]] = [:]
-            for var row in try connection.run(
-                "SELECT leaderboard, rules FROM history_rules WHERE project = $1", .text(project))
-            {
-                let key = LeaderboardKey(project: project, id: try row.text())
-                rules[key] = try ReviewRule.all(in: try row.text())
-            }
-            return rules
+        let statement = "SELECT leaderboard, rules FROM history_rules WHERE project = $1"
+        let rules = try await select(statement, [.text(project)]) { row throws(SQLError) in
+            (LeaderboardKey(project: project, id: try row.text()), try ReviewRule.all(in: try row.text()))
         }
+        return Dictionary(rules) { $1 }
     }
 
     package func removeReviewRules(of key: LeaderboardKey) async throws(FeedError) {
@@ -37,12 +25,8 @@ extension SQLHistory: ReviewStore {
     }
 
     package func reviewPlace(of project: String) async throws(FeedError) -> EventPlace {
-        try await read { (connection) throws(SQLError) in
-            let rows = try connection.run(
-                "SELECT turn, number FROM history_review_places WHERE project = $1", .text(project))
-            guard var row = rows.first else { return .start }
-            return EventPlace(turn: try row.integer(), number: try row.integer())
-        }
+        let statement = "SELECT turn, number FROM history_review_places WHERE project = $1"
+        return try await select(statement, [.text(project)]) { row throws(SQLError) in try row.place() }.first ?? .start
     }
 
     package func reviews(_ query: ReviewQuery) async throws(FeedError) -> [Review] {
@@ -62,13 +46,7 @@ extension SQLHistory: ReviewStore {
         let statement =
             "SELECT \(Review.columns) FROM history_reviews WHERE \(conditions.joined(separator: " AND "))"
             + " ORDER BY at DESC, id DESC LIMIT $\(values.count + 1)"
-        return try await read(for: query.project) { [values] (connection) throws(SQLError) in
-            var reviews: [Review] = []
-            for var row in try connection.run(statement, values + [.count(query.limit)]) {
-                reviews.append(try Review(&row))
-            }
-            return reviews
-        }
+        return try await select(for: query.project, statement, values + [.count(query.limit)], as: Review.init(_:))
     }
 
     package func remove(_ reviews: [Review]) async throws(FeedError) {

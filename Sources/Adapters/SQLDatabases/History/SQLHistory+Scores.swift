@@ -19,18 +19,12 @@ extension SQLHistory: PlayerScoreStore {
             var found: [(place: EventPlace, event: EventDocument)] = []
             for volume in try connection.volumes(from: .start, through: end.turn).reversed() where found.count < limit {
                 for project in [key.project, EventQuery.reserve(of: key.project)] {
-                    let rows = try connection.run(
+                    found += try connection.run(
                         "SELECT turn, number, \(Self.columns) FROM history_events_\(volume)"
                             + " WHERE project = $1 AND member = $2 AND (turn, number) < ($3, $4) AND leaderboard = $5"
                             + " AND type IN (\(Self.types)) ORDER BY turn DESC, number DESC LIMIT $6",
-                        [
-                            .text(project), .text(user), .integer(end.turn), .integer(end.number), .text(key.id),
-                            .count(limit),
-                        ])
-                    for var row in rows {
-                        let place = EventPlace(turn: try row.integer(), number: try row.integer())
-                        found.append((place, try EventDocument(row)))
-                    }
+                        [.text(project), .text(user)] + end.values + [.text(key.id), .count(limit)]
+                    ).events()
                     guard let scores = try connection.scores(of: project, in: volume) else { continue }
                     let range = ScoreRange(of: [user], before: end)
                     found += try scores.events(range, backwards: true, limit: limit) { $0.isOn(key.id) }

@@ -31,7 +31,19 @@ extension SQLHistory {
         } catch { throw error.forReaders }
     }
 
-    /// The same for a short write that no other job needs to hear of.
+    /// A read of one statement, on behalf of a project if one is given.
+    func select<Value: Sendable>(
+        for project: String? = nil, _ statement: String, _ values: [SQLValue] = [],
+        as decode: @escaping @Sendable (inout SQLRow) throws(SQLError) -> Value
+    ) async throws(FeedError) -> [Value] {
+        @Sendable func body(_ connection: any SQLConnection) throws(SQLError) -> [Value] {
+            try connection.run(statement, values).decode(decode)
+        }
+        guard let project else { return try await read(body) }
+        return try await read(for: project, body)
+    }
+
+    /// Like `read(for:)`, for a short write that no other job needs to hear of.
     func write<Value: Sendable>(
         for project: String, isUrgent: Bool = false,
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value

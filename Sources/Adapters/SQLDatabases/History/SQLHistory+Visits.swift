@@ -68,11 +68,9 @@ extension SQLConnection {
 
     /// The buckets with visits of a project.
     func queuedBuckets(of project: String) throws(SQLError) -> [Int] {
-        var buckets: [Int] = []
-        for var row in try run("SELECT DISTINCT bucket FROM history_visits WHERE project = $1", .text(project)) {
-            buckets.append(try row.number())
+        try run("SELECT DISTINCT bucket FROM history_visits WHERE project = $1", .text(project)).decode {
+            row throws(SQLError) in try row.number()
         }
-        return buckets
     }
 
     func countQueued(of project: String, in bucket: Int) throws(SQLError) {

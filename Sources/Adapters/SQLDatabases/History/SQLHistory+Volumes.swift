@@ -86,10 +86,9 @@ extension SQLConnection {
 
     /// The volumes that had ended more than `days` before the last one began, in order.
     fileprivate func volumes(olderThan days: Int) throws(SQLError) -> [Int64] {
-        var volumes: [(number: Int64, begunAt: Int64)] = []
-        for var row in try run("SELECT number, begun_at FROM history_volumes ORDER BY number") {
-            volumes.append((try row.integer(), try row.integer()))
-        }
+        let volumes: [(number: Int64, begunAt: Int64)] = try run(
+            "SELECT number, begun_at FROM history_volumes ORDER BY number"
+        ).decode { row throws(SQLError) in (try row.integer(), try row.integer()) }
         guard let last = volumes.last else { return [] }
         let oldest = last.begunAt - Int64(days) * 86_400_000
         return volumes.prefix(volumes.lastIndex { $0.begunAt < oldest } ?? 0).map(\.number)

@@ -84,15 +84,13 @@ package struct Replay: Hashable, Sendable {
         /// Set by a restore, until the shard has said whether the draft is adopted. Either may be from a later moment.
         package var isRestored: Bool?
 
-        // Only older versions advance the rest, and they need it to be present.
+        // Only 0.2.0 advanced the rest, but 0.2.0+2 needs it to be present.
         package var attempt = 0
         /// The last event that their draft has.
         package var turn: Int64 = 0
         package var number: Int64 = 0
         /// Whether they have begun an exchange.
         package var isEnteringNews = false
-        package var followedVersion: UInt32?
-        package var exchangedVersion: UInt32?
 
         package init(at now: Timestamp) {
             startedAt = now.milliseconds

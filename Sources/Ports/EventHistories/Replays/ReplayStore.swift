@@ -30,7 +30,6 @@ extension ReplayStore {
             // While both change places, nobody can tell on which side they are.
             if !isWanted, current.progress.isEnteringNews { return current }
             current.progress.isExchanging = isWanted
-            current.progress.followedVersion = nil
             (current.progress.problem, current.progress.undoRefusal) = (nil, nil)
             current.progress.decidedAt = now.milliseconds
             if try await update(&current) { return current }

@@ -87,13 +87,9 @@ struct ProjectScores {
     }
 
     func rows(of table: String, _ clauses: String, _ values: [SQLValue] = []) throws(SQLError) -> [Row] {
-        var rows: [Row] = []
-        for var row in try connection.run(
+        try connection.run(
             "SELECT block, \(ScoreBlock.columns) FROM \(table) WHERE project = $1 \(clauses)", [.text(project)] + values
-        ) {
-            rows.append(Row(table: table, number: try row.number(), block: try ScoreBlock(&row)))
-        }
-        return rows
+        ).decode { row throws(SQLError) in Row(table: table, number: try row.number(), block: try ScoreBlock(&row)) }
     }
 
     /// Returns false if `visit` did.

@@ -13,9 +13,8 @@ extension SQLHistory: RepairableHistory {
         return try await read { (connection) throws(SQLError) -> HistoryRepair? in
             let gaps = try connection.uncheckedGaps()
             if known.isSuperset(of: gaps) { return nil }
-            var projects: [String] = []
-            for var row in try connection.run("SELECT project FROM history_projects") {
-                projects.append(try row.text())
+            let projects: [String] = try connection.run("SELECT project FROM history_projects").decode {
+                row throws(SQLError) in try row.text()
             }
             return HistoryRepair(gaps, lastTurn: try connection.lastTurn(), projects: projects)
         }
@@ -85,17 +84,14 @@ extension SQLHistory: RepairableHistory {
 
 extension SQLConnection {
     fileprivate func uncheckedGaps() throws(SQLError) -> [HistoryRepair.Gap] {
-        var gaps: [HistoryRepair.Gap] = []
-        for var row in try run(
+        try run(
             "SELECT shard, turn, last_record, record - last_record FROM history_gaps JOIN history_places USING (shard)"
-                + " WHERE \(HistorySchema.isUncheckedGap) ORDER BY turn")
-        {
-            gaps.append(
-                HistoryRepair.Gap(
-                    shard: try row.integer(), turn: try row.integer(), lastRecord: try row.integer(),
-                    isPassed: try row.integer() >= 0))
+                + " WHERE \(HistorySchema.isUncheckedGap) ORDER BY turn"
+        ).decode { row throws(SQLError) in
+            HistoryRepair.Gap(
+                shard: try row.integer(), turn: try row.integer(), lastRecord: try row.integer(),
+                isPassed: try row.integer() >= 0)
         }
-        return gaps
     }
 
     /// Returns how many were still there. Precondition: there is at least one, and they are in order.

@@ -125,11 +125,9 @@ struct ChangeScan {
                 FROM owners) AS starts
             WHERE start IS NOT NULL
             """
-        var keys: [[SQLValue]] = []
-        for var row in try connection.run(statement, .integer(turn)) {
-            keys.append([.text(try row.text()), .integer(try row.integer() - 1), .integer(.max)])
+        return try connection.run(statement, .integer(turn)).decode { row throws(SQLError) in
+            [.text(try row.text()), .integer(try row.integer() - 1), .integer(.max)]
         }
-        return keys
     }
 
     // MARK: Small tables

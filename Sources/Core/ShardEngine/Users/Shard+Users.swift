@@ -40,6 +40,7 @@ extension Shard {
         _ key: LeaderboardKey, user: [UInt8], kind: ErasureKind = .complete, into record: inout RecordBuilder
     ) throws(Refusal) -> Bool {
         let leaderboard = try resident(key, at: record.time)
+        guard leaderboard.kind.policy.erased == .byKey else { return false }
         if leaderboard.isPlainSet {
             let leader = leaderboard.adopted?.leader?.user
             let wasThere = user.withUnsafeBytes {

@@ -25,7 +25,17 @@ class BacklogTest(ReplayTest):
             return history.execute(statement).fetchall()
 
     def stall(self, name: str, condition: str = "1") -> None:
-        self.sql(f"CREATE TRIGGER {name} BEFORE UPDATE ON history_places WHEN {condition} BEGIN SELECT RAISE(ABORT, 'stalled'); END")
+        self.sql(f"CREATE TRIGGER {name} BEFORE UPDATE ON history_places WHEN {condition} BEGIN SELECT RAISE(ABORT, '{name}'); END")
+
+    def resume(self) -> None:
+        """Ends the stall of everything, so that the feed reads the log as it is now, in one round.
+
+        A round that is under way has seen less of the log, so it must fail first.
+        """
+        self.stall("last_round")
+        self.sql("DROP TRIGGER everything")
+        eventually(lambda: "last_round" in str(self.node.administer("GET", "/feed", {})["problem"]))
+        self.sql("DROP TRIGGER last_round")
 
     def flood(self, board: str, count: int, **more: object) -> None:
         updates = [{"leaderboard": board, "user": f"u{number}", "score": 1, **more} for number in range(100)]
@@ -63,7 +73,7 @@ class Overload(BacklogTest):
         self.node.on("gone", "DELETE")
         self.play_next_door()
         self.node.on("cup", "POST /replays", by("best"))
-        self.sql("DROP TRIGGER everything")
+        self.resume()
 
         eventually(lambda: self.events("type=score.changed", self.node.live_key))
         self.assertEqual(len(self.events("type=entry.removed,user.erased,leaderboard.deleted")), 3)
@@ -166,7 +176,7 @@ class Removals(RedisTest):
             for users in batches:
                 client.zrem("xp", *users)
         self.play_next_door()
-        self.sql("DROP TRIGGER everything")
+        self.resume()
         eventually(lambda: self.events("type=score.changed", self.node.live_key))
         self.assertEqual(self.events("type=entry.removed&user=u11999"), [])
         self.sql("DROP TRIGGER draining")
@@ -184,7 +194,7 @@ class DamagedLog(RedisTest):
             segment.seek(segment.read().index(b"unlucky"))
             segment.write(b"damaged")
         eventually(lambda: self.node.administer("GET", "/feed", {})["problem"])
-        self.sql("DROP TRIGGER everything")
+        self.resume()
         eventually(lambda: self.sql("SELECT * FROM history_gaps"))
         self.play("xp", ann=[5])
         eventually(lambda: self.totals("ann") == [5])

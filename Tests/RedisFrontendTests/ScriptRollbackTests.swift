@@ -37,7 +37,7 @@ struct ScriptRollbackTests {
         var record = shard.makeRecord(at: now)
         if !asOlderRelease {
             let adoption = SetAdoption(pattern: "key*", rules: [ReviewRule(.beyond, 6, .hide)])
-            try shard.adopt(adoption, in: project, into: &record)
+            try shard.adoptions.adopt(adoption, in: project, into: &record)
             let key = LeaderboardKey(project: project, id: "key\(Int.random(in: 0..<5, using: &chance))")
             try shard.setHidden(.random(using: &chance), key, user: user(), into: &record)
         }

@@ -43,14 +43,14 @@ struct AccountTests {
     func transfer(seconds: Int) throws {
         let harness = makeHarness()
         try harness.command { shard, record throws(Refusal) in
-            try shard.offerTransfer(of: ann, code: [1], in: "p", into: &record)
+            try shard.accounts.offerTransfer(of: ann, code: [1], in: "p", into: &record)
         }.get()
         harness.checkpoint()
         try harness.restart()
         #expect(try harness.replayed().stateHash() == harness.stateHash())
         harness.now = harness.now.advanced(by: .seconds(seconds))
         let user = try harness.command { shard, record throws(Refusal) in
-            try shard.redeemTransfer(code: [1], in: "p", into: &record)
+            try shard.accounts.redeemTransfer(code: [1], in: "p", into: &record)
         }.get()
         let expected: [UInt8]? = seconds < 600 ? ann : nil
         #expect(user == expected)

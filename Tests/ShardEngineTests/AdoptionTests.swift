@@ -38,29 +38,29 @@ struct AdoptionTests {
         let shard = Shard(id: ShardID(0))
         func ban(_ numbers: Range<Int>, on id: String, at seconds: Int64) throws {
             var record = shard.makeRecord(at: Timestamp(milliseconds: seconds * 1000))
-            try shard.adopt(SetAdoption(pattern: "*"), in: "p", into: &record)
+            try shard.adoptions.adopt(SetAdoption(pattern: "*"), in: "p", into: &record)
             for number in numbers {
                 try shard.setHidden(
                     true, LeaderboardKey(project: "p", id: id), user: Array("\(number)".utf8), into: &record)
             }
         }
-        try ban(1..<Shard.caseCountMax + 1, on: "a", at: 1)
+        try ban(1..<Adoptions.caseCountMax + 1, on: "a", at: 1)
         #expect(throws: Refusal.self) { try ban(0..<1, on: "a", at: 2) }
         #expect(throws: Refusal.self) { try ban(0..<1, on: "b", at: 3) }
-        #expect(shard.usage["p"]?.adoptions.caseCount == Shard.caseCountMax)
+        #expect(shard.usage["p"]?.adoptions.caseCount == Adoptions.caseCountMax)
     }
 
     @Test("The inherited bans of deleted copies make room for new ones")
     func inheritedLimit() throws {
         let shard = Shard(id: ShardID(0))
-        let users = (0..<Shard.caseCountMax / 4).map { Array("\($0)".utf8) }
+        let users = (0..<Adoptions.caseCountMax / 4).map { Array("\($0)".utf8) }
         for number in 1...6 {
             var record = shard.makeRecord(at: Timestamp(milliseconds: Int64(number)))
             let copy = LeaderboardKey(project: "p", id: "copy\(number)")
-            let admitted = try shard.admitBans(of: users, under: copy, into: &record)
-            shard.inheritBans(of: admitted, under: copy, into: &record)
-            #expect(shard.hides(users[0], under: copy))
-            #expect(try #require(shard.usage["p"]).adoptions.inheritedCount <= Shard.caseCountMax)
+            let admitted = try shard.adoptions.admitBans(of: users, under: copy, into: &record)
+            shard.adoptions.inheritBans(of: admitted, under: copy, into: &record)
+            #expect(shard.adoptions.hides(users[0], under: copy))
+            #expect(try #require(shard.usage["p"]).adoptions.inheritedCount <= Adoptions.caseCountMax)
         }
     }
 }

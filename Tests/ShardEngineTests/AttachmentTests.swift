@@ -34,7 +34,7 @@ struct AttachmentTests {
         try harness.load(harness.shard.missingAltogether)
         defer { harness.commit() }
         return try harness.command { shard, record in
-            shard.submitWithAttachment(sent, project: "p", upload: UInt64(score), into: &record)
+            shard.attachments.submitWithAttachment(sent, project: "p", upload: UInt64(score), into: &record)
         }.get()
     }
 
@@ -45,7 +45,8 @@ struct AttachmentTests {
     private func shows(_ harness: ShardHarness, _ user: String, _ score: Int) throws -> Bool {
         try harness.load(harness.shard.missingAltogether)
         return try [BoardSelector(), BoardSelector(window: "daily"), blue].allSatisfy { selector in
-            let found = try harness.shard.attachment(of: Array(user.utf8), in: Examples.key, selector, now: harness.now)
+            let found = try harness.shard.attachments.attachment(
+                of: Array(user.utf8), in: Examples.key, selector, now: harness.now)
             return try harness.store.loader.completing(found).bytes == ghost(score)
         }
     }
@@ -74,7 +75,7 @@ struct AttachmentTests {
         try harness.restart()
         try submit(harness, "cid", 4)
         #expect(try shows(harness, "bob", 3))
-        #expect(harness.shard.usageProblems().isEmpty)
+        #expect(harness.shard.quotas.usageProblems().isEmpty)
         #expect(try harness.replayed().stateHash() == harness.stateHash())
         #expect(harness.payloads.allSatisfy { $0.count < 40_000 })
     }
@@ -99,7 +100,7 @@ struct AttachmentTests {
         let manifest = try #require(try parent.store.manifest(parent.generation))
         var consignment = Consignment(to: 3)
         _ = try child.move(.divide(Division(ShardLayout(from: 2, to: 4)!, .filling, mark: 1)))
-        let belongings = try Belongings(manifest, settings: parent.settings) { _ in 3 }
+        let belongings = try MigrationSet(manifest, settings: parent.settings) { _ in 3 }
         for parcel in consignment.parcels(from: belongings) {
             let bytes = try parcel.pack(with: parent.store.loader)
             for operation in MoveOperation.delivering(bytes, ParcelLabel(attempt: 1, number: 7), room: RecordRoom()) {

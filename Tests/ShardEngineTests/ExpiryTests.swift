@@ -46,7 +46,7 @@ struct ExpiryTests {
         #expect(try harness.zadd(key, "ann", 3) == .added)
         let set = try #require(harness.shard.sortedSet(key, at: harness.now))
         #expect(set.count == 1 && set.deadline == nil)
-        #expect(harness.shard.nextExpiry == nil)
+        #expect(harness.shard.keyspace.nextExpiry == nil)
         // Operation 3, leaderboard 1; operation 1, leaderboard 2.
         let payload = StoredExamples.hex(try #require(harness.payloads.last))
         #expect(payload.dropFirst(18).hasPrefix("0301" + "0102"))
@@ -70,12 +70,12 @@ struct ExpiryTests {
         let harness = try mortal()
         _ = try harness.zadd(key, "cid", 3)
         _ = harness.zrem(key, "bob")
-        #expect(harness.shard.nextExpiry == Examples.start.advanced(by: .seconds(10)))
+        #expect(harness.shard.keyspace.nextExpiry == Examples.start.advanced(by: .seconds(10)))
         harness.expire(key, after: nil)
-        #expect(harness.shard.nextExpiry == nil)
+        #expect(harness.shard.keyspace.nextExpiry == nil)
         harness.expire(key, after: .seconds(20))
         for member in ["ann", "cid"] { _ = harness.zrem(key, member) }
-        #expect(harness.shard.nextExpiry == nil && !harness.shard.contains(key))
+        #expect(harness.shard.keyspace.nextExpiry == nil && !harness.shard.contains(key))
         #expect(try harness.replayed().stateHash() == harness.shard.stateHash())
     }
 
@@ -92,7 +92,7 @@ struct ExpiryTests {
     @Test("A watched key changes once when it expires, and not again when it is deleted")
     func fingerprints() throws {
         let harness = try mortal()
-        func fingerprint() -> SetFingerprint { harness.shard.fingerprint(of: key, at: harness.now) }
+        func fingerprint() -> SetFingerprint { harness.shard.keyspace.fingerprint(of: key, at: harness.now) }
         let alive = fingerprint()
         harness.expire(key, after: .seconds(5))
         let shortened = fingerprint()
@@ -111,16 +111,16 @@ struct ExpiryTests {
         let harness = try mortal()
         harness.checkpoint()
         try harness.restart()
-        #expect(harness.shard.nextExpiry == Examples.start.advanced(by: .seconds(10)))
+        #expect(harness.shard.keyspace.nextExpiry == Examples.start.advanced(by: .seconds(10)))
         #expect(try harness.stateHash(of: harness.recovered(from: 1)) == harness.replayed().stateHash())
         harness.now = harness.now.advanced(by: .seconds(10))
         #expect(harness.shard.keys(of: "p", at: harness.now) == [])
-        let (numbers, stored) = harness.shard.expiredSets(at: harness.now, countMax: 10)
+        let (numbers, stored) = harness.shard.keyspace.expiredSets(at: harness.now, countMax: 10)
         #expect(numbers == [1] && stored.map(\.key) == [key])
-        let unlisted = harness.command { shard, record in shard.deleteExpired(numbers, into: &record) }
+        let unlisted = harness.command { shard, record in shard.keyspace.deleteExpired(numbers, into: &record) }
         #expect(try unlisted.get() == 0, "its list of pieces is needed first")
         #expect(harness.deleteExpired() == 1)
-        #expect(!harness.shard.contains(key) && harness.shard.nextExpiry == nil)
+        #expect(!harness.shard.contains(key) && harness.shard.keyspace.nextExpiry == nil)
         #expect(try harness.stateHash(of: harness.recovered(from: 1)) == harness.stateHash())
         #expect(try harness.garbage() == [])
     }
@@ -159,12 +159,12 @@ struct ExpiryTests {
             harness.expire(key, after: .seconds(Int64(10 - place)))
         }
         harness.now = harness.now.advanced(by: .seconds(8))
-        let (numbers, _) = harness.shard.expiredSets(at: harness.now, countMax: 3)
+        let (numbers, _) = harness.shard.keyspace.expiredSets(at: harness.now, countMax: 3)
         #expect(numbers.count == 3 && numbers.allSatisfy { (3...10) ~= $0 })
-        #expect(harness.shard.expiredSets(at: harness.now, countMax: 100).numbers == Array(3...10))
+        #expect(harness.shard.keyspace.expiredSets(at: harness.now, countMax: 100).numbers == Array(3...10))
         harness.now = harness.now.advanced(by: .seconds(-1))
         // A record with a time one second earlier only deletes what had expired then.
-        let deleted = harness.command { shard, record in shard.deleteExpired([3, 9, 10], into: &record) }
+        let deleted = harness.command { shard, record in shard.keyspace.deleteExpired([3, 9, 10], into: &record) }
         #expect(try deleted.get() == 2)
         harness.commit()
         #expect(try harness.replayed().stateHash() == harness.shard.stateHash())
@@ -197,8 +197,8 @@ struct ExpiryTests {
                 if random.chance(4) { try harness.restart() }
             }
             #expect(harness.shard.keys(of: "p", at: harness.now) == twin.keys.sorted())
-            let pending = harness.shard.expiredSets(at: harness.now, countMax: .max).numbers
-            if pending.isEmpty { #expect(harness.shard.nextExpiry == twin.values.compactMap(\.self).min()) }
+            let pending = harness.shard.keyspace.expiredSets(at: harness.now, countMax: .max).numbers
+            if pending.isEmpty { #expect(harness.shard.keyspace.nextExpiry == twin.values.compactMap(\.self).min()) }
         }
         harness.commit()
         #expect(try harness.replayed().stateHash() == harness.stateHash())
@@ -211,19 +211,19 @@ extension ShardHarness {
         try? load(shard.missing(for: key))
         _ = command { shard, record in
             guard let set = shard.sortedSet(key, at: record.time) else { return }
-            shard.setDeadline(wait.map { record.time.advanced(by: $0) }, of: set, into: &record)
+            shard.keyspace.setDeadline(wait.map { record.time.advanced(by: $0) }, of: set, into: &record)
         }
         commit()
     }
 
     /// The regular cleanup by a node. Returns the number of deleted sets.
     func deleteExpired() -> Int {
-        let (numbers, stored) = shard.expiredSets(at: now, countMax: 256)
+        let (numbers, stored) = shard.keyspace.expiredSets(at: now, countMax: 256)
         let pieces = stored.compactMap { try? store.loader.pieces(of: $0) }
         defer { commit() }
         return
             (try? command { shard, record in
-                shard.deleteExpired(numbers, stored: pieces, into: &record)
+                shard.keyspace.deleteExpired(numbers, stored: pieces, into: &record)
             }.get()) ?? 0
     }
 }

@@ -63,7 +63,7 @@ struct ListingTests {
                 _ = Array("m".utf8).withUnsafeBytes { member in
                     try? shard.set(member, to: 1, in: &set, of: key, seed: 1, into: &record)
                 }
-                if id == "b" { shard.setDeadline(deadline, of: set!, into: &record) }
+                if id == "b" { shard.keyspace.setDeadline(deadline, of: set!, into: &record) }
             }
         }
         harness.commit()

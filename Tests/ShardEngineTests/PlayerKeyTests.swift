@@ -50,8 +50,8 @@ struct PlayerKeyTests {
     private func receipt(_ key: [UInt8], _ harness: ShardHarness) throws -> Column.Value? {
         try harness.load(harness.shard.missing(for: Examples.key))
         // First the indexes, then the pages.
-        for _ in 0..<2 { try harness.load(harness.shard.missing(forRequestKey: key, project: "p")) }
-        return try? harness.shard.receipt(key, of: Examples.key, now: harness.now).score.value(0)
+        for _ in 0..<2 { try harness.load(harness.shard.idempotencyKeys.missing(forRequestKey: key, project: "p")) }
+        return try? harness.shard.idempotencyKeys.receipt(key, of: Examples.key, now: harness.now).score.value(0)
     }
 
     @Test(
@@ -97,7 +97,9 @@ struct PlayerKeyTests {
         let points = Int64(bitPattern: 7 ^ fingerprintBeforeScore(of: "ann") ^ fingerprintBeforeScore(of: "eve"))
         let fingerprints = [("ann", 7), ("eve", points)].map { user, points in
             let batch = SubmissionBatch([Entrant(user: user, score: [.integer(points)])])
-            return batch.bytes.withUnsafeBytes { harness.shard.fingerprint(of: batch.submissions[0], in: $0) }
+            return batch.bytes.withUnsafeBytes {
+                harness.shard.idempotencyKeys.fingerprint(of: batch.submissions[0], in: $0)
+            }
         }
         try #require(fingerprints[0] == fingerprints[1])
         _ = try send(points, of: "eve", key: "k", isFromPlayer: true, harness)
@@ -112,7 +114,8 @@ struct PlayerKeyTests {
         let harness = Examples.harness(Self.sum)
         _ = try send(1, of: "eve", key: "k", isFromPlayer: true, harness)
         let verdicts = try [Array("k".utf8), PlayerScope.key("k".utf8, of: "eve".utf8)].map {
-            try harness.shard.mayRepeat($0, sentAgo: .seconds(2 * 86_400), to: Examples.key, now: harness.now)
+            try harness.shard.idempotencyKeys.mayRepeat(
+                $0, sentAgo: .seconds(2 * 86_400), to: Examples.key, now: harness.now)
         }
         #expect(verdicts == [false, true])
     }
@@ -121,9 +124,9 @@ struct PlayerKeyTests {
     func storedOnce() throws {
         let harness = Examples.harness(Self.sum)
         for number in 0..<50 { _ = try send(1, of: "ann", key: "k\(number)", isFromPlayer: true, harness) }
-        let count = try #require(harness.shard.archive["p"]).open.hashes.count
+        let count = try #require(harness.shard.idempotencyKeys.archive["p"]).open.hashes.count
         _ = try send(1, of: "ann", key: "last", isFromPlayer: true, harness)
-        #expect(harness.shard.archive["p"]?.open.hashes.count == count + 1)
+        #expect(harness.shard.idempotencyKeys.archive["p"]?.open.hashes.count == count + 1)
     }
 
     @Test("A player's scope, digests and receipts, and a page's checksum, are for ever")

@@ -17,7 +17,7 @@ struct ProfileTests {
     private func rename(_ user: [UInt8], _ name: String) throws {
         let change: (user: [UInt8], name: Nickname?) = (user: user, name: try Nickname(name))
         _ = try harness.command { shard, record throws(Refusal) in
-            try shard.setNames([change], in: "p", from: .profile, areUnique: false, into: &record)
+            try shard.profiles.setNames([change], in: "p", from: .profile, areUnique: false, into: &record)
         }.get()
         harness.commit()
     }
@@ -31,7 +31,8 @@ struct ProfileTests {
     }
 
     private func lookup(since revision: ContentHash) throws -> NameLookup {
-        try NameLookup.decode(harness.shard.names(of: users, in: "p", since: revision, at: harness.now).encoded)
+        try NameLookup.decode(
+            harness.shard.profiles.names(of: users, in: "p", since: revision, at: harness.now).encoded)
     }
 
     @Test("They survive checkpoints and replay, and erasures leave no note behind")
@@ -43,11 +44,11 @@ struct ProfileTests {
         #expect(try harness.stateHash(of: harness.replayed()) == hash)
         try harness.restart()
         #expect(try harness.stateHash() == hash)
-        let found = harness.shard.profiles(matching: "mo", in: "p", limit: 10, seenBy: nil)
+        let found = harness.shard.profiles.profiles(matching: "mo", in: "p", limit: 10, seenBy: nil)
         #expect(Set(found.map(\.user)) == Set(users.dropFirst()))
-        _ = harness.command { shard, record in shard.resetName(of: users[1], in: "p", into: &record) }
+        _ = harness.command { shard, record in shard.profiles.resetName(of: users[1], in: "p", into: &record) }
         eraseAll()
-        #expect(harness.shard.rosterNotes(withPrefix: [], of: "p", limit: 1).isEmpty)
+        #expect(harness.shard.directory.rosterNotes(withPrefix: [], of: "p", limit: 1).isEmpty)
     }
 
     @Test("Erasure removes index keys that today's rules wouldn't compute", arguments: ["Zoë", "OLD", "a\u{202E}b"])
@@ -57,12 +58,14 @@ struct ProfileTests {
         )
         let name = StoredName(text: text, isFromMetadata: true, indexed: indexed)
         let notes = [RosterNote(key.bytes, name.bytes)] + indexed.additions(key.stem)
-        try harness.command { shard, record throws(Refusal) in try shard.writeRoster(notes, of: "p", into: &record) }
-            .get()
+        try harness.command { shard, record throws(Refusal) in
+            try shard.directory.writeRoster(notes, of: "p", into: &record)
+        }
+        .get()
         try rename(users[1], "Léa")
-        #expect(harness.shard.profiles(matching: "old", in: "p", limit: 9, seenBy: nil).map(\.name) == [text])
+        #expect(harness.shard.profiles.profiles(matching: "old", in: "p", limit: 9, seenBy: nil).map(\.name) == [text])
         eraseAll()
-        #expect(harness.shard.rosterNotes(withPrefix: [], of: "p", limit: 1).isEmpty)
+        #expect(harness.shard.directory.rosterNotes(withPrefix: [], of: "p", limit: 1).isEmpty)
     }
 
     @Test("A cache learns who was renamed, unless it is too far behind")

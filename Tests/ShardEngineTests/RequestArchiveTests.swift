@@ -30,8 +30,8 @@ struct RequestArchiveTests {
         -> Bool
     {
         try harness.load(harness.shard.missing(for: key))
-        try harness.load(harness.shard.missing(forRequestKey: [1], project: key.project))
-        return try harness.shard.mayRepeat([1], sentAgo: .seconds(seconds), to: key, now: harness.now)
+        try harness.load(harness.shard.idempotencyKeys.missing(forRequestKey: [1], project: key.project))
+        return try harness.shard.idempotencyKeys.mayRepeat([1], sentAgo: .seconds(seconds), to: key, now: harness.now)
     }
 
     @Test("Keys hold for a day through checkpoints, flushes and crashes, and then leave nothing behind")
@@ -44,9 +44,9 @@ struct RequestArchiveTests {
             _ = harness.storeSlice(byteCount: 10_000)
             if round % 3 == 1 { harness.abandonCheckpoint() } else { harness.finishCheckpoint() }
             if round % 4 == 2 {
-                var writes = harness.shard.beginRequestWrites()
+                var writes = harness.shard.idempotencyKeys.beginRequestWrites()
                 while let (piece, bytes) = writes.next() { harness.store.write(bytes, to: piece) }
-                harness.shard.complete(writes)
+                harness.shard.idempotencyKeys.complete(writes)
             }
             if round % 6 == 0 { try harness.restart() }
         }
@@ -60,12 +60,12 @@ struct RequestArchiveTests {
         #expect(harness.store.writeCount == writeCount)
         harness.now = harness.now.advanced(by: .seconds(1))
         #expect(try send(0..<860, harness) == 430)
-        while let due = harness.shard.nextRequestExpiry {
+        while let due = harness.shard.idempotencyKeys.nextRequestExpiry {
             harness.now = due
-            _ = harness.command { shard, record in shard.expireRequests(into: &record) }
+            _ = harness.command { shard, record in shard.idempotencyKeys.expireRequests(into: &record) }
             harness.commit()
         }
-        #expect(try harness.garbage().isEmpty && harness.shard.requestBytes.isEmpty)
+        #expect(try harness.garbage().isEmpty && harness.shard.idempotencyKeys.requestBytes.isEmpty)
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 
@@ -109,7 +109,7 @@ struct RequestArchiveTests {
         try fill(child, from: harness, &consignment)
         #expect(try !mayRepeat(child, ago: 61) && mayRepeat(child, ago: 61, quiet))
         for _ in 0..<2 { _ = harness.command { shard, record throws(Refusal) in try shard.purge("p", into: &record) } }
-        #expect(try harness.garbage().isEmpty && harness.shard.requestBytes["p"] == nil)
+        #expect(try harness.garbage().isEmpty && harness.shard.idempotencyKeys.requestBytes["p"] == nil)
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 
@@ -130,7 +130,7 @@ struct RequestArchiveTests {
         }
         parent.checkpoint()
         let manifest = try #require(try parent.store.manifest(parent.generation))
-        let belongings = try Belongings(manifest, settings: parent.settings) { $0.id == "a" ? 3 : nil }
+        let belongings = try MigrationSet(manifest, settings: parent.settings) { $0.id == "a" ? 3 : nil }
         try deliver(consignment.parcels(from: belongings), from: parent, to: child, attempt: 1)
     }
 
@@ -147,11 +147,11 @@ struct RequestArchiveTests {
             try shard.beginMove(of: Examples.key, from: "eu", to: "us", into: &record)
         }.get()
         let (abroad, manifest) = (ShardHarness(at: Examples.start), try #require(try parent.store.manifest(2)))
-        let parcels = try Belongings.parcels(for: move, in: manifest, settings: parent.settings)
+        let parcels = try MigrationSet.parcels(for: move, in: manifest, settings: parent.settings)
         try deliver(parcels, from: parent, to: abroad, attempt: 0)
-        let sizes = abroad.shard.requestBytes
+        let sizes = abroad.shard.idempotencyKeys.requestBytes
         try deliver(parcels, from: parent, to: abroad, attempt: 0)
-        #expect(abroad.shard.requestBytes == sizes)
+        #expect(abroad.shard.idempotencyKeys.requestBytes == sizes)
         for heir in [child, abroad] {
             heir.checkpoint()
             try heir.restart()

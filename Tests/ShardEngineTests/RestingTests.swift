@@ -61,7 +61,7 @@ struct RestingTests {
             }
             if step % 500 == 499 { harness.checkpoint() }
         }
-        #expect(harness.shard.usageProblems().isEmpty)
+        #expect(harness.shard.quotas.usageProblems().isEmpty)
         let recovered = try harness.recovered(from: harness.generation)
         #expect(try harness.stateHash(of: recovered) == harness.stateHash())
         for number in 0..<50 {

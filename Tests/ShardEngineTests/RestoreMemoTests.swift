@@ -11,10 +11,10 @@ struct RestoreMemoTests {
 
     private func perform(_ step: RestoreStep, _ harness: ShardHarness) throws -> Refusal? {
         let key = ErasureList.key(of: "p")
-        try harness.load(harness.shard.missing(for: step, of: key, at: harness.now))
+        try harness.load(harness.shard.partialRestore.missing(for: step, of: key, at: harness.now))
         defer { harness.commit() }
         return harness.command { shard, record throws(Refusal) in
-            try shard.perform(step, of: key, unpacked: nil, seed: 1, into: &record)
+            try shard.partialRestore.perform(step, of: key, unpacked: nil, seed: 1, into: &record)
         }.refusal
     }
 
@@ -29,7 +29,7 @@ struct RestoreMemoTests {
         #expect(try perform(.listErasure(user: ann), harness) == .objection(.busy))
         harness.now = harness.now.advanced(by: .seconds(401 * 86_400))
         #expect(try perform(.listErasure(user: ann), harness) == nil)
-        let page = harness.shard.erasures(of: "p", from: 0)
+        let page = harness.shard.erasureLog.erasures(of: "p", from: 0)
         #expect(page.entries.count == 1 && page.next == 2)
         #expect(harness.shard.usage(of: "p").holdings == holdings)
         #expect(try harness.replayed().stateHash() == harness.stateHash())
@@ -46,16 +46,16 @@ struct RestoreMemoTests {
             try shard.delete(Examples.key, into: &record)
         }
         try createBanAndDelete(&record)
-        let stored = try #require(shard.commitments(of: Examples.key, from: Examples.start)?.first)
+        let stored = try #require(shard.tombstones.commitments(of: Examples.key, from: Examples.start)?.first)
         #expect(stored.banned == [IDHash(of: ann)] && stored.bannedNames == nil)
-        for number in 1..<Shard.tombstoneCountMax {
+        for number in 1..<Tombstones.tombstoneCountMax {
             let memo = DeletedLeaderboard(
                 LeaderboardKey(project: "p", id: "b\(number)"), deletedAt: Examples.start, expiresAt: .never,
                 entryCount: MemoKind.tombstone.rawValue)
-            _ = shard.makeMemo(memo, into: &record)
+            _ = shard.tombstones.makeMemo(memo, into: &record)
         }
         for _ in 0..<3 { try createBanAndDelete(&record) }
-        #expect(shard.leaderboardCount == Shard.tombstoneCountMax + 1)
-        #expect(shard.commitments(of: Examples.key, from: Examples.start)?.count == nil)
+        #expect(shard.leaderboardCount == Tombstones.tombstoneCountMax + 1)
+        #expect(shard.tombstones.commitments(of: Examples.key, from: Examples.start)?.count == nil)
     }
 }

@@ -41,10 +41,10 @@ struct StrikeTests {
         for generation in [harness.generation - 1, harness.generation] {
             let shard = try harness.recovered(from: generation)
             #expect(try harness.stateHash(of: shard) == harness.stateHash())
-            try ShardHarness.load(shard.missingSeasons, into: shard, from: harness.store)
+            try ShardHarness.load(shard.quotas.missingSeasons, into: shard, from: harness.store)
             let recovered = try shard.resident(Self.key, at: harness.now)
             #expect(changes.map { recovered.storedEntry(of: Array($0.user.utf8), in: season) } == changes.map(\.entry))
-            #expect(shard.usageProblems().isEmpty)
+            #expect(shard.quotas.usageProblems().isEmpty)
         }
     }
 
@@ -53,7 +53,7 @@ struct StrikeTests {
         let harness = Examples.harness(LeaderboardDefinition(columns: Self.definition.columns))
         _ = try harness.submit(SubmissionBatch([Entrant(user: "eve", score: [.integer(9999)])]))
         #expect(try watch(harness).get() == nil)
-        harness.shard.noteSealedRecord(7)
+        harness.shard.strikes.noteSealedRecord(7)
         let mark = try #require(try watch(harness).get())
         #expect(mark.record == 7)
         _ = try harness.submit(SubmissionBatch([Entrant(user: "eve", score: [.integer(50)])]))
@@ -62,7 +62,9 @@ struct StrikeTests {
         let command = StrikeCommand(striking: true, cheat, of: Self.eve, scores: [cheat], before: mark)
         #expect(try StrikeCommand.decode(command.encoded) == command)
         func strike() -> Result<StrikeResult, Refusal> {
-            harness.command { shard, record throws(Refusal) in try shard.strike(command, on: Self.key, into: &record) }
+            harness.command { shard, record throws(Refusal) in
+                try shard.strikes.strike(command, on: Self.key, into: &record)
+            }
         }
         #expect(try strike().get().changes.map(\.after?.score) == [Score([.integer(50)])])
         #expect(strike().refusal == .objection(.busy), "its watch has ended")
@@ -77,18 +79,18 @@ struct StrikeTests {
             id: "cheat", receivedAt: Examples.start, at: Examples.start, score: Score([.integer(9999)]))
 
         _ = watch(harness)
-        harness.shard.noteSealedRecord(7)
+        harness.shard.strikes.noteSealedRecord(7)
         let mark = try #require(try watch(harness).get())
         let command = StrikeCommand(striking: true, cheat, of: Self.eve, scores: [cheat], before: mark)
         let result = try harness.command { shard, record throws(Refusal) in
-            try shard.strike(command, on: Self.key, into: &record)
+            try shard.strikes.strike(command, on: Self.key, into: &record)
         }.get()
         #expect(result.changes.compactMap(\.season?.window) == (hadSnapshots ? ["day"] : []))
     }
 
     private func watch(_ harness: ShardHarness) -> Result<LogMark?, Refusal> {
         harness.command { shard, record throws(Refusal) in
-            try shard.watchScores(of: Self.eve, on: Self.key, token: 1, into: &record)
+            try shard.strikes.watchScores(of: Self.eve, on: Self.key, token: 1, into: &record)
         }
     }
 }

@@ -19,10 +19,11 @@ struct TrashTests {
     }
 
     private func undelete(_ harness: ShardHarness) throws -> Refusal? {
-        try harness.load(harness.shard.missing(inTrash: Examples.key, deletedAt: nil, at: harness.now))
+        try harness.load(harness.shard.trash.missing(inTrash: Examples.key, deletedAt: nil, at: harness.now))
         defer { harness.commit() }
-        return harness.command { shard, record throws(Refusal) in try shard.undelete(Examples.key, into: &record) }
-            .refusal
+        return harness.command { shard, record throws(Refusal) in try shard.trash.undelete(Examples.key, into: &record)
+        }
+        .refusal
     }
 
     @Test("It closes no season and counts for nothing, and its expiry leaves nothing behind")
@@ -38,7 +39,7 @@ struct TrashTests {
         #expect(try undelete(harness) == nil)
         #expect(harness.shard.hasDueWork(at: harness.now))
         #expect(harness.shard.usage(of: "p").holdings.entries == holdings.entries)
-        #expect(harness.shard.usageProblems().isEmpty)
+        #expect(harness.shard.quotas.usageProblems().isEmpty)
         #expect(harness.delete(Examples.key) == nil)
         harness.checkpoint()
         harness.now = harness.now.advanced(by: .seconds(7 * 86_400))
@@ -55,7 +56,7 @@ struct TrashTests {
         #expect(parent.delete(Examples.key) == nil)
         parent.checkpoint()
         let manifest = try #require(try parent.store.manifest(parent.generation))
-        let belongings = try Belongings(manifest, settings: parent.settings) { $0 == Examples.key ? 3 : nil }
+        let belongings = try MigrationSet(manifest, settings: parent.settings) { $0 == Examples.key ? 3 : nil }
         var consignment = Consignment(to: 3)
         _ = try child.move(.divide(Division(ShardLayout(from: 2, to: 4)!, .filling, mark: 1)))
         for parcel in consignment.parcels(from: belongings) {
@@ -82,7 +83,7 @@ struct TrashTests {
             #expect(harness.delete(key) == nil)
         }
         let expected = storedBytesMax == nil ? 100 : 5
-        #expect(harness.shard.deletedLeaderboards(of: "p", at: harness.now).count == expected)
+        #expect(harness.shard.trash.deletedLeaderboards(of: "p", at: harness.now).count == expected)
         #expect(try undelete(harness) == nil)
     }
 
@@ -94,11 +95,11 @@ struct TrashTests {
         harness.checkpoint()
         try harness.restart()
         let walk = TrashWalk(includingUndeleted: true)
-        while case let missing = harness.shard.missing(for: walk, in: "p"), !missing.isEmpty {
+        while case let missing = harness.shard.trash.missing(for: walk, in: "p"), !missing.isEmpty {
             try harness.load(missing)
         }
         _ = harness.command { shard, record throws(Refusal) in
-            try shard.eraseFromTrash(Array("ann".utf8), walk, in: "p", into: &record)
+            try shard.trash.eraseFromTrash(Array("ann".utf8), walk, in: "p", into: &record)
         }
         #expect(try harness.top().isEmpty)
     }

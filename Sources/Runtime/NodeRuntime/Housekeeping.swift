@@ -145,7 +145,7 @@ extension ShardActor {
         guard mayDoOwnWork else { return false }
         if !leaderSearches.isEmpty { return true }
         let now = environment.clock.now()
-        return shard.hasDueWork(at: now) || hasExpiredRequests || shard.nextExpiry.map { $0 <= now } ?? false
+        return shard.hasDueWork(at: now) || hasExpiredRequests || shard.keyspace.nextExpiry.map { $0 <= now } ?? false
     }
 
     fileprivate var logPositions: (checkpoint: LogPosition?, needed: LogPosition?) {

@@ -17,14 +17,15 @@ extension ShardActor {
                 _ = try await durable(commits.open)
                 continue
             }
-            let missing = shard.missing(toAttach: batch, project: project)
+            let missing = shard.attachments.missing(toAttach: batch, project: project)
             guard missing.isEmpty else {
                 try await load(missing)
                 continue
             }
             try expect(place, of: project) { batch.names(in: project, at: indices, $0) }
             let done: Positioned<(outcome: SubmissionOutcome?, isPutOff: Bool)> = try await write { shard, record in
-                let outcome = shard.submitWithAttachment(batch, project: project, upload: upload, into: &record)
+                let outcome = shard.attachments.submitWithAttachment(
+                    batch, project: project, upload: upload, into: &record)
                 return (outcome, record.isPutOff)
             }
             if let outcome = done.value.outcome { return Positioned([outcome], at: done.position) }

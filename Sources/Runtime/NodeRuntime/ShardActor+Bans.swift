@@ -6,7 +6,7 @@ import ShardModel
 
 /// The leaderboards of a project that were on disk during bans, and may have new leaders to announce.
 struct LeaderSearch {
-    fileprivate static let banCountMax = 2 * Shard.bannedCountMax
+    fileprivate static let banCountMax = 2 * Bans.bannedCountMax
 
     fileprivate var bans: [(user: [UInt8], wasBanned: Bool)] = []
     /// Each with the index of the first ban that it has missed.
@@ -23,7 +23,7 @@ extension ShardActor {
     func loadLeaderboards(affectedBy request: UserRequest) async throws(ServiceError) -> [StoredLeaderboard] {
         if request.change == .forget { return [] }
         let deadline = environment.clock.uptime() + Self.leaderWaitMax
-        let all = shard.storedLeaderboards(
+        let all = shard.bans.storedLeaderboards(
             of: request.key.project, beforeSetting: request.change == .ban, for: request.user)
         var open: [StoredLeaderboard] = []
         for (index, stored) in all.enumerated() {
@@ -81,7 +81,7 @@ extension ShardActor {
         do throws(ServiceError) {
             try expect(key)
             _ = try await write { shard, record throws(Refusal) in
-                try shard.announceLeaders(of: key, sinceBans: former, into: &record)
+                try shard.bans.announceLeaders(of: key, sinceBans: former, into: &record)
             }
         } catch {
             // It was deleted or has moved, unless the shard takes no writes.
@@ -95,7 +95,7 @@ extension ShardActor {
         do {
             let leaders = try await onThread { () throws(LoadError) in try loader.leaders(of: stored) }
             guard !state.isReloading, shard.isMissing(.leaderboard(stored)) else { return true }
-            guard users.contains(where: { shard.mayChange(leaders, of: stored.key.project, byBanOf: $0) }) else {
+            guard users.contains(where: { shard.bans.mayChange(leaders, of: stored.key.project, byBanOf: $0) }) else {
                 return false
             }
             try await load([.leaderboard(stored)])

@@ -62,8 +62,9 @@ extension ShardActor {
             guard mayDoOwnWork else { return }
             let done = try await write { shard, record in
                 (
-                    count: shard.doDueWork(into: &record), overdue: exchange(&shard.overdue, with: []),
-                    crossings: exchange(&shard.overdueCrossings, with: [])
+                    count: shard.doDueWork(into: &record),
+                    overdue: exchange(&shard.atomicSubmissions.overdue, with: []),
+                    crossings: exchange(&shard.transactions.overdue, with: [])
                 )
             }
             // Only now is it certain that the log has them.
@@ -97,12 +98,12 @@ extension ShardActor {
             var isServed = true
             let shown = try await show(at: place) { shard in
                 isServed = place == nil || serves(project)
-                return shard.missingShelf(of: project).isEmpty ? body(shard) : nil
+                return shard.values.missingShelf(of: project).isEmpty ? body(shard) : nil
             }
             guard isServed else { throw .divided }
             if let value = shown.value { return value }
             try await admitRead()
-            try await load(shard.missingShelf(of: project))
+            try await load(shard.values.missingShelf(of: project))
         }
     }
 

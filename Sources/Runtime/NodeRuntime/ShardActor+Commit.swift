@@ -121,7 +121,7 @@ extension ShardActor {
         let encoded = isLease ? record.encoded() : builder.encoded(as: record, reusing: committer.memory.takeBuffer())
         shard.journal?.add(builder, number: encoded.number)
         committer.memory.keep(builder)
-        shard.noteSealedRecord(encoded.number)
+        shard.strikes.noteSealedRecord(encoded.number)
         guard overflow == nil else { return SealedRecord(encoded: encoded, startsCheckpoint: false, fingerprint: nil) }
         // At this point, memory equals the log with this record.
         let startsCheckpoint = checkpointStart != nil
@@ -251,7 +251,7 @@ extension ShardActor {
             }
             shard = recovered.shard
             environment.limit(shard)
-            shard.holdInterruptedProjects()
+            shard.transactions.holdInterruptedProjects()
             var end = recovered.tail
             end.isClaimed = tail.isClaimed
             commits.restart(behind: end)

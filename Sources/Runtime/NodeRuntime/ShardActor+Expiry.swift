@@ -8,10 +8,11 @@ extension ShardActor {
     func deleteExpiredSets() async throws(ServiceError) {
         resumeWrites()
         try await expireRequests()
-        while mayDoOwnWork, let next = shard.nextExpiry,
+        while mayDoOwnWork, let next = shard.keyspace.nextExpiry,
             next <= environment.clock.now()
         {
-            let (numbers, stored) = shard.expiredSets(at: environment.clock.now(), countMax: Self.expiredAtOnce)
+            let (numbers, stored) = shard.keyspace.expiredSets(
+                at: environment.clock.now(), countMax: Self.expiredAtOnce)
             var pieces: [StoredPieces] = []
             for stored in stored {
                 // One that can't be read must not keep the others.
@@ -20,7 +21,7 @@ extension ShardActor {
             guard mayDoOwnWork else { return }
             let lists = pieces
             let deleted = try await write { shard, record in
-                shard.deleteExpired(numbers, stored: lists, into: &record)
+                shard.keyspace.deleteExpired(numbers, stored: lists, into: &record)
             }
             if deleted.value == 0 { return }
         }

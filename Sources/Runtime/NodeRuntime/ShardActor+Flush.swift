@@ -8,24 +8,24 @@ extension ShardActor {
     /// Deletes the plain sets of a database, or of all, in one step: other clients see all of them or none.
     func deletePlainSets(of project: String, database: Int?, at place: ShardPlace) async throws(ServiceError) {
         try await turn(of: project, cost: 64)
-        var kinds = Shard.StoredKinds()
+        var kinds = Keyspace.StoredKinds()
         var areValuesLeft = false
         while true {
             await outlastHold(on: LeaderboardKey(project: project, id: LeaderboardKey.shelfID))
             try admitWrite()
             guard has(place), serves(project) else { throw .divided }
             try expectNoneLeaving(project)
-            if database != nil, case let shelf = shard.missingShelf(of: project), !shelf.isEmpty {
+            if database != nil, case let shelf = shard.values.missingShelf(of: project), !shelf.isEmpty {
                 try await load(shelf)
                 continue
             }
             if areValuesLeft, let database {
                 areValuesLeft = try await write { shard, record in
-                    !shard.removeValues(of: project, database: database, into: &record)
+                    !shard.keyspace.removeValues(of: project, database: database, into: &record)
                 }.value
                 continue
             }
-            let unknown = shard.storedLeaderboards(
+            let unknown = shard.keyspace.storedLeaderboards(
                 of: project, database: database, at: environment.clock.now(), beside: kinds)
             if !unknown.isEmpty {
                 kinds = try await adding(Array(unknown.prefix(Self.readAtOnce)), to: kinds)
@@ -33,7 +33,7 @@ extension ShardActor {
             }
             let known = kinds
             let isAll = try await write { shard, record in
-                shard.deletePlainSets(of: project, database: database, known, into: &record)
+                shard.keyspace.deletePlainSets(of: project, database: database, known, into: &record)
             }
             if isAll.value { return }
             areValuesLeft = true
@@ -44,8 +44,8 @@ extension ShardActor {
     private static var readAtOnce: Int { 1024 }
 
     private func adding(
-        _ unknown: [StoredLeaderboard], to kinds: Shard.StoredKinds
-    ) async throws(ServiceError) -> Shard.StoredKinds {
+        _ unknown: [StoredLeaderboard], to kinds: Keyspace.StoredKinds
+    ) async throws(ServiceError) -> Keyspace.StoredKinds {
         let read = environment.store.reader(of: id)
         do throws(PieceTrouble) {
             return try await onThread { () throws(LoadError) in

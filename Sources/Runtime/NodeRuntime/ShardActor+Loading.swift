@@ -58,7 +58,7 @@ extension ShardActor {
         switch piece {
         case .leaderboard(let stored):
             shard.install(try await onThread { () throws(LoadError) in try loader.load(stored) })
-            if role == .owner, !state.isLent { shard.holdIfInterrupted(afterLoading: stored.key) }
+            if role == .owner, !state.isLent { shard.transactions.holdIfInterrupted(afterLoading: stored.key) }
         case .requests(let lookup):
             let fetched = try await onThread { () throws(LoadError) in try loader.fetch(lookup) }
             if role == .owner, !state.isLent { shard.install(fetched) }

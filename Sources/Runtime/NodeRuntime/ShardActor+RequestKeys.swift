@@ -13,7 +13,7 @@ extension ShardActor {
     func load(requestKey: [UInt8], of key: LeaderboardKey) async throws(ServiceError) {
         while true {
             _ = try await prepareRead(key, BoardSelector())
-            let missing = shard.missing(forRequestKey: requestKey, project: key.project)
+            let missing = shard.idempotencyKeys.missing(forRequestKey: requestKey, project: key.project)
             if missing.isEmpty { return }
             try await load(missing)
         }
@@ -24,7 +24,7 @@ extension ShardActor {
         guard role != .vacant, !state.isLent, state.isServing, !state.isReloading, !isTakingCheckpoint,
             !keeping.isReserved
         else { return 0 }
-        return shard.unstoredRequestBytes
+        return shard.idempotencyKeys.unstoredRequestBytes
     }
 
     /// Stores sealed pages ahead of the next checkpoint, to free their memory.
@@ -32,38 +32,41 @@ extension ShardActor {
         guard flushableRequestBytes > 0 else { return }
         isTakingCheckpoint = true
         defer { endCheckpoint() }
-        var writes = shard.beginRequestWrites()
+        var writes = shard.idempotencyKeys.beginRequestWrites()
         do throws(CheckpointStoreError) {
             while let batch = writes.nextBatch(of: id) {
                 try await commit(batch, isCounted: false)
                 try checkUse()
             }
-            shard.complete(writes)
+            shard.idempotencyKeys.complete(writes)
         } catch {
             environment.logger.warning("idempotency keys of shard \(id) stay in memory for now: \(error)")
         }
     }
 
     var hasExpiredRequests: Bool {
-        mayDoOwnWork && shard.nextRequestExpiry.map { $0 <= environment.clock.now() } == true
+        mayDoOwnWork && shard.idempotencyKeys.nextRequestExpiry.map { $0 <= environment.clock.now() } == true
     }
 
     func expireRequests() async throws(ServiceError) {
-        if hasExpiredRequests { _ = try await write { shard, record in shard.expireRequests(into: &record) } }
+        if hasExpiredRequests {
+            _ = try await write { shard, record in shard.idempotencyKeys.expireRequests(into: &record) }
+        }
     }
 
     var requestKeyUsage: RequestKeyUsage {
         if state.isLent { return RequestKeyUsage() }
-        let sizes = shard.requestBytes.values
+        let sizes = shard.idempotencyKeys.requestBytes.values
         return RequestKeyUsage(
-            memoryBytes: shard.requestMemoryBytes, storedBytes: sizes.reduce(0, +),
+            memoryBytes: shard.idempotencyKeys.requestMemoryBytes, storedBytes: sizes.reduce(0, +),
             limitUsed: Double(sizes.max() ?? 0) / Double(shard.settings.requestByteCountMax))
     }
 
     /// Names the projects behind the alert, since the node's metrics have no project label.
     func warnOfRequestLimit() {
         let limit = shard.settings.requestByteCountMax
-        for (project, byteCount) in shard.requestBytes where role == .owner && byteCount > limit / 5 * 4 {
+        for (project, byteCount) in shard.idempotencyKeys.requestBytes where role == .owner && byteCount > limit / 5 * 4
+        {
             environment.logger.warning(
                 "project \(project) uses \(byteCount * 100 / limit) % of idempotency-bytes in shard \(id)")
         }

@@ -15,7 +15,9 @@ extension ShardActor {
 
     /// Lets those who wait for holds go before a new one. A large batch would otherwise never find all its users free.
     func yieldToHoldWaiters(of key: LeaderboardKey) async throws(ServiceError) {
-        _ = try await poll(for: .milliseconds(100)) { shard.number(of: key).flatMap { holdWaiters[$0] } == nil }
+        _ = try await poll(for: .milliseconds(100)) {
+            shard.keyspace.number(of: key).flatMap { holdWaiters[$0] } == nil
+        }
     }
 
     private func poll(for patience: Duration, until isDone: () -> Bool) async throws(ServiceError) -> Bool {

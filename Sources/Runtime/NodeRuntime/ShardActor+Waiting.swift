@@ -35,7 +35,10 @@ extension ShardActor {
         var hasTaken = false
         let number = step { record in
             let now = record.time
-            guard let key = work.keys.first(where: { shard.hasEntries($0, at: now) || shard.value($0, at: now) != nil })
+            guard
+                let key = work.keys.first(where: {
+                    shard.keyspace.hasEntries($0, at: now) || shard.values.value($0, at: now) != nil
+                })
             else { return }
             work.take(from: key, on: shard, into: &record)
             hasTaken = true

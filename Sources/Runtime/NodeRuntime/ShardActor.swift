@@ -124,7 +124,7 @@ actor ShardActor {
         checkpoint = CheckpointProgress(recovered)
         shard.recordInTheMaking = commits.open
         environment.limit(shard)
-        shard.holdInterruptedProjects()
+        shard.transactions.holdInterruptedProjects()
     }
 
     /// Returns false if the event isn't legal now.

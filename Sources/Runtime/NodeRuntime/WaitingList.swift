@@ -36,7 +36,7 @@ final class WaitingList: BlockedClients {
 
     /// Precondition: `serve` was called after the last change if anybody waited.
     func enter(_ work: any WaitingWork, _ shard: Shard) {
-        if isEmpty { seenNumber = shard.nextLeaderboardNumber }
+        if isEmpty { seenNumber = shard.keyspace.nextLeaderboardNumber }
         lastNumber += 1
         tickets[ObjectIdentifier(work)] = Ticket(number: lastNumber)
         for key in Set(work.keys) {
@@ -82,7 +82,7 @@ final class WaitingList: BlockedClients {
         isPutOff = false
         for key in candidates(shard) {
             var passed = 0
-            while let queue = queues[key], passed < queue.count, shard.hasEntries(key, at: record.time) {
+            while let queue = queues[key], passed < queue.count, shard.keyspace.hasEntries(key, at: record.time) {
                 let work = queue[passed].work
                 // Its client has gone, and it is about to leave.
                 if work.isGivenUp {
@@ -98,16 +98,16 @@ final class WaitingList: BlockedClients {
                 served.append(work)
             }
         }
-        seenNumber = shard.nextLeaderboardNumber
+        seenNumber = shard.keyspace.nextLeaderboardNumber
     }
 
     /// Keys with waiting clients that may have got entries.
     private func candidates(_ shard: Shard) -> [LeaderboardKey] {
-        if seenNumber == shard.nextLeaderboardNumber, present.isEmpty { return [] }
-        let made = shard.keysMade(from: seenNumber).filter { queues[$0] != nil }
+        if seenNumber == shard.keyspace.nextLeaderboardNumber, present.isEmpty { return [] }
+        let made = shard.keyspace.keysMade(from: seenNumber).filter { queues[$0] != nil }
         // A deleted key that is made again has a new number. New keys may be leaderboards without entries.
         present = present.union(made).filter { shard.contains($0) }
-        return present.sorted { shard.number(of: $0)! < shard.number(of: $1)! }
+        return present.sorted { shard.keyspace.number(of: $0)! < shard.keyspace.number(of: $1)! }
     }
 
     func takeServed() -> [any WaitingWork] {

@@ -90,7 +90,9 @@ extension Node {
                 Array(member.utf8).withUnsafeBytes { bytes in
                     _ = try? shard.set(bytes, to: 1, in: &set, of: key, seed: seed, into: &record)
                 }
-                if let wait, let set { shard.setDeadline(record.time.advanced(by: wait), of: set, into: &record) }
+                if let wait, let set {
+                    shard.keyspace.setDeadline(record.time.advanced(by: wait), of: set, into: &record)
+                }
             }
         }
     }

@@ -41,6 +41,6 @@ import Testing
         let shard = shards.shards[0]
         var record = shard.makeRecord(at: shards.now)
         pop.take(from: id, on: shard, into: &record)
-        #expect(shard.hasEntries(id, at: shards.now) == (isRevoked || isRestricted))
+        #expect(shard.keyspace.hasEntries(id, at: shards.now) == (isRevoked || isRestricted))
     }
 }

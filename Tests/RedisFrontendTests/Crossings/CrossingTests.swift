@@ -166,10 +166,10 @@ struct CrossingTests {
         let banned = stride(from: 0, to: 240, by: 40).map { Array("m\($0)".utf8) }
         for steps in 0... {
             let shards = try await prepared()
-            shards.change(beside: "day0") { $0.inheritBans(of: banned, under: $1, into: &$2) }
+            shards.change(beside: "day0") { $0.adoptions.inheritBans(of: banned, under: $1, into: &$2) }
             let hasDied = try await shards.run(dyingAfter: steps) { try await shards.transaction(["COPY day0 copy1"]) }
             let inherited = shards.change(beside: "copy1") { shard, key, _ in
-                banned.filter { shard.hides($0, under: key) }
+                banned.filter { shard.adoptions.hides($0, under: key) }
             }
             #expect(inherited == (hasDied && shards.contents["copy1"] == nil ? [] : banned), "after \(steps) steps")
             if !hasDied { break }

@@ -93,9 +93,10 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
             return shards.flatMap { shard in
                 shard.holds.pass(time)
                 var record = shard.makeRecord(at: now)
-                _ = shard.deleteExpired(shard.expiredSets(at: now, countMax: 100).numbers, into: &record)
+                _ = shard.keyspace.deleteExpired(
+                    shard.keyspace.expiredSets(at: now, countMax: 100).numbers, into: &record)
                 shard.doDueWork(into: &record)
-                return exchange(&shard.overdueCrossings, with: [])
+                return exchange(&shard.transactions.overdue, with: [])
             }
         }
     }
@@ -138,7 +139,7 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
         }
     }
 
-    func changeOwners() { lock.withLock { _ in for shard in shards { shard.holdInterruptedProjects() } } }
+    func changeOwners() { lock.withLock { _ in for shard in shards { shard.transactions.holdInterruptedProjects() } } }
 
     // MARK: SortedSetService
 

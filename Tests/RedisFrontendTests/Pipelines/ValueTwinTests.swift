@@ -27,9 +27,9 @@ struct ValueTwinTests {
                 twin.shards.now = time
                 var record = twin.shard.makeRecord(at: time)
                 let expiredCount = expires ? twin.shard.doDueWork(into: &record) : 0
-                let before = twin.shard.fingerprint(of: watched, at: time)
+                let before = twin.shard.keyspace.fingerprint(of: watched, at: time)
                 let replies = twin.replies(to: commands)
-                return "\(replies) \(expiredCount) \(twin.shard.fingerprint(of: watched, at: time) == before)"
+                return "\(replies) \(expiredCount) \(twin.shard.keyspace.fingerprint(of: watched, at: time) == before)"
             }
             try #require(outcomes[0] == outcomes[1], "seed \(seed): \(commands)")
             try #require(direct.shard.stateHash() == full.shard.stateHash(), "seed \(seed): \(commands)")

@@ -32,14 +32,14 @@ struct ContestTests {
         let board = BoardSelector(window: "day", season: BoardSelector.previousSeason)
         _ = try? harness.top(board)
         return harness.command { shard, record throws(Refusal) in
-            try shard.claim(Self.key, board, for: user, requestKey: nil, into: &record)
+            try shard.results.claim(Self.key, board, for: user, requestKey: nil, into: &record)
         }.refusal == nil
     }
 
     private func groups(of harness: ShardHarness) throws -> [GroupPage] {
         try harness.load(harness.shard.missing(for: Self.key))
         return try [BoardSelector(), BoardSelector(window: "day")].map {
-            try harness.shard.groups(Self.key, $0, at: 0..<10, now: harness.now)
+            try harness.shard.groups.groups(Self.key, $0, at: 0..<10, now: harness.now)
         }
     }
 
@@ -70,7 +70,7 @@ struct ContestTests {
             case 8..<10: _ = harness.removeEntry(of: name)
             case 10..<20:
                 _ = harness.command { shard, record throws(Refusal) in
-                    try shard.setGroup(
+                    try shard.groups.setGroup(
                         GroupMembership(user: user, dimension: nil, group: Array(clan.utf8)), Self.key, into: &record)
                 }
             case 20..<35: if try claim(user, in: harness) { claimCount += 1 }
@@ -98,7 +98,7 @@ struct ContestTests {
         let ended = BoardSelector(window: "day", season: BoardSelector.previousSeason)
         let old = try ShardHarness(replaying: "unlocked-groups")
         for (harness, clan) in [(harness, "owls"), (old, "bees")] {
-            let page = try harness.shard.groups(Self.key, ended, at: 0..<10, now: harness.now)
+            let page = try harness.shard.groups.groups(Self.key, ended, at: 0..<10, now: harness.now)
             #expect(page.groups.map(\.name) == [Array(clan.utf8)])
         }
         #expect(try harness.replayed().stateHash() == harness.stateHash())
@@ -117,7 +117,8 @@ struct ContestTests {
         #expect(try harness.submit(batch)[0].status == .accepted)
         harness.commit()
         _ = harness.command { shard, record throws(Refusal) in
-            try shard.setGroup(GroupMembership(user: ann, dimension: nil, group: [0x61]), Self.key, into: &record)
+            try shard.groups.setGroup(
+                GroupMembership(user: ann, dimension: nil, group: [0x61]), Self.key, into: &record)
             _ = try shard.setClock(of: Self.key, to: nil, advancedBy: .seconds(86400), into: &record)
         }
         #expect(try claim(ann, in: harness))
@@ -157,7 +158,9 @@ struct ContestTests {
         let harness = Examples.harness(event(hours: 1))
         try harness.enter("ann", 1)
         let result = harness.command { shard, record throws(Refusal) in
-            if hasDraft { try shard.startDraft("r", of: Self.key, DraftPlan(rules: event(hours: 1)), into: &record) }
+            if hasDraft {
+                try shard.drafts.startDraft("r", of: Self.key, DraftPlan(rules: event(hours: 1)), into: &record)
+            }
             _ = try shard.update(Self.key, event(hours: 2), replacing: hasDraft ? 2 : 1, into: &record)
         }
         harness.commit()

@@ -58,7 +58,7 @@ struct ContestUpgradeTests {
             }.get()
         }
         let closed = BoardSelector(window: "day", season: BoardSelector.previousSeason)
-        let before = try harness.shard.groups(Self.key, closed, at: 0..<2, now: harness.now)
+        let before = try harness.shard.groups.groups(Self.key, closed, at: 0..<2, now: harness.now)
         #expect(before.groups.first?.name == Array((isNew ? "pair" : "solo").utf8))
         for top in [1, 3] {
             var definition = try harness.shard.describe(Self.key, now: harness.now).definition
@@ -66,7 +66,7 @@ struct ContestUpgradeTests {
             _ = try harness.command { shard, record throws(Refusal) in
                 try shard.update(Self.key, definition, replacing: definition.version, into: &record)
             }.get()
-            #expect(try harness.shard.groups(Self.key, closed, at: 0..<2, now: harness.now) == before)
+            #expect(try harness.shard.groups.groups(Self.key, closed, at: 0..<2, now: harness.now) == before)
         }
         harness.commit()
         #expect(try harness.replayed().stateHash() == harness.stateHash())

@@ -30,7 +30,7 @@ struct ResultTests {
     }
 
     private func result(in shard: Shard, of harness: ShardHarness) throws -> SeasonResult {
-        try shard.result(key, ended, of: nil, at: 0..<10, now: harness.now)
+        try shard.results.result(key, ended, of: nil, at: 0..<10, now: harness.now)
     }
 
     @Test(

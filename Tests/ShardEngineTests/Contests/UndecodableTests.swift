@@ -47,8 +47,11 @@ struct UndecodableTests {
     func outcome() throws {
         let (shard, key) = (harness.shard, [UInt8]("once".utf8))
         let number = try shard.resident(Examples.key, at: harness.now).number
-        let name = key.withUnsafeBytes { shard.requestName($0, project: Examples.key.project) }
-        shard.requests.remember(.init(fingerprint: 0, leaderboard: number, outcome: [0xFF]), for: name, at: harness.now)
-        #expect(throws: Refusal.objection(.busy)) { try shard.receipt(key, of: Examples.key, now: harness.now) }
+        let name = key.withUnsafeBytes { shard.idempotencyKeys.requestName($0, project: Examples.key.project) }
+        shard.idempotencyKeys.requests.remember(
+            .init(fingerprint: 0, leaderboard: number, outcome: [0xFF]), for: name, at: harness.now)
+        #expect(throws: Refusal.objection(.busy)) {
+            try shard.idempotencyKeys.receipt(key, of: Examples.key, now: harness.now)
+        }
     }
 }

@@ -172,7 +172,7 @@ struct ModelRun {
             try require(result.refusal == nil, "erase from \(key): \(result)")
         }
         let result = harness.command { shard, record throws(Refusal) in
-            try shard.forget(project: "p", user: user, isTold: true, into: &record)
+            shard.forget(project: "p", user: user, isTold: true, into: &record)
         }
         twin.erase(user)
         try require(result.refusal == nil, "forget: \(result)")

@@ -9,10 +9,11 @@ struct ParcelTests {
     private let layout = ShardLayout(from: 2, to: 4)!
     private let key = ModelRun.keys[0]
 
-    private func belongings(of harness: ShardHarness) throws -> Belongings {
+    private func belongings(of harness: ShardHarness) throws -> MigrationSet {
         harness.checkpoint()
-        return try Belongings(try #require(try harness.store.manifest(harness.generation)), settings: harness.settings)
-        { _ in 3 }
+        return try MigrationSet(
+            try #require(try harness.store.manifest(harness.generation)), settings: harness.settings
+        ) { _ in 3 }
     }
 
     @Test(
@@ -81,7 +82,7 @@ struct ParcelTests {
             try shard.beginMove(of: key, from: "eu", to: "us", into: &record)
         }.get()
         old.checkpoint()
-        let bytes = try Belongings.parcels(
+        let bytes = try MigrationSet.parcels(
             for: move, in: try #require(try old.store.manifest(1)), settings: old.settings
         )[0].pack(with: old.store.loader)
         for points in 1...2 as ClosedRange<Int64> {

@@ -19,7 +19,7 @@ struct RelayTests {
         parent.checkpoint()
         parent.shard.journal = journal
         let manifest = try #require(try parent.store.manifest(parent.generation))
-        let belongings = try Belongings(manifest, settings: parent.settings, of: 0, layout)
+        let belongings = try MigrationSet(manifest, settings: parent.settings, of: 0, layout)
         #expect(try child.move(.divide(Division(layout, .filling, mark: 1, isRelayed: true))))
         var consignment = Consignment(to: 1)
         for parcel in consignment.parcels(from: belongings, with: .all) {

@@ -88,7 +88,7 @@ struct ManySeasonsTests {
             harness.commit()
         }
         try harness.command { shard, record throws(Refusal) in
-            try shard.setReviewRules([ReviewRule(.beyond, 9, .hide)], of: Examples.key, into: &record)
+            try shard.reviews.setReviewRules([ReviewRule(.beyond, 9, .hide)], of: Examples.key, into: &record)
         }.get()
         let cheaters = (0..<500).map { Entrant(user: "c\($0)", score: [.integer(10)]) }
         #expect(try 200..<400 ~= harness.submit(SubmissionBatch(cheaters)).count)
@@ -147,7 +147,7 @@ struct ManySeasonsTests {
                 harness.checkpoint()
                 harness.shard.evictSealedSeasons()
             }
-            if step % 90 == 10 { try harness.load(harness.shard.missingSeasons) }
+            if step % 90 == 10 { try harness.load(harness.shard.quotas.missingSeasons) }
             let (leaderboard, member) = (try leaderboard(harness), UInt32(random.below(70)))
             let expected = leaderboard.seasons.filter { $0.board?.slot(of: member) != nil }.map { $0.name }
             let found = leaderboard.slots(withEntryOf: member, includingClosed: true).map { $0.name }

@@ -50,7 +50,7 @@ struct RunDimensionTests {
         for number in 0..<5 { try harness.enter("ann", Int64(number), attributes: [("car", "car-\(number)")]) }
         #expect(harness.shard.keys(of: "p", at: harness.now) == [Examples.key])
         #expect(harness.shard.usage(of: "p").holdings.leaderboards == 1)
-        #expect(harness.shard.usageProblems().isEmpty)
+        #expect(harness.shard.quotas.usageProblems().isEmpty)
         harness.checkpoint()
         try harness.restart()
         #expect(harness.shard.usage(of: "p").holdings.leaderboards == 1)

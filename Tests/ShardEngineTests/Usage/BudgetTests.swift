@@ -60,7 +60,7 @@ struct BudgetTests {
         harness.now = harness.now.advanced(by: .seconds(86_400))
         #expect(try harness.enter("ann", 3).status == .refused(.planLimit(what: "entries", limit: 3)))
         #expect(harness.payloads.count == before + 1)
-        #expect(harness.shard.usageProblems() == [])
+        #expect(harness.shard.quotas.usageProblems() == [])
     }
 
     @Test("Stored bytes are the sum of names, rows and metadata, and an existing entry can always be rewritten")
@@ -110,7 +110,7 @@ struct BudgetTests {
         limit(harness, PlanLimits(entriesMax: 2))
         func problem(_ members: String...) -> Refusal? {
             do throws(Refusal) {
-                try harness.shard.requireBudget(
+                try harness.shard.quotas.requireBudget(
                     toEnter: members.map { Array($0.utf8)[...] }, count: members.count,
                     into: harness.shard.sortedSet(set, at: harness.now), of: set)
                 return nil
@@ -122,10 +122,10 @@ struct BudgetTests {
         #expect(problem("ann", "bob", "cid") == .planLimit(what: "entries", limit: 2))
         let old = harness.shard.sortedSet(set, at: harness.now)
         #expect(throws: Never.self) {
-            try harness.shard.requireBudget(toReplace: old, withMembers: 2, nameByteCount: 6, of: set)
+            try harness.shard.quotas.requireBudget(toReplace: old, withMembers: 2, nameByteCount: 6, of: set)
         }
         #expect(throws: Refusal.planLimit(what: "entries", limit: 2)) {
-            try harness.shard.requireBudget(toReplace: old, withMembers: 3, nameByteCount: 6, of: set)
+            try harness.shard.quotas.requireBudget(toReplace: old, withMembers: 3, nameByteCount: 6, of: set)
         }
     }
 }

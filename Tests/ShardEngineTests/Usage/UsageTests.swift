@@ -58,7 +58,7 @@ struct UsageTests {
         #expect(harness.delete(Examples.key) == nil)
         #expect(harness.shard.usage(of: "p").holdings == Holdings())
         #expect(harness.shard.usage(of: "p").counters.leaderboardsDeleted == 1)
-        #expect(harness.shard.usageProblems() == [])
+        #expect(harness.shard.quotas.usageProblems() == [])
     }
 
     @Test("A plain set that loses its last entry counts as a deleted leaderboard")
@@ -113,8 +113,8 @@ struct UsageTests {
         for _ in 0..<5 {
             for _ in 0..<60 { try run.advance() }
             try run.harness.load(run.harness.shard.missingAltogether)
-            try run.harness.load(run.harness.shard.missingSeasons)
-            #expect(run.harness.shard.usageProblems() == [], "seed \(seed)")
+            try run.harness.load(run.harness.shard.quotas.missingSeasons)
+            #expect(run.harness.shard.quotas.usageProblems() == [], "seed \(seed)")
             run.harness.checkpoint()
             run.harness.shard.evictSealedSeasons()
             _ = run.harness.shard.evict(byteCount: .max)

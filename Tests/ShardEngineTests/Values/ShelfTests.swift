@@ -13,9 +13,10 @@ struct ShelfTests {
         let harness = ShardHarness(at: Examples.start)
         _ = harness.command { shard, record in
             for key in keys {
-                shard.change(key, .putFields(.hash, [ValueField([1], Array(key.id.utf8))]), seed: 1, into: &record)
-                shard.change(key, .setDeadline(record.time.advanced(by: .seconds(60))), seed: 1, into: &record)
-                shard.noteSteps([(4, [7])], of: 9, at: key, seed: 1, into: &record)
+                shard.values.change(
+                    key, .putFields(.hash, [ValueField([1], Array(key.id.utf8))]), seed: 1, into: &record)
+                shard.values.change(key, .setDeadline(record.time.advanced(by: .seconds(60))), seed: 1, into: &record)
+                shard.transactions.noteSteps([(4, [7])], of: 9, at: key, seed: 1, into: &record)
             }
         }
         harness.checkpoint()
@@ -25,7 +26,7 @@ struct ShelfTests {
     private func parcel(of harness: ShardHarness, for heir: Int) throws -> [UInt8] {
         let manifest = try #require(try harness.store.manifest(harness.generation))
         var consignment = Consignment(to: heir)
-        let belongings = try Belongings(manifest, settings: harness.settings, heirs: [heir]) { _ in nil }
+        let belongings = try MigrationSet(manifest, settings: harness.settings, heirs: [heir]) { _ in nil }
         return try consignment.parcels(from: belongings)[0].pack(with: harness.store.loader)
     }
 
@@ -34,17 +35,19 @@ struct ShelfTests {
         #expect(!own.isEmpty && shard.keys(of: "p", at: Examples.start) == own.sorted())
         #expect(shard.keyCounts(of: "p", at: Examples.start).total == own.count)
         #expect(shard.keyCounts(of: "p", at: Examples.start.advanced(by: .seconds(60))).total == 0)
-        #expect(own.allSatisfy { shard.value($0, at: Examples.start)?[[1]] == Array($0.id.utf8) })
-        #expect(keys.filter { shard.footprint(of: 9, at: $0) == [4: [7]] } == own)
+        #expect(own.allSatisfy { shard.values.value($0, at: Examples.start)?[[1]] == Array($0.id.utf8) })
+        #expect(keys.filter { shard.transactions.footprint(of: 9, at: $0) == [4: [7]] } == own)
         #expect(
-            shard.usageProblems() == []
+            shard.quotas.usageProblems() == []
                 && shard.isAtRest(in: ShardLayout(count)) == (shard.moves.division?.stage != .divided))
     }
 
     @Test("After a division, parent and child each have their own values, and the locks of scripts on them")
     func division() throws {
         let (parent, layout) = (filled(keys), ShardLayout(from: 4, to: 8)!)
-        _ = parent.command { shard, record in for key in keys { shard.lock(key, for: 9, seed: 1, into: &record) } }
+        _ = parent.command { shard, record in
+            for key in keys { shard.transactions.lock(key, for: 9, seed: 1, into: &record) }
+        }
         parent.checkpoint()
         let child = Shard(id: ShardID(7))
         child.recordInTheMaking = 1
@@ -72,7 +75,7 @@ struct ShelfTests {
         expect(parent.shard, hasItsKeysAmong: 8)
         try parent.restart()
         expect(parent.shard, hasItsKeysAmong: 8)
-        #expect(keys.filter { !parent.shard.isLocked($0, for: 9) } == moved)
+        #expect(keys.filter { !parent.shard.transactions.isLocked($0, for: 9) } == moved)
     }
 
     @Test("A shard that is made of several has one shelf with its values of all", arguments: [4, 6])
@@ -95,10 +98,11 @@ struct ShelfTests {
         let payload = stride(from: 0, to: digits.count, by: 2).map { UInt8(String(digits[$0...$0 + 1]), radix: 16)! }
         let (harness, key) = (ShardHarness(at: Examples.start), LeaderboardKey(project: "p", id: "a"))
         try ShardHarness.apply(payload, to: harness.shard)
-        #expect(harness.shard.value(key, at: harness.now)?.string == [1])
-        _ = harness.command { shard, record in shard.change(key, .patch(offset: 1, [2]), seed: 1, into: &record) }
+        #expect(harness.shard.values.value(key, at: harness.now)?.string == [1])
+        _ = harness.command { shard, record in shard.values.change(key, .patch(offset: 1, [2]), seed: 1, into: &record)
+        }
         harness.commit()
-        let value = try #require(harness.shard.value(key, at: harness.now))
+        let value = try #require(harness.shard.values.value(key, at: harness.now))
         #expect(value.string == [1, 2] && value.deadline == harness.now.advanced(by: .seconds(1)))
         #expect(!harness.shard.contains(key) && harness.shard.keys(of: "p", at: harness.now) == [key])
         #expect(try harness.replayed([payload] + harness.payloads).stateHash() == harness.stateHash())

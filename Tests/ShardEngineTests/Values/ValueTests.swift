@@ -17,13 +17,13 @@ struct ValueTests {
 
     private func change(_ key: LeaderboardKey, _ change: ValueChange, in harness: ShardHarness) throws {
         try harness.load(harness.shard.missing(for: key))
-        _ = harness.command { shard, record in shard.change(key, change, seed: 7, into: &record) }
+        _ = harness.command { shard, record in shard.values.change(key, change, seed: 7, into: &record) }
         harness.commit()
     }
 
     private func plain(_ key: LeaderboardKey, in harness: ShardHarness) throws -> Plain? {
         try harness.load(harness.shard.missing(for: key))
-        guard let value = harness.shard.value(key, at: harness.now) else { return nil }
+        guard let value = harness.shard.values.value(key, at: harness.now) else { return nil }
         if value.kind == .string { return Plain(string: value.string, deadline: value.deadline) }
         #expect(value.count == value.fields.count)
         return Plain(
@@ -97,7 +97,7 @@ struct ValueTests {
         let (harness, key) = (ShardHarness(at: Examples.start), LeaderboardKey(project: project, id: "large"))
         let names = (0..<500).map { Array("field-\($0)".utf8) }
         try change(key, .putFields(.set, names.map { ValueField($0) }), in: harness)
-        let value = try #require(harness.shard.value(key, at: harness.now))
+        let value = try #require(harness.shard.values.value(key, at: harness.now))
         var (seen, cursor, chance) = ([[UInt8]](), UInt32?.some(0), SplitMix64(seed: 1))
         while let from = cursor { cursor = value.scan(from: from, countMax: 7) { name, _ in seen.append(Array(name)) } }
         #expect(value.isLarge && seen.count == names.count && Set(seen) == Set(names))
@@ -126,11 +126,11 @@ struct ValueTests {
         let harness = ShardHarness(at: Examples.start)
         let (key, other) = (LeaderboardKey(project: project, id: "a"), LeaderboardKey(project: project, id: "b"))
         for changes in [[ValueChange.setString([1]), .remove], [.setString([1])], [.setString([2]), .setString([1])]] {
-            let before = harness.shard.fingerprint(of: key, at: harness.now)
+            let before = harness.shard.keyspace.fingerprint(of: key, at: harness.now)
             try change(other, .patch(offset: 0, [3]), in: harness)
-            #expect(harness.shard.fingerprint(of: key, at: harness.now) == before)
+            #expect(harness.shard.keyspace.fingerprint(of: key, at: harness.now) == before)
             for next in changes { try change(key, next, in: harness) }
-            #expect(harness.shard.fingerprint(of: key, at: harness.now) != before)
+            #expect(harness.shard.keyspace.fingerprint(of: key, at: harness.now) != before)
         }
     }
 

@@ -21,7 +21,7 @@ struct WholeKeyTests {
 
     private func members(of key: LeaderboardKey, in harness: ShardHarness) throws -> [ScoredMember] {
         for _ in 0..<2 { try harness.load(harness.shard.missing(for: key)) }
-        return SetAlgebra(.union).result(of: [try #require(harness.shard.source(key, at: harness.now))])
+        return SetAlgebra(.union).result(of: [try #require(harness.shard.keyspace.source(key, at: harness.now))])
     }
 
     /// What the simplest code makes of two sources.
@@ -48,7 +48,7 @@ struct WholeKeyTests {
             case 12..<16: harness.shard.restAll()
             case 16..<22: _ = harness.shard.evict(byteCount: .max)
             case 22..<34 where target != source && twin[source] != nil:
-                try change(keys, in: harness) { $0.rename(source, to: target, seed: 1, into: &$1) }
+                try change(keys, in: harness) { $0.keyspace.rename(source, to: target, seed: 1, into: &$1) }
                 twin[target] = twin.removeValue(forKey: source)
                 if sets.remove(source) != nil { sets.insert(target) } else { sets.remove(target) }
             case 34..<50:
@@ -57,11 +57,12 @@ struct WholeKeyTests {
                 if expected.isEmpty { break }
                 let (recipe, isSet) = (Recipe.combination(algebra, of: [source.id, keys[2].id]), count % 4 == 0)
                 try change(keys, in: harness) { shard, record in
-                    let result = algebra.result(of: keys[1...].map { shard.source($0, at: record.time)! })
+                    let result = algebra.result(of: keys[1...].map { shard.keyspace.source($0, at: record.time)! })
                     if isSet {
-                        return shard.store(.makingSet(of: result), madeBy: recipe, in: target, seed: 1, into: &record)
+                        return shard.keyspace.store(
+                            .makingSet(of: result), madeBy: recipe, in: target, seed: 1, into: &record)
                     }
-                    shard.store(result, madeBy: recipe, in: target, seed: 1, into: &record)
+                    shard.keyspace.store(result, madeBy: recipe, in: target, seed: 1, into: &record)
                 }
                 twin[target] = isSet ? expected.mapValues { _ in 1 } : expected
                 if isSet { sets.insert(target) } else { sets.remove(target) }
@@ -69,7 +70,9 @@ struct WholeKeyTests {
                 let all = try members(of: target, in: harness)
                 let first = Int.random(in: all.indices, using: &chance)
                 let places = first..<Int.random(in: first + 1...all.count, using: &chance)
-                try change(keys, in: harness) { $0.trim(places, of: $0.sortedSet(target, at: harness.now)!, into: &$1) }
+                try change(keys, in: harness) {
+                    $0.keyspace.trim(places, of: $0.sortedSet(target, at: harness.now)!, into: &$1)
+                }
                 for entry in all[places] { twin[target]?[entry.member] = nil }
                 if twin[target]?.isEmpty == true { twin[target] = nil }
             case _ where !sets.contains(target):
@@ -85,7 +88,7 @@ struct WholeKeyTests {
         }
         if harness.shard.isCheckpointing { harness.finishCheckpoint() }
         #expect(try harness.replayed().stateHash() == harness.stateHash())
-        #expect(harness.shard.usageProblems() == [])
+        #expect(harness.shard.quotas.usageProblems() == [])
         #expect(try harness.garbage() == [])
     }
 
@@ -94,17 +97,20 @@ struct WholeKeyTests {
         let (harness, old, new) = (ShardHarness(at: Examples.start), key("old"), key("new"))
         _ = try harness.zadd(old, "ann", 1)
         let deadline = harness.now.advanced(by: .seconds(5))
-        try change([old], in: harness) { $0.setDeadline(deadline, of: $0.sortedSet(old, at: harness.now)!, into: &$1) }
-        let (before, number) = (
-            [old, new].map { harness.shard.fingerprint(of: $0, at: harness.now) }, harness.shard.nextLeaderboardNumber
-        )
-        try change([old], in: harness) { $0.rename(old, to: new, seed: 1, into: &$1) }
-        #expect(harness.shard.keysMade(from: number) == [new])
-        try change([old], in: harness) { $0.rename(new, to: old, seed: 1, into: &$1) }
-        for (key, before) in zip([old, new], before) {
-            #expect(harness.shard.fingerprint(of: key, at: harness.now) != before)
+        try change([old], in: harness) {
+            $0.keyspace.setDeadline(deadline, of: $0.sortedSet(old, at: harness.now)!, into: &$1)
         }
-        #expect(harness.shard.expiredSets(at: deadline, countMax: 9).numbers == [number + 1])
+        let (before, number) = (
+            [old, new].map { harness.shard.keyspace.fingerprint(of: $0, at: harness.now) },
+            harness.shard.keyspace.nextLeaderboardNumber
+        )
+        try change([old], in: harness) { $0.keyspace.rename(old, to: new, seed: 1, into: &$1) }
+        #expect(harness.shard.keyspace.keysMade(from: number) == [new])
+        try change([old], in: harness) { $0.keyspace.rename(new, to: old, seed: 1, into: &$1) }
+        for (key, before) in zip([old, new], before) {
+            #expect(harness.shard.keyspace.fingerprint(of: key, at: harness.now) != before)
+        }
+        #expect(harness.shard.keyspace.expiredSets(at: deadline, countMax: 9).numbers == [number + 1])
     }
 
     @Test("Their operations are stored as they always were, and a replay that works out something else is refused")
@@ -113,10 +119,10 @@ struct WholeKeyTests {
         for (member, score) in [("ann", 1.0), ("bob", 2)] { _ = try harness.zadd(a, member, score) }
         let algebra = SetAlgebra(.union, aggregate: .max, weights: [2, 1])
         try change([a], in: harness) { shard, record in
-            let result = algebra.result(of: [shard.source(a, at: record.time)!, .nothing])
-            shard.store(result, madeBy: .combination(algebra, of: ["a", "b"]), in: b, seed: 1, into: &record)
+            let result = algebra.result(of: [shard.keyspace.source(a, at: record.time)!, .nothing])
+            shard.keyspace.store(result, madeBy: .combination(algebra, of: ["a", "b"]), in: b, seed: 1, into: &record)
         }
-        try change([b], in: harness) { $0.trim(0..<1, of: $0.sortedSet(b, at: harness.now)!, into: &$1) }
+        try change([b], in: harness) { $0.keyspace.trim(0..<1, of: $0.sortedSet(b, at: harness.now)!, into: &$1) }
         #expect(harness.payloads.suffix(2).map(StoredExamples.hex) == Self.golden)
         #expect(
             [Recipe.range(of: "a", 1..<3), .value(of: "a")].map { StoredExamples.hex($0.encoded) } == [

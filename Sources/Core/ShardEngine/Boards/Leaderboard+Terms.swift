@@ -36,4 +36,12 @@ extension Leaderboard {
         }
         do { return try unbounded.score(of: score) } catch { throw .score(error) }
     }
+
+    /// Empty for none.
+    func value(of user: [UInt8], dimension: String) -> [UInt8] {
+        guard let member = user.withUnsafeBytes({ members.table.find($0) }),
+            let index = form.definition.dimensions.firstIndex(of: dimension)
+        else { return [] }
+        return members.valueName(of: member, dimension: index)
+    }
 }

@@ -38,7 +38,7 @@ final class Leaderboard {
     unowned(unsafe) var account: UsageAccount?
     /// The size that the account includes for this leaderboard.
     var countedSize = LeaderboardSize()
-    /// Whether the shard's roster contains it, and the memory that the roster counts for it.
+    /// Whether the shard's `ResidencyList` contains it, and the memory that the list counts for it.
     var isListed = false
     var countedBytes = 0
     /// It was deleted, or is only on disk.
@@ -307,6 +307,9 @@ final class Leaderboard {
     func openSeasonCount(of window: String) -> Int {
         sortedSeasons(of: window)?.open.count ?? seasons.count { $0.window == window && !$0.isClosed }
     }
+
+    /// Unlike the number, this stays the same in another shard.
+    var incarnation: UInt64 { seed &+ UInt64(bitPattern: createdAt.milliseconds) }
 }
 
 extension Timestamp {

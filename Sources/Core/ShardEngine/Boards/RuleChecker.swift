@@ -97,3 +97,17 @@ extension SubmissionOperation {
         }
     }
 }
+
+extension ScoreReview {
+    /// Whether a later finding for the same player and kind of rule needs no review of its own.
+    ///
+    /// - Parameter isGain: whether the score improves an entry, as in a new season or after a removal
+    func covers(_ finding: RuleChecker.Finding, in column: Column, isGain: Bool = false) -> Bool {
+        if isStruck { return false }
+        let (old, new) = (score.double, finding.score.double)
+        if rule.kind != .pace, column.order == .ascending ? new < old : new > old { return false }
+        if hides || (state == .open && finding.rule.reaction == .note) { return true }
+        // An accepted score excuses only those that gain nothing.
+        return (state == .kept || isLifted) && rule.kind != .pace && column.operator != .sum && !isGain
+    }
+}

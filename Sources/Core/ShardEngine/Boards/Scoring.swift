@@ -141,4 +141,7 @@ extension Leaderboard {
         if let time = draft?.state.adoptedAt, self[Note.leftOut(user)] != nil { return time }
         return self[Note.cutoff(of: user)]?.time
     }
+
+    /// Whether a score counts under no rules at all.
+    func disregards(_ event: ReplayedEvent) -> Bool { !event.id.isEmpty && isStruck(event.id) }
 }

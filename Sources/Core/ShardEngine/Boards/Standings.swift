@@ -193,3 +193,9 @@ final class Standings {
             && board.compareFurther(one, other) == 0
     }
 }
+
+extension Leaderboard {
+    func keepsPlaces(in slot: SeasonSlot) -> Bool {
+        slot.isClosed && (hasResult(slot) || groupScoring(by: nil, in: slot) != nil)
+    }
+}

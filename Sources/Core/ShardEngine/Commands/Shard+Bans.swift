@@ -4,8 +4,6 @@ package import ShardModel
 
 // Users of a project, in all its leaderboards. Each shard is told separately, and repeating it changes nothing.
 extension Shard {
-    /// Maximum number of users whom a project may hide everywhere: each shard has all their names in memory.
-    package static let bannedCountMax = 10_000
 
     /// Hides a user in all leaderboards of a project that this shard has or will have, or no longer does.
     ///
@@ -15,22 +13,14 @@ extension Shard {
     ) throws(Refusal) {
         let banned = usage[project]?.banned
         if user.withUnsafeBytes({ banned?.contains($0) ?? false }) == isBanned { return }
-        if isBanned, banned?.count ?? 0 >= Self.bannedCountMax {
-            throw .limitReached(what: "hidden users of a project", limit: Self.bannedCountMax)
+        if isBanned, banned?.count ?? 0 >= Bans.bannedCountMax {
+            throw .limitReached(what: "hidden users of a project", limit: Bans.bannedCountMax)
         }
         let before = leaders(ofProject: project, watching: user)
-        let sets = setLeaders(of: project, watching: user, at: record.time)
+        let sets = adoptions.setLeaders(of: project, watching: user, at: record.time)
         write(isBanned ? .ban : .pardon, project, user, isTold, into: &record)
-        for (set, leader) in sets { announceLeader(of: set, replacing: leader, &record) }
+        for (set, leader) in sets { adoptions.announceLeader(of: set, replacing: leader, &record) }
         for leaders in before { announceLeaders(since: leaders, into: &record) }
-    }
-
-    /// The users whom a project hides everywhere after a name, in the order of their bytes.
-    package func bannedUsers(of project: String, after name: [UInt8]?, limit: Int) -> [[UInt8]] {
-        if limit == 1 { return usage[project]?.banned?.first(after: name ?? []).map { [$0] } ?? [] }
-        let names = usage[project]?.banned?.names ?? []
-        return Array(
-            names.lazy.filter { other in name.map { $0.lexicographicallyPrecedes(other) } ?? true }.prefix(limit))
     }
 
     /// Removes a person from every ranking of a leaderboard and forgets the name, also if they were hidden.
@@ -46,7 +36,7 @@ extension Shard {
             let wasThere = user.withUnsafeBytes {
                 removeFromOpenBoards($0, of: leaderboard, isAnnounced: false, into: &record)
             }
-            announceLeader(of: leaderboard, replacing: leader, &record)
+            adoptions.announceLeader(of: leaderboard, replacing: leader, &record)
             if wasThere, leaderboard.allTime.count == 0 { delete(SortedSet(leaderboard: leaderboard), into: &record) }
             return wasThere
         }
@@ -55,7 +45,7 @@ extension Shard {
 
     /// Precondition: the leaderboard has a definition, and its parts are in memory.
     func erase(_ user: [UInt8], fromWhole leaderboard: Leaderboard, into record: inout RecordBuilder) -> Bool {
-        keepPlaces(of: user, in: leaderboard, &record)
+        results.keepPlaces(of: user, in: leaderboard, &record)
         let hadNotes = eraseNotes(of: user, in: leaderboard, &record)
         return user.withUnsafeBytes { user in
             let numbers = [leaderboard.number] + partNumbers(of: leaderboard)
@@ -89,41 +79,17 @@ extension Shard {
         isDirty = true
         if operation.kind == .erase {
             let user = Array(operation.user)
-            for key in keysWithCase(of: user, in: operation.project) { apply(.moderate(key, PlayerCase(user: user))) }
+            for key in adoptions.keysWithCase(of: user, in: operation.project) {
+                adoptions.apply(.moderate(key, PlayerCase(user: user)))
+            }
         }
         guard account.banned?.set(isBanned, operation.user) == true else { return }
         for case .resident(let leaderboard) in leaderboards.values where leaderboard.key.project == operation.project {
             if leaderboard.isPlainSet {
-                noteHiding(of: operation.user, in: leaderboard)
+                adoptions.noteHiding(of: operation.user, in: leaderboard)
             } else if leaderboard.hide(isBanned, because: .project, operation.user) {
                 changed(leaderboard)
             }
         }
-    }
-}
-
-extension Leaderboard {
-    /// Adds a member. A user whom the project has banned is hidden from the beginning.
-    func addMember(named name: UnsafeRawBufferPointer) -> UInt32 {
-        let member = members.member(named: name)
-        if let banned = account?.banned, banned.contains(name) {
-            members.setMark((members.marks[member] ?? 0) | HidingReason.project.rawValue, of: member)
-        }
-        return member
-    }
-
-    /// Hides those whom the project has banned while the leaderboard was on disk, and shows those it has pardoned.
-    func followBans() {
-        if isPlainSet {
-            awake?.allTime.overlay = nil
-            return
-        }
-        let banned = account?.banned
-        for member in members.marks.keys.sorted() {
-            members.table.withName(of: member) { name in
-                if banned?.contains(name) != true { _ = hide(false, because: .project, name) }
-            }
-        }
-        for name in banned?.names ?? [] { _ = name.withUnsafeBytes { hide(true, because: .project, $0) } }
     }
 }

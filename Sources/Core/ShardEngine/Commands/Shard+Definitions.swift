@@ -7,13 +7,13 @@ extension Shard {
     package func create(
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition, seed: UInt64, into record: inout RecordBuilder
     ) throws(Refusal) -> LeaderboardDescription {
-        deleteIfExpired(key, into: &record)
-        if numbers[key] != nil || value(key, at: record.time) != nil { throw .leaderboardExists }
+        keyspace.deleteIfExpired(key, into: &record)
+        if numbers[key] != nil || values.value(key, at: record.time) != nil { throw .leaderboardExists }
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
         try requireRoomForLeaderboard()
-        try requireBudget(forLeaderboard: key)
-        try requireNoExcess(in: key.project)
+        try quotas.requireBudget(forLeaderboard: key)
+        try quotas.requireNoExcess(in: key.project)
         var definition = definition
         definition.version = 1
         definition.expiry.idleSince = 0
@@ -45,9 +45,9 @@ extension Shard {
         try checkEvents(addedBy: definition, to: leaderboard, at: record.time)
         try checkWindows(removedBy: definition, from: leaderboard)
         try reserveRoom(toRedefine: leaderboard, as: definition, moving: moved, &record)
-        try keepLadder(of: leaderboard, before: definition, into: &record)
-        keepGroupRules(of: leaderboard, before: definition, into: &record)
-        noteRemovedSnapshots(of: leaderboard, before: definition, into: &record)
+        try tournaments.keepLadder(of: leaderboard, before: definition, into: &record)
+        groups.keepGroupRules(of: leaderboard, before: definition, into: &record)
+        strikes.noteRemovedSnapshots(of: leaderboard, before: definition, into: &record)
         var definition = definition
         definition.version = current.version + 1
         definition.clockOffsetMilliseconds = current.clockOffsetMilliseconds
@@ -105,14 +105,12 @@ extension Shard {
         if case .resident(let leaderboard)? = leaderboards[number], leaderboard.promises.contains(where: \.isDecided) {
             throw .objection(.busy)
         }
-        let isTrashed = try moveToTrash(key, into: &record)
-        keepTombstone(of: number, into: &record)
+        let isTrashed = try trash.moveToTrash(key, into: &record)
+        tombstones.keepTombstone(of: number, into: &record)
         if isTrashed { return }
-        if inMemory(key)?.kind.policy.events == .ifAdopted { announce(.deleted, of: key, &record) }
+        if inMemory(key)?.kind.policy.events == .ifAdopted { adoptions.announce(.deleted, of: key, &record) }
         deleteParts(of: number, into: &record)
-        begin(.deleteLeaderboard, in: &record)
-        record.writer.writeVarint(UInt64(number))
-        applyDeletion(of: number)
+        discard(number, into: &record)
     }
 
     func apply(_ operation: DefineOperation) {
@@ -128,7 +126,7 @@ extension Shard {
         leaderboard.join(account)
         leaderboards[operation.leaderboard] = .resident(leaderboard)
         numbers.insert(key, leaderboard.kind, number: leaderboard.number)
-        addedKeyCount &+= 1
+        bookkeeping.addedKeyCount &+= 1
         recent.removeAll()
         changed(leaderboard)
     }
@@ -137,9 +135,7 @@ extension Shard {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         // Outcomes belong to the whole leaderboard. Searching them for each of up to 1000 parts would take long.
         if leaderboard.kind.policy.isListed {
-            requests.rewrite(
-                of: leaderboard.number, types: leaderboard.definition.columns.map(\.type),
-                windows: leaderboard.definition.windows, to: operation.definition.windows)
+            idempotencyKeys.rewriteOutcomes(of: leaderboard, for: operation.definition)
         }
         leaderboard.redefine(operation.definition, at: time)
         changed(leaderboard)
@@ -151,17 +147,17 @@ extension Shard {
     func applyDeletion(of number: UInt32, isCounted: Bool = true) {
         guard let residency = leaderboards.removeValue(forKey: number) else { return }
         numbers.remove(residency.key)
-        deletions.add(residency.key, number: number)
+        bookkeeping.deletions.add(residency.key, number: number)
         deadlines[number] = nil
         let size: LeaderboardSize
         switch residency {
         case .resident(let leaderboard):
             savepoint?.willDelete(leaderboard)
-            pendingRetirements += leaderboard.stored?.all ?? []
+            checkpoints.pendingRetirements += leaderboard.stored?.all ?? []
             size = leaderboard.countedSize
-            usage.roster.leave(leaderboard)
+            usage.residents.leave(leaderboard)
         case .stored(let stored):
-            storedCount -= 1
+            bookkeeping.storedCount -= 1
             size = stored.size
         }
         let account = usage.account(of: residency.key.project)
@@ -172,7 +168,7 @@ extension Shard {
         }
         if residency.kind.policy.counted != .nothing { account.count(LeaderboardSize(), insteadOf: size) }
         if residency.kind == .valueStore { account.scratch = ScratchSpace() }
-        dropScratch(of: residency.key)
+        quotas.dropScratch(of: residency.key)
         recent.removeAll()
         isDirty = true
     }

@@ -14,7 +14,7 @@ extension Shard {
     package func setHidden(
         _ isHidden: Bool, _ key: LeaderboardKey, user: [UInt8], into record: inout RecordBuilder
     ) throws(Refusal) {
-        if moderation(of: key) != nil { return try setHidden(isHidden, user, inSet: key, &record) }
+        if adoptions.moderation(of: key) != nil { return try adoptions.setHidden(isHidden, user, inSet: key, &record) }
         let leaderboard = try resident(key, at: record.time)
         if leaderboard.isPlainSet {
             throw Self.cannotHide("The members of a sorted set can't be hidden until you adopt it.")
@@ -30,7 +30,7 @@ extension Shard {
             setMarks(ban, of: user, on: leaderboard, into: &record)
         }
         if marks & ~ban != 0, !leaderboard.kind.isPart {
-            if !isHidden { liftReviews(of: user, isBanned: marks & ban != 0, in: leaderboard, &record) }
+            if !isHidden { reviews.liftReviews(of: user, isBanned: marks & ban != 0, in: leaderboard, &record) }
             updateHiding(of: user, isBanned: isHidden, in: leaderboard, &record)
         }
         if leaderboard.form.hasParts { try reserveRoom(toHide: isHidden, user, in: leaderboard, &record) }
@@ -145,7 +145,7 @@ extension Shard {
         of key: LeaderboardKey, after name: [UInt8]?, limit: Int, now: Timestamp
     ) throws(Refusal) -> [[UInt8]] {
         let names: [[UInt8]] =
-            if let adoptions = moderation(of: key) {
+            if let adoptions = adoptions.moderation(of: key) {
                 adoptions.sortedCases(of: key).filter(\.hides).map(\.user)
             } else {
                 try resident(key, at: max(now, time)).members.hiddenNames
@@ -156,6 +156,16 @@ extension Shard {
 
     static func cannotHide(_ message: String) -> Refusal {
         .invalidDefinition([DefinitionProblem(field: "hidden", code: "upgrade", message: message)])
+    }
+
+    /// Returns the review afterwards, or nil if there is none with the id. Settles the results that waited for it.
+    package func decideReview(
+        _ id: String, _ state: ScoreReview.State, _ decision: ScoreReview.Decision, in key: LeaderboardKey,
+        into record: inout RecordBuilder
+    ) throws(Refusal) -> ScoreReview? {
+        guard let review = try reviews.decide(id, state, decision, in: key, into: &record) else { return nil }
+        if let leaderboard = inMemory(key) { results.settleResults(of: leaderboard, into: &record) }
+        return review
     }
 }
 

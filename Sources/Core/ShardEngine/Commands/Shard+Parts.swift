@@ -134,9 +134,7 @@ extension Shard {
     func deleteParts(of number: UInt32, into record: inout RecordBuilder) {
         guard case .resident(let whole)? = leaderboards[number] else { return }
         for part in partNumbers(of: whole) {
-            begin(.deleteLeaderboard, in: &record)
-            record.writer.writeVarint(UInt64(part))
-            applyDeletion(of: part)
+            discard(part, into: &record)
         }
     }
 
@@ -145,11 +143,13 @@ extension Shard {
         guard whole.kind.mayOwnParts else { return [] }
         guard whole.form.hasParts else { return partNumber(whole.key.draft).map { [$0] } ?? [] }
         let valueCount = (0..<whole.members.dimensionCount).reduce(0) { $0 + whole.members.valueCount(dimension: $1) }
-        if let known = whole.members.parts, known.keysVersion == keysVersion, known.valueCount == valueCount {
+        if let known = whole.members.parts, known.keysVersion == bookkeeping.keysVersion, known.valueCount == valueCount
+        {
             return known.numbers
         }
         var known = KnownParts(
-            keysVersion: keysVersion, removalCount: keysVersion &- addedKeyCount, valueCount: valueCount)
+            keysVersion: bookkeeping.keysVersion, removalCount: bookkeeping.keysVersion &- bookkeeping.addedKeyCount,
+            valueCount: valueCount)
         let earlier = whole.members.parts.flatMap { $0.removalCount == known.removalCount ? $0.leading : nil }
         let definition = whole.definition
         for (index, dimension) in definition.dimensions.enumerated() where definition.runDimensions.contains(dimension)
@@ -171,20 +171,12 @@ extension Shard {
     /// The parts of a leaderboard that are only on disk.
     func missingParts(of whole: Leaderboard) -> [MissingPiece] {
         guard hasStored else { return [] }
-        return partNumbers(of: whole).compactMap { number in
-            if case .stored(let stored)? = leaderboards[number] { return .leaderboard(stored) }
-            return nil
-        }
+        return partNumbers(of: whole).compactMap(missing(numbered:))
     }
 
     /// The parts that a run belongs to and that are only on disk.
     func missingParts(of whole: Leaderboard, for attributes: UnsafeRawBufferPointer) -> [MissingPiece] {
-        whole.parts(of: attributes).compactMap { part in
-            if let number = number(of: part, in: whole), case .stored(let stored)? = leaderboards[number] {
-                return .leaderboard(stored)
-            }
-            return nil
-        }
+        whole.parts(of: attributes).compactMap { number(of: $0, in: whole).flatMap(missing(numbered:)) }
     }
 
     /// The part that a query is about. Nil for the whole, and for a value that no run has had.

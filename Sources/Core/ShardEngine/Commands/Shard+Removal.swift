@@ -60,7 +60,7 @@ extension Shard {
 
     /// Removes entries of members who have sent no score for long, until the record is large enough. Returns how many.
     func removeExpired(from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
-        if leaderboard.kind.holdsValues { return removeExpiredValues(from: leaderboard, into: &record) }
+        if leaderboard.kind.holdsValues { return keyspace.removeExpiredValues(from: leaderboard, into: &record) }
         let now = leaderboard.time(at: record.time)
         var whole: Leaderboard?
         if leaderboard.kind.isPart, leaderboard.form.expires,
@@ -109,7 +109,7 @@ extension Shard {
     ) -> Bool {
         guard let member = leaderboard.findMember(user), leaderboard.isInOpenBoard(member) else { return false }
         if isAnnounced, leaderboard.adopted != nil, user.isPlayer {
-            remove(user, fromAdopted: leaderboard, &record)
+            adoptions.remove(user, fromAdopted: leaderboard, &record)
             return true
         }
         let leaders = leaders(of: leaderboard, watching: user)
@@ -124,7 +124,7 @@ extension Shard {
     func apply(_ operation: RemovalOperation) -> Bool {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         savepoint?.willChange(operation.user, in: leaderboard)
-        noteRemovalInStrikes(of: operation.user, from: leaderboard, includingSealed: false)
+        strikes.noteRemovalInStrikes(of: operation.user, from: leaderboard, includingSealed: false)
         let wasThere = leaderboard.remove(operation.user, at: time)
         if wasThere, leaderboard.isPlainSet { leaderboard.account?.counters.setEntriesChanged &+= 1 }
         changed(leaderboard)
@@ -137,7 +137,8 @@ extension Shard {
         guard let member = leaderboard.members.table.find(operation.user),
             leaderboard.loss(of: member) == operation.loss
         else { return false }
-        noteRemovalInStrikes(of: operation.user, from: leaderboard, includingSealed: operation.reach != .expired)
+        strikes.noteRemovalInStrikes(
+            of: operation.user, from: leaderboard, includingSealed: operation.reach != .expired)
         let wasThere =
             operation.reach == .expired
             ? leaderboard.remove(operation.user, at: time)

@@ -15,7 +15,7 @@ extension Shard {
     ) throws(Refusal) {
         // Otherwise a score would do these, and might be put off after others have counted.
         try takeDueSnapshots(of: whole, closingOthers: whole.form.hasParts, into: &record)
-        try lockGroupsAtEnd(in: whole, into: &record)
+        try groups.lockGroupsAtEnd(in: whole, into: &record)
         let count = extra + byteCount(toEnter: batch, in: whole, &record)
         try record.reserve(isPromised ? min(count, record.emptyRoom) : count)
     }

@@ -16,7 +16,7 @@ extension Shard {
         into record: inout RecordBuilder
     ) {
         var dropped: [SeasonName] = []
-        defer { closeInDraft(slot, dropping: dropped, of: leaderboard, into: &record) }
+        defer { drafts.closeInDraft(slot, dropping: dropped, of: leaderboard, into: &record) }
         if slot.isDraft { return }
         let board = leaderboard.takeSnapshot(for: slot) ?? slot.board
         var operation = CloseSeasonOperation(
@@ -32,9 +32,9 @@ extension Shard {
         operation.write(to: &record.writer)
         apply(operation)
         if !isBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) {
-            storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
+            results.storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
         }
-        fixGroupRules(of: slot, in: leaderboard, into: &record)
+        groups.fixGroupRules(of: slot, in: leaderboard, into: &record)
         dropped = dropSeasons(after: slot, of: leaderboard, &run, into: &record)
     }
 
@@ -111,7 +111,7 @@ extension Shard {
         operation.write(to: &record.writer)
         apply(operation)
         setCause(outer, &record)
-        lockGroups(afterOpening: season, of: window.name, in: leaderboard, into: &record)
+        groups.lockGroups(afterOpening: season, of: window.name, in: leaderboard, into: &record)
     }
 
     func apply(_ operation: OpenSeasonOperation) {
@@ -138,24 +138,4 @@ extension Shard {
         changed(leaderboard)
     }
 
-    /// Starts an operation. The shard's time is that of its last record, so it advances only when something is logged:
-    /// a command without effect must not leave a trace that a replay wouldn't reproduce.
-    func begin(_ tag: OperationTag, in record: inout RecordBuilder) {
-        advanceTime(to: record.time)
-        record.begin(tag)
-        // A division relies on it, whatever the operation does.
-        isDirty = true
-    }
-
-    func advanceTime(to now: Timestamp) {
-        guard now > time else { return }
-        time = now
-        // What follows can't be rolled back, so it waits until the changes are kept.
-        if savepoint != nil { return }
-        requests.forget(before: now)
-        archive.expire(at: now, retiring: &pendingRetirements)
-        uploads.forget(before: now)
-        if !exports.isEmpty { expireExports(at: now) }
-        if let end = moves.parcel?.expiresAt, end <= now { moves.parcel = nil }
-    }
 }

@@ -10,20 +10,14 @@ extension Shard {
         into record: inout RecordBuilder
     ) -> [SubmissionOutcome] {
         var outcomes = Array(repeating: SubmissionOutcome(status: .refused(.alreadyUploaded)), count: indices.count)
-        var attempt: UploadAttempt?
-        if let upload {
-            // A player's upload may have begun when all uploads of a project shared their names.
-            let (shared, own) = ("\(project)/\(upload)", "\(project)/\(batch.storedName(ofUpload: upload))")
-            let covered = max(uploads.line(of: shared, at: record.time), uploads.line(of: own, at: record.time))
-            attempt = UploadAttempt(name: own, covered: covered, at: record.time)
-        }
+        var attempt = upload.map { uploads.begin($0, batch, project: project, at: record.time) }
         batch.bytes.withUnsafeBytes { bytes in
             var lookahead = Lookahead(in: bytes)
             let end = record.batchEnd
             for (place, index) in indices.enumerated() {
                 guard record.isBefore(end) else { return outcomes.removeSubrange(place...) }
                 let line = batch.submissions[index].line
-                if attempt?.take(line, in: uploads) == false { continue }
+                if attempt?.take(line, in: uploads.table) == false { continue }
                 enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[place], into: &record)
                 if record.isPutOff {
                     attempt?.putBack(line)
@@ -32,11 +26,7 @@ extension Shard {
                 if attempt != nil, case .refused = outcomes[place].status { attempt?.refuse(line) }
             }
         }
-        for operation in attempt?.operations(for: uploads) ?? [] {
-            begin(.advanceUpload, in: &record)
-            operation.write(to: &record.writer)
-            apply(operation)
-        }
+        if let attempt { uploads.finish(attempt, into: &record) }
         return outcomes
     }
 
@@ -126,7 +116,7 @@ extension Shard {
         // First, because a retry must succeed even if the definition would refuse the score by now.
         var key: SubmittedKey?
         if !submission.requestKey.isEmpty {
-            key = try requestKey(
+            key = try idempotencyKeys.requestKey(
                 of: submission, in: bytes, isFromPlayer: offlineSecondsMax != nil, to: leaderboard, passage,
                 at: record.time, earlier: &outcome)
             if key?.use == .retry { return }
@@ -184,9 +174,9 @@ extension Shard {
             outcome = try rehearse(operation, in: leaderboard, at: leaderboard.time(at: record.time))
             return
         }
-        if !operation.requestKey.isEmpty { prepareArchive(into: &record) }
+        if !operation.requestKey.isEmpty { idempotencyKeys.prepareArchive(into: &record) }
         if leaderboard.form.isTournament, !leaderboard.kind.isPart, passage != .promised {
-            try play(operation, in: leaderboard, outcome: &outcome, into: &record)
+            try tournaments.play(operation, in: leaderboard, outcome: &outcome, into: &record)
         } else {
             try admit(&operation, to: leaderboard, known: known, outcome: &outcome, into: &record)
         }
@@ -199,12 +189,12 @@ extension Shard {
     {
         if mayHaveNotes, leaderboard.isHeld(operation.user) { throw .objection(.busy) }
         if mayHaveNotes, leaderboard.members.marks.count >= Self.hiddenCountMax {
-            try requireNoHiding(for: operation, in: leaderboard, at: now)
+            try reviews.requireNoHiding(for: operation, in: leaderboard, at: now)
         }
         if !operation.terms.isEmpty || leaderboard.form.definition.contest.builds.isRequired {
             try defined(leaderboard.key, at: now).checkTerms(of: operation)
         }
-        if !leaderboard.kind.isPart { try requireBudget(for: operation, in: leaderboard) }
+        if !leaderboard.kind.isPart { try quotas.requireBudget(for: operation, in: leaderboard) }
         if leaderboard.form.hasParts { try requireParts(for: operation, of: leaderboard) }
     }
 
@@ -217,7 +207,9 @@ extension Shard {
             _ = try seasonToOpen(of: window, at: operation.at, in: leaderboard, now: now)
         }
         do { try leaderboard.check(operation) } catch { throw .score(error) }
-        if operation.attachmentByteCount > 0 { try requireRoom(forAttachmentOf: operation, in: leaderboard) }
+        if operation.attachmentByteCount > 0 {
+            try attachments.requireRoom(forAttachmentOf: operation, in: leaderboard)
+        }
         return SubmissionOutcome(status: .unchanged)
     }
 
@@ -227,7 +219,7 @@ extension Shard {
         outcome: inout SubmissionOutcome, into record: inout RecordBuilder
     ) throws(Refusal) {
         if leaderboard.isPlainSet, let overlay = leaderboard.overlay {
-            return try enter(operation, into: leaderboard, under: overlay, outcome: &outcome, &record)
+            return try adoptions.enter(operation, into: leaderboard, under: overlay, outcome: &outcome, &record)
         }
         let hasParts = leaderboard.form.hasParts
         if !leaderboard.isOrderedByTime, !leaderboard.isPlainSet {
@@ -241,15 +233,16 @@ extension Shard {
         }
         let work: Int? = operation.attributes.isEmpty ? nil : leaderboard.members.seasonWork
         defer { if let work { record.work += leaderboard.members.seasonWork &- work } }
-        if !operation.attributes.isEmpty { try changeGroups(before: operation, in: leaderboard, into: &record) }
+        if !operation.attributes.isEmpty { try groups.changeGroups(before: operation, in: leaderboard, into: &record) }
         if mayHaveNotes, !leaderboard.kind.isPart, let checker = leaderboard.members.reviews?.checker {
-            try enter(operation, checkedBy: checker, into: leaderboard, known: known, outcome: &outcome, &record)
+            try reviews.enter(
+                operation, checkedBy: checker, into: leaderboard, known: known, outcome: &outcome, &record)
         } else {
             try enter(operation, into: leaderboard, known: known, outcome: &outcome, &record)
         }
         if outcome.losesLead { announceLeaders(after: outcome, in: leaderboard, &record) }
         if hasParts { try submitToParts(operation, of: leaderboard, into: &record) }
-        if leaderboard.draft != nil { enterIntoDraft(operation, outcome, of: leaderboard, into: &record) }
+        if leaderboard.draft != nil { drafts.enterIntoDraft(operation, outcome, of: leaderboard, into: &record) }
     }
 
     /// Applies a submission whose seasons are open, and logs it.
@@ -321,16 +314,11 @@ extension Shard {
         outcome.write(to: &writer, windowNames: leaderboard.form.windowNames)
         if !operation.requestKey.isEmpty {
             writer.withBytes {
-                remember(UnsafeRawBufferPointer(rebasing: $0[start...]), of: operation, in: leaderboard)
+                idempotencyKeys.remember(UnsafeRawBufferPointer(rebasing: $0[start...]), of: operation, in: leaderboard)
             }
         }
         if operation.goesByTime { leaderboard.writeValues(of: operation.user, to: &writer) }
-        if !scoreWatches.isEmpty { addToWatches(operation, outcome, of: leaderboard) }
-    }
-
-    func apply(_ operation: UploadOperation) {
-        uploads.advance(operation.upload, to: operation.line, at: time)
-        isDirty = true
+        if !strikes.watches.isEmpty { strikes.addToWatches(operation, outcome, of: leaderboard) }
     }
 
     private func check(_ attributes: UnsafeRawBufferPointer, _ leaderboard: Leaderboard) throws(Refusal) {

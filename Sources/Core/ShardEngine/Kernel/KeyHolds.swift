@@ -53,7 +53,9 @@ package struct KeyHolds {
         return (holder ?? interruptions.filter { $0.value.project == key.project }.keys.min()).map { $0 >> 32 }
     }
 
-    mutating func lock(_ key: LeaderboardKey, for crossing: UInt64) { locks[key] = (crossing, age + Shard.lockTerm) }
+    mutating func lock(_ key: LeaderboardKey, for crossing: UInt64) {
+        locks[key] = (crossing, age + CrossShardTransactions.lockTerm)
+    }
 
     mutating func unlock(_ key: LeaderboardKey, of crossing: UInt64) {
         if locks[key]?.crossing == crossing { (locks[key], hasNews) = (nil, true) }
@@ -126,7 +128,7 @@ package struct KeyHolds {
         for (key, lock) in locks where lock.end <= age { unlock(key, of: lock.crossing) }
     }
 
-    package mutating func releaseAll() { pass(Shard.lockTerm) }
+    package mutating func releaseAll() { pass(CrossShardTransactions.lockTerm) }
 
     package mutating func takeNews() -> Bool { exchange(&hasNews, with: false) }
 }

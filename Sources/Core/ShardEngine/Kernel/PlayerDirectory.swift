@@ -1,8 +1,10 @@
 import Leaderboards
 package import ShardModel
 
-// The notes of a project's roster. Precondition: it is in memory if it exists, as in any call with its key.
-extension Shard {
+/// The notes of a project's roster. Precondition: it is in memory if it exists, as in any call with its key.
+package struct PlayerDirectory {
+    let shard: Shard
+
     package func rosterNote(_ key: [UInt8], of project: String) -> [UInt8]? { roster(of: project)?.members.notes[key] }
 
     /// In the order of their keys.
@@ -16,24 +18,26 @@ extension Shard {
     ) throws(Refusal) {
         var roster = roster(of: project)
         if notes.contains(where: { $0.value != nil }) {
-            if !ignoresPlan { try account(of: project).require(Holdings(storedBytes: growth(by: notes, in: roster))) }
+            if !ignoresPlan {
+                try shard.account(of: project).require(Holdings(storedBytes: growth(by: notes, in: roster)))
+            }
             if roster == nil { roster = try makeRoster(of: project, into: &record) }
         }
         if let roster { write(notes, to: roster, renaming: nil, into: &record) }
     }
 
     func roster(of project: String) -> Leaderboard? {
-        guard let number = numbers[LeaderboardKey(rosterOf: project)] else { return nil }
-        let roster = residentLeaderboard(number)
-        roster.lastUse = max(roster.lastUse, time)
+        guard let number = shard.numbers[LeaderboardKey(rosterOf: project)] else { return nil }
+        let roster = shard.residentLeaderboard(number)
+        roster.lastUse = max(roster.lastUse, shard.time)
         return roster
     }
 
     func makeRoster(of project: String, into record: inout RecordBuilder) throws(Refusal) -> Leaderboard {
-        try requireUnusedNumber()
+        try shard.requireUnusedNumber()
         // FLUSHALL would delete a plain set.
         let column = Column(name: "roster", type: .integer, order: .ascending, operator: .latest)
-        return definePlain(
+        return shard.definePlain(
             LeaderboardKey(rosterOf: project), LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
     }
 
@@ -43,7 +47,7 @@ extension Shard {
     ) {
         let before = roster.members.notes.content
         for note in notes where note.value != nil || roster.members.notes[note.key] != nil {
-            carryOut(NoteOperation(leaderboard: roster.number, key: note.key, value: note.value), into: &record)
+            shard.carryOut(NoteOperation(leaderboard: roster.number, key: note.key, value: note.value), into: &record)
         }
         let journal = roster.members.renames ?? RenameJournal()
         roster.members.renames = journal

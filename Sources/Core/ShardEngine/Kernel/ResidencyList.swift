@@ -7,12 +7,14 @@ import Leaderboards
 /// A look folds the leaderboard if it's small, and measures its memory.
 /// Invariant: the list contains every small leaderboard that isn't folded, and every one that may take more memory than
 /// its `countedBytes`.
-final class Roster {
+final class ResidencyList {
     private var listed = Deque<Leaderboard>()
     /// Memory of all leaderboards at the time of their last look.
     private(set) var countedBytes = 0
     /// Before that, nothing is due in unlisted leaderboards; nil if unknown.
     var dueBound: Timestamp?
+    /// The leaderboards that `doDueWork` is working on, the next one last.
+    var dueNumbers: [UInt32] = []
     /// Counts calls of `Shard.beginStep`.
     var stepNumber: UInt64 = 0
 
@@ -93,6 +95,6 @@ extension Leaderboard {
 
     /// Lists the leaderboard for a look, because it's in use or its memory has changed.
     func enlist() {
-        if !isListed { account?.roster.enter(self) }
+        if !isListed { account?.residents.enter(self) }
     }
 }

@@ -12,29 +12,29 @@ extension Shard {
 
     private func nextDue(of residency: Residency) -> Timestamp? {
         guard let due = residency.nextDue else { return nil }
-        guard !pausedProjects.isEmpty, pausedProjects.contains(residency.key.project) else { return due }
+        guard !usage.pausedProjects.isEmpty, usage.pausedProjects.contains(residency.key.project) else { return due }
         return residency.kind.isInTrash ? due : nil
     }
 
     /// Whether `doDueWork` has something to do. O(1), except for the first call and after something was due.
     package func hasDueWork(at now: Timestamp) -> Bool {
         if isDueWorkLeft { return true }
-        let roster = usage.roster
-        if let bound = roster.dueBound, bound > now {
-            return roster.contains { leaderboard in nextDue(of: .resident(leaderboard)).map { $0 <= now } ?? false }
+        let residents = usage.residents
+        if let bound = residents.dueBound, bound > now {
+            return residents.contains { leaderboard in nextDue(of: .resident(leaderboard)).map { $0 <= now } ?? false }
         }
         let next = nextDeadline
-        roster.dueBound = next ?? .never
+        residents.dueBound = next ?? .never
         return next.map { $0 <= now } ?? false
     }
 
     /// Whether the last call of `doDueWork` has left something.
-    package var isDueWorkLeft: Bool { !dueNumbers.isEmpty }
+    package var isDueWorkLeft: Bool { !usage.residents.dueNumbers.isEmpty }
 
     /// The pieces to load for the next call of `doDueWork`.
     package func missingForDueWork(at now: Timestamp) -> [MissingPiece] {
         findDueWork(at: now)
-        return dueNumbers.suffix(Self.dueCountMax).reversed().compactMap { number in
+        return usage.residents.dueNumbers.suffix(Self.dueCountMax).reversed().compactMap { number in
             switch leaderboards[number] {
             case .stored(let stored): .leaderboard(stored)
             case .resident(let leaderboard):
@@ -47,7 +47,8 @@ extension Shard {
 
     private func findDueWork(at now: Timestamp) {
         if isDueWorkLeft { return }
-        dueNumbers = leaderboards.compactMap { nextDue(of: $1).map { $0 <= now } ?? false ? $0 : nil }.sorted(by: >)
+        usage.residents.dueNumbers = leaderboards.compactMap { nextDue(of: $1).map { $0 <= now } ?? false ? $0 : nil }
+            .sorted(by: >)
     }
 
     /// Seals seasons that are due, and removes entries that have expired, in the next few leaderboards. Stops when the
@@ -58,29 +59,29 @@ extension Shard {
     package func doDueWork(into record: inout RecordBuilder) -> Int {
         findDueWork(at: record.time)
         var count = 0
-        for number in dueNumbers.suffix(Self.dueCountMax).reversed() {
+        for number in usage.residents.dueNumbers.suffix(Self.dueCountMax).reversed() {
             if case .resident(let leaderboard)? = leaderboards[number], let due = leaderboard.nextDue,
                 due <= record.time, !moves.isAway(whole(of: leaderboard.key))
             {
                 count += doDueWork(in: leaderboard, into: &record)
                 if !record.hasRoomForDueWork { return count }
             }
-            dueNumbers.removeLast()
+            usage.residents.dueNumbers.removeLast()
         }
         return count
     }
 
     func doDueWork(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
         if leaderboard.kind.isInTrash {
-            discard([leaderboard.number], into: &record)
+            discard(leaderboard.number, into: &record)
             return 1
         }
         if leaderboard.draft?.state.expiresAt ?? .never <= record.time {
-            let count = byteCount(toRemoveDraftOf: leaderboard, &record)
-            if record.hasRoom(for: count) { removeDraft(of: leaderboard, into: &record) }
+            let count = drafts.byteCount(toRemoveDraftOf: leaderboard, &record)
+            if record.hasRoom(for: count) { drafts.removeDraft(of: leaderboard, into: &record) }
         }
-        var count = findOverdue(in: leaderboard, into: &record)
-        count += settleResults(of: leaderboard, into: &record)
+        var count = atomicSubmissions.findOverdue(in: leaderboard, into: &record)
+        count += results.settleResults(of: leaderboard, into: &record)
         var run = ClosingRun()
         for slot in leaderboard.seasons where !slot.isClosed {
             guard leaderboard.closing(of: slot) <= leaderboard.time(at: record.time) else { continue }

@@ -61,11 +61,11 @@ extension Shard {
         var writer = ByteWriter(capacity: 4096)
         writer.write(time.milliseconds)
         writer.writeVarint(UInt64(nextNumber))
-        requests.write(to: &writer)
-        uploads.write(to: &writer)
+        idempotencyKeys.requests.write(to: &writer)
+        uploads.table.write(to: &writer)
         if usage.hasBans { usage.writeBans(to: &writer) }
         if !moves.isEmpty { moves.write(to: &writer) }
-        archive.write(to: &writer, withRuns: false)
+        idempotencyKeys.archive.write(to: &writer, withRuns: false)
         if case let adoptions = usage.adoptionOperations, !adoptions.isEmpty { adoptions.write(to: &writer) }
         let rest = writer.withBytes { ChainHash.zero.extended(by: $0) }
         var parts: [ShardFingerprint.Part] = []

@@ -5,7 +5,7 @@ package import ShardModel
 extension Shard {
     /// All keys of a project, sorted by id. Precondition, here and below: `missingShelf` returns nothing.
     package func keys(of project: String, at now: Timestamp) -> [LeaderboardKey] {
-        let shelved = shelvedKeys(of: project, from: 0, countMax: .max, at: max(now, time))
+        let shelved = values.shelvedKeys(of: project, from: 0, countMax: .max, at: max(now, time))
         let others = keys(of: project, from: .behind(id: nil), countMax: .max, at: now)
         return shelved.isEmpty ? others : (others + shelved).sorted()
     }
@@ -25,14 +25,14 @@ extension Shard {
             return true
         }
         guard case .hash(let first) = place else { return keys }
-        let shelved = shelvedKeys(of: project, from: first, countMax: countMax, at: now)
+        let shelved = values.shelvedKeys(of: project, from: first, countMax: countMax, at: now)
         return shelved.isEmpty ? keys : place.page(of: keys + shelved, countMax: countMax)
     }
 
     /// Number of keys in a project. O(log n), plus O(1) for each set that has expired but isn't
     /// deleted yet.
     package func keyCounts(of project: String, at now: Timestamp) -> KeyCounts {
-        var counts = shelvedCounts(of: project, at: max(now, time))
+        var counts = values.shelvedCounts(of: project, at: max(now, time))
         for database in counts.byDatabase.indices {
             counts.byDatabase[database] += numbers.count(of: project, database: database)
         }
@@ -41,6 +41,11 @@ extension Shard {
             counts.byDatabase[due.key.database] -= 1
         }
         return counts
+    }
+
+    /// Whether a key's set has expired but still exists.
+    func isExpired(_ key: LeaderboardKey, at now: Timestamp) -> Bool {
+        numbers[key].map { deadlines.isOver($0, at: now) } ?? false
     }
 }
 

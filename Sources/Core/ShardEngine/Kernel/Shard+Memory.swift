@@ -4,27 +4,25 @@ package import Leaderboards
 extension Shard {
     /// Memory of all leaderboards, including the references to those on disk.
     package var memoryBytes: Int {
-        requestMemoryBytes + deadlines.memoryBytes + usage.memoryBytes + usage.roster.memoryBytes
+        idempotencyKeys.requestMemoryBytes + deadlines.memoryBytes + usage.memoryBytes + usage.residents.memoryBytes
             + numbers.memoryBytes
             + leaderboards.capacity * (MemoryLayout<UInt32>.stride + MemoryLayout<Residency>.stride)
-            + storedCount * StoredLeaderboard.memoryBytes + evictedPaceBytes
+            + bookkeeping.storedCount * StoredLeaderboard.memoryBytes + reviews.evictedPaceBytes
     }
-
-    private var evictedPaceBytes: Int { evictedCheckers.values.reduce(0) { $0 + ($1.pace?.memoryBytes ?? 0) } }
 
     /// Folds small leaderboards that haven't been used for a second, and measures the others.
     package func settleDown(at now: Timestamp) {
-        usage.roster.lookAtUnused(since: max(now, time).advanced(by: .seconds(-1)))
-        evictedCheckers = evictedCheckers.filter { $0.value.pace?.hasScores(at: max(now, time)) == true }
+        usage.residents.lookAtUnused(since: max(now, time).advanced(by: .seconds(-1)))
+        reviews.dropIdleCheckers(at: max(now, time))
     }
 
     /// Folds all small leaderboards. Call this after a checkpoint, during which those in use stay unfolded.
-    package func restAll() { usage.roster.lookAtUnused(since: .never) }
+    package func restAll() { usage.residents.lookAtUnused(since: .never) }
 
     /// Evicts the least recently used leaderboards that haven't changed since they were stored, until about `byteCount`
     /// bytes are free. Returns how many were freed.
     package func evict(byteCount: Int) -> Int {
-        guard snapshot == nil else { return 0 }
+        guard checkpoints.snapshot == nil else { return 0 }
         var candidates: [Leaderboard] = []
         for case .resident(let leaderboard) in leaderboards.values
         where leaderboard.isClean && leaderboard.stored != nil && leaderboard.draft?.isInUse != true {
@@ -33,20 +31,12 @@ extension Shard {
         candidates.sort { ($0.lastUse, $0.number) < ($1.lastUse, $1.number) }
         var freed = 0
         for leaderboard in candidates where freed < byteCount {
-            var kept = StoredLeaderboard.memoryBytes
-            // A leaderboard that moves away and back gets its number again.
-            evictedCheckers[leaderboard.number] = nil
-            if leaderboard.hasNotes, let checker = leaderboard.members.reviews?.checker, let pace = checker.pace,
-                pace.hasScores(at: time)
-            {
-                evictedCheckers[leaderboard.number] = checker
-                kept += pace.memoryBytes
-            }
+            let kept = StoredLeaderboard.memoryBytes + reviews.keepChecker(ofEvicted: leaderboard)
             freed += max(leaderboard.memoryBytes - kept, 1)
             leaderboards[leaderboard.number] = .stored(leaderboard.entry(manifest: leaderboard.stored!.manifest))
-            storedCount += 1
-            evictionCount += 1
-            usage.roster.leave(leaderboard)
+            bookkeeping.storedCount += 1
+            bookkeeping.evictionCount += 1
+            usage.residents.leave(leaderboard)
         }
         recent.removeAll()
         return freed
@@ -54,7 +44,7 @@ extension Shard {
 
     /// Evicts the boards of sealed seasons that are on disk. Folded leaderboards have none in memory.
     package func evictSealedSeasons() {
-        guard snapshot == nil else { return }
+        guard checkpoints.snapshot == nil else { return }
         for case .resident(let leaderboard) in leaderboards.values
         where !leaderboard.isResting && leaderboard.draft?.isInUse != true {
             for (index, slot) in leaderboard.seasons.enumerated()

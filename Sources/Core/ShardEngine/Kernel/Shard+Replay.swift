@@ -104,11 +104,13 @@ extension Shard {
             try checkClosing(operation)
             apply(operation)
         case .setEntry, .setEntries: try replayScores(tag, from: &reader, load)
-        case .adoption: apply(try AdoptionOperation(from: &reader))
+        case .adoption: adoptions.apply(try AdoptionOperation(from: &reader))
         case .adoptedEntry:
             let operation = try AdoptedEntryOperation(from: &reader)
             try require(operation.leaderboard, load)
-            guard apply(operation) else { throw ReplayError.outcomeDiffers("entry of set \(operation.leaderboard)") }
+            guard adoptions.apply(operation) else {
+                throw ReplayError.outcomeDiffers("entry of set \(operation.leaderboard)")
+            }
         case .setEvent: _ = try (reader.readKey(), SetEvent(from: &reader))
         case .unmark: try replay(try UnmarkOperation(from: &reader), load)
         case .setDeadline:
@@ -117,7 +119,7 @@ extension Shard {
             guard residentLeaderboard(operation.leaderboard).definition.isPlainSet else {
                 throw ReplayError.outcomeDiffers("deadline of a leaderboard that is no plain set")
             }
-            apply(operation)
+            keyspace.apply(operation)
         case .dropSnapshot, .dropSeason:
             let operation = try DropSeasonOperation(from: &reader, tag)
             try require(operation.leaderboard, load)
@@ -129,29 +131,31 @@ extension Shard {
         case .draft:
             let operation = try DraftOperation(from: &reader)
             try require(operation.leaderboard, load)
-            try replay(operation, reading: read)
+            try drafts.replay(operation, reading: read)
         case .exchange:
             let operation = try ExchangeOperation(from: &reader)
             try require(operation.leaderboard, load)
             try require(operation.draft, load)
-            guard apply(operation) else { throw ReplayError.outcomeDiffers("exchange with another leaderboard") }
+            guard drafts.apply(operation) else { throw ReplayError.outcomeDiffers("exchange with another leaderboard") }
         case .move:
             let operation = try MoveOperation(from: &reader)
-            for number in shelvesSorted(by: operation) { try require(number, load) }
+            for number in values.shelvesSorted(by: operation) { try require(number, load) }
             try replayMove(operation, from: &reader, load, list, read)
         case .restore:
             let operation = try RestoreOperation(from: &reader)
             if let key = operation.keys.first, let shelf = numbers[key.shelf] { try require(shelf, load) }
-            try replayRestore(operation, from: &reader)
+            try partialRestore.replayRestore(operation, from: &reader)
         case .rename:
             let operation = try RenameOperation(from: &reader)
             if moves.isRelayed { nextNumber = operation.newNumber }
             try require(operation.leaderboard, load)
-            guard apply(operation) else { throw ReplayError.outOfOrder("renaming of set \(operation.leaderboard)") }
+            guard keyspace.apply(operation) else {
+                throw ReplayError.outOfOrder("renaming of set \(operation.leaderboard)")
+            }
         case .trash:
             let operation = try TrashOperation(from: &reader)
             try require(operation.leaderboard, load)
-            guard apply(operation) else { throw ReplayError.outOfOrder("trashing of \(operation.leaderboard)") }
+            guard trash.apply(operation) else { throw ReplayError.outOfOrder("trashing of \(operation.leaderboard)") }
         case .derive: try replay(try DeriveOperation(from: &reader), load)
         case .strike: try replay(try StrikeOperation(from: &reader), load)
         case .postponeExpiry: try replay(try PostponeExpiryOperation(from: &reader), load)
@@ -160,7 +164,7 @@ extension Shard {
             let operation = try AttachOperation(from: &reader)
             try require(operation.leaderboard, load)
             for target in operation.targets { try require(target.leaderboard, load) }
-            guard apply(operation) else { throw ReplayError.outcomeDiffers("entries of an attachment") }
+            guard attachments.apply(operation) else { throw ReplayError.outcomeDiffers("entries of an attachment") }
         case .tie: _ = try TieOperation(from: &reader)
         case .cause: _ = try EventCause(from: &reader)
         case .rewrite:
@@ -170,22 +174,24 @@ extension Shard {
         case .trim:
             let operation = try TrimOperation(from: &reader)
             try require(operation.leaderboard, load)
-            guard apply(operation) else { throw ReplayError.outcomeDiffers("range of set \(operation.leaderboard)") }
+            guard keyspace.apply(operation) else {
+                throw ReplayError.outcomeDiffers("range of set \(operation.leaderboard)")
+            }
         case .changeValue:
             let operation = try ValueOperation(from: &reader)
             try require(operation.shelf, load)
             guard residentLeaderboard(operation.shelf).kind.holdsValues else {
                 throw ReplayError.outcomeDiffers("value in a leaderboard that isn't a shelf")
             }
-            apply(operation)
+            values.apply(operation)
         case .note: try replay(try NoteOperation(from: &reader), load)
         case .settle: try replay(try SettleOperation(from: &reader), load)
         case .upgradeClaim: try replay(try UpgradeOperation(from: &reader), load)
         case .claim: try replay(try ClaimOperation(from: &reader), load)
         case .membership: try replay(try MembershipOperation(from: &reader), load)
         case .user: apply(try UserOperation(from: &reader))
-        case .requestArchive: apply(try RequestArchiveOperation(from: &reader))
-        case .advanceUpload: apply(try UploadOperation(from: &reader))
+        case .requestArchive: idempotencyKeys.apply(try RequestArchiveOperation(from: &reader))
+        case .advanceUpload: uploads.apply(try UploadOperation(from: &reader))
         case .reportUsage: apply(try ReportOperation(from: &reader))
         }
     }
@@ -201,7 +207,9 @@ extension Shard {
         for id in operation.recipe.sources + [LeaderboardKey.shelfID] {
             if let number = numbers[LeaderboardKey(project: project, id: id)] { try require(number, load) }
         }
-        guard apply(operation) else { throw ReplayError.outcomeDiffers("contents that are made of other keys") }
+        guard keyspace.apply(operation) else {
+            throw ReplayError.outcomeDiffers("contents that are made of other keys")
+        }
     }
 
     private func replayDeletion(from reader: inout ByteReader, _ list: List) throws {
@@ -209,7 +217,7 @@ extension Shard {
         switch leaderboards[number] {
         case .resident: break
         case .stored(let stored):
-            do throws(LoadError) { pendingRetirements += try list(stored).all } catch {
+            do throws(LoadError) { checkpoints.pendingRetirements += try list(stored).all } catch {
                 throw ReplayError.unreadableCheckpoint(error)
             }
         case nil: throw ReplayError.unknownLeaderboard(number)

@@ -25,7 +25,8 @@ extension Shard {
         let stored = hasStored ? missingLeaderboards(for: batch, at: indices, project: project) : []
         let missing =
             stored.isEmpty && mayHaveNotes ? missingByNotes(for: batch, at: indices, project: project) : stored
-        return missing.isEmpty && archive.isInUse ? missingRequests(for: batch, at: indices, project: project) : missing
+        return missing.isEmpty && idempotencyKeys.archive.isInUse
+            ? idempotencyKeys.missingRequests(for: batch, at: indices, project: project) : missing
     }
 
     private func missingByNotes(for batch: SubmissionBatch, at indices: some Sequence<Int>, project: String)
@@ -37,7 +38,7 @@ extension Shard {
                 guard let leaderboard = try? target(bytes[submission.leaderboard], project: project, at: time),
                     leaderboard.hasNotes
                 else { continue }
-                if hasStored, case let parts = missingForRules(of: leaderboard), !parts.isEmpty { return parts }
+                if hasStored, case let parts = reviews.missingForRules(of: leaderboard), !parts.isEmpty { return parts }
                 let user = bytes[submission.user]
                 if leaderboard.isHeld(user) { return [.hold(leaderboard: leaderboard.number, user: Array(user))] }
                 if let season = leaderboard.missingLastSeason(of: user) { return [season] }
@@ -69,9 +70,10 @@ extension Shard {
         return missing
     }
 
-    func missingWhole(_ key: LeaderboardKey) -> MissingPiece? {
-        guard let number = numbers[key], case .stored(let stored)? = leaderboards[number] else { return nil }
-        return .leaderboard(stored)
+    func missingWhole(_ key: LeaderboardKey) -> MissingPiece? { numbers[key].flatMap(missing(numbered:)) }
+
+    func missing(numbered number: UInt32) -> MissingPiece? {
+        if case .stored(let stored)? = leaderboards[number] { .leaderboard(stored) } else { nil }
     }
 
     /// The pieces to load for a command.
@@ -80,11 +82,11 @@ extension Shard {
     ///   be thousands
     package func missing(for key: LeaderboardKey, withParts: Bool = true) -> [MissingPiece] {
         if let whole = missingWhole(key) { return [whole] }
-        if case let shelf = missingShelf(of: key.project), !shelf.isEmpty { return shelf }
+        if case let shelf = values.missingShelf(of: key.project), !shelf.isEmpty { return shelf }
         guard hasStored, let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else {
             return []
         }
-        return withParts ? missingParts(of: leaderboard) : missingForRules(of: leaderboard)
+        return withParts ? missingParts(of: leaderboard) : reviews.missingForRules(of: leaderboard)
     }
 
     private func missingParts(of key: LeaderboardKey, for attributes: [UInt8]) -> [MissingPiece] {
@@ -109,14 +111,24 @@ extension Shard {
 
     /// All leaderboards on disk, for a full check.
     package var missingAltogether: [MissingPiece] {
-        sortedNumbers.compactMap { number in
-            if case .stored(let stored)? = leaderboards[number] { return .leaderboard(stored) }
-            return nil
-        }
+        sortedNumbers.compactMap(missing(numbered:))
     }
 
     /// Whether any leaderboard is only on disk.
-    package var hasStored: Bool { storedCount > 0 }
+    package var hasStored: Bool { bookkeeping.storedCount > 0 }
+
+    /// As `missing(for:withParts:)`, for the UTF-8 of a key's id.
+    package func missing(for id: UnsafeRawBufferPointer, of project: String, withParts: Bool) -> [MissingPiece] {
+        guard numbers.number(of: id, project: project) != nil else { return values.missingShelf(of: project) }
+        return missing(
+            for: LeaderboardKey(project: project, id: String(decoding: id, as: UTF8.self)), withParts: withParts)
+    }
+
+    /// The pieces to load before creating a leaderboard: an expired set with the same key, which is deleted first, and
+    /// the shelf that may have the key.
+    package func missingForCreating(_ key: LeaderboardKey, at now: Timestamp) -> [MissingPiece] {
+        isExpired(key, at: max(now, time)) ? missing(for: key) : values.missingShelf(of: key.project)
+    }
 }
 
 extension Leaderboard {

@@ -13,12 +13,12 @@ extension Shard {
         writer.write(time.milliseconds)
         writer.writeVarint(UInt64(nextNumber))
         for number in sortedNumbers { residentLeaderboard(number).writeFingerprint(to: &writer) }
-        requests.write(to: &writer)
-        uploads.write(to: &writer)
+        idempotencyKeys.requests.write(to: &writer)
+        uploads.table.write(to: &writer)
         if usage { writeUsage(to: &writer) }
         if self.usage.hasBans { self.usage.writeBans(to: &writer) }
         if !moves.isEmpty { moves.write(to: &writer) }
-        archive.write(to: &writer, withRuns: false)
+        idempotencyKeys.archive.write(to: &writer, withRuns: false)
         if case let adoptions = self.usage.adoptionOperations, !adoptions.isEmpty { adoptions.write(to: &writer) }
         return writer.withBytes { ChainHash.zero.extended(by: $0) }
     }

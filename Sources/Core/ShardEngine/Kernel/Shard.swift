@@ -16,40 +16,22 @@ package final class Shard {
     let limits: RankForest.Limits
 
     /// By number. Use `sortedNumbers` for a stable order.
-    var leaderboards: [UInt32: Residency] = [:] { didSet { lastShelf = nil } }
-    var numbers = LeaderboardIndex() { didSet { keysVersion &+= 1 } }
-    /// Increases whenever `numbers` changes.
-    private(set) var keysVersion: UInt64 = 0
-    /// How many of those changes have only added a key.
-    var addedKeyCount: UInt64 = 0
+    var leaderboards: [UInt32: Residency] = [:] { didSet { values.forgetLastStore() } }
+    var numbers = LeaderboardIndex() { didSet { bookkeeping.keysVersion &+= 1 } }
+    var bookkeeping = IndexBookkeeping()
     var nextNumber: UInt32 = 1
-    var requests: RequestTable
-    var archive = RequestArchive()
-    var uploads: UploadTable
-    var exports: [FrozenRanking] = []
+    var states: ComponentStates
+    let checkpoints = CheckpointState()
     /// The time of the last record.
     package internal(set) var time = Timestamp(milliseconds: .min)
     /// The number of the current record, with which new changes become durable. 0 during a replay, because those
     /// changes already are.
     package var recordInTheMaking: UInt64 = 0
-    /// The next number for stored pieces.
-    var nextSerial: UInt64 = 1
     /// Changed since the last checkpoint.
     package internal(set) var isDirty = false
-    var deletions = DeletionMemory()
-    /// Projects whose due work waits, because they are deleted. Set with the budgets.
-    var pausedProjects: Set<String> = []
-    var watches = ValueWatches()
-    var scoreWatches: [ScoreWatch] = []
     var deadlines = Deadlines()
-    /// The leaderboards that `doDueWork` is working on, the next one last.
-    var dueNumbers: [UInt32] = []
     /// False as long as no leaderboard in memory has had notes, so that submissions needn't look.
     var mayHaveNotes = false
-    /// Transactions that `doDueWork` has found unfinished. The node takes them, and settles them.
-    package var overdue: [OverduePromise] = []
-    /// The same for the intents of crossings.
-    package var overdueCrossings: [[UInt8]] = []
     package var holds = KeyHolds()
     /// The innermost one, while a script runs.
     var savepoint: Savepoint?
@@ -61,29 +43,9 @@ package final class Shard {
     package var journal: RelayJournal?
     /// The record that has changed `moves` last. The node sets it to nil when it has taken note.
     package var untoldMove: UInt64? = 0
-    /// Returns the budget of a project that has no account here yet. Set by the owner of the shard.
-    package var budgets: (@Sendable (_ project: String) -> Budget?)?
-    /// Returns the tally of a project whose plan caps its entries or stored bytes. Set by the owner of the shard.
-    package var tallies: (@Sendable (_ project: String) -> ProjectTally)?
     /// True during a read for a player, who can't look up other hidden members by name.
     var isReadByPlayer = false
-    /// Number of leaderboards that are only on disk.
-    var storedCount = 0
-    /// Increases whenever a leaderboard leaves memory.
-    var evictionCount = 0
-    /// By number: the checkers of evicted leaderboards, while their pace windows have scores.
-    var evictedCheckers: [UInt32: RuleChecker] = [:]
-    /// By project: the leaderboards that may have review rules or reviews.
-    var reviewed: [String: Set<LeaderboardKey>] = [:]
-    var snapshot: ShardSnapshot?
-    /// Pieces that only the previous checkpoint needs. The next one removes them.
-    var retiredByLast: [StoredPiece] = []
-    /// Pieces of leaderboards that were deleted since the last checkpoint.
-    var pendingRetirements: [StoredPiece] = []
     var recent = RecentLeaderboards()
-    /// The shelf of the last command on values.
-    var lastShelf: Leaderboard?
-    var digester = RequestDigester()
     /// Reused for submissions whose outcome doesn't leave the shard.
     var spareOutcome = SubmissionOutcome(status: .unchanged)
     var spareWriter = ByteWriter(capacity: 16)
@@ -92,8 +54,20 @@ package final class Shard {
         self.id = id
         self.settings = settings
         self.limits = limits
-        requests = RequestTable(horizon: settings.requestHorizon, countMax: settings.requestCountMax)
-        uploads = UploadTable(horizon: settings.requestHorizon, capacity: settings.uploadCountMax)
+        states = ComponentStates(settings)
+    }
+
+    /// Counts and recent changes of the index, by which caches know that they are current.
+    struct IndexBookkeeping {
+        /// Increases whenever `numbers` changes.
+        var keysVersion: UInt64 = 0
+        /// How many of those changes have only added a key.
+        var addedKeyCount: UInt64 = 0
+        /// Number of leaderboards that are only on disk.
+        var storedCount = 0
+        /// Increases whenever a leaderboard leaves memory.
+        var evictionCount = 0
+        var deletions = DeletionMemory()
     }
 
     /// Where a leaderboard is.
@@ -180,13 +154,21 @@ package final class Shard {
         leaderboard.lastUse = time
         leaderboard.isClean = false
         isDirty = true
-        noteScratch(of: leaderboard)
+        quotas.noteScratch(of: leaderboard)
         leaderboard.settle()
     }
 
     /// The record that must be durable before the current contents of `key` can be shown.
     package func lastChange(of key: LeaderboardKey) -> UInt64 {
         inMemory(key)?.lastChange ?? 0
+    }
+    package func contains(_ key: LeaderboardKey) -> Bool { numbers[key] != nil }
+
+    /// A leaderboard that can have notes and take terms.
+    func defined(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
+        let leaderboard = try resident(key, at: now)
+        if leaderboard.isPlainSet { throw .objection(.plainSet) }
+        return leaderboard
     }
 }
 
@@ -203,8 +185,4 @@ package struct StoredLeaderboard: Hashable, Sendable {
     package let deadline: Timestamp?
     package internal(set) var size: LeaderboardSize
     var reviews: ReviewSummary?
-}
-
-extension Shard {
-    package func contains(_ key: LeaderboardKey) -> Bool { numbers[key] != nil }
 }

@@ -49,10 +49,12 @@ extension Shard {
         project: String, user: [UInt8], isTold: Bool, into record: inout RecordBuilder
     ) throws(Refusal) {
         let wasBanned = user.withUnsafeBytes { usage[project]?.banned?.contains($0) ?? false }
-        let hiding = keysWithCase(of: user, in: project).filter { playerCase(of: user, in: $0).hides }
+        let hiding = adoptions.keysWithCase(of: user, in: project).filter {
+            adoptions.playerCase(of: user, in: $0).hides
+        }
         try forget(project: project, user: user, isTold: isTold, into: &record)
-        for key in hiding where hasRoomForEvents(in: record) {
-            carryOut(.moderate(key, PlayerCase(user: user, ban: .direct)), into: &record)
+        for key in hiding where adoptions.hasRoomForEvents(in: record) {
+            adoptions.carryOut(.moderate(key, PlayerCase(user: user, ban: .direct)), into: &record)
         }
         if wasBanned { try setBanned(true, project: project, user: user, isTold: false, into: &record) }
     }

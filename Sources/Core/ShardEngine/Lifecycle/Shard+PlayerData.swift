@@ -30,7 +30,7 @@ extension Shard {
             leaderboard.add(member, in: source.board, to: &data)
         }
         if source.board.window == nil {
-            if leaderboard.isPlainSet { data.isHidden = playerCase(of: user, in: source.key).hides }
+            if leaderboard.isPlainSet { data.isHidden = adoptions.playerCase(of: user, in: source.key).hides }
             data.unread += partNumbers(of: leaderboard).map { PlayerData.Source(leaderboards[$0]!.key) }
         }
         return data

@@ -9,10 +9,7 @@ extension Shard {
 
     /// The pieces to load for the next call of `purge`.
     package func missing(toPurge project: String) -> [MissingPiece] {
-        nextPurged(of: project).compactMap { number in
-            guard case .stored(let stored)? = leaderboards[number] else { return nil }
-            return .leaderboard(stored)
-        }
+        nextPurged(of: project).compactMap(missing(numbered:))
     }
 
     /// Removes the next batch. Returns true if there was nothing left to remove.
@@ -22,14 +19,14 @@ extension Shard {
         let batch = nextPurged(of: project)
         for number in batch {
             guard case .resident? = leaderboards[number] else { break }
-            begin(.deleteLeaderboard, in: &record)
-            record.writer.writeVarint(UInt64(number))
-            applyDeletion(of: number)
+            discard(number, into: &record)
         }
         guard batch.isEmpty else { return false }
-        if archive.projects[project] != nil { changeArchive(.purge(project: project), into: &record) }
-        if usage[project]?.adoptions.isEmpty == false { carryOut(.purge(project: project), into: &record) }
-        let banned = bannedUsers(of: project, after: nil, limit: Self.purgedBanCountMax)
+        if idempotencyKeys.archive.projects[project] != nil {
+            idempotencyKeys.changeArchive(.purge(project: project), into: &record)
+        }
+        if usage[project]?.adoptions.isEmpty == false { adoptions.carryOut(.purge(project: project), into: &record) }
+        let banned = bans.bannedUsers(of: project, after: nil, limit: Self.purgedBanCountMax)
         for user in banned { try setBanned(false, project: project, user: user, isTold: false, into: &record) }
         return banned.isEmpty
     }

@@ -2,44 +2,20 @@ import Leaderboards
 import ShardModel
 
 extension Shard {
-    /// Logs and applies an operation.
-    func carryOut<Operation: SimpleOperation>(_ operation: Operation, into record: inout RecordBuilder) {
-        begin(Operation.tag, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
-    }
-
-    func apply(_ operation: some SimpleOperation) {
-        let leaderboard = residentLeaderboard(operation.leaderboard)
-        operation.apply(to: leaderboard)
-        mayHaveNotes = true
-        if type(of: operation).tag == .reviewRules || type(of: operation).tag == .review {
-            listAsReviewed(leaderboard.key)
-        }
-        changed(leaderboard)
-        leaderboard.enlist()
-    }
-
-    /// Writes a note, or removes it.
-    func note<Value>(_ key: NoteKey<Value>, _ value: Value?, in leaderboard: Leaderboard, _ record: inout RecordBuilder)
-    {
-        if value == nil, leaderboard.members.notes[key.bytes] == nil { return }
-        carryOut(NoteOperation(leaderboard: leaderboard.number, key: key.bytes, value: value?.encoded), into: &record)
-    }
 
     /// Removes the notes about a person. False if there were none.
     func eraseNotes(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) -> Bool {
         guard leaderboard.hasNotes else { return false }
         let count = record.operationCount
-        eraseReviews(of: user, in: leaderboard, &record)
+        reviews.eraseReviews(of: user, in: leaderboard, &record)
         note(Note.seat(of: user), nil, in: leaderboard, &record)
-        eraseStrikes(of: user, in: leaderboard, &record)
-        removeStaged(AttachmentNote.uploads(of: user), of: leaderboard, &record)
+        strikes.eraseStrikes(of: user, in: leaderboard, &record)
+        attachments.removeStaged(AttachmentNote.uploads(of: user), of: leaderboard, &record)
         note(Note.uncountedSeat(of: user), nil, in: leaderboard, &record)
         for key in leaderboard.seasonNoteKeys(of: user) {
             carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: nil), into: &record)
         }
-        eraseReplayNotes(of: user, in: leaderboard, &record)
+        drafts.eraseReplayNotes(of: user, in: leaderboard, &record)
         return record.operationCount > count
     }
 
@@ -60,16 +36,12 @@ extension Shard {
         return count
     }
 
-    /// A leaderboard that can have notes and take terms.
-    func defined(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
-        let leaderboard = try resident(key, at: now)
-        if leaderboard.isPlainSet { throw .objection(.plainSet) }
-        return leaderboard
-    }
 }
 
 extension Leaderboard {
-    subscript<Value>(key: NoteKey<Value>) -> Value? { members.notes[key.bytes].map { Note.value(validated: $0) } }
+    subscript<Value: ByteCoded>(key: NoteKey<Value>) -> Value? {
+        members.notes[key.bytes].map { Note.value(validated: $0) }
+    }
 
     /// The keys of a player's claims, upgrades and moves between leagues.
     fileprivate func seasonNoteKeys(of user: [UInt8]) -> [[UInt8]] {

@@ -125,7 +125,7 @@ package struct RecordBuilder: ~Copyable {
         self.init(time: time, room: room, reusing: ByteWriter(capacity: 512))
     }
 
-    fileprivate init(time: Timestamp, room: RecordRoom, reusing memory: consuming ByteWriter) {
+    init(time: Timestamp, room: RecordRoom, reusing memory: consuming ByteWriter) {
         self.time = time
         self.room = room
         writer = memory
@@ -153,12 +153,5 @@ package struct RecordBuilder: ~Copyable {
         if starts != nil { noteStart() }
         operationCount += 1
         writer.write(tag.rawValue)
-    }
-}
-
-extension Shard {
-    /// Like `makeRecord(at:)`, in the memory of a record that is no longer needed.
-    package func makeRecord(at now: Timestamp, reusing record: consuming RecordBuilder) -> RecordBuilder {
-        RecordBuilder(time: max(now, time), room: settings.records, reusing: record.writer)
     }
 }

@@ -10,10 +10,3 @@ struct TieOperation: Hashable, Sendable, ByteCoded {
     init(from reader: inout ByteReader) throws(ByteReader.Problem) { number = try reader.read() }
     func write(to writer: inout ByteWriter) { writer.write(number) }
 }
-
-extension Shard {
-    package func noteTie(_ number: UInt64, into record: inout RecordBuilder) {
-        begin(.tie, in: &record)
-        TieOperation(number: number).write(to: &record.writer)
-    }
-}

@@ -6,7 +6,7 @@ package import ShardModel
 //
 // For leaderboards on disk, only the manifest shows whether they are plain sets. The manifests are read in advance,
 // without anything else: a project may have more sets than fit in memory.
-extension Shard {
+extension Keyspace {
     /// The caller's knowledge of leaderboards on disk.
     package struct StoredKinds: Sendable {
         fileprivate var pieces: [UInt64: StoredPieces] = [:]
@@ -39,9 +39,11 @@ extension Shard {
     package func storedLeaderboards(of project: String, database: Int?, at now: Timestamp, beside kinds: StoredKinds)
         -> [StoredLeaderboard]
     {
-        guard hasStored else { return [] }
+        guard shard.hasStored else { return [] }
         return flushedKeys(of: project, database: database, at: now).compactMap { key in
-            guard let number = numbers[key], case .stored(let stored)? = leaderboards[number], !kinds.has(stored) else {
+            guard let number = shard.numbers[key], case .stored(let stored)? = shard.leaderboards[number],
+                !kinds.has(stored)
+            else {
                 return nil
             }
             return stored
@@ -50,10 +52,11 @@ extension Shard {
 
     /// With the shelf in place of its values, and sets on their way between shards.
     private func flushedKeys(of project: String, database: Int?, at now: Timestamp) -> [LeaderboardKey] {
-        let unlisted = leaderboards.values.filter {
+        let unlisted = shard.leaderboards.values.filter {
             $0.kind.policy.isFlushed && !$0.kind.policy.isListed && $0.key.project == project
         }
-        let all = keys(of: project, from: .behind(id: nil), countMax: .max, at: now) + unlisted.map(\.key).sorted()
+        let all =
+            shard.keys(of: project, from: .behind(id: nil), countMax: .max, at: now) + unlisted.map(\.key).sorted()
         guard let database else { return all }
         return all.filter {
             $0.kind == .valueStore ? sharedShelf(of: project, database) == nil : $0.database == database
@@ -62,7 +65,7 @@ extension Shard {
 
     /// The project's shelf if it has values of other databases, so that it can't be deleted whole.
     private func sharedShelf(of project: String, _ database: Int) -> Leaderboard? {
-        guard let shelf = shelf(ofProject: project) else { return nil }
+        guard let shelf = shard.values.shelf(ofProject: project) else { return nil }
         let isShared = (0..<LeaderboardKey.databaseCount).contains {
             $0 != database && !shelf.members.notes.valueIDs(inDatabase: $0, countMax: 1).isEmpty
         }
@@ -79,7 +82,7 @@ extension Shard {
         for id in ids {
             room -= id.utf8.count + 12
             if room < 0 { return false }
-            carryOut(ValueOperation(shelf: shelf.number, id: id, change: .remove), into: &record)
+            shard.values.carryOut(ValueOperation(shelf: shelf.number, id: id, change: .remove), into: &record)
         }
         return ids.count < countMax
     }
@@ -88,7 +91,7 @@ extension Shard {
     package func removeValues(of project: String, database: Int, into record: inout RecordBuilder) -> Bool {
         guard let shelf = sharedShelf(of: project, database) else { return true }
         return removeValues(
-            of: database, from: shelf, byteCountMax: settings.records.commandByteCountMax, into: &record)
+            of: database, from: shelf, byteCountMax: shard.settings.records.commandByteCountMax, into: &record)
     }
 
     /// Deletes the plain sets of a project, up to some hundred thousand per record. Returns whether that was all.
@@ -97,14 +100,14 @@ extension Shard {
     package func deletePlainSets(
         of project: String, database: Int?, _ kinds: StoredKinds, into record: inout RecordBuilder
     ) -> Bool {
-        guard database == nil || missingShelf(of: project).isEmpty else { return false }
+        guard database == nil || shard.values.missingShelf(of: project).isEmpty else { return false }
         // A tag and a number of at most five bytes.
-        let countMax = settings.records.commandByteCountMax / 6
+        let countMax = shard.settings.records.commandByteCountMax / 6
         var count = 0
         for key in flushedKeys(of: project, database: database, at: record.time) {
-            guard let number = numbers[key] else { continue }
+            guard let number = shard.numbers[key] else { continue }
             let stored: StoredPieces?
-            switch leaderboards[number] {
+            switch shard.leaderboards[number] {
             case .resident(let leaderboard)? where leaderboard.kind.policy.isFlushed: stored = nil
             case .stored(let leaderboard)?:
                 guard let pieces = kinds.pieces[leaderboard.manifest] else { continue }
@@ -113,12 +116,10 @@ extension Shard {
             }
             if count == countMax || count > 0 && record.isFull { return false }
             // For a set in memory, `applyDeletion` does this.
-            pendingRetirements += stored?.all ?? []
+            shard.checkpoints.pendingRetirements += stored?.all ?? []
             count += 1
-            announce(.deleted, of: key, &record)
-            begin(.deleteLeaderboard, in: &record)
-            record.writer.writeVarint(UInt64(number))
-            applyDeletion(of: number)
+            shard.adoptions.announce(.deleted, of: key, &record)
+            shard.discard(number, into: &record)
         }
         guard let database, let shelf = sharedShelf(of: project, database) else { return true }
         return removeValues(of: database, from: shelf, byteCountMax: 6 * (countMax - count), into: &record)

@@ -21,11 +21,13 @@ final class Savepoint {
     fileprivate init(of account: UsageAccount, in shard: Shard) {
         self.shard = shard
         let (counters, time, isDirty) = (account.counters, shard.time, shard.isDirty)
-        let (deletions, watches, retiredCount) = (shard.deletions, shard.watches, shard.pendingRetirements.count)
+        let (deletions, watches, retiredCount) = (
+            shard.bookkeeping.deletions, shard.values.watches, shard.checkpoints.pendingRetirements.count
+        )
         resets.append {
             (account.counters, shard.time, shard.isDirty) = (counters, time, isDirty)
-            (shard.deletions, shard.watches) = (deletions, watches)
-            shard.pendingRetirements.removeSubrange(retiredCount...)
+            (shard.bookkeeping.deletions, shard.values.watches) = (deletions, watches)
+            shard.checkpoints.pendingRetirements.removeSubrange(retiredCount...)
         }
     }
 
@@ -80,7 +82,7 @@ final class Savepoint {
 
     func willChangeDeadline(of set: Leaderboard) {
         let inverse = DeadlineOperation(leaderboard: set.number, deadline: set.deadline)
-        inverses.append { [shard] in shard.apply(inverse) }
+        inverses.append { [shard] in shard.keyspace.apply(inverse) }
     }
 
     func willDefine(_ number: UInt32) {

@@ -37,9 +37,11 @@ extension Shard {
         let target: SortedSet
         if let set {
             target = set
-            if !isExempt, target.isPlain { try requireBudget(forEntryOf: member, known: known, in: target.leaderboard) }
+            if !isExempt, target.isPlain {
+                try quotas.requireBudget(forEntryOf: member, known: known, in: target.leaderboard)
+            }
         } else {
-            if !isExempt { try requireBudget(forLeaderboard: key, member: member) }
+            if !isExempt { try quotas.requireBudget(forLeaderboard: key, member: member) }
             target = try makeSortedSet(key, seed: seed, into: &record)
         }
         set = target
@@ -52,7 +54,7 @@ extension Shard {
         if target.isAdopted, !isExempt, member.isPlayer {
             // A refusal deletes a set that was just created.
             defer { if leaderboard.allTime.count == 0 { set = nil } }
-            return try enter(member, bits: bits, intoAdopted: leaderboard, &record)
+            return try adoptions.enter(member, bits: bits, intoAdopted: leaderboard, &record)
         }
         let outcome = enter(member, known: known, bits: bits, into: leaderboard)
         guard let outcome else { return .unchanged }
@@ -68,7 +70,7 @@ extension Shard {
     ) -> Double? {
         let leaderboard = set.leaderboard
         guard set.isPlain, !set.isAdopted, amount.isFinite, admits(memberOf: member.count),
-            (try? requireBudget(forEntryOf: member, known: known, in: leaderboard)) != nil
+            (try? quotas.requireBudget(forEntryOf: member, known: known, in: leaderboard)) != nil
         else { return nil }
         let slot = known ?? leaderboard.members.member(named: member)
         let sum = (set.score(ofSlot: slot) ?? 0) + amount
@@ -140,21 +142,19 @@ extension Shard {
 
     /// Deletes a set, or a leaderboard with all its boards.
     package func delete(_ set: SortedSet, into record: inout RecordBuilder) {
-        if set.isPlain { announce(.deleted, of: set.leaderboard.key, &record) }
+        if set.isPlain { adoptions.announce(.deleted, of: set.leaderboard.key, &record) }
         deleteParts(of: set.leaderboard.number, into: &record)
-        begin(.deleteLeaderboard, in: &record)
-        record.writer.writeVarint(UInt64(set.leaderboard.number))
-        applyDeletion(of: set.leaderboard.number)
+        discard(set.leaderboard.number, into: &record)
     }
 
     private func makeSortedSet(
         _ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder
     ) throws(Refusal) -> SortedSet {
-        deleteIfExpired(key, into: &record)
+        keyspace.deleteIfExpired(key, into: &record)
         // The key belongs to a part, which `sortedSet` hides.
         if numbers[key] != nil { throw .leaderboardExists }
         try requireRoomForLeaderboard()
-        announce(.created, of: key, &record)
+        adoptions.announce(.created, of: key, &record)
         return SortedSet(leaderboard: definePlain(key, .plainSet, seed: seed, into: &record))
     }
 

@@ -201,17 +201,17 @@ package enum SetFingerprint: Hashable, Sendable {
     case present(number: UInt32, changeCount: UInt64, ContentHash)
 }
 
-extension Shard {
+extension Keyspace {
     /// Precondition: the key's set is in memory, if it exists.
     package func fingerprint(of key: LeaderboardKey, at now: Timestamp) -> SetFingerprint {
-        if let set = sortedSet(key, at: now)?.leaderboard {
+        if let set = shard.sortedSet(key, at: now)?.leaderboard {
             return .present(number: set.number, changeCount: set.changeCount, set.allTime.content)
         }
         // An expired set has the same fingerprint as after its deletion, which clients can't distinguish.
-        let lastDeleted = numbers[key] ?? deletions.last(of: key)
-        let value = value(key, at: now)
+        let lastDeleted = shard.numbers[key] ?? shard.bookkeeping.deletions.last(of: key)
+        let value = shard.values.value(key, at: now)
         return .present(
-            number: lastDeleted, changeCount: watches.stamp(of: key, record: recordInTheMaking),
+            number: lastDeleted, changeCount: shard.values.watches.stamp(of: key, record: shard.recordInTheMaking),
             ContentHasher(seed: value == nil ? 0 : 1).finalize())
     }
 }

@@ -82,7 +82,7 @@ extension UsageAccount {
     @inline(__always)
     var ceiling: Holdings {
         guard allowance.isCapped, let tally else { return allowance.ceiling }
-        return allowance.ceiling(inStep: roster.stepNumber, own: charged, tally)
+        return allowance.ceiling(inStep: residents.stepNumber, own: charged, tally)
     }
 
     /// Whether the plan surely has room for this much more.

@@ -1,11 +1,11 @@
 internal import Leaderboards
 import ShardModel
 
-extension Shard {
+extension Quotas {
     /// The boards of sealed seasons that are only on disk. Precondition: all leaderboards are in memory.
     package var missingSeasons: [MissingPiece] {
-        sortedNumbers.flatMap { number in
-            residentLeaderboard(number).seasons.filter { $0.board == nil }.map {
+        shard.sortedNumbers.flatMap { number in
+            shard.residentLeaderboard(number).seasons.filter { $0.board == nil }.map {
                 .season(leaderboard: number, window: $0.window, season: $0.season.id)
             }
         }
@@ -17,8 +17,8 @@ extension Shard {
     package func usageProblems() -> [String] {
         var counted: [String: Holdings] = [:]
         var problems: [String] = []
-        for number in sortedNumbers {
-            let leaderboard = residentLeaderboard(number)
+        for number in shard.sortedNumbers {
+            let leaderboard = shard.residentLeaderboard(number)
             var size = leaderboard.measureSize()
             // The metadata of withdrawn members in sealed seasons is still counted.
             if !leaderboard.members.withdrawn.isEmpty { size.storedBytes = leaderboard.members.size.storedBytes }
@@ -31,7 +31,7 @@ extension Shard {
                 leaderboards: leaderboard.kind.policy.counted == .keyAndSize ? 1 : 0, entries: size.entries,
                 storedBytes: size.storedBytes)
         }
-        for account in usage.sorted {
+        for account in shard.usage.sorted {
             let expected = counted.removeValue(forKey: account.project) ?? Holdings()
             if account.holdings != expected {
                 problems.append("\(account.project): \(account.holdings), not \(expected)")

@@ -8,14 +8,14 @@ package enum SetFate: UInt8, Sendable {
 
 // Writes that take several steps are checked against the plan beforehand, so that no step fails
 // (docs/internals/transactions.md).
-extension Shard {
+extension Quotas {
     /// Reserves room for members of a plain set, beside the project's other reservations. Precondition: the key is held.
     package func reserve(for members: [ArraySlice<UInt8>], of key: LeaderboardKey, _ fate: SetFate, at now: Timestamp)
         throws(Refusal)
     {
-        let old = sortedSet(key, at: now)
+        let old = shard.sortedSet(key, at: now)
         var own = Self.growth(of: fate == .kept ? old : nil, by: members)
-        if let earlier = holds.reservations[key] {
+        if let earlier = shard.holds.reservations[key] {
             own += earlier
         } else if old == nil || fate != .kept {
             own += Holdings(leaderboards: 1, storedBytes: StoredBytes.ofLeaderboard(key))
@@ -24,20 +24,20 @@ extension Shard {
             }
         }
         var all = own
-        for (other, room) in holds.reservations where other.project == key.project && other != key { all += room }
-        if max(own.leaderboards, own.entries, own.storedBytes) > 0 { try account(of: key.project).require(all) }
-        holds.reservations[key] = own
+        for (other, room) in shard.holds.reservations where other.project == key.project && other != key { all += room }
+        if max(own.leaderboards, own.entries, own.storedBytes) > 0 { try shard.account(of: key.project).require(all) }
+        shard.holds.reservations[key] = own
     }
 
     /// Runs writes without the plan's limits. Their growth uses up the key's reservation, if it has one.
     package func withoutLimits<Failure>(on key: LeaderboardKey, _ body: () throws(Failure) -> Void) throws(Failure) {
-        let account = account(of: key.project)
+        let account = shard.account(of: key.project)
         let (allowance, before) = (account.allowance, account.charged)
         account.allowance.lift()
         defer { account.allowance = allowance }
         try body()
-        guard let room = holds.reservations[key] else { return }
-        holds.reservations[key] = Holdings(
+        guard let room = shard.holds.reservations[key] else { return }
+        shard.holds.reservations[key] = Holdings(
             entries: max(0, room.entries + before.entries - account.charged.entries),
             storedBytes: max(0, room.storedBytes + before.storedBytes - account.charged.storedBytes))
     }

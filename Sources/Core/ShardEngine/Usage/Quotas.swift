@@ -2,17 +2,22 @@ package import Leaderboards
 internal import RankTrees
 package import ShardModel
 
-extension Shard {
+/// Checks a command against its project's plan before anything changes.
+package struct Quotas {
+    let shard: Shard
+
     /// What counts towards each project's quotas in this shard, unsorted.
     package var holdings: [(project: String, holdings: Holdings)] {
-        usage.all.filter { !$0.isBlank }.map { ($0.project, $0.charged) }
+        shard.usage.all.filter { !$0.isBlank }.map { ($0.project, $0.charged) }
     }
 
-    package func countLeaderboards(with counter: @escaping LeaderboardCounter) { usage.leaderboardCounter = counter }
+    package func countLeaderboards(with counter: @escaping LeaderboardCounter) {
+        shard.usage.leaderboardCounter = counter
+    }
 
     /// Sets the budgets of all projects.
     package func setBudgets(_ budget: (_ project: String) -> Budget?) {
-        for account in usage.all {
+        for account in shard.usage.all {
             set(budget(account.project), of: account)
             followPause(of: account)
         }
@@ -20,36 +25,26 @@ extension Shard {
 
     /// Sets the budgets of some projects, where they have an account.
     package func setBudgets(of projects: [String: Budget]) {
-        let accounts = projects.count < usage.count ? projects.keys.compactMap { usage[$0] } : Array(usage.all)
+        let accounts =
+            projects.count < shard.usage.count ? projects.keys.compactMap { shard.usage[$0] } : Array(shard.usage.all)
         for account in accounts {
             if let budget = projects[account.project] { set(budget, of: account) }
             followPause(of: account)
         }
     }
 
-    /// Lets other shards' changes count. They don't within a step, so that a command which was admitted runs to its end.
-    package func beginStep() { usage.roster.stepNumber &+= 1 }
-
-    private func set(_ budget: Budget?, of account: UsageAccount) {
-        account.scratch.expire(at: time)
+    func set(_ budget: Budget?, of account: UsageAccount) {
+        account.scratch.expire(at: shard.time)
         account.allowance = budget.map { Allowance($0, own: account.charged) } ?? Allowance()
-        account.tally = account.allowance.isCapped ? account.tally ?? tallies?(account.project) : nil
+        account.tally = account.allowance.isCapped ? account.tally ?? shard.usage.tallies?(account.project) : nil
     }
 
     private func followPause(of account: UsageAccount) {
         if account.allowance.limits.isPaused {
-            pausedProjects.insert(account.project)
-        } else if !pausedProjects.isEmpty, pausedProjects.remove(account.project) != nil {
-            usage.roster.dueBound = nil
+            shard.usage.pausedProjects.insert(account.project)
+        } else if !shard.usage.pausedProjects.isEmpty, shard.usage.pausedProjects.remove(account.project) != nil {
+            shard.usage.residents.dueBound = nil
         }
-    }
-
-    /// A project's account. Creates it if necessary.
-    func account(of project: String) -> UsageAccount {
-        if let account = usage[project] { return account }
-        let account = usage.account(of: project)
-        if let budget = budgets?(project) { set(budget, of: account) }
-        return account
     }
 
     // MARK: Before a command becomes an operation
@@ -61,12 +56,12 @@ extension Shard {
             growth.entries = 1
             growth.storedBytes += Self.plainEntryBytes(nameByteCount: member.count)
         }
-        try account(of: key.project).require(growth)
+        try shard.account(of: key.project).require(growth)
     }
 
     /// Throws if a soft limit is reached. Plain sets aren't asked: they come with a game's scores.
     func requireNoExcess(in project: String) throws(Refusal) {
-        if let excess = account(of: project).allowance.excess { throw excess }
+        if let excess = shard.account(of: project).allowance.excess { throw excess }
     }
 
     /// Throws if the plan has no room for a new entry in a plain set. `known` is the member's slot, if it was looked
@@ -96,8 +91,8 @@ extension Shard {
         if account.admits(entries: (1 + partsMax) * rowsMax, storedBytes: bytesMax) { return }
         var growth = leaderboard.growth(by: operation, leaderboard.members.table.find(operation.user))
         for part in leaderboard.parts(of: operation.attributes) {
-            if let number = number(of: part, in: leaderboard) {
-                let existing = residentLeaderboard(number)
+            if let number = shard.number(of: part, in: leaderboard) {
+                let existing = shard.residentLeaderboard(number)
                 growth += existing.growth(by: operation, existing.members.table.find(operation.user))
             } else {
                 let entryBytes = StoredBytes.ofEntry(columns: leaderboard.rules.columns.count, dimensions: 0)
@@ -114,7 +109,7 @@ extension Shard {
         toEnter members: some Sequence<ArraySlice<UInt8>>, count: Int, into set: SortedSet?, of key: LeaderboardKey
     ) throws(Refusal) {
         if let set, !set.isPlain { return }
-        let account = account(of: key.project)
+        let account = shard.account(of: key.project)
         let bytesMax = members.reduce(0) { $0 + Self.plainEntryBytes(nameByteCount: $1.count) }
         if set != nil, account.admits(entries: count, storedBytes: bytesMax) { return }
         var growth = Self.growth(of: set, by: members)
@@ -149,11 +144,17 @@ extension Shard {
             growth.entries -= size.entries
             growth.storedBytes -= size.storedBytes
         }
-        try account(of: key.project).require(growth)
+        try shard.account(of: key.project).require(growth)
     }
 
     private static func plainEntryBytes(nameByteCount: Int) -> Int {
         StoredBytes.ofMember(nameByteCount: nameByteCount) + StoredBytes.ofEntry(columns: 1, dimensions: 0)
+    }
+
+    package func follow(
+        budgets: (@Sendable (_ project: String) -> Budget?)?, tallies: (@Sendable (_ project: String) -> ProjectTally)?
+    ) {
+        (shard.usage.budgets, shard.usage.tallies) = (budgets, tallies)
     }
 }
 

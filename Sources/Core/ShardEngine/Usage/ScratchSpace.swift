@@ -30,9 +30,11 @@ struct ScratchSpace {
 }
 
 // Call these before the holdings grow and after they shrink, so that other shards never see too high a total.
-extension Shard {
+extension Quotas {
     /// The part of a hidden key that the quotas leave out.
-    package func scratchSize(of key: LeaderboardKey) -> Holdings { usage[key.project]?.scratch[key.id] ?? Holdings() }
+    package func scratchSize(of key: LeaderboardKey) -> Holdings {
+        shard.usage[key.project]?.scratch[key.id] ?? Holdings()
+    }
 
     @inline(__always)
     func noteScratch(of set: Leaderboard) {
@@ -44,7 +46,10 @@ extension Shard {
     func noteScratch(after change: ValueChange, of key: LeaderboardKey, growth: Int) {
         if case .rename(let id) = change {
             let new = LeaderboardKey(project: key.project, id: id)
-            if new.isHidden { noteScratch(value(new, at: time).map { Holdings(storedBytes: $0.byteCount) }, of: new) }
+            if new.isHidden {
+                noteScratch(
+                    shard.values.value(new, at: shard.time).map { Holdings(storedBytes: $0.byteCount) }, of: new)
+            }
         } else if key.isHidden, growth > 0 {
             noteScratch(Holdings(storedBytes: scratchSize(of: key).storedBytes + growth), of: key)
         }
@@ -52,13 +57,13 @@ extension Shard {
 
     /// The key was deleted or renamed.
     func dropScratch(of key: LeaderboardKey) {
-        if key.isHidden { usage[key.project]?.scratch.set(nil, of: key.id, at: time) }
+        if key.isHidden { shard.usage[key.project]?.scratch.set(nil, of: key.id, at: shard.time) }
     }
 
     private func noteScratch(_ size: Holdings?, of key: LeaderboardKey) {
-        guard let account = usage[key.project], account.tally != nil else { return }
+        guard let account = shard.usage[key.project], account.tally != nil else { return }
         switch key.purpose {
-        case .staged, .leaving, .intent, .footprint, .lock: account.scratch.set(size, of: key.id, at: time)
+        case .staged, .leaving, .intent, .footprint, .lock: account.scratch.set(size, of: key.id, at: shard.time)
         case .restored, .roster, nil: break
         }
     }

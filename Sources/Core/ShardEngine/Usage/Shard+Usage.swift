@@ -47,6 +47,14 @@ extension Shard {
             writer.write(Int64(account.holdings.storedBytes))
         }
     }
+
+    /// A project's account. Creates it if necessary.
+    func account(of project: String) -> UsageAccount {
+        if let account = usage[project] { return account }
+        let account = usage.account(of: project)
+        if let budget = usage.budgets?(project) { quotas.set(budget, of: account) }
+        return account
+    }
 }
 
 // Checkpoints of versions that didn't count usage.

@@ -23,12 +23,12 @@ final class UsageAccount {
     var allowance = Allowance()
     /// Nil unless the plan caps entries or stored bytes.
     var tally: ProjectTally?
-    /// The shard's roster, where leaderboards report that they are in use.
-    let roster: Roster
+    /// The shard's list, where leaderboards report that they are in use.
+    let residents: ResidencyList
     /// Users whom the project hides everywhere. Nil if it never has.
     var banned: BannedUsers?
     fileprivate(set) var leaderboardCounter: LeaderboardCounter?
-    var adoptions = Adoptions()
+    var adoptions = ProjectAdoptions()
     /// Increases when every `SetOverlay` of the project is outdated.
     var overlayVersion = 0
     /// When there was last no room for a `PlayerCase`.
@@ -37,9 +37,9 @@ final class UsageAccount {
     private var forms: [LeaderboardForm] = []
     private static let formCountMax = 16
 
-    init(project: String, roster: Roster) {
+    init(project: String, residents: ResidencyList) {
         self.project = project
-        self.roster = roster
+        self.residents = residents
     }
 
     /// Returns an equal form if other leaderboards have one, so that thousands with the same definition share it.
@@ -67,10 +67,16 @@ final class UsageAccount {
 /// from the sizes of the leaderboards.
 struct UsageTable {
     private var accounts: [String: UsageAccount] = [:]
-    let roster = Roster()
+    let residents = ResidencyList()
     /// Counting started after this record, with the checkpoint of a version that didn't count. 0 if everything was
     /// counted.
     var countedSince: UInt64 = 0
+    /// Projects whose due work waits, because they are deleted. Set with the budgets.
+    var pausedProjects: Set<String> = []
+    /// Returns the budget of a project that has no account here yet. Set by the owner of the shard.
+    var budgets: (@Sendable (_ project: String) -> Budget?)?
+    /// Returns the tally of a project whose plan caps its entries or stored bytes. Set by the owner of the shard.
+    var tallies: (@Sendable (_ project: String) -> ProjectTally)?
     var leaderboardCounter: LeaderboardCounter? {
         didSet { for account in accounts.values { account.leaderboardCounter = leaderboardCounter } }
     }
@@ -80,7 +86,7 @@ struct UsageTable {
     /// Accounts are never removed, because leaderboards refer to them.
     mutating func account(of project: String) -> UsageAccount {
         if let account = accounts[project] { return account }
-        let account = UsageAccount(project: project, roster: roster)
+        let account = UsageAccount(project: project, residents: residents)
         account.leaderboardCounter = leaderboardCounter
         accounts[project] = account
         return account

@@ -8,7 +8,7 @@ package import StoragePorts
 /// The new shards have histories of their own. Their numbers go on after the highest of the old ones, so that a reader of
 /// events sees a gap and takes no record for one that it knows.
 package struct Redistribution {
-    private let sources: [(id: ShardID, belongings: Belongings)]
+    private let sources: [(id: ShardID, belongings: MigrationSet)]
     private let environment: ShardEnvironment
     private let dedications: Dedications
     private let counts: (before: Int, after: Int)
@@ -24,7 +24,7 @@ package struct Redistribution {
             let id = settling.records[0].shard
             let residue = layout.dedications.position(of: Int(id.number)).residue
             let heirs = Self.heirs(of: residue, from: layout.to, to: after)
-            let belongings = try Belongings(settling.manifest, settings: ShardSettings(), heirs: heirs) {
+            let belongings = try MigrationSet(settling.manifest, settings: ShardSettings(), heirs: heirs) {
                 ShardMap.place(of: $0, among: after)
             }
             // A `~redis` project's bans are in its only shard. For others, the first shard of their section decides.
@@ -63,12 +63,12 @@ package struct Redistribution {
     }
 
     private static func flushRequestPages(of shard: Shard, into stores: [any CheckpointStore]) throws {
-        guard shard.unstoredRequestBytes >= CheckpointBatch.byteCountTarget else { return }
-        var writes = shard.beginRequestWrites()
+        guard shard.idempotencyKeys.unstoredRequestBytes >= CheckpointBatch.byteCountTarget else { return }
+        var writes = shard.idempotencyKeys.beginRequestWrites()
         while let batch = writes.nextBatch(of: shard.id) {
             for store in stores { try store.commit(batch) }
         }
-        shard.complete(writes)
+        shard.idempotencyKeys.complete(writes)
     }
 
     /// The new shards that can get keys of an old one: the hashes leave the same remainder of every common divisor.

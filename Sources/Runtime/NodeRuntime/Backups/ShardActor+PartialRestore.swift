@@ -7,7 +7,7 @@ extension ShardActor {
     /// Unpacks the parcel of a commit on another thread. Nil if the request needs none, or has it.
     func unpacking(_ request: RestoreStepRequest) async throws(ServiceError) -> RestoreStepRequest? {
         guard case .commit(let commit) = request.step, request.unpacked == nil else { return nil }
-        let unpack = shard.unpacking(for: commit)
+        let unpack = shard.partialRestore.unpacking(for: commit)
         var request = request
         switch try await blocking({ unpack() }) {
         case .success(let parcel): request.unpacked = parcel

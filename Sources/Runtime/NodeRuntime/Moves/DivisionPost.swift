@@ -75,7 +75,7 @@ struct DivisionPost: Sendable {
 
     /// Brings children up to date with a checkpoint of their parent.
     func fill(
-        _ consignments: [Consignment], from belongings: Belongings, with extras: Consignment.Extras = [],
+        _ consignments: [Consignment], from belongings: MigrationSet, with extras: Consignment.Extras = [],
         of parent: ShardActor, _ attempt: UInt64
     ) async throws(ServiceError) -> [Consignment] {
         let loader = environment.loader(of: parent.id)

@@ -71,11 +71,11 @@ extension ShardActor {
         endWaiting(.moved(to: nil))
     }
 
-    private func belongings(_ layout: ShardLayout) async throws(ServiceError) -> Belongings {
+    private func belongings(_ layout: ShardLayout) async throws(ServiceError) -> MigrationSet {
         let manifest = try await currentCheckpoint()
         let (settings, own) = (environment.configuration.shard, Int(id.number))
         return try await blocking { () throws(LoadError) in
-            try Belongings(manifest, settings: settings, of: own, layout)
+            try MigrationSet(manifest, settings: settings, of: own, layout)
         }
     }
 

@@ -83,7 +83,7 @@ extension ShardActor {
         return try await reservingCheckpoints { () async throws(ServiceError) in
             let manifest = try await currentCheckpoint()
             return try await blocking { () throws(LoadError) in
-                var parcels = try Belongings.parcels(for: move, in: manifest, settings: settings)
+                var parcels = try MigrationSet.parcels(for: move, in: manifest, settings: settings)
                 let last = try parcels.removeLast().pack(with: loader)
                 return (parcels, last)
             }

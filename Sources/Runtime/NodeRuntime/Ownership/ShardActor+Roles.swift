@@ -50,7 +50,7 @@ extension ShardActor {
         commits.tail.isClaimed = true
         shard.recordInTheMaking = commits.open
         environment.limit(shard)
-        shard.holdInterruptedProjects()
+        shard.transactions.holdInterruptedProjects()
         environment.logger.info("this node owns shard \(id)", metadata: ["shard": "\(id)", "epoch": "\(epoch)"])
         return true
     }

@@ -18,8 +18,8 @@ extension ShardEnvironment {
         let isOutdated: @Sendable () -> Bool = { [weak table] in table.map { quotas.isOutdated(by: $0.layout) } ?? false
         }
         shard.countLeaderboards { quotas.reserve(leaderboards: $1, of: $0, in: number, limit: $2) || isOutdated() }
-        shard.tallies = { quotas.tally(of: $0, in: number, isOutdated: isOutdated) }
-        shard.budgets = { quotas.budget(of: $0) }
+        shard.quotas.follow(
+            budgets: { quotas.budget(of: $0) }, tallies: { quotas.tally(of: $0, in: number, isOutdated: isOutdated) })
         shard.setBudgets { quotas.budget(of: $0) }
     }
 }
@@ -64,13 +64,13 @@ extension ShardActor {
         let (quotas, number) = (environment.quotas, Int(id.number))
         if state.isLent, quotas.postponeCount(of: number) { return [] }
         if role == .vacant { return quotas.count(quotas.received(ofShard: number), of: number, isOwned: false) }
-        let shares = state.isLent || modulus == nil ? [] : shard.holdings
+        let shares = state.isLent || modulus == nil ? [] : shard.quotas.holdings
         return quotas.count(shares, of: number, isOwned: role == .owner && !state.isLent)
     }
 
     fileprivate func setBudgets(_ changed: [String: Budget], andOthers: Bool) {
         if state.isLent { return environment.quotas.repeatForAll() }
-        guard andOthers else { return shard.setBudgets(of: changed) }
+        guard andOthers else { return shard.quotas.setBudgets(of: changed) }
         shard.setBudgets { changed[$0] ?? environment.quotas.budget(of: $0) }
     }
 }

@@ -42,7 +42,9 @@ package struct BackedUpCrossing {
                 shard, at: record.time, project: project, seed: .random(in: 0 ... .max), replies: ReplyWriter(),
                 replyByteCountMax: RedisConfiguration().replyByteCountMax)
             for (index, piece) in own
-            where shard.reply(toStep: Crossing.number(ofPiece: index), of: number, at: piece.keys[0]) == nil {
+            where shard.transactions.reply(toStep: Crossing.number(ofPiece: index), of: number, at: piece.keys[0])
+                == nil
+            {
                 _ = runner.reply(to: piece.command, &record)
             }
         }

@@ -115,25 +115,25 @@ private struct CrossingVisit {
         let (hidden, seed) = (step.hiddenKey ?? key, runner.seed)
         switch step.action {
         case .intend(let bytes):
-            shard.noteIntent(bytes, of: step.crossing, beside: key, seed: seed, into: &record)
+            shard.transactions.noteIntent(bytes, of: step.crossing, beside: key, seed: seed, into: &record)
         case .hold(let watched, let isCareful): hold(unlessChanged: watched, isCareful: isCareful)
         case .run(_, let numbers): try run(numbers, &record)
         case .runPart(_, let numbers): try run(numbers, mayStop: true, &record)
         case .admit(_, let fate): try admit(after: fate)
         case .commit(_, let numbers):
-            try shard.withoutLimits(on: key) { () throws(CommandError) in try run(numbers, &record) }
-            for key in step.released { shard.unlock(key, of: step.crossing, into: &record) }
-        case .lock: for key in step.keys { shard.lock(key, for: step.crossing, seed: seed, into: &record) }
-        case .unlock: for key in step.keys { shard.unlock(key, of: step.crossing, into: &record) }
+            try shard.quotas.withoutLimits(on: key) { () throws(CommandError) in try run(numbers, &record) }
+            for key in step.released { shard.transactions.unlock(key, of: step.crossing, into: &record) }
+        case .lock: for key in step.keys { shard.transactions.lock(key, for: step.crossing, seed: seed, into: &record) }
+        case .unlock: for key in step.keys { shard.transactions.unlock(key, of: step.crossing, into: &record) }
         case .survey:
             shard.holds.revoke(step.keys, from: step.crossing)
-            answer.hasChanged = !step.keys.allSatisfy { shard.isLocked($0, for: step.crossing) }
+            answer.hasChanged = !step.keys.allSatisfy { shard.transactions.isLocked($0, for: step.crossing) }
             reportProgress()
         case .intendPart(let bytes, let index, let isLast):
-            let isNoted = shard.noteIntent(
+            let isNoted = shard.transactions.noteIntent(
                 part: bytes, index: index, isLast: isLast, of: step.crossing, beside: key, seed: seed, into: &record)
             if !isNoted { throw .intentLost }
-        case .renewIntent: shard.renewIntent(of: step.crossing, beside: key, into: &record)
+        case .renewIntent: shard.transactions.renewIntent(of: step.crossing, beside: key, into: &record)
         case .read(let scope, let cursor, let byteCount):
             answer.contents = read(scope, of: hidden, from: cursor, byteCount: byteCount)
         case .store(let part, let number):
@@ -141,28 +141,29 @@ private struct CrossingVisit {
                 try runner.store(part, in: hidden.visible, stagedAs: hidden, &record)
                 return []
             }
-            if answer.isRepeated || answer.replies.count > 0 { shard.remove(hidden, into: &record) }
+            if answer.isRepeated || answer.replies.count > 0 { shard.keyspace.remove(hidden, into: &record) }
         case .setAside(let number):
             once(number, &record) { runner, record throws(CommandError) in
                 guard let item = KeyItem(hidden.visible, in: runner.shard, at: runner.now) else { throw .noSuchKey }
                 try item.requirePlain()
                 try runner.requireNumber(toRename: item)
                 let deadline = item.deadline
-                runner.shard.rename(hidden.visible, to: hidden, seed: seed, into: &record)
+                runner.shard.keyspace.rename(hidden.visible, to: hidden, seed: seed, into: &record)
                 runner.setDeadline(runner.now.advanced(by: Self.asideTime), ifAny: hidden, &record)
                 return deadline.map { Array(":\($0.milliseconds)\r\n".utf8) } ?? []
             }
         case .putBack(let number):
             guard KeyItem(hidden, in: shard, at: runner.now) != nil else { return }
             try KeyItem(key, in: shard, at: runner.now)?.requirePlain()
-            shard.rename(hidden, to: key, seed: seed, into: &record)
+            shard.keyspace.rename(hidden, to: key, seed: seed, into: &record)
             runner.setDeadline(deadline(setAsideAt: number), ifAny: key, &record)
-        case .dropAside: shard.remove(hidden, into: &record)
-        case .dropIntent: answer.hasIntent = shard.dropIntent(of: step.crossing, beside: key, into: &record)
+        case .dropAside: shard.keyspace.remove(hidden, into: &record)
+        case .dropIntent:
+            answer.hasIntent = shard.transactions.dropIntent(of: step.crossing, beside: key, into: &record)
         case .dropFootprints:
             // Any others expire.
             for key in step.keys where !record.isFull {
-                shard.remove(key.hidden(.footprint, step.crossing), into: &record)
+                shard.keyspace.remove(key.hidden(.footprint, step.crossing), into: &record)
             }
         case .skip(let number): once(number, &record) { _, _ in [] }
         case .renew: shard.holds.renew(step.holder)
@@ -181,7 +182,7 @@ private struct CrossingVisit {
             guard add.mayTouch(existing: false) else { continue }
             // The reservation ends with the hold, which a new owner lacks.
             shard.holds.take([key], for: step.holder)
-            do throws(Refusal) { try shard.reserve(for: members, of: key, fate, at: runner.now) } catch {
+            do throws(Refusal) { try shard.quotas.reserve(for: members, of: key, fate, at: runner.now) } catch {
                 // At once, so that a competing ZADD gets the room.
                 shard.holds.release([key], of: step.holder)
                 throw CommandError(error)
@@ -190,15 +191,15 @@ private struct CrossingVisit {
     }
 
     private mutating func hold(unlessChanged watched: [LeaderboardKey: SetFingerprint], isCareful: Bool) {
-        answer.hasChanged = watched.contains { shard.fingerprint(of: $0.key, at: runner.now) != $0.value }
+        answer.hasChanged = watched.contains { shard.keyspace.fingerprint(of: $0.key, at: runner.now) != $0.value }
         if !answer.hasChanged { shard.holds.take(step.keys, for: step.holder) }
         if step.keys.count < CrossingHolds.portionSize { shard.holds.endInterruption(of: step.crossing) }
         if isCareful { reportProgress() }
     }
 
     private mutating func reportProgress() {
-        answer.hasIntent = shard.hasIntent(of: step.crossing, beside: key)
-        answer.done = step.keys.flatMap { shard.footprint(of: step.crossing, at: $0).keys }.sorted()
+        answer.hasIntent = shard.transactions.hasIntent(of: step.crossing, beside: key)
+        answer.done = step.keys.flatMap { shard.transactions.footprint(of: step.crossing, at: $0).keys }.sorted()
     }
 
     private mutating func run(_ numbers: [CrossingStep.Number?], mayStop: Bool = false, _ record: inout RecordBuilder)
@@ -212,7 +213,7 @@ private struct CrossingVisit {
             // Well before the size of a record at which the shard refuses other clients.
             let isEnough = max(record.byteCount, replyByteCount) > shard.settings.records.pendingByteCountMax / 2
             if mayStop, isEnough, !replies.isEmpty { break }
-            if let number, let reply = shard.reply(toStep: number, of: step.crossing, at: key) {
+            if let number, let reply = shard.transactions.reply(toStep: number, of: step.crossing, at: key) {
                 answer.isRepeated = true
                 replies.append(ByteBuffer(bytes: reply))
                 continue
@@ -229,7 +230,7 @@ private struct CrossingVisit {
             replyByteCount += reply.readableBytes
         }
         for (key, steps) in done.sorted(by: { $0.key < $1.key }) {
-            shard.noteSteps(steps, of: step.crossing, at: key, seed: runner.seed, into: &record)
+            shard.transactions.noteSteps(steps, of: step.crossing, at: key, seed: runner.seed, into: &record)
         }
         answer.replies = CommandReplies(replies)
     }
@@ -252,7 +253,7 @@ private struct CrossingVisit {
     }
 
     private func deadline(setAsideAt number: CrossingStep.Number) -> Timestamp? {
-        let noted = shard.reply(toStep: number, of: step.crossing, at: key) ?? []
+        let noted = shard.transactions.reply(toStep: number, of: step.crossing, at: key) ?? []
         return ByteBuffer(bytes: noted).integerReply.map { Timestamp(milliseconds: Int64($0)) }
     }
 
@@ -266,7 +267,7 @@ private struct CrossingVisit {
         _ body: (CommandRunner, inout RecordBuilder) throws(CommandError) -> [UInt8]
     ) {
         var (reply, noted) = (ByteBuffer(), [UInt8]())
-        if let number, let earlier = shard.reply(toStep: number, of: step.crossing, at: key) {
+        if let number, let earlier = shard.transactions.reply(toStep: number, of: step.crossing, at: key) {
             (reply, answer.isRepeated) = (ByteBuffer(bytes: earlier), true)
         } else {
             do throws(CommandError) {
@@ -276,7 +277,7 @@ private struct CrossingVisit {
                 noted = Self.kept(reply)
             }
             if let number, isComplete || reply.isErrorReply {
-                shard.noteSteps(
+                shard.transactions.noteSteps(
                     [(number, noted)], of: step.crossing, at: key, seed: runner.seed, into: &record)
             }
         }

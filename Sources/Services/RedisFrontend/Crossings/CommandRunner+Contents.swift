@@ -31,7 +31,7 @@ extension CommandRunner {
                     let name = Array(member)
                     page.add(
                         ScoredMember(member: name, score: score, integer: set.longInteger(score, of: member)),
-                        isHidden: set.hides(member), carriesBan: shard.hides(name, under: original))
+                        isHidden: set.hides(member), carriesBan: shard.adoptions.hides(name, under: original))
                 }.map(Int.init)
             }
         case .value(let value)? where value.kind == .string: page.fields = [ValueField(value.string)]
@@ -63,7 +63,7 @@ extension CommandRunner {
     /// Those of the members that a set or a sorted set has.
     func page(of key: LeaderboardKey, with members: [[UInt8]]) -> KeyContents {
         var page = outline(of: key)
-        let source = shard.source(key, at: now) ?? .nothing
+        let source = shard.keyspace.source(key, at: now) ?? .nothing
         for member in members {
             guard let score = source.score(of: member) else { continue }
             if case .sortedSet(let set) = source {
@@ -89,18 +89,18 @@ extension CommandRunner {
         if part.contents.kind == .sortedSet {
             for field in part.contents.fields { try requireLength(of: field.name, in: nil) }
         }
-        try requireRoom(for: part, in: key, after: part.isFirst ? Holdings() : shard.scratchSize(of: staged))
+        try requireRoom(for: part, in: key, after: part.isFirst ? Holdings() : shard.quotas.scratchSize(of: staged))
         let bans = try admitBans(of: part.bans, under: key, &record)
         let target = part.isFirst && part.isLast ? key : staged
         if part.isFirst {
-            shard.remove(target, into: &record)
+            shard.keyspace.remove(target, into: &record)
         } else if KeyItem(staged, in: shard, at: now) == nil {
             throw CommandError("TRYAGAIN the keys were flushed or lost while they were copied")
         }
         try put(part.contents, into: target, &record)
-        shard.inheritBans(of: bans, under: key, into: &record)
+        shard.adoptions.inheritBans(of: bans, under: key, into: &record)
         if part.isLast {
-            if target == staged { shard.rename(staged, to: key, seed: seed, into: &record) }
+            if target == staged { shard.keyspace.rename(staged, to: key, seed: seed, into: &record) }
             setDeadline(part.contents.deadline, ifAny: key, &record)
         } else if part.isFirst {
             setDeadline(now.advanced(by: Self.stagingTime), ifAny: staged, &record)
@@ -113,9 +113,9 @@ extension CommandRunner {
         switch contents.kind {
         case .nothing: break
         case .value(.string):
-            let offset = shard.value(key, at: now)?.string.count ?? 0
-            shard.change(key, .patch(offset: offset, first.name), seed: seed, into: &record)
-        case .value(let kind): shard.change(key, .putFields(kind, contents.fields), seed: seed, into: &record)
+            let offset = shard.values.value(key, at: now)?.string.count ?? 0
+            shard.values.change(key, .patch(offset: offset, first.name), seed: seed, into: &record)
+        case .value(let kind): shard.values.change(key, .putFields(kind, contents.fields), seed: seed, into: &record)
         case .sortedSet:
             try enter(contents.fields.lazy.map { ($0.name, KeyContents.score(of: $0)) }, into: key, &record)
         }
@@ -131,12 +131,12 @@ extension CommandRunner {
         do throws(Refusal) {
             guard contents.kind == .sortedSet else {
                 let old = KeyItem(key, in: shard, at: now)?.byteCount ?? 0
-                return try shard.requireRoom(
+                return try shard.values.requireRoom(
                     forValue: key, growingBy: part.isMoved ? 0 : staged.storedBytes + byteCount - old)
             }
             try shard.requireRoomForLeaderboard()
             if part.isMoved { return }
-            try shard.requireBudget(
+            try shard.quotas.requireBudget(
                 toReplace: shard.sortedSet(key, at: now), withMembers: contents.fields.count,
                 nameByteCount: byteCount - 16 * contents.fields.count, of: key, staged: staged)
         } catch {

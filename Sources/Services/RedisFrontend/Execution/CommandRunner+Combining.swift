@@ -30,7 +30,7 @@ extension CommandRunner {
 
     /// Redis looks at the types of the keys first.
     private func options(of combination: Combination) throws(CommandError) -> Combination.Options {
-        for name in combination.keys where shard.source(key(name), at: now) == nil { throw .wrongType }
+        for name in combination.keys where shard.keyspace.source(key(name), at: now) == nil { throw .wrongType }
         return try combination.options.get()
     }
 
@@ -48,7 +48,7 @@ extension CommandRunner {
         var seen: Set<LeaderboardKey> = []
         var (distinctByteCount, repeatedByteCount) = (0, 0)
         for key in keys {
-            guard let source = shard.source(key, at: now) else { throw .wrongType }
+            guard let source = shard.keyspace.source(key, at: now) else { throw .wrongType }
             sources.append(source)
             guard seen.insert(key).inserted else {
                 repeatedByteCount += source.byteCount
@@ -62,7 +62,7 @@ extension CommandRunner {
         guard repeatedByteCount <= repeatedByteCountMax else {
             throw CommandError(Refusal.limitReached(what: "bytes of repeated source keys", limit: repeatedByteCountMax))
         }
-        return shard.hidingMembers(of: keys, except: target, at: now) {
+        return shard.adoptions.hidingMembers(of: keys, except: target, at: now) {
             algebra.result(of: sources, counts: sourceCounts.isEmpty ? nil : keys.map { sourceCounts[$0] ?? 0 })
         }
     }

@@ -14,7 +14,7 @@ extension CommandRunner {
         _ record: inout RecordBuilder, done: (ByteBuffer) -> Bool
     ) {
         var set = shard.sortedSet(key, at: now)
-        if set == nil, shard.value(key, at: now) != nil {
+        if set == nil, shard.values.value(key, at: now) != nil {
             for _ in commands {
                 reply.error(CommandError.wrongType)
                 guard done(reply.buffer) else { return }

@@ -44,7 +44,7 @@ extension CommandRunner {
 
     private func requireBudget(for add: ZAdd, _ set: SortedSet?, _ key: LeaderboardKey) throws(CommandError) {
         do throws(Refusal) {
-            try shard.requireBudget(
+            try shard.quotas.requireBudget(
                 toEnter: add.entries.lazy.map(\.member), count: add.entries.count, into: set, of: key)
         } catch {
             throw CommandError(error)

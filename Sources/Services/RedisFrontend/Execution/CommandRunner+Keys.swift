@@ -63,9 +63,10 @@ extension CommandRunner {
         } else if item.isValue || isWorkedOut(membersOf: item.byteCount, count: 0) {
             try old?.requirePlain()
             try requireNumber(toRename: item)
-            let bans = try admitBans(of: shard.hiddenMembers(under: key(name), at: now), under: key(new), &record)
-            shard.rename(key(name), to: key(new), seed: seed, into: &record)
-            shard.inheritBans(of: bans, under: key(new), into: &record)
+            let bans = try admitBans(
+                of: shard.adoptions.hiddenMembers(under: key(name), at: now), under: key(new), &record)
+            shard.keyspace.rename(key(name), to: key(new), seed: seed, into: &record)
+            shard.adoptions.inheritBans(of: bans, under: key(new), into: &record)
         } else {
             try copy(name, item, to: new, isMoved: true, &record)
             delete(name, item, &record)
@@ -81,9 +82,10 @@ extension CommandRunner {
         switch item {
         case .sortedSet(let set):
             let all = 0..<set.count
-            let bans = try admitBans(of: shard.hiddenMembers(under: key(name), at: now), under: key(target), &record)
+            let bans = try admitBans(
+                of: shard.adoptions.hiddenMembers(under: key(name), at: now), under: key(target), &record)
             try replace(target, with: set.members(all), madeBy: .range(of: id, all), isMoved: isMoved, &record)
-            shard.inheritBans(of: bans, under: key(target), into: &record)
+            shard.adoptions.inheritBans(of: bans, under: key(target), into: &record)
         case .value(let value): try replace(target, with: value.making, madeBy: .value(of: id), &record)
         }
         if let deadline = item.deadline, let copy = self.item(target) {
@@ -94,7 +96,7 @@ extension CommandRunner {
     func admitBans(of users: [[UInt8]], under key: LeaderboardKey, _ record: inout RecordBuilder) throws(CommandError)
         -> [[UInt8]]
     {
-        do throws(Refusal) { return try shard.admitBans(of: users, under: key, into: &record) } catch {
+        do throws(Refusal) { return try shard.adoptions.admitBans(of: users, under: key, into: &record) } catch {
             throw CommandError(error)
         }
     }

@@ -10,7 +10,7 @@ enum KeyItem {
     init?(_ key: LeaderboardKey, in shard: Shard, at now: Timestamp) {
         if let set = shard.sortedSet(key, at: now) {
             self = .sortedSet(set)
-        } else if let value = shard.value(key, at: now) {
+        } else if let value = shard.values.value(key, at: now) {
             self = .value(value)
         } else {
             return nil
@@ -63,7 +63,7 @@ extension CommandRunner {
 
     /// Throws if a key has a string, a hash or a set.
     func requireNoValue(_ key: LeaderboardKey) throws(CommandError) {
-        if shard.value(key, at: now) != nil { throw .wrongType }
+        if shard.values.value(key, at: now) != nil { throw .wrongType }
     }
 
     /// Precondition: it isn't a leaderboard with a definition.
@@ -77,10 +77,10 @@ extension CommandRunner {
 
     /// Deletes the key if the deadline has passed. Precondition: it isn't a leaderboard with a definition.
     func setDeadline(_ deadline: Timestamp?, of key: LeaderboardKey, _ item: KeyItem, _ record: inout RecordBuilder) {
-        if let deadline, deadline <= now { return shard.remove(key, into: &record) }
+        if let deadline, deadline <= now { return shard.keyspace.remove(key, into: &record) }
         switch item {
-        case .sortedSet(let set): shard.setDeadline(deadline, of: set, into: &record)
-        case .value: shard.change(key, .setDeadline(deadline), seed: seed, into: &record)
+        case .sortedSet(let set): shard.keyspace.setDeadline(deadline, of: set, into: &record)
+        case .value: shard.values.change(key, .setDeadline(deadline), seed: seed, into: &record)
         }
     }
 
@@ -100,7 +100,9 @@ extension CommandRunner {
         let isWorkedOut = isWorkedOut(membersOf: byteCount, count: 0)
         try requireRoom(
             name, writing: isWorkedOut ? recipe.encoded.count : byteCount, growth: byteCount - (old?.byteCount ?? 0))
-        guard !isWorkedOut else { return shard.store(making, madeBy: recipe, in: key(name), seed: seed, into: &record) }
+        guard !isWorkedOut else {
+            return shard.keyspace.store(making, madeBy: recipe, in: key(name), seed: seed, into: &record)
+        }
         delete(name, old, &record)
         change(name, making, &record)
     }

@@ -45,7 +45,8 @@ final class StepWork<Value: Sendable>: ShardWork, @unchecked Sendable {
 
     func missing(in shard: Shard) -> [MissingPiece] {
         guard shard.hasStored else { return [] }
-        return usesKeys ? (keys + hiddenKeys).flatMap { shard.missing(for: $0) } : shard.missingShelf(of: project)
+        return usesKeys
+            ? (keys + hiddenKeys).flatMap { shard.missing(for: $0) } : shard.values.missingShelf(of: project)
     }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) { value = body(step.shard, &record, step.seed) }

@@ -231,7 +231,7 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
 
     /// Runs consecutive direct commands on values. False if the next one has declined.
     private func runValues(_ shard: Shard, _ record: inout RecordBuilder, since first: Int) -> Bool {
-        guard let shelf = OpenShelf(of: project, in: shard, at: record.time) else { return false }
+        guard let shelf = OpenValueStore(of: project, in: shard, at: record.time) else { return false }
         let (bytes, contents) = (batch.bytes, batch.contents)
         var fetchedCount = doneCount
         repeat {
@@ -243,7 +243,8 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
 
     @inline(__always)
     private func runValue(
-        on shelf: OpenShelf, _ bytes: UnsafeRawBufferPointer, _ contents: BatchContents, _ record: inout RecordBuilder
+        on shelf: OpenValueStore, _ bytes: UnsafeRawBufferPointer, _ contents: BatchContents,
+        _ record: inout RecordBuilder
     ) -> Bool {
         let next = commands[doneCount]
         let command = DirectValueCommand(
@@ -256,7 +257,7 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     }
 
     /// Returns how many of the next commands it has covered.
-    private func prefetchValues(on shelf: OpenShelf) -> Int {
+    private func prefetchValues(on shelf: OpenValueStore) -> Int {
         var count = 1
         while doneCount + count < commands.count, count < ValueLookahead.groupSize,
             commands[doneCount + count].kind == .value
@@ -366,7 +367,7 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     /// Runs one command, and returns the place of its reply. Precondition: all are direct commands on values.
     func runNextValue(_ step: ShardStep, into record: inout RecordBuilder) -> Range<Int> {
         let start = replies.buffer.writerIndex
-        if let shelf = OpenShelf(of: project, in: step.shard, at: record.time),
+        if let shelf = OpenValueStore(of: project, in: step.shard, at: record.time),
             runValue(on: shelf, batch.bytes, batch.contents, &record)
         {
             return start..<replies.buffer.writerIndex

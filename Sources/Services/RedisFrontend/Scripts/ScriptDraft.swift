@@ -153,7 +153,7 @@ final class ScriptDraft {
         let now = record.time
         if isHolding {
             if !shard.holds.has(shelf, for: holder) || expiry.map({ $0 <= now }) == true { problem = .outdated }
-        } else if scripts.watched.contains(where: { shard.fingerprint(of: $0.key, at: now) != $0.value }) {
+        } else if scripts.watched.contains(where: { shard.keyspace.fingerprint(of: $0.key, at: now) != $0.value }) {
             problem = .watchedKeyChanged
         }
         shard.holds.take([shelf], for: holder)

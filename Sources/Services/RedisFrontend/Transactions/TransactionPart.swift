@@ -48,7 +48,7 @@ final class TransactionPart: JointPart, @unchecked Sendable {
                 if set.count > Self.scannedCountMax { return false }
                 if set.hasUnusualMembers, set.byteCount > Self.scannedSetByteCountMax { return false }
             }
-            if let value = shard.value(key, at: shard.time), value.byteCount > Self.scannedByteCountMax {
+            if let value = shard.values.value(key, at: shard.time), value.byteCount > Self.scannedByteCountMax {
                 return false
             }
         }

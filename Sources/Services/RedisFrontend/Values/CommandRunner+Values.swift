@@ -57,12 +57,12 @@ extension CommandRunner {
     ///   - growth: by how much the value grows
     func requireRoom(_ name: Argument, writing byteCount: Int, growth: Int) throws(CommandError) {
         try requireRoom(forMembersOf: name.count + byteCount, count: 1)
-        do { try shard.requireRoom(forValue: key(name), growingBy: growth) } catch { throw CommandError(error) }
+        do { try shard.values.requireRoom(forValue: key(name), growingBy: growth) } catch { throw CommandError(error) }
     }
 
     /// Precondition: there is room.
     func change(_ name: Argument, _ change: ValueChange, _ record: inout RecordBuilder) {
-        shard.change(key(name), change, seed: seed, into: &record)
+        shard.values.change(key(name), change, seed: seed, into: &record)
     }
 
     /// Sets fields of a hash, or adds members to a set. Returns how many are new.

@@ -19,7 +19,7 @@ struct DirectValueCommand {
     private subscript(index: Int) -> Bytes { bytes[arguments[index]] }
 
     /// False if it declines. It has then changed and written nothing.
-    func run(on shelf: OpenShelf, _ reply: inout ReplyWriter, _ record: inout RecordBuilder) -> Bool {
+    func run(on shelf: OpenValueStore, _ reply: inout ReplyWriter, _ record: inout RecordBuilder) -> Bool {
         withUnsafeTemporaryAllocation(byteCount: PreparedCommand.keyByteCountMax + 8, alignment: 8) { memory in
             guard !record.isFull, let slot = shelf.slot(of: self[1], at: scanPlace, using: memory), suits(slot.kind)
             else {
@@ -41,7 +41,7 @@ struct DirectValueCommand {
 
     // MARK: Reading
 
-    private func read(_ slot: OpenShelf.Slot, _ shelf: OpenShelf, _ reply: inout ReplyWriter) -> Bool {
+    private func read(_ slot: OpenValueStore.Slot, _ shelf: OpenValueStore, _ reply: inout ReplyWriter) -> Bool {
         switch verb {
         case .get: reply.bulkOrNull(slot.string)
         case .hget: reply.bulkOrNull(shelf.field(self[2], in: slot))
@@ -54,7 +54,7 @@ struct DirectValueCommand {
         return true
     }
 
-    private func readFields(_ slot: OpenShelf.Slot, _ shelf: OpenShelf, _ reply: inout ReplyWriter) -> Bool {
+    private func readFields(_ slot: OpenValueStore.Slot, _ shelf: OpenValueStore, _ reply: inout ReplyWriter) -> Bool {
         let start = reply.buffer.writerIndex
         reply.arrayHeader(arguments.count - 2)
         for index in 2..<arguments.count {
@@ -67,7 +67,7 @@ struct DirectValueCommand {
         return true
     }
 
-    private func readAll(_ slot: OpenShelf.Slot, _ reply: inout ReplyWriter) -> Bool {
+    private func readAll(_ slot: OpenValueStore.Slot, _ reply: inout ReplyWriter) -> Bool {
         let count = slot.fieldCount
         guard var runs = slot.packedFields, max(count * 64, runs.byteCount + 16) <= replyByteCountMax else {
             return false
@@ -80,7 +80,7 @@ struct DirectValueCommand {
     // MARK: Changing
 
     private func change(
-        _ slot: OpenShelf.Slot, _ shelf: OpenShelf, _ reply: inout ReplyWriter, _ record: inout RecordBuilder
+        _ slot: OpenValueStore.Slot, _ shelf: OpenValueStore, _ reply: inout ReplyWriter, _ record: inout RecordBuilder
     ) -> Bool {
         switch verb {
         case .setIfAbsent where slot.kind != nil, .setIfPresent where slot.kind == nil: reply.null()

@@ -1,7 +1,7 @@
 import Leaderboards
 import ShardModel
 
-/// Operation 76, changes a project's `Adoptions`. A byte for its kind, then
+/// Operation 76, changes a project's `ProjectAdoptions`. A byte for its kind, then
 ///
 ///   1   run project, the adoption
 ///   2   run project, run pattern

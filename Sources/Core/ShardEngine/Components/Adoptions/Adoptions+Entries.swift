@@ -3,18 +3,18 @@ import RankTrees
 import ShardModel
 
 // Changes entries of adopted sets like those of any plain set, with rules before and events after.
-extension Shard {
+extension Adoptions {
     func enter(
         _ member: UnsafeRawBufferPointer, bits: UInt64, intoAdopted set: Leaderboard, _ record: inout RecordBuilder
-    ) throws(Refusal) -> SetChange {
+    ) throws(Refusal) -> Shard.SetChange {
         let old = SortedSet(leaderboard: set).score(of: member)
         if old?.bitPattern == bits { return .unchanged }
         do throws(Refusal) { try screen(Double(bitPattern: bits), of: member, in: set, &record) } catch {
-            if set.allTime.count == 0 { delete(SortedSet(leaderboard: set), into: &record) }
+            if set.allTime.count == 0 { shard.delete(SortedSet(leaderboard: set), into: &record) }
             throw error
         }
         let before = set.adoptedStanding(of: member)
-        _ = enter(member, bits: bits, into: set)
+        _ = shard.enter(member, bits: bits, into: set)
         logChange(of: member, from: before, in: set, &record)
         return old == nil ? .added : .changed
     }
@@ -28,8 +28,8 @@ extension Shard {
         let isEvent = overlay.adoption != nil && previous?.score != operation.score
         if isEvent { try screen(operation.score.value(0).double, of: user, in: set, &record) }
         let before = set.adoptedStanding(of: user)
-        try enter(operation, into: set, outcome: &outcome, &record)
-        if set.members.hasMarks { carryOut(UnmarkOperation(leaderboard: set.number), into: &record) }
+        try shard.enter(operation, into: set, outcome: &outcome, &record)
+        if set.members.hasMarks { shard.carryOut(UnmarkOperation(leaderboard: set.number), into: &record) }
         if isEvent { logChange(of: user, from: before, in: set, &record) }
         let current = overlay.standing(of: user, in: .ascending)
         (outcome.rank, outcome.previousRank) = (current?.rank, previous?.rank)
@@ -39,20 +39,20 @@ extension Shard {
     /// Precondition: the member has an entry.
     func remove(_ member: UnsafeRawBufferPointer, fromAdopted set: Leaderboard, _ record: inout RecordBuilder) {
         let before = set.adoptedStanding(of: member)
-        _ = apply(RemovalOperation(leaderboard: set.number, user: member))
+        _ = shard.apply(RemovalOperation(leaderboard: set.number, user: member))
         logChange(of: member, from: before, in: set, &record)
     }
 
     /// False if it doesn't suit the set. After a submission it finds the score in place.
     func apply(_ operation: AdoptedEntryOperation) -> Bool {
-        let set = residentLeaderboard(operation.leaderboard)
+        let set = shard.residentLeaderboard(operation.leaderboard)
         guard set.kind.holdsSortedSet else { return false }
         let found = SortedSet(leaderboard: set).score(of: operation.member)?.bitPattern
         guard let bits = operation.new?.score[0] else {
             return found == operation.old?.score[0]
-                && apply(RemovalOperation(leaderboard: set.number, user: operation.member))
+                && shard.apply(RemovalOperation(leaderboard: set.number, user: operation.member))
         }
-        return enter(operation.member, bits: bits, into: set) == nil || found == operation.old?.score[0]
+        return shard.enter(operation.member, bits: bits, into: set) == nil || found == operation.old?.score[0]
     }
 
     private func logChange(
@@ -60,13 +60,13 @@ extension Shard {
         _ record: inout RecordBuilder
     ) {
         let (key, new) = (record.namedSet == set.number ? nil : set.key, set.adoptedStanding(of: member))
-        begin(.adoptedEntry, in: &record)
+        shard.begin(.adoptedEntry, in: &record)
         AdoptedEntryOperation(leaderboard: set.number, member: member, key: key, old: old, new: new)
             .write(to: &record.writer)
         record.namedSet = set.number
         if let pace = set.adopted?.checker?.pace, let slot = set.members.table.find(member) {
-            if let savepoint {
-                savepoint.deferred.append { [name = Array(member), time] in
+            if let savepoint = shard.savepoint {
+                savepoint.deferred.append { [name = Array(member), time = shard.time] in
                     if name.withUnsafeBytes({ set.members.table.find($0) }) == slot { pace.add(slot, at: time) }
                 }
             } else {
@@ -81,7 +81,7 @@ extension Shard {
         _ value: Double, of member: UnsafeRawBufferPointer, in set: Leaderboard, _ record: inout RecordBuilder
     ) throws(Refusal) {
         guard hasRoomForEvents(in: record) else {
-            throw .limitReached(what: "bytes of events and reviews at once", limit: settings.records.byteCountMax)
+            throw .limitReached(what: "bytes of events and reviews at once", limit: shard.settings.records.byteCountMax)
         }
         guard let overlay = set.adopted, let checker = overlay.checker else { return }
         var score = Score()

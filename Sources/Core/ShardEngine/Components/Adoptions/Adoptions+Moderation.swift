@@ -3,15 +3,17 @@ import RankTrees
 import ShardModel
 
 // Bans and reviews under the keys of adopted sets. They work whether or not the set exists.
-extension Shard {
+extension Adoptions {
     /// Maximum number of `PlayerCase`s of a project in a shard. They are all in memory, and in each manifest.
     static let caseCountMax = 20_000
     /// Pruning frees this many more, so that it doesn't run for each new case.
     private static let spareCaseCount = 64
 
     /// The project's adoptions, if they moderate the key. Precondition: its leaderboard is loaded, if it has one.
-    func moderation(of key: LeaderboardKey) -> Adoptions? {
-        guard let adoptions = usage[key.project]?.adoptions, inMemory(key)?.isPlainSet ?? true else { return nil }
+    func moderation(of key: LeaderboardKey) -> ProjectAdoptions? {
+        guard let adoptions = shard.usage[key.project]?.adoptions, shard.inMemory(key)?.isPlainSet ?? true else {
+            return nil
+        }
         return adoptions.cases[key] != nil || adoptions.patterns.adoption(of: key.id) != nil ? adoptions : nil
     }
 
@@ -39,7 +41,7 @@ extension Shard {
         var player = playerCase(of: review.user, in: key)
         player.replace(review)
         try store(player, in: key, &record)
-        if review.rule.kind == .pace, let set = inMemory(key),
+        if review.rule.kind == .pace, let set = shard.inMemory(key),
             let slot = review.user.withUnsafeBytes({ set.members.table.find($0) })
         {
             set.adopted?.checker?.pace?.reset(slot)
@@ -49,11 +51,11 @@ extension Shard {
 
     /// In no order.
     func reviews(ofSet key: LeaderboardKey) -> [ScoreReview] {
-        usage[key.project]?.adoptions.cases[key]?.values.flatMap(\.reviews) ?? []
+        shard.usage[key.project]?.adoptions.cases[key]?.values.flatMap(\.reviews) ?? []
     }
 
     func setReviewSummaries(of project: String?) -> [(key: LeaderboardKey, summary: ReviewSummary)] {
-        let accounts = usage.all.filter { project == nil || $0.project == project }
+        let accounts = shard.usage.all.filter { project == nil || $0.project == project }
         return accounts.flatMap(\.adoptions.cases.keys).map { key in
             let reviews = reviews(ofSet: key)
             let openCount = reviews.count { $0.state == .open }
@@ -67,7 +69,7 @@ extension Shard {
         _ record: inout RecordBuilder
     ) throws(Refusal) {
         var (player, opened) = (playerCase(of: user, in: key), [ScoreReview]())
-        let number = account(of: key.project).adoptions.reviewCount + 1
+        let number = shard.account(of: key.project).adoptions.reviewCount + 1
         for finding in findings {
             var review = ScoreReview(
                 .shard(number: number, tag: key.reviewTag), user: user, at: record.time, rule: finding.rule,
@@ -91,11 +93,11 @@ extension Shard {
 
     /// Sorted.
     func keysWithCase(of user: [UInt8], in project: String) -> [LeaderboardKey] {
-        usage[project]?.adoptions.cases.filter { $0.value[user] != nil }.keys.sorted() ?? []
+        shard.usage[project]?.adoptions.cases.filter { $0.value[user] != nil }.keys.sorted() ?? []
     }
 
     func playerCase(of user: [UInt8], in key: LeaderboardKey) -> PlayerCase {
-        usage[key.project]?.adoptions[key, user] ?? PlayerCase(user: user)
+        shard.usage[key.project]?.adoptions[key, user] ?? PlayerCase(user: user)
     }
 
     private func store(
@@ -104,7 +106,7 @@ extension Shard {
         let old = playerCase(of: player.user, in: key)
         if player == old { return }
         if player.isCounted, !old.isCounted { try makeRoom(for: 1, in: \.caseCount, beside: key, &record) }
-        let set = sortedSet(key, at: record.time)?.leaderboard
+        let set = shard.sortedSet(key, at: record.time)?.leaderboard
         let leader = set?.adopted?.leader?.user
         carryOut(.moderate(key, player), into: &record)
         for review in reviews { announce(.review(review), of: key, &record) }
@@ -115,15 +117,15 @@ extension Shard {
 
     /// At the limit, prunes the cases of keys that no longer exist, such as those of past weeks.
     func makeRoom(
-        for count: Int, in used: (Adoptions) -> Int, beside own: LeaderboardKey, _ record: inout RecordBuilder
+        for count: Int, in used: (ProjectAdoptions) -> Int, beside own: LeaderboardKey, _ record: inout RecordBuilder
     ) throws(Refusal) {
-        let account = account(of: own.project)
+        let account = shard.account(of: own.project)
         var free: Int { Self.caseCountMax - used(account.adoptions) - count }
         if free >= 0 { return }
         // A search in vain isn't repeated for each member of a command.
         if account.casesFullAt != record.time {
             let gone = account.adoptions.cases.filter { key, players in
-                key != own && !contains(key) && players.values.contains { $0 != $0.pruned }
+                key != own && !shard.contains(key) && players.values.contains { $0 != $0.pruned }
             }
             for key in gone.keys.sorted() where free < Self.spareCaseCount && !record.isFull {
                 carryOut(.prune(key), into: &record)

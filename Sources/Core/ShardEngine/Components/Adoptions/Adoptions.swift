@@ -2,9 +2,11 @@ import Leaderboards
 import RankTrees
 package import ShardModel
 
-// The patterns of a project. Each shard is told separately, and repeating it changes nothing.
-extension Shard {
-    package func adoptions(of project: String) -> [SetAdoption] { usage[project]?.adoptions.patterns ?? [] }
+/// The patterns of a project. Each shard is told separately, and repeating it changes nothing.
+package struct Adoptions {
+    let shard: Shard
+
+    package func adoptions(of project: String) -> [SetAdoption] { shard.usage[project]?.adoptions.patterns ?? [] }
 
     /// Adds a pattern, or replaces its order and rules.
     package func adopt(_ adoption: SetAdoption, in project: String, into record: inout RecordBuilder) throws(Refusal) {
@@ -22,44 +24,44 @@ extension Shard {
     }
 
     func carryOut(_ operation: AdoptionOperation, into record: inout RecordBuilder) {
-        begin(.adoption, in: &record)
+        shard.begin(.adoption, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
     }
 
     func apply(_ operation: AdoptionOperation) {
-        let account = account(of: operation.project)
-        savepoint?.willChangeAdoptions(of: account)
+        let account = shard.account(of: operation.project)
+        shard.savepoint?.willChangeAdoptions(of: account)
         account.adoptions.apply(operation)
-        isDirty = true
+        shard.isDirty = true
         guard case .moderate(let key, let player) = operation else { return account.overlayVersion += 1 }
-        if let set = inMemory(key) { player.user.withUnsafeBytes { noteHiding(of: $0, in: set) } }
+        if let set = shard.inMemory(key) { player.user.withUnsafeBytes { noteHiding(of: $0, in: set) } }
     }
 
     /// Call it when a player may have been hidden or shown in a plain set.
     func noteHiding(of user: UnsafeRawBufferPointer, in set: Leaderboard) {
-        savepoint?.willMarkChanged(set)
-        set.lastChange = recordInTheMaking
+        shard.savepoint?.willMarkChanged(set)
+        set.lastChange = shard.recordInTheMaking
         guard let (members, board) = set.awake, let slot = members.table.find(user) else { return }
         board.overlay?.noteChange(of: slot)
     }
 
     /// Drops the bans and reviews of keys that have gone to another shard.
     func forgetCases(where hasLeft: (LeaderboardKey) -> Bool) {
-        for key in usage.all.flatMap(\.adoptions.cases.keys) where hasLeft(key) { apply(.forget(key)) }
+        for key in shard.usage.all.flatMap(\.adoptions.cases.keys) where hasLeft(key) { apply(.forget(key)) }
     }
 
     // MARK: Events
 
     /// Whether the record can take a member's entry, reviews and events, which no command has reserved room for.
     func hasRoomForEvents(in record: borrowing RecordBuilder) -> Bool {
-        record.byteCount < settings.records.byteCountMax / 16 * 15
+        record.byteCount < shard.settings.records.byteCountMax / 16 * 15
     }
 
     /// Does nothing unless the key is adopted. Precondition: it isn't that of a leaderboard with a definition.
     func announce(_ event: SetEvent, of key: LeaderboardKey, _ record: inout RecordBuilder) {
         guard adoptions(of: key.project).adoption(of: key.id) != nil, hasRoomForEvents(in: record) else { return }
-        begin(.setEvent, in: &record)
+        shard.begin(.setEvent, in: &record)
         record.writer.writeKey(key)
         event.write(to: &record.writer)
     }
@@ -78,8 +80,8 @@ extension Shard {
         let patterns = adoptions(of: project)
         if patterns.isEmpty { return [] }
         var found: [(set: Leaderboard, leader: [UInt8]?)] = []
-        for case .resident(let set) in leaderboards.values where set.isPlainSet && set.key.project == project {
-            guard patterns.adoption(of: set.key.id) != nil, !set.isExpired(at: now), !moves.isAway(set.key),
+        for case .resident(let set) in shard.leaderboards.values where set.isPlainSet && set.key.project == project {
+            guard patterns.adoption(of: set.key.id) != nil, !set.isExpired(at: now), !shard.moves.isAway(set.key),
                 user.withUnsafeBytes({ set.members.table.find($0) }) != nil
             else { continue }
             found.append((set, set.adopted?.leader?.user))

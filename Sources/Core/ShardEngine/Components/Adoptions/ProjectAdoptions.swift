@@ -5,7 +5,7 @@ import ShardModel
 ///
 /// They belong to keys rather than sets, so they outlast `DEL`, `RENAME` and expiry (docs/decisions/0089).
 /// Invariant: every key has a case, and no case is empty.
-struct Adoptions {
+struct ProjectAdoptions {
     /// Sorted by pattern.
     private(set) var patterns: [SetAdoption] = []
     private(set) var cases: [LeaderboardKey: [[UInt8]: PlayerCase]] = [:]
@@ -27,7 +27,7 @@ struct Adoptions {
         case .release(_, let pattern): patterns.removeAll { $0.pattern == pattern }
         case .moderate(let key, let new): update(new.user, in: key) { $0 = new }
         case .forget(let key): updateAll(in: key) { $0 = PlayerCase(user: $0.user) }
-        case .purge: self = Adoptions()
+        case .purge: self = ProjectAdoptions()
         case .inherit(let key, let users): for user in users { update(user, in: key) { $0.ban = $0.ban ?? .inherited } }
         case .prune(let key): updateAll(in: key) { $0 = $0.pruned }
         }
@@ -85,7 +85,7 @@ struct PlayerCase: Hashable {
 
 extension UsageAccount {
     /// Also makes every set look up its pattern and its hidden members again.
-    func replaceAdoptions(_ new: Adoptions) {
+    func replaceAdoptions(_ new: ProjectAdoptions) {
         adoptions = new
         overlayVersion += 1
     }

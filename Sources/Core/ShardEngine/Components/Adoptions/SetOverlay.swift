@@ -70,7 +70,7 @@ package final class SetOverlay {
     }
 
     func hides(_ member: UnsafeRawBufferPointer) -> Bool {
-        account.banned?.contains(member) == true || account.adoptions.cases[key]?[Array(member)]?.hides == true
+        account.hasBan(on: member) || account.adoptions.cases[key]?[Array(member)]?.hides == true
     }
 
     func standing(of member: UnsafeRawBufferPointer, in order: Column.Order) -> Standing? {
@@ -95,10 +95,10 @@ package final class SetOverlay {
     /// The slots that may be hidden, from the shorter of the two lists.
     private func candidates() -> [UInt32] {
         let (members, cases) = (board.members, account.adoptions.cases[key] ?? [:])
-        if members.table.slotCapacity <= cases.count + (account.banned?.count ?? 0) {
+        if members.table.slotCapacity <= cases.count + (account.banCount ?? 0) {
             return Array(0..<UInt32(members.table.slotCapacity))
         }
-        let names: [[UInt8]] = (account.banned?.names ?? []) + cases.keys
+        let names: [[UInt8]] = account.bannedNames + cases.keys
         return names.compactMap { name in name.withUnsafeBytes { members.table.find($0) } }
     }
 }
@@ -106,7 +106,9 @@ package final class SetOverlay {
 extension Leaderboard {
     /// Nil unless this is a plain set of a project that has had bans or has adoptions.
     var overlay: SetOverlay? {
-        guard kind.holdsSortedSet, let account, account.banned != nil || !account.adoptions.isEmpty else { return nil }
+        guard kind.holdsSortedSet, let account, account.banCount != nil || !account.adoptions.isEmpty else {
+            return nil
+        }
         if let known = allTime.overlay, known.version == account.overlayVersion { return known }
         allTime.overlay = SetOverlay(self, account)
         return allTime.overlay
@@ -130,13 +132,13 @@ extension SortedSet {
     package func hides(_ member: UnsafeRawBufferPointer) -> Bool { leaderboard.adopted?.hides(member) ?? false }
 }
 
-extension Shard {
+extension Adoptions {
     /// Reads the sources of a union or the like without their hidden members, who would reappear in the result. A source
     /// that is also the target keeps them. `body` must change nothing.
     package func hidingMembers<Value>(
         of sources: [LeaderboardKey], except target: LeaderboardKey?, at now: Timestamp, _ body: () -> Value
     ) -> Value {
-        let covers = sources.compactMap { $0 == target ? nil : sortedSet($0, at: now)?.hideMembers() }
+        let covers = sources.compactMap { $0 == target ? nil : shard.sortedSet($0, at: now)?.hideMembers() }
         defer { for cover in covers { cover.lift() } }
         return body()
     }

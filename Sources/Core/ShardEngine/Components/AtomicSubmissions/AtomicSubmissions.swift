@@ -1,8 +1,16 @@
 package import Leaderboards
 package import ShardModel
 
-// The steps of a transaction in one leaderboard. A batch has each user once, and what it needs is loaded.
-extension Shard {
+/// The steps of a transaction in one leaderboard. A batch has each user once, and what it needs is loaded.
+package struct AtomicSubmissions {
+    let shard: Shard
+
+    /// Transactions that `doDueWork` has found unfinished. The node takes them, and settles them.
+    package var overdue: [OverduePromise] {
+        get { shard.states.atomicSubmissions }
+        nonmutating _modify { yield &shard.states.atomicSubmissions }
+    }
+
     /// Promises to enter scores if `decider` decides so, and holds their users' entries until then.
     ///
     /// Returns the outcomes of a trial. Nothing is promised if one is a refusal or was remembered.
@@ -10,20 +18,20 @@ extension Shard {
         _ transaction: Transaction, _ batch: SubmissionBatch, in key: LeaderboardKey, decider: String,
         into record: inout RecordBuilder
     ) throws(Refusal) -> [SubmissionOutcome] {
-        let leaderboard = try defined(key, at: record.time)
+        let leaderboard = try shard.defined(key, at: record.time)
         if leaderboard.form.isTournament { throw .objection(.mustDecide) }
         let dueAt = record.time.advanced(by: Transaction.patience)
         // As a fence, a start in the future would stop the transactions of nodes with right clocks.
         if transaction.startedAt > dueAt { throw .objection(.busy) }
         let outcomes = pass(.trial, batch, in: leaderboard, &record)
         guard outcomes.allSatisfy(\.isFresh) else { return outcomes }
-        let count = byteCount(toEnter: batch, in: leaderboard, &record)
+        let count = shard.byteCount(toEnter: batch, in: leaderboard, &record)
         try record.requireCapacity(count)
         let promise = Promise(transaction: transaction, partners: [decider], batch: batch, dueAt: dueAt)
         // One that can't be read again would be half a transaction.
         guard (try? Promise.decode(promise.encoded)) != nil else { throw .objection(.busy) }
-        note(Note.promise(transaction), promise, in: leaderboard, &record)
-        for user in batch.users { note(Note.hold(on: user), transaction, in: leaderboard, &record) }
+        shard.note(Note.promise(transaction), promise, in: leaderboard, &record)
+        for user in batch.users { shard.note(Note.hold(on: user), transaction, in: leaderboard, &record) }
         return outcomes
     }
 
@@ -32,7 +40,7 @@ extension Shard {
         _ transaction: Transaction, _ batch: SubmissionBatch, in key: LeaderboardKey, for others: [String],
         into record: inout RecordBuilder
     ) throws(Refusal) -> [SubmissionOutcome] {
-        let leaderboard = try defined(key, at: record.time)
+        let leaderboard = try shard.defined(key, at: record.time)
         if !others.isEmpty, leaderboard.hasGivenUp(transaction) { throw .objection(.busy) }
         let outcomes = pass(.trial, batch, in: leaderboard, &record)
         guard outcomes.allSatisfy(\.isFresh) else { return outcomes }
@@ -40,12 +48,12 @@ extension Shard {
             try round.requireRoom(for: batch.users.count { round.seat(of: $0) == nil })
         }
         // The promise has the ids of the others.
-        try reserveRoom(for: batch, in: leaderboard, extra: record.measure { $0.writeRuns(others) }, &record)
+        try shard.reserveRoom(for: batch, in: leaderboard, extra: record.measure { $0.writeRuns(others) }, &record)
         if !others.isEmpty {
             let promise = Promise(
                 transaction: transaction, partners: others, batch: SubmissionBatch(),
                 dueAt: record.time.advanced(by: Transaction.patience))
-            note(Note.promise(transaction), promise, in: leaderboard, &record)
+            shard.note(Note.promise(transaction), promise, in: leaderboard, &record)
         }
         return pass(.decided, batch, in: leaderboard, &record)
     }
@@ -54,24 +62,24 @@ extension Shard {
     package func recall(_ batch: SubmissionBatch, in key: LeaderboardKey, into record: inout RecordBuilder)
         throws(Refusal) -> [SubmissionOutcome]
     {
-        pass(.trial, batch, in: try defined(key, at: record.time), &record)
+        pass(.trial, batch, in: try shard.defined(key, at: record.time), &record)
     }
 
     /// Drops a promise, and enters its scores if the transaction is committed. Does nothing the second time.
     package func finish(
         _ transaction: Transaction, isCommitted: Bool, in key: LeaderboardKey, into record: inout RecordBuilder
     ) throws(Refusal) -> [SubmissionOutcome] {
-        let leaderboard = try resident(key, at: record.time)
+        let leaderboard = try shard.resident(key, at: record.time)
         guard let promise = leaderboard[Note.promise(transaction)] else { return [] }
         if isCommitted, !promise.isDecided {
-            try reserveRoom(for: promise.batch, in: leaderboard, isPromised: true, &record)
+            try shard.reserveRoom(for: promise.batch, in: leaderboard, isPromised: true, &record)
         }
-        note(Note.promise(transaction), nil, in: leaderboard, &record)
-        for user in promise.batch.users { note(Note.hold(on: user), nil, in: leaderboard, &record) }
+        shard.note(Note.promise(transaction), nil, in: leaderboard, &record)
+        for user in promise.batch.users { shard.note(Note.hold(on: user), nil, in: leaderboard, &record) }
         guard isCommitted else { return [] }
-        let outer = setCause(
+        let outer = shard.setCause(
             EventCause(.commit, in: leaderboard, number: Int64(bitPattern: transaction.number)), &record)
-        defer { setCause(outer, &record) }
+        defer { shard.setCause(outer, &record) }
         return pass(.promised, promise.batch, in: leaderboard, &record)
     }
 
@@ -79,10 +87,10 @@ extension Shard {
     package func inquire(_ transaction: Transaction, in key: LeaderboardKey, into record: inout RecordBuilder)
         throws(Refusal) -> Bool
     {
-        let leaderboard = try resident(key, at: record.time)
+        let leaderboard = try shard.resident(key, at: record.time)
         if leaderboard[Note.promise(transaction)] != nil { return true }
         if !leaderboard.isPlainSet, !leaderboard.hasGivenUp(transaction) {
-            note(Note.fence, transaction, in: leaderboard, &record)
+            shard.note(Note.fence, transaction, in: leaderboard, &record)
         }
         return false
     }
@@ -93,7 +101,7 @@ extension Shard {
         for var promise in leaderboard.promises
         where promise.dueAt <= record.time && record.hasRoomForDueWork {
             promise.dueAt = record.time.advanced(by: Transaction.patience)
-            note(Note.promise(promise.transaction), promise, in: leaderboard, &record)
+            shard.note(Note.promise(promise.transaction), promise, in: leaderboard, &record)
             overdue.append(OverduePromise(key: leaderboard.key, promise: promise))
             count += 1
         }
@@ -101,12 +109,12 @@ extension Shard {
     }
 
     private func pass(
-        _ passage: Passage, _ batch: SubmissionBatch, in leaderboard: Leaderboard, _ record: inout RecordBuilder
+        _ passage: Shard.Passage, _ batch: SubmissionBatch, in leaderboard: Leaderboard, _ record: inout RecordBuilder
     ) -> [SubmissionOutcome] {
         batch.bytes.withUnsafeBytes { bytes in
             batch.submissions.map { submission in
                 do throws(Refusal) {
-                    return try submit(
+                    return try shard.submit(
                         submission, in: bytes, project: leaderboard.key.project,
                         offlineSecondsMax: batch.offlineSecondsMax, passage, into: &record)
                 } catch {

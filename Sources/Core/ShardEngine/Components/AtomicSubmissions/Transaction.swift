@@ -64,3 +64,12 @@ extension Promise: ByteCoded {
         dueAt = try reader.readTime()
     }
 }
+
+extension Note {
+    static func promise(_ transaction: Transaction) -> NoteKey<Promise> { NoteKey("t", transaction.encoded) }
+    static let promises = NoteKey<Promise>("t")
+    /// The transaction that a user's entries wait for.
+    static func hold(on user: [UInt8]) -> NoteKey<Transaction> { NoteKey("h", user) }
+    /// The latest transaction that was given up. Neither it nor an earlier one can be decided any more.
+    static let fence = NoteKey<Transaction>("f")
+}

@@ -1,17 +1,18 @@
 package import Leaderboards
 package import ShardModel
 
-extension Shard {
+extension Attachments {
     /// The attachment of an entry, which is visible exactly if the entry's rank is.
     ///
     /// Precondition: the pieces returned by `missing(for:_:now:)` are loaded.
     package func attachment(of user: [UInt8], in key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp)
         throws(Refusal) -> EntryAttachment
     {
-        let leaderboard = try resident(key, at: max(now, time))
-        leaderboard.lastUse = max(now, time)
-        let view = try view(of: leaderboard, selector, now: now)
-        guard let board = view.board, let slot = view.slot(of: user), !(isReadByPlayer && view.isHidden(slot)) else {
+        let leaderboard = try shard.resident(key, at: max(now, shard.time))
+        leaderboard.lastUse = max(now, shard.time)
+        let view = try shard.view(of: leaderboard, selector, now: now)
+        guard let board = view.board, let slot = view.slot(of: user), !(shard.isReadByPlayer && view.isHidden(slot))
+        else {
             throw .unknownUser
         }
         return board.members.attachment(board.attachmentLink(at: slot))
@@ -19,8 +20,8 @@ extension Shard {
 
     /// The attachment of a row of `data(of:in:at:)`. Precondition: the source's leaderboard is loaded, if it exists.
     package func attachment(of user: [UInt8], toExport source: PlayerData.Source, isDraft: Bool) -> EntryAttachment {
-        guard let number = numbers[source.key] else { return EntryAttachment() }
-        let members = residentLeaderboard(number).members
+        guard let number = shard.numbers[source.key] else { return EntryAttachment() }
+        let members = shard.residentLeaderboard(number).members
         let ranking = SeasonName(window: source.board.window ?? "", id: source.board.season ?? Season.allTime.id)
         return members.attachment(members.attachmentLink(of: user, in: isDraft ? ranking.counterpart : ranking))
     }

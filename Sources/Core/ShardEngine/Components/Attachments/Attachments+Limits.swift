@@ -3,17 +3,18 @@ import RankTrees
 package import ShardModel
 
 // A leaderboard moves between shards in memory, with its parts, so their attachments have a common limit.
-extension Shard {
+extension Attachments {
     /// The pieces to load for `submitWithAttachment`. Near the limit, they include all parts, for their exact sizes.
     package func missing(toAttach batch: SubmissionBatch, project: String) -> [MissingPiece] {
-        let pieces = missing(for: batch, at: [0], project: project)
+        let pieces = shard.missing(for: batch, at: [0], project: project)
         let submission = batch.submissions[0]
-        guard pieces.isEmpty, hasStored,
-            let number = numbers[LeaderboardKey(project: project, id: batch.string(submission.leaderboard))]
+        guard pieces.isEmpty, shard.hasStored,
+            let number = shard.numbers[LeaderboardKey(project: project, id: batch.string(submission.leaderboard))]
         else { return pieces }
-        let whole = residentLeaderboard(number)
+        let whole = shard.residentLeaderboard(number)
         let growthMax = Int(submission.attachment.count) * (1 + whole.form.definition.runDimensions.count)
-        return attachmentBytes(of: whole) + growthMax > settings.attachmentByteCountMax ? missingParts(of: whole) : []
+        return attachmentBytes(of: whole) + growthMax > shard.settings.attachmentByteCountMax
+            ? shard.missingParts(of: whole) : []
     }
 
     /// Throws unless the leaderboard and the plan have room for what a score's attachment adds.
@@ -21,25 +22,26 @@ extension Shard {
         let windows = whole.form.definition.windows
         var growth = try whole.attachmentGrowth(by: operation, windows: windows)
         for part in whole.parts(of: operation.attributes) {
-            let existing = number(of: part, in: whole).map(residentLeaderboard)
+            let existing = shard.number(of: part, in: whole).map(shard.residentLeaderboard)
             growth += try existing?.attachmentGrowth(by: operation, windows: windows) ?? operation.attachmentByteCount
         }
         guard growth > 0 else { return }
-        guard attachmentBytes(of: whole) + growth <= settings.attachmentByteCountMax else {
-            throw .limitReached(what: "bytes of attachments in a leaderboard", limit: settings.attachmentByteCountMax)
+        guard attachmentBytes(of: whole) + growth <= shard.settings.attachmentByteCountMax else {
+            throw .limitReached(
+                what: "bytes of attachments in a leaderboard", limit: shard.settings.attachmentByteCountMax)
         }
         // Staged parts already count as stored bytes.
         whole.members.notes.forEachNote(withPrefix: AttachmentNote.uploads(of: Array(operation.user))) { _, value in
             growth -= value.count
         }
-        try account(of: whole.key.project).require(Holdings(storedBytes: max(growth, 1)))
+        try shard.account(of: whole.key.project).require(Holdings(storedBytes: max(growth, 1)))
     }
 
     /// An upper bound while a part is only on disk.
     private func attachmentBytes(of whole: Leaderboard) -> Int {
         var total = 0
-        for number in [whole.number] + partNumbers(of: whole) {
-            switch leaderboards[number] {
+        for number in [whole.number] + shard.partNumbers(of: whole) {
+            switch shard.leaderboards[number] {
             case .resident(let leaderboard): total += leaderboard.awake?.members.attachments?.byteCount ?? 0
             case .stored(let stored): total += stored.size.storedBytes
             case nil: break

@@ -10,7 +10,10 @@ extension RecordRoom {
     package var attachmentStartMax: Int { byteCountMax / 16 }
 }
 
-extension Shard {
+/// Replays, ghosts and other files that come with a score, and stay as long as its entry.
+package struct Attachments {
+    let shard: Shard
+
     /// After this time, staged parts belong to a request that has failed.
     private static let stagingTimeout = Duration.seconds(60)
 
@@ -26,7 +29,9 @@ extension Shard {
         let submission = batch.submissions[0]
         let key = LeaderboardKey(project: project, id: batch.string(submission.leaderboard))
         let whole: Leaderboard
-        do { whole = try defined(key, at: record.time) } catch { return SubmissionOutcome(status: .refused(error)) }
+        do { whole = try shard.defined(key, at: record.time) } catch {
+            return SubmissionOutcome(status: .refused(error))
+        }
         removeAbandonedParts(of: whole, &record)
         let outcome: SubmissionOutcome?
         do { outcome = try advance(batch, in: whole, upload: upload, &record) } catch {
@@ -41,11 +46,11 @@ extension Shard {
     /// Returns false if the operation doesn't fit the shard.
     func apply(_ operation: AttachOperation) -> Bool {
         let prefix = AttachmentNote.upload(operation.upload, of: operation.user)
-        let bytes = residentLeaderboard(operation.leaderboard).stagedBytes(prefix) + operation.rest
+        let bytes = shard.residentLeaderboard(operation.leaderboard).stagedBytes(prefix) + operation.rest
         guard 1...EntryAttachment.byteCountMax ~= bytes.count else { return false }
         let digest = bytes.withUnsafeBytes { ChainHash.digest(of: $0) }
         for target in operation.targets {
-            let leaderboard = residentLeaderboard(target.leaderboard)
+            let leaderboard = shard.residentLeaderboard(target.leaderboard)
             let members = leaderboard.members
             guard let member = operation.user.withUnsafeBytes({ members.table.find($0) }), !target.rankings.isEmpty
             else { return false }
@@ -57,8 +62,8 @@ extension Shard {
                 else { return false }
                 board.setAttachmentLink(link, at: slot)
             }
-            mayHaveNotes = true
-            changed(leaderboard)
+            shard.mayHaveNotes = true
+            shard.changed(leaderboard)
             leaderboard.enlist()
         }
         return true
@@ -67,7 +72,7 @@ extension Shard {
     /// Removes the staged parts whose keys have a prefix.
     func removeStaged(_ prefix: [UInt8], of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
         guard leaderboard.members.notes.firstKey(from: prefix)?.starts(with: prefix) == true else { return }
-        carryOut(NoteOperation(leaderboard: leaderboard.number, key: prefix, value: nil), into: &record)
+        shard.carryOut(NoteOperation(leaderboard: leaderboard.number, key: prefix, value: nil), into: &record)
     }
 
     private func advance(_ batch: SubmissionBatch, in whole: Leaderboard, upload: UInt64, _ record: inout RecordBuilder)
@@ -81,16 +86,16 @@ extension Shard {
         let prefix = AttachmentNote.upload(upload, of: user)
         let stagedCount = whole.stagedBytes(prefix).count
 
-        let next = Array(attachment.dropFirst(stagedCount).prefix(settings.records.attachmentPartByteCount))
+        let next = Array(attachment.dropFirst(stagedCount).prefix(shard.settings.records.attachmentPartByteCount))
         if stagedCount + next.count < attachment.count {
             let (key, part) = (
                 AttachmentNote.part(of: prefix, at: stagedCount), StagedPart(time: record.time, bytes: next)
             )
-            carryOut(NoteOperation(leaderboard: whole.number, key: key, value: part.encoded), into: &record)
+            shard.carryOut(NoteOperation(leaderboard: whole.number, key: key, value: part.encoded), into: &record)
             return nil
         }
 
-        try reserveRoom(for: batch, in: whole, extra: next.count, &record)
+        try shard.reserveRoom(for: batch, in: whole, extra: next.count, &record)
         // These references also keep the leaderboards from being folded.
         let watched = existingLeaderboards(whole, parts).map(\.members)
         for members in watched { members.attachmentStore().recipients = [] }
@@ -106,18 +111,18 @@ extension Shard {
         if targets.isEmpty { return outcome }
         let operation = AttachOperation(
             leaderboard: whole.number, user: user, upload: upload, rest: next, targets: targets)
-        begin(.attach, in: &record)
+        shard.begin(.attach, in: &record)
         operation.write(to: &record.writer)
         guard apply(operation) else { preconditionFailure("the attachment's entries were just written") }
         return outcome
     }
 
     private func submitOnlyScore(
-        of batch: SubmissionBatch, project: String, _ passage: Passage, _ record: inout RecordBuilder
+        of batch: SubmissionBatch, project: String, _ passage: Shard.Passage, _ record: inout RecordBuilder
     ) throws(Refusal) -> SubmissionOutcome {
         try batch.bytes.withUnsafeBytes { bytes in
             Result { () throws(Refusal) -> SubmissionOutcome in
-                try submit(
+                try shard.submit(
                     batch.submissions[0], in: bytes, project: project, offlineSecondsMax: batch.offlineSecondsMax,
                     passage, into: &record)
             }
@@ -125,7 +130,7 @@ extension Shard {
     }
 
     private func existingLeaderboards(_ whole: Leaderboard, _ parts: [LeaderboardPart]) -> [Leaderboard] {
-        [whole] + parts.compactMap { number(of: $0, in: whole) }.map(residentLeaderboard)
+        [whole] + parts.compactMap { shard.number(of: $0, in: whole) }.map(shard.residentLeaderboard)
     }
 
     private func removeAbandonedParts(of leaderboard: Leaderboard, _ record: inout RecordBuilder) {

@@ -63,10 +63,44 @@ extension UsageTable {
         for _ in 0..<(try reader.readCount(atMost: 1 << 30)) {
             let account = account(of: try reader.readString())
             let banned = BannedUsers()
-            for _ in 0..<(try reader.readCount(atMost: Shard.bannedCountMax)) {
+            for _ in 0..<(try reader.readCount(atMost: Bans.bannedCountMax)) {
                 _ = banned.set(true, try reader.readRun())
             }
             account.banned = banned
         }
     }
+}
+
+extension Leaderboard {
+    /// Adds a member. A user whom the project has banned is hidden from the beginning.
+    func addMember(named name: UnsafeRawBufferPointer) -> UInt32 {
+        let member = members.member(named: name)
+        if let banned = account?.banned, banned.contains(name) {
+            members.setMark((members.marks[member] ?? 0) | HidingReason.project.rawValue, of: member)
+        }
+        return member
+    }
+
+    /// Hides those whom the project has banned while the leaderboard was on disk, and shows those it has pardoned.
+    func followBans() {
+        if isPlainSet {
+            awake?.allTime.overlay = nil
+            return
+        }
+        let banned = account?.banned
+        for member in members.marks.keys.sorted() {
+            members.table.withName(of: member) { name in
+                if banned?.contains(name) != true { _ = hide(false, because: .project, name) }
+            }
+        }
+        for name in banned?.names ?? [] { _ = name.withUnsafeBytes { hide(true, because: .project, $0) } }
+    }
+}
+
+extension UsageAccount {
+    /// Nil if the project has never banned anybody.
+    var banCount: Int? { banned?.count }
+    var bannedNames: [[UInt8]] { banned?.names ?? [] }
+
+    func hasBan(on user: UnsafeRawBufferPointer) -> Bool { banned?.contains(user) ?? false }
 }

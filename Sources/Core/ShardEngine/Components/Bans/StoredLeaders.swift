@@ -49,15 +49,15 @@ extension LeaderboardLoader {
     }
 }
 
-extension Shard {
+extension Bans {
     /// The project's leaderboards on disk, the last one stored first. None if the user's ban wouldn't change.
     package func storedLeaderboards(of project: String, beforeSetting isBanned: Bool, for user: [UInt8])
         -> [StoredLeaderboard]
     {
-        guard hasStored, hasBan(on: user, in: project) != isBanned else { return [] }
+        guard shard.hasStored, hasBan(on: user, in: project) != isBanned else { return [] }
         var found: [StoredLeaderboard] = []
-        for case .stored(let stored) in leaderboards.values
-        where stored.key.project == project && stored.size.entries > 0 && whole(of: stored.key) == stored.key {
+        for case .stored(let stored) in shard.leaderboards.values
+        where stored.key.project == project && stored.size.entries > 0 && shard.whole(of: stored.key) == stored.key {
             found.append(stored)
         }
         return found.sorted { $0.manifest > $1.manifest }
@@ -75,20 +75,17 @@ extension Shard {
     package func announceLeaders(
         of key: LeaderboardKey, sinceBans former: [[UInt8]: Bool], into record: inout RecordBuilder
     ) throws(Refusal) {
-        let leaderboard = try resident(key, at: record.time)
+        let leaderboard = try shard.resident(key, at: record.time)
         if leaderboard.isPlainSet { return }
         // Reverted within this step, so it needs no operation.
         let changed = former.filter { user, wasBanned in
             user.withUnsafeBytes { leaderboard.hide(wasBanned, because: .project, $0) }
         }
-        let leaders = leadingMembers(of: leaderboard)
+        let leaders = shard.leadingMembers(of: leaderboard)
         for (user, wasBanned) in changed {
             _ = user.withUnsafeBytes { leaderboard.hide(!wasBanned, because: .project, $0) }
         }
-        announceLeaders(replacing: leaders, in: leaderboard, &record)
+        shard.announceLeaders(replacing: leaders, in: leaderboard, &record)
     }
 
-    private func hasBan(on user: [UInt8], in project: String) -> Bool {
-        user.withUnsafeBytes { usage[project]?.banned?.contains($0) ?? false }
-    }
 }

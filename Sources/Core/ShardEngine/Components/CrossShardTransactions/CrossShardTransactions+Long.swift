@@ -3,7 +3,7 @@ import ShardModel
 
 // The intent of a long crossing has no commands itself. They lie beside it in a hidden hash, in numbered parts
 // (docs/internals/transactions.md).
-extension Shard {
+extension CrossShardTransactions {
     /// How long parts wait for the next one.
     private static let partPatience = Duration.seconds(60)
 
@@ -13,16 +13,18 @@ extension Shard {
         into record: inout RecordBuilder
     ) -> Bool {
         let parts = key.hidden(.staged, crossing)
-        guard value(parts, at: record.time)?.count ?? 0 == index else { return false }
-        change(parts, .putFields(.hash, [ValueField(Self.fieldName(UInt32(index)), part)]), seed: seed, into: &record)
-        change(parts, .setDeadline(isLast ? nil : record.time.advanced(by: Self.partPatience)), seed: 0, into: &record)
+        guard shard.values.value(parts, at: record.time)?.count ?? 0 == index else { return false }
+        shard.values.change(
+            parts, .putFields(.hash, [ValueField(Self.fieldName(UInt32(index)), part)]), seed: seed, into: &record)
+        shard.values.change(
+            parts, .setDeadline(isLast ? nil : record.time.advanced(by: Self.partPatience)), seed: 0, into: &record)
         if isLast { noteIntent([], of: crossing, beside: key, seed: seed, into: &record) }
         return true
     }
 
     func joinedParts(ofIntent intent: LeaderboardKey) -> [UInt8]? {
         guard let crossing = JointStepFinder.number(in: intent.id, .intent),
-            let parts = value(intent.hidden(.staged, crossing), at: time)
+            let parts = shard.values.value(intent.hidden(.staged, crossing), at: shard.time)
         else { return nil }
         return (0..<UInt32(parts.count)).flatMap { parts[Self.fieldName($0)] ?? [] }
     }
@@ -31,7 +33,7 @@ extension Shard {
     package func renewIntent(of crossing: UInt64, beside key: LeaderboardKey, into record: inout RecordBuilder) {
         guard hasIntent(of: crossing, beside: key) else { return }
         let deadline = record.time.advanced(by: Self.intentPatience)
-        change(key.hidden(.intent, crossing), .setDeadline(deadline), seed: 0, into: &record)
+        shard.values.change(key.hidden(.intent, crossing), .setDeadline(deadline), seed: 0, into: &record)
     }
 
     /// For a new owner, which has none of the former one's holds: restores locks, and makes projects wait for their
@@ -39,8 +41,8 @@ extension Shard {
     ///
     /// Only shelves in memory are searched. Call `holdIfInterrupted` for the others.
     package func holdInterruptedProjects() {
-        holds.releaseAll()
-        holdInterrupted(usage.all.map(\.project))
+        shard.holds.releaseAll()
+        holdInterrupted(shard.usage.all.map(\.project))
     }
 
     /// Does nothing unless the key is a shelf's.
@@ -49,19 +51,19 @@ extension Shard {
     }
 
     private func holdInterrupted(_ projects: [String]) {
-        let latest = time.advanced(by: Self.lockTerm)
+        let latest = shard.time.advanced(by: Self.lockTerm)
         for project in projects {
-            guard let shelf = shelf(ofProject: project) else { continue }
+            guard let shelf = shard.values.shelf(ofProject: project) else { continue }
             var intents: [UInt64: String] = [:]
             shelf.members.notes.forEachDeadline { deadline, id in
                 if let crossing = JointStepFinder.number(in: id, .intent) { intents[crossing] = id }
                 if let crossing = JointStepFinder.number(in: id, .lock) {
-                    holds.lock(LeaderboardKey(project: project, id: id).visible, for: crossing)
+                    shard.holds.lock(LeaderboardKey(project: project, id: id).visible, for: crossing)
                 }
                 return deadline <= latest
             }
             for (crossing, id) in intents where shelf.members.notes.head(of: id)?.isLongIntent == true {
-                holds.noteInterruption(of: crossing, in: project)
+                shard.holds.noteInterruption(of: crossing, in: project)
             }
         }
     }

@@ -1,15 +1,23 @@
 package import Leaderboards
 import ShardModel
 
-// A shard's state for *crossings*: Redis transactions and commands with keys in several shards
-// (docs/internals/transactions.md).
-//
-// Both are hidden values, so log, checkpoints and divisions need nothing new. The *intent* is a string: u8 1 if it was
-// reported as overdue, then the commands. Its deadline is when it is reported next. A *footprint* is a hash with a field for each
-// step that was done to a key, and the beginning of that step's reply.
-//
-// Precondition: everything that `missing(for:)` returns is loaded.
-extension Shard {
+/// A shard's state for *crossings*: Redis transactions and commands with keys in several shards
+/// (docs/internals/transactions.md).
+///
+/// Both are hidden values, so log, checkpoints and divisions need nothing new. The *intent* is a string: u8 1 if it was
+/// reported as overdue, then the commands. Its deadline is when it is reported next. A *footprint* is a hash with a field for each
+/// step that was done to a key, and the beginning of that step's reply.
+///
+/// Precondition: everything that `missing(for:)` returns is loaded.
+package struct CrossShardTransactions {
+    let shard: Shard
+
+    /// Intents that `doDueWork` has found unfinished. The node takes them, and finishes them.
+    package var overdue: [[UInt8]] {
+        get { shard.states.transactions }
+        nonmutating _modify { yield &shard.states.transactions }
+    }
+
     /// After this long, somebody else finishes a crossing.
     static let intentPatience = Duration.seconds(3)
     /// How long the footprints of such a crossing stay. Its intent's shard may be away for that long.
@@ -20,8 +28,9 @@ extension Shard {
         into record: inout RecordBuilder
     ) {
         let intent = key.hidden(.intent, crossing)
-        change(intent, .setString([0] + commands), seed: seed, into: &record)
-        change(intent, .setDeadline(record.time.advanced(by: Self.intentPatience)), seed: seed, into: &record)
+        shard.values.change(intent, .setString([0] + commands), seed: seed, into: &record)
+        shard.values.change(
+            intent, .setDeadline(record.time.advanced(by: Self.intentPatience)), seed: seed, into: &record)
     }
 
     package func hasIntent(of crossing: UInt64, beside key: LeaderboardKey) -> Bool {
@@ -34,23 +43,25 @@ extension Shard {
 
     /// Returns whether nobody else was ever asked to finish the crossing. Only then may its footprints go.
     package func dropIntent(of crossing: UInt64, beside key: LeaderboardKey, into record: inout RecordBuilder) -> Bool {
-        holds.endInterruption(of: crossing)
+        shard.holds.endInterruption(of: crossing)
         guard let head = head(key.hidden(.intent, crossing)) else { return false }
-        if head.isLongIntent { remove(key.hidden(.staged, crossing), into: &record) }
-        change(key.hidden(.intent, crossing), .remove, seed: 0, into: &record)
+        if head.isLongIntent { shard.keyspace.remove(key.hidden(.staged, crossing), into: &record) }
+        shard.values.change(key.hidden(.intent, crossing), .remove, seed: 0, into: &record)
         return head.packed.first == 0
     }
 
     /// Puts an intent into `overdueCrossings`, and again later unless it is dropped.
     func report(_ intent: LeaderboardKey, into record: inout RecordBuilder) {
-        guard let commands = commands(ofIntent: intent) else { return change(intent, .remove, seed: 0, into: &record) }
+        guard let commands = commands(ofIntent: intent) else {
+            return shard.values.change(intent, .remove, seed: 0, into: &record)
+        }
         // On the first report of a long one, before the dead attempt's holds lapse.
         if head(intent)?.packed == [0], let crossing = JointStepFinder.number(in: intent.id, .intent) {
-            holds.noteInterruption(of: crossing, in: intent.project)
+            shard.holds.noteInterruption(of: crossing, in: intent.project)
         }
-        change(intent, .patch(offset: 0, [1]), seed: 0, into: &record)
-        change(intent, .setDeadline(record.time.advanced(by: Self.intentPatience)), seed: 0, into: &record)
-        overdueCrossings.append(commands)
+        shard.values.change(intent, .patch(offset: 0, [1]), seed: 0, into: &record)
+        shard.values.change(intent, .setDeadline(record.time.advanced(by: Self.intentPatience)), seed: 0, into: &record)
+        overdue.append(commands)
     }
 
     /// Removes an expired footprint. One that expired while the shard wasn't running, as in an old backup, stays for another
@@ -58,7 +69,7 @@ extension Shard {
     func expire(footprint: LeaderboardKey, into record: inout RecordBuilder) {
         guard let deadline = head(footprint)?.deadline else { return }
         let isLate = deadline.advanced(by: .seconds(60)) < record.time
-        change(
+        shard.values.change(
             footprint, isLate ? .setDeadline(record.time.advanced(by: .seconds(3600))) : .remove, seed: 0, into: &record
         )
     }
@@ -66,14 +77,14 @@ extension Shard {
     /// The beginning of a step's reply; nil if the step wasn't done.
     package func reply(toStep number: UInt32, of crossing: UInt64, at key: LeaderboardKey) -> [UInt8]? {
         let footprint = key.hidden(.footprint, crossing)
-        guard let shelf = shelf(of: footprint), let head = head(footprint) else { return nil }
+        guard let shelf = shard.values.shelf(of: footprint), let head = head(footprint) else { return nil }
         return StoredValue(shelf: shelf, head: head)[Self.fieldName(number)]
     }
 
     /// The replies of the steps that were done, by their numbers.
     package func footprint(of crossing: UInt64, at key: LeaderboardKey) -> [UInt32: [UInt8]] {
         let footprint = key.hidden(.footprint, crossing)
-        guard let shelf = shelf(of: footprint), let head = head(footprint) else { return [:] }
+        guard let shelf = shard.values.shelf(of: footprint), let head = head(footprint) else { return [:] }
         var steps: [UInt32: [UInt8]] = [:]
         StoredValue(shelf: shelf, head: head).forEach { name, reply in
             steps[UInt32(truncatingIfNeeded: ValueNote.number(in: name))] = Array(reply)
@@ -88,9 +99,10 @@ extension Shard {
         let footprint = key.hidden(.footprint, crossing)
         let isFirst = head(footprint) == nil
         let fields = steps.map { ValueField(Self.fieldName($0.number), $0.reply) }
-        change(footprint, .putFields(.hash, fields), seed: seed, into: &record)
+        shard.values.change(footprint, .putFields(.hash, fields), seed: seed, into: &record)
         if isFirst {
-            change(footprint, .setDeadline(record.time.advanced(by: Self.footprintLifetime)), seed: 0, into: &record)
+            shard.values.change(
+                footprint, .setDeadline(record.time.advanced(by: Self.footprintLifetime)), seed: 0, into: &record)
         }
     }
 
@@ -99,9 +111,9 @@ extension Shard {
 
     package func lock(_ key: LeaderboardKey, for crossing: UInt64, seed: UInt64, into record: inout RecordBuilder) {
         let lock = key.hidden(.lock, crossing)
-        change(lock, .setString([]), seed: seed, into: &record)
-        change(lock, .setDeadline(record.time.advanced(by: Self.lockTerm)), seed: seed, into: &record)
-        holds.lock(key, for: crossing)
+        shard.values.change(lock, .setString([]), seed: seed, into: &record)
+        shard.values.change(lock, .setDeadline(record.time.advanced(by: Self.lockTerm)), seed: seed, into: &record)
+        shard.holds.lock(key, for: crossing)
     }
 
     package func isLocked(_ key: LeaderboardKey, for crossing: UInt64) -> Bool {
@@ -109,11 +121,13 @@ extension Shard {
     }
 
     package func unlock(_ key: LeaderboardKey, of crossing: UInt64, into record: inout RecordBuilder) {
-        remove(key.hidden(.lock, crossing), into: &record)
-        holds.unlock(key, of: crossing)
+        shard.keyspace.remove(key.hidden(.lock, crossing), into: &record)
+        shard.holds.unlock(key, of: crossing)
     }
 
     static func fieldName(_ number: UInt32) -> [UInt8] { withUnsafeBytes(of: number.bigEndian) { Array($0) } }
 
-    private func head(_ key: LeaderboardKey) -> ValueHead? { shelf(of: key)?.members.notes.head(of: key.id) }
+    private func head(_ key: LeaderboardKey) -> ValueHead? {
+        shard.values.shelf(of: key)?.members.notes.head(of: key.id)
+    }
 }

@@ -2,13 +2,13 @@ package import Leaderboards
 package import ShardModel
 
 // Precondition: the pieces returned by `missingForComparison` are loaded. A nil ranking is the usual one.
-extension Shard {
+extension Drafts {
     /// One side of a comparison. A season that it lacks is empty.
     private typealias Side = (leaderboard: Leaderboard, name: SeasonName?)
 
     /// The rankings that an exchange would replace: all-time, then the latest seasons first.
     package func draftRankings(of key: LeaderboardKey, now: Timestamp) throws(Refusal) -> [DraftRanking] {
-        let leaderboard = try resident(key, at: now)
+        let leaderboard = try shard.resident(key, at: now)
         let isLegacy = leaderboard.draft == nil
         let slots =
             isLegacy ? leaderboard.seasons.filter { !leaderboard.isFinalResult($0) } : leaderboard.exchangedSlots
@@ -25,8 +25,8 @@ extension Shard {
     package func missingForComparison(of key: LeaderboardKey, _ ranking: DraftRanking?, now: Timestamp)
         -> [MissingPiece]
     {
-        let whole = missing(for: key)
-        guard whole.isEmpty, let leaderboard = numbers[key].map(residentLeaderboard) else { return whole }
+        let whole = shard.missing(for: key)
+        guard whole.isEmpty, let leaderboard = shard.numbers[key].map(shard.residentLeaderboard) else { return whole }
         return sides(of: ranking, in: leaderboard, now: now).flatMap { owner, name in
             owner.missingBoards(of: owner.seasons.filter { $0.name == name })
         }
@@ -36,8 +36,10 @@ extension Shard {
     package func compareDraft(
         of key: LeaderboardKey, _ ranking: DraftRanking?, from offset: Int, now: Timestamp
     ) throws(Refusal) -> DraftComparison? {
-        let leaderboard = try resident(key, at: max(now, time))
-        guard leaderboard.draft == nil ? partNumber(key.draft) != nil : leaderboard.isDraftReady else { return nil }
+        let leaderboard = try shard.resident(key, at: max(now, shard.time))
+        guard leaderboard.draft == nil ? shard.partNumber(key.draft) != nil : leaderboard.isDraftReady else {
+            return nil
+        }
         let views = sides(of: ranking, in: leaderboard, now: now).map { owner, name in
             let board = owner.board(named: name)
             return BoardView(board: board, season: nil, sharesRanks: board?.rules.ranksAreUnique == false)
@@ -72,9 +74,9 @@ extension Shard {
     package func definition(of key: LeaderboardKey, ordering selector: BoardSelector, now: Timestamp) throws(Refusal)
         -> LeaderboardDefinition
     {
-        let leaderboard = try resident(key, at: max(now, time))
+        let leaderboard = try shard.resident(key, at: max(now, shard.time))
         var definition = leaderboard.definition
-        guard leaderboard.hasNotes, let rules = try view(of: leaderboard, selector, now: now).board?.rules else {
+        guard leaderboard.hasNotes, let rules = try shard.view(of: leaderboard, selector, now: now).board?.rules else {
             return definition
         }
         definition.tie = rules.tie

@@ -3,15 +3,16 @@ import RankTrees
 package import ShardModel
 
 // Precondition: the pieces returned by `missingForDraft(of:)` are loaded.
-extension Shard {
+extension Drafts {
     /// The most members in a batch, and about the most entries that a step writes. New scores wait for a step.
     private static let batchCountMax = 256
     private static let stepEntryCountMax = 512
 
     /// The pieces to load for filling or exchanging a draft. They stay in memory until that is done.
     package func missingForDraft(of key: LeaderboardKey) -> [MissingPiece] {
-        let whole = missing(for: key)
-        guard whole.isEmpty, let leaderboard = numbers[key].map(residentLeaderboard), let draft = leaderboard.draft
+        let whole = shard.missing(for: key)
+        guard whole.isEmpty, let leaderboard = shard.numbers[key].map(shard.residentLeaderboard),
+            let draft = leaderboard.draft
         else { return whole }
         draft.isInUse = true
         return leaderboard.missingBoards(of: leaderboard.exchangedSlots)
@@ -20,7 +21,7 @@ extension Shard {
 
     /// Takes the next step that needs no scores from the history.
     package func advanceDraft(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
-        let leaderboard = try resident(key, at: record.time)
+        let leaderboard = try shard.resident(key, at: record.time)
         guard let draft = leaderboard.draft else { return }
         guard let fill = draft.fill else { return try beginFill(of: leaderboard, into: &record) }
         if fill.horizon == nil { fill.setMark(mark(leaderboard, into: &record)) }
@@ -30,7 +31,7 @@ extension Shard {
             if record.isFull { return }
             guard try writeEntries(of: user, recount, fill, limit: limit, into: &record) else { return }
             fill.forget(user)
-            if draft.state.isFilled { note(Note.stale(user), nil, in: leaderboard, &record) }
+            if draft.state.isFilled { shard.note(Note.stale(user), nil, in: leaderboard, &record) }
         }
         guard fill.batch.isEmpty else { return }
         guard fill.waiting.isEmpty, fill.erased.isEmpty else { return nextBatch(recount, fill, into: &record) }
@@ -48,7 +49,7 @@ extension Shard {
         of key: LeaderboardKey, _ wanted: WantedScores, with events: [ReplayedEvent], isComplete: Bool,
         into record: inout RecordBuilder
     ) throws(Refusal) {
-        let leaderboard = try resident(key, at: record.time)
+        let leaderboard = try shard.resident(key, at: record.time)
         guard let draft = leaderboard.draft, let fill = draft.fill, fill.wanted?.mark == wanted.mark,
             fill.mark?.at == wanted.markedAt, Set(wanted.users).isSuperset(of: fill.batch)
         else { return }
@@ -67,7 +68,7 @@ extension Shard {
     package func waitingUsers(inDraftOf key: LeaderboardKey, offset: Int, count: Int, now: Timestamp) throws(Refusal)
         -> [[UInt8]]
     {
-        let leaderboard = try resident(key, at: now)
+        let leaderboard = try shard.resident(key, at: now)
         guard let fill = leaderboard.draft?.fill, let horizon = fill.horizon else { return [] }
         let members = leaderboard.members
         let slots: Range<UInt32> = fill.waiting.dropFirst(offset).prefix(count)
@@ -76,7 +77,7 @@ extension Shard {
 
     /// Replaces a mark that the history won't get.
     package func renewDraftMark(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
-        let leaderboard = try resident(key, at: record.time)
+        let leaderboard = try shard.resident(key, at: record.time)
         if let fill = leaderboard.draft?.fill, fill.mark != nil { fill.setMark(mark(leaderboard, into: &record)) }
     }
 
@@ -89,7 +90,7 @@ extension Shard {
         if !draft.state.isAdopted { removeNotes(Note.staleUsers, of: leaderboard, &record) }
         updateDraft(of: leaderboard, &record) { $0?.usesHistory = usesHistory }
         let hasWork = usesHistory || leaderboard.seasons.contains(where: \.isDraft)
-        if hasWork, !leaderboard.isOrderedByTime { orderByTime(leaderboard, into: &record) }
+        if hasWork, !leaderboard.isOrderedByTime { shard.orderByTime(leaderboard, into: &record) }
         let fill = DraftFill(waiting: 0..<(hasWork ? UInt32(leaderboard.members.table.slotCapacity) : 0))
         fill.setMark(usesHistory ? mark(leaderboard, into: &record) : nil)
         leaderboard.draft?.fill = fill
@@ -140,7 +141,7 @@ extension Shard {
             guard let slot = leaderboard.draftIndex(of: row.ranking), let board = leaderboard.seasons[slot].board
             else { continue }
             let count = record.operationCount
-            rewriteEntry(of: user, in: Draft.name(of: row.ranking), of: leaderboard, to: row.entry, into: &record)
+            shard.rewriteEntry(of: user, in: Draft.name(of: row.ranking), of: leaderboard, to: row.entry, into: &record)
             if record.operationCount == count { continue }
             let index: Int?
             if let model = row.model {

@@ -4,20 +4,18 @@ import ShardModel
 
 // Before operation 46, a draft was a leaderboard of its own. Logs still have its exchanges, and the draft of an adopted
 // replay supplies the former entries for an undo.
-extension Shard {
+extension Drafts {
     /// How much later its seasons were sealed.
     private static let draftGrace = Duration.seconds(24 * 60 * 60)
 
     /// Precondition: the leaderboard's parts are in memory.
     func legacyDraft(of leaderboard: Leaderboard) -> Leaderboard? {
-        partNumber(leaderboard.key.draft).map(residentLeaderboard)
+        shard.partNumber(leaderboard.key.draft).map(shard.residentLeaderboard)
     }
 
     func deleteLegacyDraft(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        guard let number = partNumber(leaderboard.key.draft) else { return }
-        begin(.deleteLeaderboard, in: &record)
-        record.writer.writeVarint(UInt64(number))
-        applyDeletion(of: number)
+        guard let number = shard.partNumber(leaderboard.key.draft) else { return }
+        shard.discard(number, into: &record)
     }
 
     /// Adds some of the members that only the legacy draft has. Returns whether all are there.
@@ -33,7 +31,9 @@ extension Shard {
             let user = old.name(of: member)
             guard user.withUnsafeBytes({ leaderboard.members.table.find($0) }) == nil else { continue }
             changeDraft(.addMember(user), of: leaderboard, &record)
-            if old.isHiddenHere(member) { user.withUnsafeBytes { hide(true, $0, on: leaderboard, into: &record) } }
+            if old.isHiddenHere(member) {
+                user.withUnsafeBytes { shard.hide(true, $0, on: leaderboard, into: &record) }
+            }
         }
         draft.nextImported = end
         return end == old.table.slotCapacity
@@ -41,22 +41,22 @@ extension Shard {
 
     /// False if they aren't a leaderboard and its draft.
     func apply(_ operation: ExchangeOperation) -> Bool {
-        let leaderboard = residentLeaderboard(operation.leaderboard)
-        let draft = residentLeaderboard(operation.draft)
+        let leaderboard = shard.residentLeaderboard(operation.leaderboard)
+        let draft = shard.residentLeaderboard(operation.draft)
         guard draft.key == leaderboard.key.draft else { return false }
         let (key, draftKey, createdAt) = (leaderboard.key, draft.key, leaderboard.createdAt)
         leaderboard.rename(to: draftKey, createdAt: draft.createdAt)
         draft.rename(to: key, createdAt: createdAt)
-        for side in [draft, leaderboard] { numbers.insert(side.key, side.kind, number: side.number) }
+        for side in [draft, leaderboard] { shard.numbers.insert(side.key, side.kind, number: side.number) }
         var definition = draft.definition
         definition.version = operation.version
-        draft.redefine(definition, at: time)
+        draft.redefine(definition, at: shard.time)
         draft.takeNotes(of: leaderboard)
         draft.scheduleClosings(grace: .zero)
         leaderboard.scheduleClosings(grace: Self.draftGrace)
-        recent.removeAll()
-        changed(leaderboard)
-        changed(draft)
+        shard.recent.removeAll()
+        shard.changed(leaderboard)
+        shard.changed(draft)
         return true
     }
 }

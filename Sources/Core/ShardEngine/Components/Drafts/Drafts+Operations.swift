@@ -2,19 +2,19 @@ import Leaderboards
 import RankTrees
 import ShardModel
 
-extension Shard {
+extension Drafts {
     /// Logs and applies a change.
     func changeDraft(_ change: DraftOperation.Change, of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        begin(.draft, in: &record)
+        shard.begin(.draft, in: &record)
         DraftOperation(leaderboard: leaderboard.number, change: change).write(to: &record.writer)
         guard apply(change, to: leaderboard) else { preconditionFailure("the change doesn't fit the draft") }
     }
 
     func replay(_ operation: DraftOperation, reading read: (SealedSeason) throws(LoadError) -> Void) throws(ReplayError)
     {
-        let leaderboard = residentLeaderboard(operation.leaderboard)
+        let leaderboard = shard.residentLeaderboard(operation.leaderboard)
         if case .reorder(let slot, _, _) = operation.change, leaderboard.isDraftSlot(slot) {
-            try require(leaderboard.seasons[slot].name, of: leaderboard.number, reading: read)
+            try shard.require(leaderboard.seasons[slot].name, of: leaderboard.number, reading: read)
         }
         guard !leaderboard.isPlainSet, apply(operation.change, to: leaderboard) else {
             throw .outcomeDiffers("draft of \(leaderboard.key)")
@@ -26,7 +26,7 @@ extension Shard {
         switch change {
         case .store(let replays):
             leaderboard.store(replays)
-            mayHaveNotes = true
+            shard.mayHaveNotes = true
         case .open(let window, let season, let closesAt):
             guard window.isDraftWindow, leaderboard.draft != nil else { return false }
             leaderboard.openDraftSlot(window: window, season, closesAt: closesAt)
@@ -52,13 +52,11 @@ extension Shard {
             _ = user.withUnsafeBytes { leaderboard.addMember(named: $0) }
         case .exchange(let definition, let replays, let metadataBytes):
             guard let draft = leaderboard.draft else { return false }
-            requests.rewrite(
-                of: leaderboard.number, types: definition.columns.map(\.type), windows: leaderboard.definition.windows,
-                to: definition.windows)
-            leaderboard.exchange(with: draft, definition, replays, at: time)
+            shard.idempotencyKeys.rewriteOutcomes(of: leaderboard, for: definition)
+            leaderboard.exchange(with: draft, definition, replays, at: shard.time)
             leaderboard.members.size.storedBytes &+= metadataBytes
         }
-        changed(leaderboard)
+        shard.changed(leaderboard)
         leaderboard.enlist()
         return true
     }

@@ -3,7 +3,7 @@ import RankTrees
 import ShardModel
 
 // A draft follows new scores and closings in the step that makes them, so it never has to catch up.
-extension Shard {
+extension Drafts {
     /// Passes on a score that the real rankings have taken.
     func enterIntoDraft(
         _ operation: SubmissionOperation, _ outcome: SubmissionOutcome, of leaderboard: Leaderboard,
@@ -38,15 +38,15 @@ extension Shard {
                 // A backfill, which a late score from a device must not join.
                 guard operation.lateSeasons.isEmpty,
                     leaderboard.draftIndex(of: name) != nil
-                        || leaderboard.openSeasonCount(of: window.name.otherSide) < settings.openSeasonCountMax
+                        || leaderboard.openSeasonCount(of: window.name.otherSide) < shard.settings.openSeasonCountMax
                 else { continue }
-                closesAt = now.advanced(by: settings.backfillGrace)
+                closesAt = now.advanced(by: shard.settings.backfillGrace)
             }
             let isNew = leaderboard.draftIndex(of: name) == nil
             let slot = draftSlot(season, of: window.name, closesAt: closesAt, in: leaderboard, &record)
             if isNew, window.isFinal(season, at: now) {
                 let key = leaderboard.seasons[slot].note.backfill
-                carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: []), into: &record)
+                shard.carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: []), into: &record)
             }
             slots.append(slot)
         }
@@ -111,7 +111,7 @@ extension Shard {
         discardDraftSlots(of: leaderboard, into: &record)
         if current != draft.scoring || copiesAll { _ = draftSlot(.allTime, of: "", in: leaderboard, &record) }
         for (slot, scoring) in copied {
-            if let scoring { note(slot.draftNote.scoring, scoring, in: leaderboard, &record) }
+            if let scoring { shard.note(slot.draftNote.scoring, scoring, in: leaderboard, &record) }
             try addDraftSlot(
                 slot.season, of: slot.window, closesAt: .never, isClosed: slot.isClosed, leaderboard, &record)
         }

@@ -2,14 +2,16 @@ package import Leaderboards
 import RankTrees
 package import ShardModel
 
-// A replay starts a draft, fills it in steps, and exchanges it with the real rankings in one operation.
-// Precondition: the pieces returned by `missing(for:)` are loaded, and for an exchange those of `missingForDraft(of:)`.
-extension Shard {
+/// A replay starts a draft, fills it in steps, and exchanges it with the real rankings in one operation.
+/// Precondition: the pieces returned by `missing(for:)` are loaded, and for an exchange those of `missingForDraft(of:)`.
+package struct Drafts {
+    let shard: Shard
+
     /// Replaces the leaderboard's draft, unless that has the same id.
     package func startDraft(
         _ id: String, of key: LeaderboardKey, _ plan: DraftPlan, into record: inout RecordBuilder
     ) throws(Refusal) {
-        let leaderboard = try resident(key, at: record.time)
+        let leaderboard = try shard.resident(key, at: record.time)
         if leaderboard.draft?.state.id == id { return }
         let base = plan.base ?? leaderboard.definition
         let (old, new) = plan.adoptedAt == nil ? (base, plan.rules) : (plan.rules, base)
@@ -35,14 +37,14 @@ extension Shard {
         replays.draft = state
         var count = record.measure { DraftOperation(leaderboard: 0, change: .store(replays)).write(to: &$0) }
         // Other steps store the state too, and have only this much room for it.
-        guard count <= settings.records.commandByteCountMax else { throw settings.records.refusal }
+        guard count <= shard.settings.records.commandByteCountMax else { throw shard.settings.records.refusal }
         count = 2 * count + byteCount(toNote: plan.users, under: Note.leftOut, &record)
         try record.reserve(count)
         if !state.isAdopted { try dropDraft(of: key, into: &record) }
         try record.reserve(count)
         changeDraft(.store(replays), of: leaderboard, &record)
         for user in plan.users {
-            note(Note.leftOut(user), ReplayedUser(user: user, time: record.time), in: leaderboard, &record)
+            shard.note(Note.leftOut(user), ReplayedUser(user: user, time: record.time), in: leaderboard, &record)
         }
         if state.isAdopted { return }
         try beginFill(of: leaderboard, into: &record)
@@ -52,7 +54,7 @@ extension Shard {
 
     /// Deletes the draft, if there is one. Users whom an adopted replay left out stay out.
     package func dropDraft(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
-        let leaderboard = try resident(key, at: record.time)
+        let leaderboard = try shard.resident(key, at: record.time)
         if leaderboard.isPlainSet { return }
         try record.reserve(byteCount(toRemoveDraftOf: leaderboard, &record))
         deleteLegacyDraft(of: leaderboard, into: &record)
@@ -91,7 +93,7 @@ extension Shard {
         guard let draft = leaderboard.draft else { return }
         if let time = draft.state.adoptedAt {
             for user in leaderboard.users(in: Note.leftOutUsers) {
-                note(Note.cutoff(of: user), ReplayedUser(user: user, time: time), in: leaderboard, &record)
+                shard.note(Note.cutoff(of: user), ReplayedUser(user: user, time: time), in: leaderboard, &record)
             }
         }
         removeNotes(Note.leftOutUsers, of: leaderboard, &record)
@@ -101,9 +103,9 @@ extension Shard {
 
     /// Nil unless the leaderboard has a draft with this id.
     package func draftStatus(_ id: String, of key: LeaderboardKey, now: Timestamp) throws(Refusal) -> DraftStatus? {
-        let leaderboard = try resident(key, at: now)
+        let leaderboard = try shard.resident(key, at: now)
         guard let draft = leaderboard.draft, draft.state.id == id else { return nil }
-        leaderboard.lastUse = max(now, time)
+        leaderboard.lastUse = max(now, shard.time)
         var status = DraftStatus(rules: leaderboard.definition.merging(draft.state.rules, since: draft.state.base))
         (status.isAdopted, status.usesHistory) = (draft.state.isAdopted, draft.state.usesHistory)
         status.isReady = leaderboard.isDraftReady
@@ -119,9 +121,9 @@ extension Shard {
     package func setDraftAdopted(
         _ isAdopted: Bool, of key: LeaderboardKey, into record: inout RecordBuilder
     ) throws(Refusal) {
-        let leaderboard = try resident(key, at: record.time)
+        let leaderboard = try shard.resident(key, at: record.time)
         // Seasons that are over close by the rules under which they were played.
-        _ = doDueWork(in: leaderboard, into: &record)
+        _ = shard.doDueWork(in: leaderboard, into: &record)
         let now = leaderboard.time(at: record.time)
         guard let draft = leaderboard.draft, draft.state.isAdopted != isAdopted, leaderboard.isDraftReady,
             leaderboard.conflict(with: draft) == nil, now < leaderboard.nextClosing ?? .never
@@ -130,19 +132,19 @@ extension Shard {
         var new = current.merging(draft.state.rules, since: draft.state.base)
         if current.expiry.idleDays == nil, new.expiry.idleDays != nil { new.expiry.idleSince = now.day }
         try reserveRoom(toExchange: draft, of: leaderboard, for: new, &record)
-        try keepLadder(of: leaderboard, before: new, into: &record)
-        keepGroupRules(of: leaderboard, before: new, into: &record)
+        try shard.tournaments.keepLadder(of: leaderboard, before: new, into: &record)
+        shard.groups.keepGroupRules(of: leaderboard, before: new, into: &record)
         new.version = mark(leaderboard, into: &record).version + 1
         let replays = leaderboard.replays.exchanged(draft, from: current, to: new, at: record.time)
-        let leaders = leadingMembers(of: leaderboard)
-        let outer = setCause(leaderboard.draftCause(.adoption), &record)
-        defer { setCause(outer, &record) }
+        let leaders = shard.leadingMembers(of: leaderboard)
+        let outer = shard.setCause(leaderboard.draftCause(.adoption), &record)
+        defer { shard.setCause(outer, &record) }
         changeDraft(.exchange(new, replays, metadataBytes: leaderboard.draftMetadataSurplus), of: leaderboard, &record)
-        announceLeaders(replacing: leaders, in: leaderboard, &record)
+        shard.announceLeaders(replacing: leaders, in: leaderboard, &record)
         for window in new.windows where current.windows.contains(where: { $0.name == window.name && $0 != window }) {
             for slot in leaderboard.seasons where slot.window == window.name && !slot.isClosed {
                 guard let end = slot.season.end, !leaderboard.isBackfill(slot) else { continue }
-                setEnd(end, ofSeason: slot.season.id, of: window, in: leaderboard, into: &record)
+                shard.setEnd(end, ofSeason: slot.season.id, of: window, in: leaderboard, into: &record)
             }
         }
     }
@@ -154,14 +156,16 @@ extension Shard {
         let current = leaderboard.definition
         let replays = leaderboard.replays.exchanged(draft, from: current, to: new, at: record.time)
         // The first term is for notes about leagues and groups.
-        var count = settings.records.scoreByteCountMax
+        var count = shard.settings.records.scoreByteCountMax
         count += record.measure { writer in
             RedefineOperation(leaderboard: .max, definition: current).write(to: &writer)
             DraftOperation(leaderboard: 0, change: .exchange(new, replays, metadataBytes: 0)).write(to: &writer)
         }
         let changed = Set(new.windows.filter { !current.windows.contains($0) }.map(\.name))
         for slot in leaderboard.seasons where !slot.isClosed && changed.contains(slot.window) {
-            if !leaderboard.isBackfill(slot) { count += byteCount(toSetEndOf: slot.name, in: leaderboard, &record) }
+            if !leaderboard.isBackfill(slot) {
+                count += shard.byteCount(toSetEndOf: slot.name, in: leaderboard, &record)
+            }
         }
         try record.reserve(count)
     }
@@ -169,11 +173,11 @@ extension Shard {
     /// Has a user's entries in the draft recomputed, after something other than a new score has changed the real ones.
     func refreshDraft(of user: [UInt8], in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         guard
-            leaderboard.draftSlotCount > 0 || partNumber(leaderboard.key.draft) != nil
+            leaderboard.draftSlotCount > 0 || shard.partNumber(leaderboard.key.draft) != nil
                 || leaderboard.draft.map({ $0.fill != nil || !$0.ownWindows.isEmpty }) == true
         else { return }
         if leaderboard.draft?.state.isFilled == true { leaderboard.draft?.fill?.forget(user) }
-        note(Note.stale(user), ReplayedUser(user: user, time: record.time), in: leaderboard, &record)
+        shard.note(Note.stale(user), ReplayedUser(user: user, time: record.time), in: leaderboard, &record)
     }
 
     func eraseReplayNotes(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
@@ -185,7 +189,7 @@ extension Shard {
             fill.erasedAt[user] = record.time
         }
         for key in [Note.cutoff(of: user), Note.leftOut(user), Note.stale(user)] {
-            note(key, nil, in: leaderboard, &record)
+            shard.note(key, nil, in: leaderboard, &record)
         }
     }
 
@@ -199,15 +203,15 @@ extension Shard {
 
     /// Marks this point for readers of the history, by a new version of the same definition.
     func mark(_ leaderboard: Leaderboard, into record: inout RecordBuilder) -> DraftFill.Mark {
-        let outer = setCause(leaderboard.draftCause(.mark), &record)
-        defer { setCause(outer, &record) }
-        redefine(leaderboard, leaderboard.definition, into: &record)
+        let outer = shard.setCause(leaderboard.draftCause(.mark), &record)
+        defer { shard.setCause(outer, &record) }
+        shard.redefine(leaderboard, leaderboard.definition, into: &record)
         return (leaderboard.definition.version, record.time)
     }
 
     func removeNotes(_ prefix: NoteKey<ReplayedUser>, of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
         if leaderboard.users(in: prefix, limit: 1).isEmpty { return }
-        carryOut(NoteOperation(leaderboard: leaderboard.number, key: prefix.bytes, value: nil), into: &record)
+        shard.carryOut(NoteOperation(leaderboard: leaderboard.number, key: prefix.bytes, value: nil), into: &record)
     }
 }
 

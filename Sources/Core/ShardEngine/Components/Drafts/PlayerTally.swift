@@ -56,7 +56,7 @@ struct PlayerTally {
         counts.scores += 1
         let state = recount.draft.state
         var isRefused = state.hasExclusion && !state.isAdopted && state.exclusions.last?.refuses(event) == true
-        let isStruck = !event.id.isEmpty && recount.leaderboard.isStruck(event.id)
+        let isStruck = recount.leaderboard.disregards(event)
         for target in recount.targets(of: event) {
             var ranking = rankings[target.ranking] ?? Ranking(lacksBeginning: target.isFirst == false, own: target.own)
             if ranking.mayHaveLeft, target.isFirst ?? event.isFirst { ranking = Ranking(own: target.own) }

@@ -134,3 +134,22 @@ extension Leaderboard {
         return users
     }
 }
+
+extension Note {
+    static let replays = NoteKey<ReplayRecord>("M")
+    /// When a replay last exchanged boards.
+    static let lastExchange = NoteKey<Milestone>("T")
+    /// Until when earlier replays took a user's scores out.
+    static func cutoff(of user: [UInt8]) -> NoteKey<ReplayedUser> { NoteKey("K", user) }
+    /// A user whom the present replay leaves out.
+    static func leftOut(_ user: [UInt8]) -> NoteKey<ReplayedUser> { NoteKey("N", user) }
+    static let leftOutUsers = NoteKey<ReplayedUser>("N")
+    /// A user whose entries in the draft must be recomputed.
+    static func stale(_ user: [UInt8]) -> NoteKey<ReplayedUser> { NoteKey("O", user) }
+    static let staleUsers = NoteKey<ReplayedUser>("O")
+}
+
+extension SeasonNote {
+    /// The rules of a ranking that a replay has left as it was.
+    var scoring: NoteKey<Scoring> { NoteKey(in: prefix, "L") }
+}

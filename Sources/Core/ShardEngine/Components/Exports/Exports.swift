@@ -28,7 +28,15 @@ package struct ExportPage: Sendable {
     package init(_ page: Page) { self.page = page }
 }
 
-extension Shard {
+/// Rankings that are frozen while a client reads them page by page.
+package struct Exports {
+    let shard: Shard
+
+    var frozen: [FrozenRanking] {
+        get { shard.states.exports }
+        nonmutating _modify { yield &shard.states.exports }
+    }
+
     /// For each project. Another export replaces the one that would expire first.
     private static let exportCountMax = 8
 
@@ -36,11 +44,11 @@ extension Shard {
     package func page(_ key: LeaderboardKey, _ selector: BoardSelector, of request: ExportRequest, now: Timestamp)
         throws(Refusal) -> ExportPage?
     {
-        var result = ExportPage(try page(key, selector, .from(offset: 0, limit: 0), metadata: false, now: now))
-        let leaderboard = try resident(key, at: max(now, time))
+        var result = ExportPage(try shard.page(key, selector, .from(offset: 0, limit: 0), metadata: false, now: now))
+        let leaderboard = try shard.resident(key, at: max(now, shard.time))
         let cover = leaderboard.overlay?.cover()
         defer { cover?.lift() }
-        let view = try view(of: leaderboard, selector, now: now)
+        let view = try shard.view(of: leaderboard, selector, now: now)
         expireExports(at: now)
         guard let board = view.board, request.offset > 0 || view.total > 0 else {
             return request.offset == 0 ? result : nil
@@ -53,7 +61,7 @@ extension Shard {
         guard let export, let rows = export.rows(from: request.offset, limit: request.limit, in: board) else {
             return nil
         }
-        export.expiresAt = max(now, time).advanced(by: .seconds(export.isFinished ? 120 : 600))
+        export.expiresAt = max(now, shard.time).advanced(by: .seconds(export.isFinished ? 120 : 600))
         if request.offset == 0, !export.isFinished { keep(export, of: board) }
         (result.page.offset, result.page.total, result.page.entries) = (request.offset, export.total, rows.map(\.entry))
         leaderboard.addDisplay(to: &result.page.entries)
@@ -62,14 +70,14 @@ extension Shard {
     }
 
     func expireExports(at now: Timestamp) {
-        for export in exports where export.expiresAt <= now { export.discard() }
-        exports.removeAll(where: \.isDiscarded)
+        for export in frozen where export.expiresAt <= now { export.discard() }
+        frozen.removeAll(where: \.isDiscarded)
     }
 
     private func keep(_ export: FrozenRanking, of board: Board) {
-        let own = exports.filter { $0.project == export.project && !$0.isDiscarded }
+        let own = frozen.filter { $0.project == export.project && !$0.isDiscarded }
         if own.count >= Self.exportCountMax { own.min { $0.expiresAt < $1.expiresAt }?.discard() }
-        exports.append(export)
+        frozen.append(export)
         board.exports = (board.exports ?? []).filter { !$0.isDiscarded } + [export]
     }
 }

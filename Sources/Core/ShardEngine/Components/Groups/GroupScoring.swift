@@ -49,12 +49,12 @@ extension Leaderboard {
     }
 }
 
-extension Shard {
+extension Groups {
     /// Stores the rules for groups with a season that closes.
     func fixGroupRules(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let scorings = leaderboard.presentScorings
         guard !leaderboard.kind.isPart, scorings != leaderboard.earlyScorings else { return }
-        note(slot.note.groupScorings, scorings, in: leaderboard, &record)
+        shard.note(slot.note.groupScorings, scorings, in: leaderboard, &record)
     }
 
     /// Before the rules for groups first change, stores them once for all the seasons that closed without a note.
@@ -64,6 +64,18 @@ extension Shard {
         guard leaderboard.definition.contest.groups != definition.contest.groups,
             leaderboard[Note.earlyGroupScorings] == nil, leaderboard.seasons.contains(where: \.isClosed)
         else { return }
-        note(Note.earlyGroupScorings, leaderboard.earlyScorings, in: leaderboard, &record)
+        shard.note(Note.earlyGroupScorings, leaderboard.earlyScorings, in: leaderboard, &record)
     }
+}
+
+extension Note {
+    /// The rules for groups of the closed seasons that have none of their own.
+    static let earlyGroupScorings = NoteKey<[GroupScoring]>("W")
+}
+
+extension SeasonNote {
+    /// The rules for groups when the season was sealed.
+    var groupScorings: NoteKey<[GroupScoring]> { NoteKey(in: prefix, "W") }
+    /// An empty note: entries stay in their groups from the season's end on.
+    var groupLock: [UInt8] { NoteKey<Never>(in: prefix, "g").bytes }
 }

@@ -2,20 +2,23 @@ package import Leaderboards
 import RankTrees
 package import ShardModel
 
-extension Shard {
+/// Rankings of clans and other groups of players.
+package struct Groups {
+    let shard: Shard
+
     /// The groups at some places or, if the selector has a value, that group and its members at these places.
     package func groups(_ key: LeaderboardKey, _ selector: BoardSelector, at places: Range<Int>, now: Timestamp)
         throws(Refusal) -> GroupPage
     {
-        let leaderboard = try resident(key, at: now)
-        leaderboard.lastUse = max(now, time)
+        let leaderboard = try shard.resident(key, at: now)
+        leaderboard.lastUse = max(now, shard.time)
         let slot = try seasonSlot(selectedBy: selector, of: leaderboard, now: now)
         guard let scoring = leaderboard.groupScoring(by: selector.dimension, in: slot) else {
             throw .objection(.unknownGroup)
         }
         var selector = selector
         selector.dimension = scoring.rule.dimension
-        let view = try view(of: leaderboard, selector, now: now)
+        let view = try shard.view(of: leaderboard, selector, now: now)
         var page = GroupPage()
         (page.dimension, page.season) = (scoring.rule.dimension, view.season?.id)
         guard let board = view.board, let dimension = view.dimension else {
@@ -43,7 +46,7 @@ extension Shard {
     {
         var whole = selector
         (whole.dimension, whole.value) = (nil, nil)
-        guard let window = selector.window, let season = try view(of: leaderboard, whole, now: now).season else {
+        guard let window = selector.window, let season = try shard.view(of: leaderboard, whole, now: now).season else {
             return nil
         }
         return leaderboard.index(ofSeason: season.id, window: window).map { leaderboard.seasons[$0] }
@@ -53,7 +56,7 @@ extension Shard {
     package func setGroup(_ membership: GroupMembership, _ key: LeaderboardKey, into record: inout RecordBuilder)
         throws(Refusal)
     {
-        let leaderboard = try defined(key, at: record.time)
+        let leaderboard = try shard.defined(key, at: record.time)
         let definition = leaderboard.definition
         guard let dimension = membership.dimension ?? definition.contest.groups.first?.dimension,
             definition.describesPlayer(dimension),
@@ -64,9 +67,9 @@ extension Shard {
             try leaderboard.account?.require(
                 Holdings(storedBytes: StoredBytes.ofMember(nameByteCount: membership.user.count)))
         }
-        try takeDueSnapshots(of: leaderboard, into: &record)
+        try shard.takeDueSnapshots(of: leaderboard, into: &record)
         try lockGroupsAtEnd(in: leaderboard, into: &record)
-        carryOut(
+        shard.carryOut(
             MembershipOperation(
                 leaderboard: leaderboard.number, user: membership.user, dimension: dimension, group: membership.group,
                 at: membership.at ?? leaderboard.time(at: record.time)),
@@ -79,7 +82,8 @@ extension Shard {
         if let index = leaderboard.draftIndex(of: nil), leaderboard.seasons[index].board?.slot(of: member) != nil {
             return
         }
-        carryOut(PostponeExpiryOperation(leaderboard: leaderboard.number, user: membership.user, day: 0), into: &record)
+        shard.carryOut(
+            PostponeExpiryOperation(leaderboard: leaderboard.number, user: membership.user, day: 0), into: &record)
     }
 
     /// Keeps a backdated score from taking an entry of an ended season to another group.
@@ -137,7 +141,8 @@ extension Shard {
 
     private func lockGroups(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, _ record: inout RecordBuilder)
     {
-        carryOut(NoteOperation(leaderboard: leaderboard.number, key: slot.note.groupLock, value: []), into: &record)
+        shard.carryOut(
+            NoteOperation(leaderboard: leaderboard.number, key: slot.note.groupLock, value: []), into: &record)
     }
 }
 
@@ -177,13 +182,6 @@ extension Leaderboard {
         return kept
     }
 
-    /// Empty for none.
-    func value(of user: [UInt8], dimension: String) -> [UInt8] {
-        guard let member = user.withUnsafeBytes({ members.table.find($0) }),
-            let index = form.definition.dimensions.firstIndex(of: dimension)
-        else { return [] }
-        return members.valueName(of: member, dimension: index)
-    }
 }
 
 extension Board {

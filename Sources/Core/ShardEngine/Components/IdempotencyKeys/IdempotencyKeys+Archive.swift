@@ -2,20 +2,20 @@ package import Leaderboards
 import ShardModel
 
 // How request keys enter and leave the archive.
-extension Shard {
+extension IdempotencyKeys {
     /// A shard with fewer keys keeps them in its `RequestTable`, which all versions read.
     private static let tableCountMax = 64
 
     /// Call this before a keyed submission is logged.
     func prepareArchive(into record: inout RecordBuilder) {
-        guard archive.byteCountMax != settings.requestByteCountMax,
+        guard archive.byteCountMax != shard.settings.requestByteCountMax,
             archive.isInUse || requests.count >= Self.tableCountMax
         else { return }
-        changeArchive(.limit(byteCount: settings.requestByteCountMax), into: &record)
+        changeArchive(.limit(byteCount: shard.settings.requestByteCountMax), into: &record)
     }
 
     func changeArchive(_ operation: RequestArchiveOperation, into record: inout RecordBuilder) {
-        begin(.requestArchive, in: &record)
+        shard.begin(.requestArchive, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
     }
@@ -24,7 +24,8 @@ extension Shard {
         switch operation {
         case .limit(let byteCount): archive.byteCountMax = byteCount
         case .purge(let project):
-            pendingRetirements += StoredPiece.requests(archive.projects.removeValue(forKey: project)?.serials ?? [])
+            shard.checkpoints.pendingRetirements += StoredPiece.requests(
+                archive.projects.removeValue(forKey: project)?.serials ?? [])
         case .expire: break
         }
     }
@@ -40,10 +41,12 @@ extension Shard {
         let origin = RequestPage.Origin(
             incarnation: leaderboard.incarnation, id: leaderboard.key.id, windows: leaderboard.form.windowNames)
         let receipt = RequestPage.Receipt(
-            digest: isShared ? digests.sent : digests.scoped ?? digests.sent, time: time, origin: origin,
+            digest: isShared ? digests.sent : digests.scoped ?? digests.sent, time: shard.time, origin: origin,
             fingerprint: operation.fingerprint, player: isShared ? digests.player : 0)
-        let archived = archive.requests(of: leaderboard.key.project, horizon: settings.requestHorizon)
-        if archived.append(receipt, outcome: outcome, byteCountMax: archive.byteCountMax, retiring: &pendingRetirements)
+        let archived = archive.requests(of: leaderboard.key.project, horizon: shard.settings.requestHorizon)
+        if archived.append(
+            receipt, outcome: outcome, byteCountMax: archive.byteCountMax,
+            retiring: &shard.checkpoints.pendingRetirements)
         {
             archive.nextExpiry = min(archive.nextExpiry, archived.nextExpiry)
         }
@@ -60,13 +63,13 @@ extension Shard {
             keys.append(Array(keys[0][(PlayerScope.separatorIndex + 1)...]))
         }
         for key in keys {
-            requests.remember(answer, for: key.withUnsafeBytes { requestName($0, project: project) }, at: time)
+            requests.remember(answer, for: key.withUnsafeBytes { requestName($0, project: project) }, at: shard.time)
         }
     }
 
     /// When to call `expireRequests`. Any record expires keys, so the delay spares all but idle shards an extra one.
     package var nextRequestExpiry: Timestamp? {
-        archive.projects.isEmpty ? nil : max(archive.nextExpiry, time).advanced(by: .seconds(600))
+        archive.projects.isEmpty ? nil : max(archive.nextExpiry, shard.time).advanced(by: .seconds(600))
     }
 
     package func expireRequests(into record: inout RecordBuilder) { changeArchive(.expire, into: &record) }
@@ -77,8 +80,6 @@ extension Shard {
 }
 
 extension Leaderboard {
-    /// Unlike the number, this stays the same in another shard.
-    var incarnation: UInt64 { seed &+ UInt64(bitPattern: createdAt.milliseconds) }
 
     func isSame(as origin: RequestPage.Origin) -> Bool { origin.incarnation == incarnation && origin.id == key.id }
 }

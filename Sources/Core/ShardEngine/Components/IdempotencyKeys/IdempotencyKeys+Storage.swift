@@ -19,7 +19,7 @@ package struct RequestWrites {
     }
 }
 
-extension Shard {
+extension IdempotencyKeys {
     /// The memory of sealed pages that aren't stored yet.
     package var unstoredRequestBytes: Int { archive.projects.values.reduce(0) { $0 + $1.unstoredBytes } }
 
@@ -28,7 +28,11 @@ extension Shard {
     /// Precondition: no checkpoint is in progress.
     package func beginRequestWrites(withIndexes: Bool = false) -> RequestWrites {
         func assign(_ serial: inout UInt64) -> UInt64 {
-            if serial == 0 { (serial, nextSerial) = (nextSerial, nextSerial + 1) }
+            if serial == 0 {
+                (serial, shard.checkpoints.nextSerial) = (
+                    shard.checkpoints.nextSerial, shard.checkpoints.nextSerial + 1
+                )
+            }
             return serial
         }
         var writes = RequestWrites()
@@ -59,7 +63,7 @@ extension Shard {
 extension LeaderboardLoader {
     /// Reads a shard's stored pages and indexes of request keys, and checks that each key can be found. Blocks.
     package func verifyRequests(of shard: Shard) throws(LoadError) {
-        for (project, archived) in shard.archive.sorted {
+        for (project, archived) in shard.idempotencyKeys.archive.sorted {
             for run in archived.runs {
                 let index = if let index = run.index { index } else { try requestIndex(run.serial) }
                 for number in run.pages where number >= archived.firstPage && archived.unstored[number] == nil {

@@ -14,13 +14,33 @@ struct KnownRequest {
     var windows: [String]?
 }
 
-// Submissions that count once, however often they are sent.
-extension Shard {
+/// Submissions that count once, however often they are sent.
+package struct IdempotencyKeys {
+    let shard: Shard
+
+    struct State: ~Copyable {
+        var requests: RequestTable
+        var archive = RequestArchive()
+        var digester = RequestDigester()
+    }
+
+    var archive: RequestArchive { shard.states.idempotencyKeys.archive }
+
+    var requests: RequestTable {
+        _read { yield shard.states.idempotencyKeys.requests }
+        nonmutating _modify { yield &shard.states.idempotencyKeys.requests }
+    }
+
+    var digester: RequestDigester {
+        _read { yield shard.states.idempotencyKeys.digester }
+        nonmutating _modify { yield &shard.states.idempotencyKeys.digester }
+    }
+
     /// The outcome of the submission that had a request key, as long as it is remembered.
     package func receipt(_ requestKey: [UInt8], of key: LeaderboardKey, now: Timestamp) throws(Refusal)
         -> SubmissionOutcome
     {
-        let leaderboard = try resident(key, at: now)
+        let leaderboard = try shard.resident(key, at: now)
         guard let known = try knownRequest(requestKey, in: leaderboard, at: now), took(known, leaderboard),
             let outcome = try outcome(of: known)
         else { throw .objection(.unknownReceipt) }
@@ -29,7 +49,7 @@ extension Shard {
 
     /// Whether the score went to this leaderboard. After a replay, its draft is the one that took it.
     func took(_ known: KnownRequest, _ leaderboard: Leaderboard) -> Bool {
-        [leaderboard.number, partNumber(leaderboard.key.draft)].contains(known.leaderboard)
+        [leaderboard.number, shard.partNumber(leaderboard.key.draft)].contains(known.leaderboard)
     }
 
     private func knownRequest(_ key: [UInt8], in leaderboard: Leaderboard, at now: Timestamp) throws(Refusal)
@@ -65,7 +85,7 @@ extension Shard {
 
     /// Nil if the leaderboard was deleted. Leaves out the windows that it no longer has.
     func outcome(of known: KnownRequest) throws(Refusal) -> SubmissionOutcome? {
-        guard let number = known.leaderboard, case .resident(let leaderboard)? = leaderboards[number],
+        guard let number = known.leaderboard, case .resident(let leaderboard)? = shard.leaderboards[number],
             !leaderboard.kind.isInTrash
         else { return nil }
         let current = leaderboard.form.windowNames
@@ -90,7 +110,7 @@ extension Shard {
     package func mayRepeat(
         _ requestKey: [UInt8], sentAgo age: Duration, isOverriding: Bool = false, to key: LeaderboardKey, now: Timestamp
     ) throws(Refusal) -> Bool {
-        let leaderboard = try resident(key, at: now)
+        let leaderboard = try shard.resident(key, at: now)
         guard isOverriding || leaderboard.form.isTournament || leaderboard.form.hasSums else { return true }
         var known = try knownRequest(requestKey, in: leaderboard, at: now)
         // A player may have sent the server's key after the server's own score was forgotten.
@@ -100,7 +120,7 @@ extension Shard {
         let earliest = sent.advanced(by: .seconds(-2))
         let incompleteUntil = archive.projects[key.project]?.incompleteUntil ?? now
         return earliest > requests.completeSince(at: now)
-            && earliest.advanced(by: settings.requestHorizon) > incompleteUntil
+            && earliest.advanced(by: shard.settings.requestHorizon) > incompleteUntil
     }
 
     /// Each project has its own request keys.
@@ -125,5 +145,11 @@ extension Shard {
         if !submission.terms.isEmpty { hasher.combine(checksum(ofBuffer: bytes[submission.terms])) }
         if !submission.attachment.isEmpty { hasher.combine(checksum(ofBuffer: bytes[submission.attachment])) }
         return hasher.finalize().low
+    }
+
+    /// Remembered outcomes refer to windows by their positions. Call this before the definition changes.
+    func rewriteOutcomes(of leaderboard: Leaderboard, for new: LeaderboardDefinition) {
+        let old = leaderboard.definition
+        requests.rewrite(of: leaderboard.number, types: old.columns.map(\.type), windows: old.windows, to: new.windows)
     }
 }

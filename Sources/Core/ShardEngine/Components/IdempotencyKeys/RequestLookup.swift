@@ -23,7 +23,7 @@ package struct FetchedRequests: Sendable {
     fileprivate var receipts: [RequestLookup.Target: [RequestPage.Receipt]] = [:]
 }
 
-extension Shard {
+extension IdempotencyKeys {
     private static let fetchedCountMax = 64
 
     /// The pieces to load for a question about a request key.
@@ -98,7 +98,7 @@ extension Shard {
             found = try found.filter { $0.player == digests.player } + receipts(of: scoped, in: archived)
         }
         if found.isEmpty { return nil }
-        found = found.filter { now < $0.time.advanced(by: settings.requestHorizon) }
+        found = found.filter { now < $0.time.advanced(by: shard.settings.requestHorizon) }
         // Within a millisecond, the server's receipt is the later one: a player shares only unused keys.
         found.sort { ($0.time, $1.player) < ($1.time, $0.player) }
         // A partial restore has rolled these scores back, so they count when they are sent again.

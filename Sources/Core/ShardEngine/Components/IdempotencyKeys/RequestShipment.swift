@@ -65,11 +65,11 @@ struct ArrivedRequests: Sendable {
     }
 }
 
-extension Shard {
+extension IdempotencyKeys {
     /// The archived keys for each destination. Precondition: the shard was just restored, so all pages are stored.
     func shipments(by destination: (LeaderboardKey) -> Int?) -> [Int: [RequestShipment]] {
         let keys = Dictionary(
-            grouping: leaderboards.values.map(\.key.untrashed).filter { $0.kind == .clientKey }, by: \.project)
+            grouping: shard.leaderboards.values.map(\.key.untrashed).filter { $0.kind == .clientKey }, by: \.project)
         var shipments: [Int: [RequestShipment]] = [:]
         for (project, archived) in archive.sorted {
             let all = archived.expectedIDs.union(keys[project]?.map(\.id) ?? [])
@@ -85,14 +85,14 @@ extension Shard {
     }
 
     func admit(_ arrived: ArrivedRequests) {
-        let archived = archive.requests(of: arrived.project, horizon: settings.requestHorizon)
+        let archived = archive.requests(of: arrived.project, horizon: shard.settings.requestHorizon)
         archived.incompleteUntil = max(archived.incompleteUntil, arrived.incompleteUntil)
         // A parcel may be sent twice, and a leaderboard may come back.
         var fresh = Set(arrived.pages.map(\.checksum))
         fresh.subtract(archived.pages[archived.evictedCount...].lazy.map(\.checksum))
         for (page, checksum) in arrived.pages where fresh.remove(checksum) != nil {
-            archived.add(page, checksum: checksum, retiring: &pendingRetirements)
-            for origin in page.origins where !contains(LeaderboardKey(project: arrived.project, id: origin.id)) {
+            archived.add(page, checksum: checksum, retiring: &shard.checkpoints.pendingRetirements)
+            for origin in page.origins where !shard.contains(LeaderboardKey(project: arrived.project, id: origin.id)) {
                 archived.expectedIDs.insert(origin.id)
             }
         }

@@ -2,38 +2,42 @@ import Cryptography
 import Leaderboards
 package import ShardModel
 
-// Links, transfer codes and revocations (docs/decisions/0069). Precondition: the project's roster is loaded.
-extension Shard {
+/// Links, transfer codes and revocations (docs/decisions/0069). Precondition: the project's roster is loaded.
+package struct PlayerAccounts {
+    let shard: Shard
+
     package static let linkCountMax = 8
     package static let transferSeconds = 600
 
     /// The player whom the id of a guest or a login stands for.
     package func accountState(of id: [UInt8], in project: String) -> AccountState {
-        let target = rosterNote(AccountNote.login.key(id), of: project)
+        let target = shard.directory.rosterNote(AccountNote.login.key(id), of: project)
         var state = AccountState(user: target.flatMap { $0.isEmpty ? nil : $0 } ?? id)
         let account = playerAccount(of: state.user, in: project)
         state.generation = account.generation
         state.hasLogin = target != nil || !account.links.isEmpty
         state.links = account.links.compactMap(\.login)
-        state.name = profileName(of: state.user, in: project)
+        state.name = shard.profiles.profileName(of: state.user, in: project)
         return state
     }
 
     /// False for most guests. Their state is then the initial one, except for their name.
     package func hasAccount(_ id: [UInt8], in project: String) -> Bool {
-        guard let notes = roster(of: project)?.members.notes else { return false }
+        guard let notes = shard.directory.roster(of: project)?.members.notes else { return false }
         let digest = id.withUnsafeBytes { SHA256.digest(of: $0) }
         return AccountNote.player.exists(for: digest, in: notes) || AccountNote.login.exists(for: digest, in: notes)
     }
 
-    package func signingKey(of project: String) -> [UInt8]? { rosterNote(AccountNote.signingKey.key([]), of: project) }
+    package func signingKey(of project: String) -> [UInt8]? {
+        shard.directory.rosterNote(AccountNote.signingKey.key([]), of: project)
+    }
 
     /// Stores a key for device secrets unless the project has one, and returns the stored key.
     package func adopt(signingKey new: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal)
         -> [UInt8]
     {
         if let stored = signingKey(of: project) { return stored }
-        try writeRoster(
+        try shard.directory.writeRoster(
             [RosterNote(AccountNote.signingKey.key([]), new)], of: project, ignoresPlan: true, into: &record)
         return new
     }
@@ -41,14 +45,15 @@ extension Shard {
     /// Makes a login a player of its own, unless it has a player.
     package func register(login: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
         let key = AccountNote.login.key(login)
-        if let guest = rosterNote(key, of: project) {
+        if let guest = shard.directory.rosterNote(key, of: project) {
             // After a self-erasure, the link has no id until the login is used again.
             var account = playerAccount(of: guest, in: project)
             guard let index = account.links.firstIndex(of: PlayerAccount.Link(key: key, login: nil)) else { return }
             account.links[index].login = String(decoding: login, as: UTF8.self)
-            return try writeRoster([account.note(of: guest)], of: project, ignoresPlan: true, into: &record)
+            return try shard.directory.writeRoster(
+                [account.note(of: guest)], of: project, ignoresPlan: true, into: &record)
         }
-        try writeRoster([RosterNote(key, [])], of: project, into: &record)
+        try shard.directory.writeRoster([RosterNote(key, [])], of: project, into: &record)
     }
 
     /// Links a login to a guest, unless it has a player. A banned one counts as that, even if it has never played.
@@ -56,14 +61,14 @@ extension Shard {
         login: [UInt8], to guest: [UInt8], in project: String, into record: inout RecordBuilder
     ) throws(Refusal) {
         let key = AccountNote.login.key(login)
-        let isBanned = login.withUnsafeBytes { usage[project]?.banned?.contains($0) ?? false }
-        guard rosterNote(key, of: project) == nil, !isBanned else { return }
+        let isBanned = shard.bans.hasBan(on: login, in: project)
+        guard shard.directory.rosterNote(key, of: project) == nil, !isBanned else { return }
         var account = playerAccount(of: guest, in: project)
         guard account.links.count < Self.linkCountMax else {
             throw .limitReached(what: "linked accounts of a player", limit: Self.linkCountMax)
         }
         account.links.append(PlayerAccount.Link(key: key, login: String(decoding: login, as: UTF8.self)))
-        try writeRoster([RosterNote(key, guest), account.note(of: guest)], of: project, into: &record)
+        try shard.directory.writeRoster([RosterNote(key, guest), account.note(of: guest)], of: project, into: &record)
     }
 
     /// Stores a transfer code in place of the guest's previous one.
@@ -71,15 +76,15 @@ extension Shard {
         of guest: [UInt8], code: [UInt8], in project: String, into record: inout RecordBuilder
     ) throws(Refusal) {
         let key = AccountNote.transfer.key(code)
-        guard rosterNote(key, of: project) == nil else { throw .objection(.busy) }
+        guard shard.directory.rosterNote(key, of: project) == nil else { throw .objection(.busy) }
         var account = playerAccount(of: guest, in: project)
         var notes: [RosterNote] = account.transferKey.map { [RosterNote($0, nil)] } ?? []
         let transfer = PendingTransfer(user: guest, expiresAt: record.time.advanced(by: .seconds(Self.transferSeconds)))
         account.transferKey = key
         notes += [RosterNote(key, transfer.encoded), account.note(of: guest)]
-        try writeRoster(notes, of: project, into: &record)
+        try shard.directory.writeRoster(notes, of: project, into: &record)
         // Keys are random, so each new code clears the expired ones of a random 256th of them.
-        for note in rosterNotes(withPrefix: Array(key.prefix(2)), of: project, limit: 64) {
+        for note in shard.directory.rosterNotes(withPrefix: Array(key.prefix(2)), of: project, limit: 64) {
             guard let other = pendingTransfer(at: note.key, in: project), other.expiresAt <= record.time else {
                 continue
             }
@@ -114,12 +119,12 @@ extension Shard {
             notes = old.links.map { RosterNote($0.key, nil) }
             notes += removal(ofLogin: user, in: project)
         }
-        try writeRoster(notes + [account.note(of: user)], of: project, ignoresPlan: true, into: &record)
+        try shard.directory.writeRoster(notes + [account.note(of: user)], of: project, ignoresPlan: true, into: &record)
     }
 
     private func removal(ofLogin login: [UInt8], in project: String) -> [RosterNote] {
         let key = AccountNote.login.key(login)
-        guard let guest = rosterNote(key, of: project) else { return [] }
+        guard let guest = shard.directory.rosterNote(key, of: project) else { return [] }
         if guest.isEmpty { return [RosterNote(key, nil)] }
         var account = playerAccount(of: guest, in: project)
         account.links.removeAll { $0.key == key }
@@ -130,16 +135,19 @@ extension Shard {
         var account = playerAccount(of: user, in: project)
         guard let key = account.transferKey else { return }
         account.transferKey = nil
-        try writeRoster([RosterNote(key, nil), account.note(of: user)], of: project, ignoresPlan: true, into: &record)
+        try shard.directory.writeRoster(
+            [RosterNote(key, nil), account.note(of: user)], of: project, ignoresPlan: true, into: &record)
     }
 
     private func playerAccount(of user: [UInt8], in project: String) -> PlayerAccount {
-        guard let bytes = rosterNote(AccountNote.player.key(user), of: project) else { return PlayerAccount() }
+        guard let bytes = shard.directory.rosterNote(AccountNote.player.key(user), of: project) else {
+            return PlayerAccount()
+        }
         return Note.value(validated: bytes)
     }
 
     private func pendingTransfer(at key: [UInt8], in project: String) -> PendingTransfer? {
-        guard let bytes = rosterNote(key, of: project) else { return nil }
+        guard let bytes = shard.directory.rosterNote(key, of: project) else { return nil }
         let transfer: PendingTransfer = Note.value(validated: bytes)
         return transfer
     }

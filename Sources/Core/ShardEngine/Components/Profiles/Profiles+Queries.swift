@@ -2,15 +2,15 @@ package import Leaderboards
 import NameRules
 package import ShardModel
 
-extension Shard {
+extension Profiles {
     package func profileName(of user: [UInt8], in project: String) -> String? {
-        roster(of: project)?.members.notes.storedName(ProfileKey(user: user))?.text
+        shard.directory.roster(of: project)?.members.notes.storedName(ProfileKey(user: user))?.text
     }
 
     package func profileData(of user: [UInt8], in project: String) -> ProfileData {
         var data = ProfileData()
         data.name = profileName(of: user, in: project)
-        let hashes = rosterNote(ProfileKey(user: user).resets, of: project) ?? []
+        let hashes = shard.directory.rosterNote(ProfileKey(user: user).resets, of: project) ?? []
         data.resetCount = hashes.count / IndexedName.hashByteCount
         return data
     }
@@ -19,8 +19,8 @@ extension Shard {
         -> NameLookup
     {
         var lookup = NameLookup()
-        guard let roster = roster(of: project) else { return lookup }
-        roster.lastUse = max(now, time)
+        guard let roster = shard.directory.roster(of: project) else { return lookup }
+        roster.lastUse = max(now, shard.time)
         let notes = roster.members.notes
         lookup.revision = notes.content
         lookup.hasNames = ProfileKey.tags.contains(notes.firstKey(from: [ProfileKey.tags.lowerBound])?.first ?? 0)
@@ -36,12 +36,11 @@ extension Shard {
     /// - Parameter viewer: the only banned player to include; nil includes all
     package func profiles(matching prefix: String, in project: String, limit: Int, seenBy viewer: [UInt8]?) -> [Profile]
     {
-        guard limit > 0, let notes = roster(of: project)?.members.notes else { return [] }
-        let banned = viewer == nil ? nil : usage[project]?.banned
+        guard limit > 0, let notes = shard.directory.roster(of: project)?.members.notes else { return [] }
         var (found, seen) = ([Profile](), Set<[UInt8]>())
         /// Returns whether there is room for more.
         func add(_ user: [UInt8], _ name: StoredName) -> Bool {
-            let isHidden = user != viewer && user.withUnsafeBytes { banned?.contains($0) ?? false }
+            let isHidden = viewer != nil && user != viewer && shard.bans.hasBan(on: user, in: project)
             if !isHidden, seen.insert(user).inserted { found.append(Profile(user: user, name: name.text)) }
             return found.count < limit
         }

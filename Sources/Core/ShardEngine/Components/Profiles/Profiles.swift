@@ -1,8 +1,10 @@
 package import NameRules
 package import ShardModel
 
-// Changes of profiles. The log has only the resulting notes, so replay doesn't depend on Unicode tables or settings.
-extension Shard {
+/// Changes of profiles. The log has only the resulting notes, so replay doesn't depend on Unicode tables or settings.
+package struct Profiles {
+    let shard: Shard
+
     /// How many reset names are remembered for a player.
     static let resetCountMax = 16
 
@@ -17,9 +19,9 @@ extension Shard {
             guard let name = change.name, profileName(of: change.user, in: project) == nil else { continue }
             growth += change.user.count + name.text.utf8.count + name.searchKey.count
         }
-        try account(of: project).require(Holdings(storedBytes: growth))
-        var found = roster(of: project)
-        if found == nil, growth > 0 { found = try makeRoster(of: project, into: &record) }
+        try shard.account(of: project).require(Holdings(storedBytes: growth))
+        var found = shard.directory.roster(of: project)
+        if found == nil, growth > 0 { found = try shard.directory.makeRoster(of: project, into: &record) }
         guard let roster = found else { return changes.map { _ in .done } }
         var outcomes: [NamingOutcome] = []
         for change in changes {
@@ -29,7 +31,7 @@ extension Shard {
             guard outcome == .done else { continue }
             var notes = roster.members.notes.changes(naming: key, change.name, isFromMetadata: source == .metadata)
             if source == .moderator { notes.append(RosterNote(key.resets, nil)) }
-            if !notes.isEmpty { write(notes, to: roster, renaming: change.user, into: &record) }
+            if !notes.isEmpty { shard.directory.write(notes, to: roster, renaming: change.user, into: &record) }
         }
         return outcomes
     }
@@ -37,22 +39,25 @@ extension Shard {
     /// Removes a player's name, and keeps them from using it again. Returns whether they had one.
     package func resetName(of user: [UInt8], in project: String, into record: inout RecordBuilder) -> Bool {
         let key = ProfileKey(user: user)
-        guard let roster = roster(of: project), let old = roster.members.notes.storedName(key) else { return false }
+        guard let roster = shard.directory.roster(of: project), let old = roster.members.notes.storedName(key) else {
+            return false
+        }
         var hashes = roster.members.notes[key.resets] ?? []
         if let name = old.nickname { hashes += IndexedName(name).hash }
         let resets = RosterNote(key.resets, Array(hashes.suffix(Self.resetCountMax * IndexedName.hashByteCount)))
-        write(roster.members.notes.changes(naming: key, nil) + [resets], to: roster, renaming: user, into: &record)
+        shard.directory.write(
+            roster.members.notes.changes(naming: key, nil) + [resets], to: roster, renaming: user, into: &record)
         return true
     }
 
     /// - Parameter keepsResets: for players who erase themselves, which must not undo moderation
     package func eraseProfile(of user: [UInt8], in project: String, keepsResets: Bool, into record: inout RecordBuilder)
     {
-        guard let roster = roster(of: project) else { return }
+        guard let roster = shard.directory.roster(of: project) else { return }
         let key = ProfileKey(user: user)
         var notes = roster.members.notes.changes(naming: key, nil)
         if !keepsResets { notes.append(RosterNote(key.resets, nil)) }
-        write(notes, to: roster, renaming: user, into: &record)
+        shard.directory.write(notes, to: roster, renaming: user, into: &record)
     }
 }
 

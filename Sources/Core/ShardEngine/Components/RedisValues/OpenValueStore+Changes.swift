@@ -2,7 +2,7 @@ package import Leaderboards
 import ShardModel
 
 // Precondition: the record isn't full, and no argument points into the shelf.
-extension OpenShelf {
+extension OpenValueStore {
     package typealias Field = (name: Bytes, value: Bytes)
 
     /// Replaces a slot's value and its deadline, which is in the future. False if it declines.
@@ -127,9 +127,9 @@ extension OpenShelf {
     }
 
     private func finish(_ slot: Slot, entryCount: Int, byteCountBefore: Int) {
-        if shard.watches.isWatching {
+        if shard.values.watches.isWatching {
             let id = String(decoding: slot.id, as: UTF8.self)
-            shard.watches.noteChange(of: LeaderboardKey(project: shelf.key.project, id: id))
+            shard.values.watches.noteChange(of: LeaderboardKey(project: shelf.key.project, id: id))
         }
         members.size.storedBytes += members.notes.byteCount - byteCountBefore
         shelf.account?.counters.setEntriesChanged &+= UInt64(entryCount)

@@ -5,7 +5,7 @@ import ShardModel
 ///
 /// It handles only the usual cases. Where it declines, nothing has changed, and `Shard.value` and `Shard.change` decide.
 /// Invariant: both ways give the same records and the same state.
-package struct OpenShelf {
+package struct OpenValueStore {
     package typealias Bytes = UnsafeRawBufferPointer
 
     let shard: Shard
@@ -40,7 +40,7 @@ package struct OpenShelf {
 
     /// Nil if the project has no shelf in memory.
     package init?(of project: String, in shard: Shard, at now: Timestamp) {
-        guard let shelf = shard.shelf(ofProject: project) else { return nil }
+        guard let shelf = shard.values.shelf(ofProject: project) else { return nil }
         shelf.lastUse = now
         self.shard = shard
         self.shelf = shelf

@@ -2,24 +2,17 @@ import Leaderboards
 import ShardModel
 
 // The keys on a shelf. Precondition: `missingShelf` returns nothing.
-extension Shard {
+extension RedisValues {
     package func missingShelf(of project: String) -> [MissingPiece] {
-        guard hasStored, shelf(ofProject: project) == nil else { return [] }
-        return missingWhole(LeaderboardKey(project: project, id: "").shelf).map { [$0] } ?? []
-    }
-
-    /// As `missing(for:withParts:)`, for the UTF-8 of a key's id.
-    package func missing(for id: UnsafeRawBufferPointer, of project: String, withParts: Bool) -> [MissingPiece] {
-        guard numbers.number(of: id, project: project) != nil else { return missingShelf(of: project) }
-        return missing(
-            for: LeaderboardKey(project: project, id: String(decoding: id, as: UTF8.self)), withParts: withParts)
+        guard shard.hasStored, shelf(ofProject: project) == nil else { return [] }
+        return shard.missingWhole(LeaderboardKey(project: project, id: "").shelf).map { [$0] } ?? []
     }
 
     @inline(__always)
     func shelf(ofProject project: String) -> Leaderboard? {
-        if let lastShelf, lastShelf.key.project == project { return lastShelf }
-        lastShelf = residentShelf(LeaderboardKey(project: project, id: LeaderboardKey.shelfID))
-        return lastShelf
+        if let last = shard.states.values.lastStore, last.key.project == project { return last }
+        shard.states.values.lastStore = residentShelf(LeaderboardKey(project: project, id: LeaderboardKey.shelfID))
+        return shard.states.values.lastStore
     }
 
     /// As `keys(of:from:countMax:at:)`, in the order of a scan.

@@ -7,29 +7,20 @@ extension LeaderboardKey {
     var isSpreadShelf: Bool { kind.policy.moved == .byValue && !liesTogether }
 }
 
-extension Shard {
-    /// The pieces to load for a step of a move.
-    package func missing(for operation: MoveOperation) -> [MissingPiece] {
-        guard hasStored else { return [] }
-        let relayed = (try? relay(in: operation)).map { Set($0.named.keys).union($0.fingerprints.keys).sorted() }
-        return (relayed ?? shelvesSorted(by: operation)).compactMap { number in
-            guard case .stored(let stored)? = leaderboards[number] else { return nil }
-            return .leaderboard(stored)
-        }
-    }
+extension RedisValues {
 
     /// The numbers of the shelves that an operation takes values from.
     func shelvesSorted(by operation: MoveOperation) -> [UInt32] {
         guard case .divide(let division) = operation, !division.start.isSeparating,
-            division.stage == .divided || division.stage == .opened && moves.isRelayed
+            division.stage == .divided || division.stage == .opened && shard.moves.isRelayed
         else { return [] }
-        return leaderboards.filter { $0.value.key.isSpreadShelf }.keys.sorted()
+        return shard.leaderboards.filter { $0.value.key.isSpreadShelf }.keys.sorted()
     }
 
     /// Drops the values that belong to other shards.
     func sortOut(_ shelf: Leaderboard, in layout: ShardLayout) {
         let strangers = shelf.members.notes.valueIDs.filter {
-            layout.shard(of: LeaderboardKey(project: shelf.key.project, id: $0)) != id.number
+            layout.shard(of: LeaderboardKey(project: shelf.key.project, id: $0)) != shard.id.number
         }
         shelf.changeNotes { notes in for id in strangers { notes.apply(.remove, to: id, listsDeadlines: true) } }
         shelf.findNextExpiry()
@@ -45,6 +36,6 @@ extension Shard {
             }
         }
         shelf.findNextExpiry()
-        changed(shelf)
+        shard.changed(shelf)
     }
 }

@@ -1,11 +1,26 @@
 package import Leaderboards
 package import ShardModel
 
-// Strings, hashes and sets of the Redis protocol (docs/decisions/0047). They are the notes of a *shelf*: a leaderboard without
-// entries, which is checkpointed, evicted and counted like any other. A project has one in each shard that has values of it.
-//
-// Precondition: everything that `missing(for:)` returns is loaded.
-extension Shard {
+/// Strings, hashes and sets of the Redis protocol (docs/decisions/0047). They are the notes of a *shelf*: a leaderboard without
+/// entries, which is checkpointed, evicted and counted like any other. A project has one in each shard that has values of it.
+///
+/// Precondition: everything that `missing(for:)` returns is loaded.
+package struct RedisValues {
+    let shard: Shard
+
+    struct State {
+        var watches = ValueWatches()
+        /// The value store of the last command.
+        var lastStore: Leaderboard?
+    }
+
+    var watches: ValueWatches {
+        get { shard.states.values.watches }
+        nonmutating _modify { yield &shard.states.values.watches }
+    }
+
+    func forgetLastStore() { shard.states.values.lastStore = nil }
+
     /// The value of a key; nil if it has expired by `now`.
     package func value(_ key: LeaderboardKey, at now: Timestamp) -> StoredValue? {
         guard let shelf = shelf(of: key), let head = shelf.members.notes.head(of: key.id), head.deadline ?? .never > now
@@ -17,11 +32,11 @@ extension Shard {
     /// Throws if the plan has no room for `byteCount` more bytes in a key's value.
     package func requireRoom(forValue key: LeaderboardKey, growingBy byteCount: Int) throws(Refusal) {
         var growth = Holdings(storedBytes: max(byteCount, 0))
-        if numbers[key.shelf] == nil {
-            try requireRoomForLeaderboard()
+        if shard.numbers[key.shelf] == nil {
+            try shard.requireRoomForLeaderboard()
             growth.storedBytes += StoredBytes.ofLeaderboard(key.shelf)
         }
-        if growth.storedBytes > 0 { try account(of: key.project).require(growth) }
+        if growth.storedBytes > 0 { try shard.account(of: key.project).require(growth) }
     }
 
     /// Precondition: `requireRoom` has passed, and the key has no sorted set, and no value that doesn't suit the change.
@@ -30,12 +45,12 @@ extension Shard {
     package func change(
         _ key: LeaderboardKey, _ change: ValueChange, seed: UInt64, into record: inout RecordBuilder
     ) {
-        deleteIfExpired(key, into: &record)
+        shard.keyspace.deleteIfExpired(key, into: &record)
         if case .rename(let id) = change {
-            deleteIfExpired(LeaderboardKey(project: key.project, id: id), into: &record)
+            shard.keyspace.deleteIfExpired(LeaderboardKey(project: key.project, id: id), into: &record)
         }
         if let own = ownShelf(of: key) {
-            if change == .remove { return delete(SortedSet(leaderboard: own), into: &record) }
+            if change == .remove { return shard.delete(SortedSet(leaderboard: own), into: &record) }
             moveToCommonShelf(key, seed: seed, into: &record)
         }
         let shelf = makeShelf(of: key.project, seed: seed, into: &record)
@@ -48,11 +63,12 @@ extension Shard {
     /// The project's shelf. Creates it if necessary.
     func makeShelf(of project: String, seed: UInt64, into record: inout RecordBuilder) -> Leaderboard {
         let key = LeaderboardKey(project: project, id: LeaderboardKey.shelfID)
-        return residentShelf(key) ?? definePlain(key, .valueStore, seed: seed, into: &record)
+        return residentShelf(key) ?? shard.definePlain(key, .valueStore, seed: seed, into: &record)
     }
 
     func residentShelf(_ key: LeaderboardKey) -> Leaderboard? {
-        guard let number = numbers[key], case .resident(let shelf)? = leaderboards[number], shelf.kind.holdsValues
+        guard let number = shard.numbers[key], case .resident(let shelf)? = shard.leaderboards[number],
+            shelf.kind.holdsValues
         else {
             return nil
         }
@@ -66,30 +82,30 @@ extension Shard {
 
     private func moveToCommonShelf(_ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder) {
         guard let value = value(key, at: record.time) else { return }
-        store(value.making, madeBy: .value(of: key.id), in: key, seed: seed, into: &record)
+        shard.keyspace.store(value.making, madeBy: .value(of: key.id), in: key, seed: seed, into: &record)
         if let deadline = value.deadline { change(key, .setDeadline(deadline), seed: seed, into: &record) }
     }
 
     func carryOut(_ operation: ValueOperation, into record: inout RecordBuilder) {
-        begin(.changeValue, in: &record)
+        shard.begin(.changeValue, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
     }
 
     func apply(_ operation: ValueOperation) {
-        let shelf = residentLeaderboard(operation.shelf)
+        let shelf = shard.residentLeaderboard(operation.shelf)
         let key = LeaderboardKey(project: shelf.key.project, id: operation.id)
         // Nobody can tell that a value which had expired is gone now.
-        if watches.isWatching, operation.change != .remove || value(key, at: time) != nil {
+        if shard.states.values.watches.isWatching, operation.change != .remove || value(key, at: shard.time) != nil {
             watches.noteChange(of: key)
         }
         if case .rename(let id) = operation.change {
             watches.noteChange(of: LeaderboardKey(project: key.project, id: id))
         }
-        savepoint?.willChangeValues(on: shelf)
+        shard.savepoint?.willChangeValues(on: shelf)
         let byteCount = shelf.members.notes.byteCount
         shelf.changeNotes { $0.apply(operation.change, to: operation.id, listsDeadlines: shelf.kind == .valueStore) }
-        noteScratch(after: operation.change, of: key, growth: shelf.members.notes.byteCount - byteCount)
+        shard.quotas.noteScratch(after: operation.change, of: key, growth: shelf.members.notes.byteCount - byteCount)
         if shelf.kind == .valueStore, case .setDeadline(let deadline?) = operation.change {
             shelf.nextExpiry = min(shelf.nextExpiry ?? deadline, deadline)
         }
@@ -97,8 +113,8 @@ extension Shard {
         case .intent, .footprint, .lock, .restored: break
         default: shelf.account?.counters.setEntriesChanged &+= UInt64(operation.change.entryCount)
         }
-        changed(shelf)
-        if key.isHidden, shelf.members.notes.head(of: key.id) == nil { dropScratch(of: key) }
+        shard.changed(shelf)
+        if key.isHidden, shelf.members.notes.head(of: key.id) == nil { shard.quotas.dropScratch(of: key) }
         shelf.enlist()
     }
 
@@ -112,25 +128,6 @@ extension Shard {
         carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: .remove), into: &record)
     }
 
-    /// Removes a few. Returns how many.
-    func removeExpiredValues(from shelf: Leaderboard, into record: inout RecordBuilder) -> Int {
-        var ids: [String] = []
-        shelf.members.notes.forEachDeadline { deadline, id in
-            if deadline <= record.time { ids.append(id) }
-            return deadline <= record.time && ids.count < 256
-        }
-        for key in ids.map({ LeaderboardKey(project: shelf.key.project, id: $0) }) {
-            if key.purpose == .intent {
-                report(key, into: &record)
-            } else if key.purpose == .footprint {
-                expire(footprint: key, into: &record)
-            } else {
-                carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: .remove), into: &record)
-            }
-        }
-        shelf.findNextExpiry()
-        return ids.count
-    }
 }
 
 extension ValueChange {

@@ -32,10 +32,10 @@ package struct ValueLookahead {
     }
 
     private static func fetch(_ group: UnsafeMutableBufferPointer<ValueLookahead>) {
-        for one in group { one.shard._withUnsafeGuaranteedRef { $0.prefetchForValues() } }
+        for one in group { one.shard._withUnsafeGuaranteedRef { $0.values.prefetchForValues() } }
         for index in group.indices {
             group[index].shelf = group[index].shard._withUnsafeGuaranteedRef {
-                $0.lastShelf.map(Unmanaged.passUnretained)
+                $0.states.values.lastStore.map(Unmanaged.passUnretained)
             }
             if let shelf = group[index].shelf { Prefetch.bytes(at: shelf.toOpaque(), count: 320) }
         }
@@ -57,7 +57,7 @@ package struct ValueLookahead {
     }
 }
 
-extension OpenShelf {
+extension OpenValueStore {
     /// As `ValueLookahead`, for up to a group of look-ups on this shelf.
     package func prefetch(count: Int, scanPlace: (Int) -> UInt64) {
         let notes = members.notes
@@ -70,12 +70,12 @@ extension OpenShelf {
     }
 }
 
-extension Shard {
+extension RedisValues {
     @inline(__always)
     fileprivate func prefetchForValues() {
-        Prefetch.property(&lastShelf)
-        Prefetch.property(&time)
-        Prefetch.property(&holds)
-        Prefetch.property(&storedCount)
+        Prefetch.property(&shard.states.values.lastStore)
+        Prefetch.property(&shard.time)
+        Prefetch.property(&shard.holds)
+        Prefetch.property(&shard.bookkeeping.storedCount)
     }
 }

@@ -4,7 +4,7 @@ import ShardModel
 
 // Only a moderator frees a place in a closed season. A player who is erased, or hidden by a rule after the closing,
 // disappears from its ranking but keeps their place in its result, so that nobody else wins the same prize.
-extension Shard {
+extension Results {
     /// Call this before erasing a member and their reviews. It loads no season.
     func keepPlaces(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
         let members = leaderboard.members
@@ -13,14 +13,11 @@ extension Shard {
         else { return }
         let erased = ErasedMember(hiddenSince: leaderboard.hidingByOpenReviews(of: member))
         if members.isHidden(member), erased.hiddenSince == nil { return }
-        note(Note.erasedMember(named: members.nextPlaceholder), erased, in: leaderboard, &record)
+        shard.note(Note.erasedMember(named: members.nextPlaceholder), erased, in: leaderboard, &record)
     }
 }
 
 extension Leaderboard {
-    func keepsPlaces(in slot: SeasonSlot) -> Bool {
-        slot.isClosed && (hasResult(slot) || groupScoring(by: nil, in: slot) != nil)
-    }
 
     /// The hidden rows of one tree that keep their places, in order. O(hidden rows of the tree).
     func keptSlots(in tree: UInt32, of ranking: Ranking, _ season: SeasonSlot) -> [UInt32] {

@@ -76,3 +76,25 @@ extension ReviewWait: ByteCoded {
         progress = try reader.readOptionalArray()
     }
 }
+
+extension Note {
+    static func erasedMember(named placeholder: [UInt8]) -> NoteKey<ErasedMember> { NoteKey("H", placeholder) }
+    static func reviewWait(of season: SeasonNote) -> NoteKey<ReviewWait> { NoteKey("J", season.prefix) }
+    static let reviewWaits = NoteKey<ReviewWait>("J").bytes
+    /// The end of the window's latest season that had a result and isn't kept any longer.
+    static func lastDropped(of window: String) -> NoteKey<Milestone> { NoteKey("G", Array(window.utf8)) }
+}
+
+extension SeasonNote {
+    /// An empty note: another leaderboard with the same id closed this season with rewards.
+    var paidElsewhere: [UInt8] { NoteKey<Never>(in: prefix, "V").bytes }
+    /// The identity in UTF-8 under which another leaderboard with the same id closed this season.
+    var identity: [UInt8] { NoteKey<Never>(in: prefix, "Y").bytes }
+    /// The rewards as they were when the season was sealed.
+    var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
+    func claim(of user: [UInt8]) -> NoteKey<Claim> { NoteKey(in: prefix, "c", user) }
+    func upgrades(of user: [UInt8]) -> NoteKey<[ClaimUpgrade]> { NoteKey(in: prefix, "I", user) }
+    var result: NoteKey<StoredResult> { NoteKey(in: prefix, "F") }
+    /// Missing if the leaderboard had never had a review when the season closed.
+    var closing: NoteKey<Milestone> { NoteKey(in: prefix, "G") }
+}

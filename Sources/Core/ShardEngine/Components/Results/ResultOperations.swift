@@ -62,3 +62,34 @@ extension UpgradeOperation {
         upgrade = try reader.readValue()
     }
 }
+
+/// Operation 29, a reward is claimed: run season, run user, the claim.
+struct ClaimOperation: SimpleOperation {
+    static let tag = OperationTag.claim
+
+    let leaderboard: UInt32
+    let season: String
+    let user: [UInt8]
+    let claim: Claim
+
+    func apply(to leaderboard: Leaderboard) {
+        let key = SeasonNote(window: claim.reward.window, season: season).claim(of: user)
+        leaderboard.changeNotes { $0[key.bytes] = claim.encoded }
+    }
+}
+
+extension ClaimOperation {
+    func write(to writer: inout ByteWriter) {
+        writer.write(leaderboard)
+        writer.writeRun(season)
+        writer.writeRun(user)
+        claim.write(to: &writer)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        leaderboard = try reader.read()
+        season = try reader.readString()
+        user = try reader.readArray()
+        claim = try reader.readValue()
+    }
+}

@@ -3,7 +3,7 @@ package import ShardModel
 
 // Rewards follow from a season's `Standings`, and claims are stored.
 // Precondition: the pieces returned by `missing(for:_:now:)` are loaded.
-extension Shard {
+extension Results {
     /// The winners among some places of a season, or the one user.
     package func rewards(
         _ key: LeaderboardKey, _ selector: BoardSelector, of user: [UInt8]?, at places: Range<Int>, now: Timestamp
@@ -39,10 +39,10 @@ extension Shard {
             return page
         }
         guard var claim = selected.standings?.place(of: user)?.earnedClaim else { throw .objection(.noReward) }
-        let leaderboard = try defined(key, at: record.time)
+        let leaderboard = try shard.defined(key, at: record.time)
         if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
-        carryOut(
+        shard.carryOut(
             ClaimOperation(leaderboard: leaderboard.number, season: slot.season.id, user: user, claim: claim),
             into: &record)
         page.winners = [RewardPage.Winner(user: user, claim: claim)]
@@ -68,7 +68,7 @@ extension Shard {
         if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
         let upgrade = ClaimUpgrade(claim, replacing: replaced)
-        carryOut(
+        shard.carryOut(
             UpgradeOperation(leaderboard: leaderboard.number, season: slot.season.id, user: user, upgrade: upgrade),
             into: &record)
         return (upgrade, true)

@@ -2,7 +2,7 @@ package import Leaderboards
 package import ShardModel
 
 // A result settles once: at the closing, when its last open review is decided, or when a moderator confirms it.
-extension Shard {
+extension Results {
     /// Settles a held result, even if reviews are open. False if it was settled already.
     ///
     /// Precondition: the pieces returned by `missing(for:_:now:)` are loaded.
@@ -40,7 +40,7 @@ extension Shard {
             wait.progress = leaderboard.reviewProgress(of: slot)
         }
         let key = Note.reviewWait(of: slot.note)
-        if leaderboard[key] != wait { note(key, wait, in: leaderboard, &record) }
+        if leaderboard[key] != wait { shard.note(key, wait, in: leaderboard, &record) }
     }
 
     /// Precondition: the season is in memory.
@@ -56,11 +56,11 @@ extension Shard {
             Settlement(at: leaderboard.time(at: record.time), cause: cause),
             playerCount: standings.playerCount,
             first: standings.users(at: 0..<FeedEvent.End.firstCountMax).compactMap(standings.place))
-        carryOut(
+        shard.carryOut(
             SettleOperation(
                 leaderboard: leaderboard.number, identity: leaderboard.identity(of: slot), settled: settled),
             into: &record)
-        note(Note.reviewWait(of: slot.note), nil, in: leaderboard, &record)
+        shard.note(Note.reviewWait(of: slot.note), nil, in: leaderboard, &record)
     }
 }
 

@@ -2,9 +2,11 @@ import Cryptography
 package import Leaderboards
 package import ShardModel
 
-// A result is the sealed ranking plus the rules stored at the closing. See docs/internals/players.md.
-// Precondition of queries: the pieces returned by `missing(for:_:now:)` are loaded.
-extension Shard {
+/// A result is the sealed ranking plus the rules stored at the closing. See docs/internals/players.md.
+/// Precondition of queries: the pieces returned by `missing(for:_:now:)` are loaded.
+package struct Results {
+    let shard: Shard
+
     /// The result of a season, with the places at some offsets or that of one user.
     package func result(
         _ key: LeaderboardKey, _ selector: BoardSelector, of user: [UInt8]?, at offsets: Range<Int>, now: Timestamp
@@ -41,14 +43,15 @@ extension Shard {
             return
         }
         let (rewards, hold) = (leaderboard.pendingRewards(of: slot), leaderboard.claimHold(of: slot.window))
-        if !rewards.isEmpty { note(slot.note.rewards, rewards, in: leaderboard, &record) }
+        if !rewards.isEmpty { shard.note(slot.note.rewards, rewards, in: leaderboard, &record) }
         let now = leaderboard.time(at: record.time)
         if leaderboard.reviewCount > 0 {
-            note(slot.note.closing, Milestone(reviewCount: leaderboard.reviewCount, at: now), in: leaderboard, &record)
+            shard.note(
+                slot.note.closing, Milestone(reviewCount: leaderboard.reviewCount, at: now), in: leaderboard, &record)
         }
         let closesEarly = leaderboard.earlyClosing(of: slot.season, window: slot.window) != nil
         guard hold != nil || closesEarly || leaderboard.hasResult(slot) else { return }
-        note(slot.note.result, StoredResult(closedAt: now, hold: hold), in: leaderboard, &record)
+        shard.note(slot.note.result, StoredResult(closedAt: now, hold: hold), in: leaderboard, &record)
         switch hold {
         case nil: settleResult(ofSeasonAt: index, by: .closing, in: leaderboard, into: &record)
         case .reviews?: settleUnlessReviewsAreOpen(seasonAt: index, by: .closing, in: leaderboard, into: &record)
@@ -57,10 +60,10 @@ extension Shard {
     }
 
     func select(_ key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp) throws(Refusal) -> SelectedSeason {
-        let leaderboard = try resident(key, at: now)
-        leaderboard.lastUse = max(now, time)
+        let leaderboard = try shard.resident(key, at: now)
+        leaderboard.lastUse = max(now, shard.time)
         guard let window = selector.window else { throw .unknownWindow }
-        let season = try view(of: leaderboard, selector, now: now).season
+        let season = try shard.view(of: leaderboard, selector, now: now).season
         return SelectedSeason(
             leaderboard: leaderboard, window: window, season: season,
             index: season.flatMap { leaderboard.index(ofSeason: $0.id, window: window) }, now: leaderboard.time(at: now)

@@ -3,7 +3,7 @@ import RankTrees
 import ShardModel
 
 // Checks each score before it is entered. The owner logs what it finds, so a log replay doesn't evaluate rules.
-extension Shard {
+extension Reviews {
     /// How many reviews a player can have for one rule.
     static let reviewCountMax = 8
 
@@ -19,7 +19,7 @@ extension Shard {
             do { isGain = try leaderboard.improves(operation, with: value, of: member) } catch { throw .score(error) }
             flag(Array(operation.user), findings, isGain: isGain, in: leaderboard, &record)
         }
-        try enter(operation, into: leaderboard, known: member, outcome: &outcome, &record)
+        try shard.enter(operation, into: leaderboard, known: member, outcome: &outcome, &record)
         if let pace = checker.pace, let member = member ?? leaderboard.members.table.find(operation.user) {
             pace.add(member, at: record.time)
         }
@@ -33,16 +33,17 @@ extension Shard {
         if let member, leaderboard.members.isHidden(member) { return }
         let checker = leaderboard.members.reviews?.checker
         let findings = checker?.findings(for: operation, by: member, in: leaderboard.allTime, at: now) ?? []
-        if findings.contains(where: { $0.rule.reaction == .hide }) { throw Self.tooManyHidden }
+        if findings.contains(where: { $0.rule.reaction == .hide }) { throw Shard.tooManyHidden }
     }
 
     /// The parts to load before a score, because a rule may hide its player in all of them.
     func missingForRules(of leaderboard: Leaderboard) -> [MissingPiece] {
-        guard hasStored, leaderboard.hasNotes, let checker = leaderboard.members.reviews?.checker, checker.canHide,
-            checker.partsLoadedAt != evictionCount
+        guard shard.hasStored, leaderboard.hasNotes, let checker = leaderboard.members.reviews?.checker,
+            checker.canHide,
+            checker.partsLoadedAt != shard.bookkeeping.evictionCount
         else { return [] }
-        let missing = leaderboard.form.definition.runDimensions.isEmpty ? [] : missingParts(of: leaderboard)
-        if missing.isEmpty { checker.partsLoadedAt = evictionCount }
+        let missing = leaderboard.form.definition.runDimensions.isEmpty ? [] : shard.missingParts(of: leaderboard)
+        if missing.isEmpty { checker.partsLoadedAt = shard.bookkeeping.evictionCount }
         return missing
     }
 
@@ -53,7 +54,7 @@ extension Shard {
         let (all, count) = (leaderboard.members.notes.reviews(of: user), record.operationCount)
         let origin = ScoreReview.Origin.shard(number: leaderboard.reviewCount + 1, tag: leaderboard.key.reviewTag)
         for finding in findings {
-            if finding.rule.reaction == .note, leaderboard.openReviewCount >= Self.hiddenCountMax { continue }
+            if finding.rule.reaction == .note, leaderboard.openReviewCount >= Shard.hiddenCountMax { continue }
             let earlier = all.filter { $0.rule.kind == finding.rule.kind }
             let column = leaderboard.rules.first
             if var covering = earlier.last(where: { $0.covers(finding, in: column, isGain: isGain) }) {
@@ -67,7 +68,7 @@ extension Shard {
             review.reference = finding.reference
             add(review, after: earlier, in: leaderboard, &record)
         }
-        if record.operationCount > count { updateHiding(of: user, in: leaderboard, &record) }
+        if record.operationCount > count { shard.updateHiding(of: user, in: leaderboard, &record) }
     }
 
     /// - Parameter earlier: the player's reviews for the same kind of rule
@@ -89,19 +90,5 @@ extension Shard {
             log(.remove, old, in: leaderboard, &record)
         }
         log(review.state == .open ? .open : .store, review, in: leaderboard, &record)
-    }
-}
-
-extension ScoreReview {
-    /// Whether a later finding for the same player and kind of rule needs no review of its own.
-    ///
-    /// - Parameter isGain: whether the score improves an entry, as in a new season or after a removal
-    func covers(_ finding: RuleChecker.Finding, in column: Column, isGain: Bool = false) -> Bool {
-        if isStruck { return false }
-        let (old, new) = (score.double, finding.score.double)
-        if rule.kind != .pace, column.order == .ascending ? new < old : new > old { return false }
-        if hides || (state == .open && finding.rule.reaction == .note) { return true }
-        // An accepted score excuses only those that gain nothing.
-        return (state == .kept || isLifted) && rule.kind != .pace && column.operator != .sum && !isGain
     }
 }

@@ -3,10 +3,10 @@ import ShardModel
 
 // A review also stands for its player's lesser breaches of the rule. Once its score is struck, keeping it must excuse
 // neither those nor later ones.
-extension Shard {
+extension Reviews {
     /// Marks the reviews of a score that was just struck, and opens one for the best breach that each stood for.
     ///
-    /// - Parameter scores: the player's known scores
+    /// - Parameter scores: the player's known scores that aren't struck
     func passOnReviews(
         of target: RecordedScore, among scores: [RecordedScore], by user: [UInt8], in leaderboard: Leaderboard,
         _ record: inout RecordBuilder
@@ -18,10 +18,9 @@ extension Shard {
             review.isStruck = true
             log(.store, review, in: leaderboard, &record)
         }
-        let struck = Set(leaderboard.strikes(of: user).map(\.score.id))
-        let remaining = scores.filter { !struck.contains($0.id) && $0.removedAt != Timestamp(milliseconds: .min) }
+        let remaining = scores.filter { $0.removedAt != Timestamp(milliseconds: .min) }
         for review in own { addSuccessor(of: review, among: remaining, in: leaderboard, &record) }
-        updateHiding(of: user, in: leaderboard, &record)
+        shard.updateHiding(of: user, in: leaderboard, &record)
     }
 
     private func addSuccessor(

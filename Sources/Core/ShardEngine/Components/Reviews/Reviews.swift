@@ -2,11 +2,25 @@ package import Leaderboards
 import RankTrees
 package import ShardModel
 
-// Rules and reviews, as moderators read and change them.
-extension Shard {
+/// Rules and reviews, as moderators read and change them.
+package struct Reviews {
+    let shard: Shard
+
+    struct State {
+        /// By number: the checkers of evicted leaderboards, while their pace windows have scores.
+        var evictedCheckers: [UInt32: RuleChecker] = [:]
+        /// By project: the leaderboards that may have review rules or reviews.
+        var reviewed: [String: Set<LeaderboardKey>] = [:]
+    }
+
+    private var state: State {
+        get { shard.states.reviews }
+        nonmutating _modify { yield &shard.states.reviews }
+    }
+
     /// Nil if they were never set in the shard.
     package func reviewRules(of key: LeaderboardKey, now: Timestamp) throws(Refusal) -> [ReviewRule]? {
-        let leaderboard = try resident(key, at: max(now, time))
+        let leaderboard = try shard.resident(key, at: max(now, shard.time))
         return leaderboard.isPlainSet
             ? leaderboard.adopted?.adoption?.rules ?? [] : leaderboard.members.notes.reviewRules
     }
@@ -16,52 +30,52 @@ extension Shard {
     {
         if try reviewRules(of: key, now: record.time) == rules { return }
         let leaderboard = try reviewable(key, at: record.time)
-        carryOut(ReviewRulesOperation(leaderboard: leaderboard.number, rules: rules), into: &record)
+        shard.carryOut(ReviewRulesOperation(leaderboard: leaderboard.number, rules: rules), into: &record)
     }
 
     /// Newest first.
     package func reviews(of key: LeaderboardKey, _ filter: ReviewFilter, now: Timestamp) throws(Refusal)
         -> [ScoreReview]
     {
-        if moderation(of: key) != nil { return filter.page(of: reviews(ofSet: key)) }
-        return try resident(key, at: max(now, time)).members.notes.reviews(matching: filter)
+        if shard.adoptions.moderation(of: key) != nil { return filter.page(of: shard.adoptions.reviews(ofSet: key)) }
+        return try shard.resident(key, at: max(now, shard.time)).members.notes.reviews(matching: filter)
     }
 
     /// The leaderboards with rules or reviews, of one project or all, including those on disk. In no order.
     package func reviewSummaries(of project: String?) -> [(key: LeaderboardKey, summary: ReviewSummary)] {
         var found: [(key: LeaderboardKey, summary: ReviewSummary)] = []
-        for key in project.map({ Array(reviewed[$0] ?? []) }) ?? Array(reviewed.values.joined()) {
+        for key in project.map({ Array(state.reviewed[$0] ?? []) }) ?? Array(state.reviewed.values.joined()) {
             let summary: ReviewSummary? =
-                switch numbers[key].flatMap({ leaderboards[$0] }) {
+                switch shard.numbers[key].flatMap({ shard.leaderboards[$0] }) {
                 case .resident(let leaderboard): leaderboard.reviewSummary
                 case .stored(let stored): stored.reviews
                 case nil: nil
                 }
-            if let summary { found.append((key, summary)) } else { reviewed[key.project]?.remove(key) }
+            if let summary { found.append((key, summary)) } else { state.reviewed[key.project]?.remove(key) }
         }
-        return found + setReviewSummaries(of: project)
+        return found + shard.adoptions.setReviewSummaries(of: project)
     }
 
-    /// Returns the review afterwards, or nil if there is none with the id.
-    package func decideReview(
+    func decide(
         _ id: String, _ state: ScoreReview.State, _ decision: ScoreReview.Decision, in key: LeaderboardKey,
         into record: inout RecordBuilder
     ) throws(Refusal) -> ScoreReview? {
-        if moderation(of: key) != nil { return try decideReview(id, state, decision, inSet: key, &record) }
+        if shard.adoptions.moderation(of: key) != nil {
+            return try shard.adoptions.decideReview(id, state, decision, inSet: key, &record)
+        }
         let leaderboard = try reviewable(key, at: record.time)
         let members = leaderboard.members
         guard var review = members.notes.review(id) else { return nil }
         (review.state, review.decision, review.isLifted) = (state, state == .open ? nil : decision, false)
         review.outlivedBan = false
-        if review.hides, leaderboard.localMarks(of: review.user) == 0, members.marks.count >= Self.hiddenCountMax {
-            throw Self.tooManyHidden
+        if review.hides, leaderboard.localMarks(of: review.user) == 0, members.marks.count >= Shard.hiddenCountMax {
+            throw Shard.tooManyHidden
         }
         log(.store, review, in: leaderboard, &record)
-        updateHiding(of: review.user, in: leaderboard, &record)
+        shard.updateHiding(of: review.user, in: leaderboard, &record)
         if review.rule.kind == .pace, let member = review.user.withUnsafeBytes({ members.table.find($0) }) {
             members.reviews?.checker?.pace?.reset(member)
         }
-        settleResults(of: leaderboard, into: &record)
         return review
     }
 
@@ -77,7 +91,7 @@ extension Shard {
             review.isLifted = review.hides && leaderboard.localMarks(of: review.user) == 0
             log(.store, review, in: leaderboard, &record)
             // These reviews hid their players with an ordinary ban.
-            if review.hides { updateHiding(of: review.user, isBanned: false, in: leaderboard, &record) }
+            if review.hides { shard.updateHiding(of: review.user, isBanned: false, in: leaderboard, &record) }
         }
     }
 
@@ -102,17 +116,38 @@ extension Shard {
         _ change: ReviewOperation.Change, _ review: ScoreReview, in leaderboard: Leaderboard,
         _ record: inout RecordBuilder
     ) {
-        carryOut(ReviewOperation(leaderboard: leaderboard.number, change: change, review: review), into: &record)
+        shard.carryOut(ReviewOperation(leaderboard: leaderboard.number, change: change, review: review), into: &record)
     }
 
     func listAsReviewed(_ key: LeaderboardKey) {
-        if !key.kind.isInTrash { reviewed[key.project, default: []].insert(key) }
+        if !key.kind.isInTrash { state.reviewed[key.project, default: []].insert(key) }
     }
 
     private func reviewable(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
-        let leaderboard = try resident(key, at: now)
+        let leaderboard = try shard.resident(key, at: now)
         if leaderboard.isPlainSet { throw .objection(.plainSet) }
         if leaderboard.kind.isPart { throw .unknownLeaderboard }
         return leaderboard
+    }
+    var evictedPaceBytes: Int { state.evictedCheckers.values.reduce(0) { $0 + ($1.pace?.memoryBytes ?? 0) } }
+
+    /// Returns the memory that this takes.
+    func keepChecker(ofEvicted leaderboard: Leaderboard) -> Int {
+        // A leaderboard that moves away and back gets its number again.
+        state.evictedCheckers[leaderboard.number] = nil
+        guard leaderboard.hasNotes, let checker = leaderboard.members.reviews?.checker, let pace = checker.pace,
+            pace.hasScores(at: shard.time)
+        else { return 0 }
+        state.evictedCheckers[leaderboard.number] = checker
+        return pace.memoryBytes
+    }
+
+    func returnChecker(to leaderboard: Leaderboard) {
+        guard let checker = state.evictedCheckers.removeValue(forKey: leaderboard.number) else { return }
+        leaderboard.members.reviews?.checker = checker
+    }
+
+    func dropIdleCheckers(at now: Timestamp) {
+        state.evictedCheckers = state.evictedCheckers.filter { $0.value.pace?.hasScores(at: now) == true }
     }
 }

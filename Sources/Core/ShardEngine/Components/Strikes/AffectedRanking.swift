@@ -76,11 +76,11 @@ extension Scoring {
     }
 }
 
-extension Shard {
+extension Strikes {
     /// Each leaderboard's all-time ranking comes before its seasons. Precondition: the score's parts are in memory.
     func rankings(affectedBy score: RecordedScore, of whole: Leaderboard) -> [AffectedRanking] {
         var owners: [(Leaderboard, FeedEvent.Dimension?)] = [(whole, nil)]
-        for (number, part) in parts(of: score, in: whole) { owners.append((residentLeaderboard(number), part)) }
+        for (number, part) in parts(of: score, in: whole) { owners.append((shard.residentLeaderboard(number), part)) }
         let rebuiltAt = whole.replays.rebuiltAt
         func isSnapshot(_ slot: Leaderboard.SeasonSlot) -> Bool {
             if whole.showsAllTime(slot.window) { return true }
@@ -114,7 +114,7 @@ extension Shard {
         where leaderboard.showsAllTime(name) && !new.windows.contains(where: { $0.name == name }) {
             let taken = leaderboard.seasons.filter { $0.window == name && $0.isClosed }
             guard let last = taken.map(\.closesAt).max() else { continue }
-            note(
+            shard.note(
                 Note.lastSnapshot(of: name), Milestone(reviewCount: leaderboard.reviewCount, at: last), in: leaderboard,
                 &record)
         }
@@ -125,7 +125,7 @@ extension Shard {
         let values =
             score.runDimensions ?? whole.allParts.map { FeedEvent.Dimension(name: $0.dimension, value: $0.value) }
         return values.compactMap { value in
-            number(of: LeaderboardPart(whole: whole.key, dimension: value.name, value: value.value), in: whole)
+            shard.number(of: LeaderboardPart(whole: whole.key, dimension: value.name, value: value.value), in: whole)
                 .map { ($0, value) }
         }
     }

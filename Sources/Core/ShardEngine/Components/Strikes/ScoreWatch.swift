@@ -18,7 +18,7 @@ struct ScoreWatch {
     var scores: [RecordedScore] = []
 }
 
-extension Shard {
+extension Strikes {
     /// Collects a player's scores from here on, for `strike`. A repeated call returns the mark, once its record has a
     /// number in the log.
     ///
@@ -26,38 +26,37 @@ extension Shard {
     package func watchScores(of user: [UInt8], on key: LeaderboardKey, token: UInt64, into record: inout RecordBuilder)
         throws(Refusal) -> LogMark?
     {
-        let leaderboard = try defined(key, at: record.time)
-        if let mark = scoreWatches.first(where: { $0.token == token })?.mark { return mark.record == 0 ? nil : mark }
-        let mark = LogMark(shard: id, record: 0, operation: record.operationCount, time: record.time)
-        begin(.feedBarrier, in: &record)
-        let own = scoreWatches.indices.filter { scoreWatches[$0].project == key.project }
-        if own.count >= ScoreWatch.countMax { scoreWatches.remove(at: own[0]) }
-        scoreWatches.append(
+        let leaderboard = try shard.defined(key, at: record.time)
+        if let mark = watches.first(where: { $0.token == token })?.mark { return mark.record == 0 ? nil : mark }
+        let mark = LogMark(shard: shard.id, record: 0, operation: record.operationCount, time: record.time)
+        shard.begin(.feedBarrier, in: &record)
+        let own = watches.indices.filter { watches[$0].project == key.project }
+        if own.count >= ScoreWatch.countMax { watches.remove(at: own[0]) }
+        watches.append(
             ScoreWatch(token: token, mark: mark, project: key.project, leaderboard: leaderboard.number, user: user))
         return nil
     }
 
     /// Call this when the current record is sealed, with its number in the log.
     package func noteSealedRecord(_ number: UInt64) {
-        for index in scoreWatches.indices where scoreWatches[index].mark.record == 0 {
-            scoreWatches[index].mark.record = number
+        for index in watches.indices where watches[index].mark.record == 0 {
+            watches[index].mark.record = number
         }
     }
 
     @inline(never)
     func addToWatches(_ operation: SubmissionOperation, _ outcome: SubmissionOutcome, of leaderboard: Leaderboard) {
-        let oldest = time.advanced(by: .zero - ScoreWatch.lifetime)
-        for index in scoreWatches.indices.reversed() {
-            if scoreWatches[index].mark.time < oldest || scoreWatches[index].scores.count >= StrikeCommand.scoreCountMax
+        let oldest = shard.time.advanced(by: .zero - ScoreWatch.lifetime)
+        for index in watches.indices.reversed() {
+            if watches[index].mark.time < oldest || watches[index].scores.count >= StrikeCommand.scoreCountMax {
+                watches.remove(at: index)
+            } else if watches[index].leaderboard == leaderboard.number,
+                watches[index].user.elementsEqual(operation.user)
             {
-                scoreWatches.remove(at: index)
-            } else if scoreWatches[index].leaderboard == leaderboard.number,
-                scoreWatches[index].user.elementsEqual(operation.user)
-            {
-                var score = RecordedScore(operation, outcome, leaderboard.definition, receivedAt: time)
+                var score = RecordedScore(operation, outcome, leaderboard.definition, receivedAt: shard.time)
                 // Another strike may have come before any of them.
-                score.generation = -1 - scoreWatches[index].scores.count
-                scoreWatches[index].scores.append(score)
+                score.generation = -1 - watches[index].scores.count
+                watches[index].scores.append(score)
             }
         }
     }

@@ -37,6 +37,15 @@ extension Note {
     fileprivate static func suffix(for score: Score, at time: Timestamp) -> [UInt8] {
         score.encoded + withUnsafeBytes(of: time.milliseconds.littleEndian) { Array($0) }
     }
+    // Prefixes, which the id of a struck score follows.
+    static let struckScores = NoteKey<PlayerScore>("Q")
+    static func strikes(of user: [UInt8]) -> NoteKey<StrikeResult> { NoteKey("P", user) }
+    /// Empty notes, with the score and its time before the id.
+    static func struckSubmissions(of user: [UInt8]) -> [UInt8] { NoteKey<Never>("R", user).bytes }
+    static let allStruckSubmissions = NoteKey<Never>("R").bytes
+    /// When the last snapshot of a removed window was due. Nothing else tells its snapshots from ordinary seasons.
+    static func lastSnapshot(of window: String) -> NoteKey<Milestone> { NoteKey("S", Array(window.utf8)) }
+    static let strikeResults = Array(strikes(of: []).bytes.prefix(1))
 }
 
 // The notes that the operation writes.
@@ -90,14 +99,14 @@ extension Leaderboard {
     }
 }
 
-extension Shard {
+extension Strikes {
     /// Keeps a restored score from bringing back entries that were removed while it was struck.
     func noteRemovalInStrikes(of user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, includingSealed: Bool) {
         if leaderboard.isPlainSet { return }
-        scoreWatches.removeAll { $0.leaderboard == leaderboard.number && $0.user.elementsEqual(user) }
+        watches.removeAll { $0.leaderboard == leaderboard.number && $0.user.elementsEqual(user) }
         guard leaderboard.hasNotes else { return }
         for var strike in leaderboard.strikes(of: Array(user)) {
-            strike.score.noteRemoval(at: includingSealed ? nil : leaderboard.time(at: time))
+            strike.score.noteRemoval(at: includingSealed ? nil : leaderboard.time(at: shard.time))
             leaderboard.changeNotes { $0[Note.struckScores.bytes + Array(strike.score.id.utf8)] = strike.encoded }
         }
     }
@@ -106,7 +115,7 @@ extension Shard {
         let keys = leaderboard.struckScoreKeys(of: user)
         if !leaderboard.hasNote(startingWith: Note.struckSubmissions(of: user)), keys.isEmpty { return }
         for key in keys + [Note.strikes(of: user).bytes, Note.struckSubmissions(of: user)] {
-            carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: nil), into: &record)
+            shard.carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: nil), into: &record)
         }
     }
 }

@@ -2,19 +2,26 @@ package import Leaderboards
 import RankTrees
 package import ShardModel
 
-// Struck scores (docs/internals/players.md).
-extension Shard {
+/// Struck scores (docs/internals/players.md).
+package struct Strikes {
+    let shard: Shard
+
+    var watches: [ScoreWatch] {
+        get { shard.states.strikes }
+        nonmutating _modify { yield &shard.states.strikes }
+    }
+
     /// The pieces to load for a strike.
     package func missing(for command: StrikeCommand, on key: LeaderboardKey) -> [MissingPiece] {
-        guard let number = numbers[key], case .resident(let whole)? = leaderboards[number] else {
-            return missing(for: key, withParts: false)
+        guard let number = shard.numbers[key], case .resident(let whole)? = shard.leaderboards[number] else {
+            return shard.missing(for: key, withParts: false)
         }
         let target = whole.struckScore(command.target.id)?.score ?? command.target
         let stored = parts(of: target, in: whole).compactMap {
-            leaderboards[$0.number].flatMap { missingWhole($0.key) }
+            shard.leaderboards[$0.number].flatMap { shard.missingWhole($0.key) }
         }
         guard stored.isEmpty else { return stored }
-        if case let parts = missingForRules(of: whole), !parts.isEmpty { return parts }
+        if case let parts = shard.reviews.missingForRules(of: whole), !parts.isEmpty { return parts }
         let rankings = rankings(affectedBy: target, of: whole)
         return rankings.compactMap { ranking in
             guard let slot = ranking.slot, slot.board == nil else { return nil }
@@ -28,9 +35,9 @@ extension Shard {
     package func strike(_ command: StrikeCommand, on key: LeaderboardKey, into record: inout RecordBuilder)
         throws(Refusal) -> StrikeResult
     {
-        let (whole, user) = (try defined(key, at: record.time), command.user)
-        guard let index = scoreWatches.firstIndex(where: { $0.mark == command.mark }) else { throw .objection(.busy) }
-        let watch = scoreWatches.remove(at: index)
+        let (whole, user) = (try shard.defined(key, at: record.time), command.user)
+        guard let index = watches.firstIndex(where: { $0.mark == command.mark }) else { throw .objection(.busy) }
+        let watch = watches.remove(at: index)
         guard watch.leaderboard == whole.number, watch.user == user, !whole.isHeld(user) else {
             throw .objection(.busy)
         }
@@ -47,7 +54,7 @@ extension Shard {
         if !command.isStriking, !command.isDryRun { try openRebuiltSeasons(for: target, in: whole, into: &record) }
         whole.lastUse = record.time
         for number in [whole.number] + parts(of: target, in: whole).map(\.number) {
-            try takeDueSnapshots(of: residentLeaderboard(number), into: &record)
+            try shard.takeDueSnapshots(of: shard.residentLeaderboard(number), into: &record)
         }
         let rankings = rankings(affectedBy: target, of: whole)
         guard rankings.count <= AffectedRanking.countMax else {
@@ -63,29 +70,31 @@ extension Shard {
 
         try reserveRoom(for: result, &record)
         let undone = whole.strikeResults(of: user).first { $0.subject.score.id == target.id }?.changes ?? []
-        carryOut(StrikeOperation(leaderboard: whole.number, result: result), into: &record)
+        shard.carryOut(StrikeOperation(leaderboard: whole.number, result: result), into: &record)
         if command.isStriking {
-            passOnReviews(of: target, among: command.scores + watch.scores, by: user, in: whole, &record)
+            let struck = Set(whole.strikes(of: user).map(\.score.id))
+            let others = (command.scores + watch.scores).filter { !struck.contains($0.id) }
+            shard.reviews.passOnReviews(of: target, among: others, by: user, in: whole, &record)
         }
-        let leaders = leaders(of: whole, watching: user, mayEnter: true)
+        let leaders = shard.leaders(of: whole, watching: user, mayEnter: true)
         for (ranking, change) in zip(rankings, planned) where change.before != change.after {
             // An entry that is as it was before the strike gets its place among equals back.
             let former = undone.first {
                 ranking.matches($0) && $0.before?.score == change.after?.score && $0.before?.at == change.after?.at
             }
-            rewriteEntry(
+            shard.rewriteEntry(
                 of: user, in: change.season, of: ranking.leaderboard, to: change.after,
                 earlierTieCount: former?.earlierTieCount, into: &record)
         }
-        refreshDraft(of: user, in: whole, into: &record)
-        announceLeaders(since: leaders, into: &record)
-        settleResults(of: whole, into: &record)
+        shard.drafts.refreshDraft(of: user, in: whole, into: &record)
+        shard.announceLeaders(since: leaders, into: &record)
+        shard.results.settleResults(of: whole, into: &record)
         return result
     }
 
     private func reserveRoom(for result: StrikeResult, _ record: inout RecordBuilder) throws(Refusal) {
         // The player's reviews take no more than those of a score.
-        var count = settings.records.scoreByteCountMax
+        var count = shard.settings.records.scoreByteCountMax
         count += record.measure { StrikeOperation(leaderboard: 0, result: result).write(to: &$0) }
         for change in result.changes {
             let operation = RewriteOperation(
@@ -111,11 +120,11 @@ extension Shard {
         let (rebuiltAt, now) = (leaderboard.replays.rebuiltAt, leaderboard.time(at: record.time))
         for window in leaderboard.definition.windows where score.removedAt == nil {
             guard let time = rebuiltAt[window.name], score.receivedAt <= time,
-                let season = try seasonToOpen(of: window, at: score.at, in: leaderboard, now: now),
+                let season = try shard.seasonToOpen(of: window, at: score.at, in: leaderboard, now: now),
                 ReplayedEvent(score).counts(in: season, of: window.name)
             else { continue }
-            open(season, of: window, in: leaderboard, into: &record)
-            openInDraft(season, of: window.name, in: leaderboard, into: &record)
+            shard.open(season, of: window, in: leaderboard, into: &record)
+            shard.drafts.openInDraft(season, of: window.name, in: leaderboard, into: &record)
         }
     }
 
@@ -159,12 +168,12 @@ extension Shard {
     )
         throws(Refusal) -> [PlayerScore]
     {
-        let leaderboard = try resident(key, at: now)
+        let leaderboard = try shard.resident(key, at: now)
         guard let id else { return leaderboard.strikes(of: user, after: last, limit: limit) }
         return leaderboard.struckScore(id).map { [$0] } ?? []
     }
 
     package func hasStrikes(on key: LeaderboardKey, now: Timestamp) throws(Refusal) -> Bool {
-        try resident(key, at: now).hasStrikes
+        try shard.resident(key, at: now).hasStrikes
     }
 }

@@ -21,7 +21,10 @@ extension RecordRoom {
     var tombstoneByteCountMax: Int { commandByteCountMax / 2 }
 }
 
-extension Shard {
+/// What deleted leaderboards have banned, struck and paid, which a copy from a backup or the trash must honour.
+package struct Tombstones {
+    let shard: Shard
+
     /// How long erasures and tombstones are kept, and so the maximum age of a backup for a partial restore.
     package static let memoDayCount = 400
     static let memoRetention = Duration.seconds(memoDayCount * 86_400)
@@ -35,16 +38,16 @@ extension Shard {
     func makeMemo(_ memo: DeletedLeaderboard, into record: inout RecordBuilder) -> Leaderboard {
         // FLUSHALL and blocked clients would see a plain set.
         let column = Column(name: "memo", type: .integer, order: .ascending, operator: .latest)
-        return definePlain(memo.trashKey, LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
+        return shard.definePlain(memo.trashKey, LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
     }
 
     /// Call this when a leaderboard is deleted, whether or not it has gone into the trash.
     func keepTombstone(of number: UInt32, into record: inout RecordBuilder) {
-        guard case .resident(let whole)? = leaderboards[number], whole.kind.mayOwnParts else { return }
+        guard case .resident(let whole)? = shard.leaderboards[number], whole.kind.mayOwnParts else { return }
         var commitments = Commitments(of: whole)
         if commitments.isEmpty { return }
         let key = whole.key.untrashed
-        let count = numbers.trash.memos(of: key.project).count - undeletionMemos(of: key.project).count
+        let count = shard.numbers.trash.memos(of: key.project).count - undeletionMemos(of: key.project).count
         let isFull = count >= Self.tombstoneCountMax
         if isFull, lacksTombstones(of: key.project, after: record.time) { return }
         var deletedAt = commitments.deletedAt ?? record.time
@@ -59,22 +62,22 @@ extension Shard {
         commitments.deletedAt = deletedAt
         commitments.bannedNames = nil
         let bytes = commitments.encoded
-        if isFull || bytes.count > settings.records.tombstoneByteCountMax { return }
-        carryOut(NoteOperation(leaderboard: memo.number, key: Self.commitmentsNote, value: bytes), into: &record)
+        if isFull || bytes.count > shard.settings.records.tombstoneByteCountMax { return }
+        shard.carryOut(NoteOperation(leaderboard: memo.number, key: Self.commitmentsNote, value: bytes), into: &record)
     }
 
     /// The pieces to load for `commitments`.
     func missingForCommitments(of key: LeaderboardKey, from start: Timestamp) -> [MissingPiece] {
         let keys: [LeaderboardKey] = copyKeys(of: key, from: start) + tombstones(of: key, from: start).map(\.trashKey)
-        return keys.compactMap { missingWhole($0) }
+        return keys.compactMap { shard.missingWhole($0) }
     }
 
     /// The commitments of all leaderboards that have had a key since `start`, the latest first. Nil if some are unknown.
     func commitments(of key: LeaderboardKey, from start: Timestamp) -> [Commitments]? {
         if lacksTombstones(of: key.project, after: start) { return nil }
         var found: [Commitments] = []
-        for number in copyKeys(of: key, from: start).compactMap({ numbers[$0] }) {
-            let whole = residentLeaderboard(number)
+        for number in copyKeys(of: key, from: start).compactMap({ shard.numbers[$0] }) {
+            let whole = shard.residentLeaderboard(number)
             if !whole.isPlainSet { found.append(Commitments(of: whole)) }
         }
         let complete = found.map(\.deletedAt)
@@ -86,16 +89,18 @@ extension Shard {
     }
 
     func markReplacedCopies(of key: LeaderboardKey, into record: inout RecordBuilder) {
-        for deleted in numbers.trash.copies(of: key) {
-            guard let number = numbers[deleted.trashKey], case .resident? = leaderboards[number] else { continue }
-            carryOut(NoteOperation(leaderboard: number, key: Self.replacedNote, value: []), into: &record)
+        for deleted in shard.numbers.trash.copies(of: key) {
+            guard let number = shard.numbers[deleted.trashKey], case .resident? = shard.leaderboards[number] else {
+                continue
+            }
+            shard.carryOut(NoteOperation(leaderboard: number, key: Self.replacedNote, value: []), into: &record)
         }
     }
 
     /// The pieces to load for `requireNoLaterCommitments`.
     func missingTombstones(after deleted: DeletedLeaderboard?) -> [MissingPiece] {
         guard let deleted else { return [] }
-        return laterTombstones(than: deleted).compactMap { missingWhole($0.trashKey) }
+        return laterTombstones(than: deleted).compactMap { shard.missingWhole($0.trashKey) }
     }
 
     /// A partial restore leaves two copies of one leaderboard. The one in the trash can return only as long as the other
@@ -116,7 +121,7 @@ extension Shard {
 
     /// The served copy and the latest one in the trash. Tombstones stand in for earlier ones, which needn't be loaded.
     private func copyKeys(of key: LeaderboardKey, from start: Timestamp) -> [LeaderboardKey] {
-        guard let last = numbers.trash.copies(of: key).last, last.deletedAt >= start else { return [key] }
+        guard let last = shard.numbers.trash.copies(of: key).last, last.deletedAt >= start else { return [key] }
         return [key, last.trashKey]
     }
 
@@ -127,21 +132,25 @@ extension Shard {
     /// The latest last.
     private func tombstones(of key: LeaderboardKey, from start: Timestamp) -> [DeletedLeaderboard] {
         let kind = MemoKind.tombstone.rawValue
-        let own = numbers.trash.memos(of: key.project).filter { $0.entryCount == kind && $0.key == key }
+        let own = shard.numbers.trash.memos(of: key.project).filter { $0.entryCount == kind && $0.key == key }
         return own.filter { $0.deletedAt >= start }.sorted { $0.deletedAt < $1.deletedAt }
     }
 
     private func lacksTombstones(of project: String, after start: Timestamp) -> Bool {
-        numbers.trash.memos(of: project).contains {
+        shard.numbers.trash.memos(of: project).contains {
             $0.entryCount == MemoKind.overflow.rawValue && $0.deletedAt.advanced(by: Self.overflowPeriod) > start
         }
     }
 
     private func commitments(in tombstone: DeletedLeaderboard) -> Commitments? {
-        guard let number = numbers[tombstone.trashKey],
-            let bytes = residentLeaderboard(number).members.notes[Self.commitmentsNote]
+        guard let number = shard.numbers[tombstone.trashKey],
+            let bytes = shard.residentLeaderboard(number).members.notes[Self.commitmentsNote]
         else { return nil }
         let stored: Commitments = Note.value(validated: bytes)
         return stored
+    }
+
+    func undeletionMemos(of project: String) -> Set<DeletedLeaderboard> {
+        shard.numbers.trash.memos(of: project).filter { $0.entryCount == MemoKind.undeletion.rawValue }
     }
 }

@@ -62,7 +62,7 @@ extension Leaderboard {
     }
 }
 
-extension Shard {
+extension Tournaments {
     /// Stores the present ladder if a new definition changes it, for the seats and for the seasons that have ended.
     func keepLadder(
         of leaderboard: Leaderboard, before definition: LeaderboardDefinition, into record: inout RecordBuilder
@@ -76,7 +76,7 @@ extension Shard {
         if let new, ladder.changed(to: new).addedCount > Ladder.addedCountMax {
             throw .limitReached(what: "leagues ever added to a tournament", limit: Ladder.addedCountMax)
         }
-        note(Note.ladder, ladder, in: leaderboard, &record)
+        shard.note(Note.ladder, ladder, in: leaderboard, &record)
         let now = leaderboard.time(at: record.time)
         let ended = leaderboard.seasons.last {
             $0.window == old?.window && ($0.isClosed || $0.season.end ?? .never <= now)
@@ -84,6 +84,6 @@ extension Shard {
         guard let key = ended?.note.ladder, leaderboard[key] == nil else { return }
         // Nobody moves after a season that had no leagues.
         let applied = old?.leagues == nil ? ladder.changed(to: Leagues(names: ladder.leagues.names)) : ladder
-        note(key, applied, in: leaderboard, &record)
+        shard.note(key, applied, in: leaderboard, &record)
     }
 }

@@ -17,11 +17,11 @@ extension Leaderboard {
     }
 }
 
-extension Shard {
+extension Tournaments {
     /// Records that the cohorts that open from now on have true counts. Only leagues need them.
     func beginCountingCohorts(in round: Round, into record: inout RecordBuilder) {
         let key = round.note.uncountedField
         guard round.rules.leagues != nil, round.leaderboard[key] == nil else { return }
-        note(key, round.field, in: round.leaderboard, &record)
+        shard.note(key, round.field, in: round.leaderboard, &record)
     }
 }

@@ -89,3 +89,29 @@ extension Cohort: ByteCoded {
         playerCount = try reader.readCount()
     }
 }
+
+extension Note {
+    /// The id, as text, under which players joined an event before its start was moved.
+    static func seasonID(ofEvent window: String) -> [UInt8] { NoteKey<Never>("e", Array(window.utf8)).bytes }
+    /// The last season that a user has joined.
+    static func seat(of user: [UInt8]) -> NoteKey<Seat> { NoteKey("p", user) }
+    /// A copy of the last seat that a user took while banned, which `Field` doesn't count.
+    static func uncountedSeat(of user: [UInt8]) -> NoteKey<Seat> { NoteKey("u", user) }
+    /// The leagues before their last change.
+    static let ladder = NoteKey<Ladder>("l")
+}
+
+extension SeasonNote {
+    var field: NoteKey<Field> { NoteKey(in: prefix, "n") }
+    /// The cohort that is being filled.
+    func openCohort(league: Int, match: [UInt8]) -> NoteKey<Cohort> { NoteKey(in: prefix, "o", [UInt8(league)], match) }
+    /// Any cohort. Before log revision 1, its count of players stayed at 1.
+    func cohort(named name: [UInt8]) -> NoteKey<Cohort> { NoteKey(in: prefix, "k", name) }
+    var openCohorts: [UInt8] { NoteKey<Cohort>(in: prefix, "o").bytes }
+    /// The field before the first player joined under log revision 1 or later.
+    var uncountedField: NoteKey<Field> { NoteKey(in: prefix, "X") }
+    /// Written when a user joins a later season, if this one has promoted or demoted them.
+    func move(of user: [UInt8]) -> NoteKey<LeagueMove> { NoteKey(in: prefix, "m", user) }
+    /// The leagues that applied to this season, and to earlier ones without such a note.
+    var ladder: NoteKey<Ladder> { NoteKey(in: prefix, "l") }
+}

@@ -1,11 +1,13 @@
 package import Leaderboards
 package import ShardModel
 
-// Carries out what a `Round` decides. Precondition: the pieces returned by `missing(for:player:)` are loaded.
-extension Shard {
+/// Carries out what a `Round` decides. Precondition: the pieces returned by `missing(for:player:)` are loaded.
+package struct Tournaments {
+    let shard: Shard
+
     package func missing(for key: LeaderboardKey, player user: [UInt8]) -> [MissingPiece] {
-        let whole = missing(for: key, withParts: false)
-        guard whole.isEmpty, let season = (try? resident(key, at: time))?.missingLastSeason(of: user) else {
+        let whole = shard.missing(for: key, withParts: false)
+        guard whole.isEmpty, let season = (try? shard.resident(key, at: shard.time))?.missingLastSeason(of: user) else {
             return whole
         }
         return [season]
@@ -51,14 +53,14 @@ extension Shard {
             var operation = operation
             operation.attributes = attributes
             return Result { () throws(Refusal) in
-                try admit(&operation, to: leaderboard, outcome: &outcome, into: &record)
+                try shard.admit(&operation, to: leaderboard, outcome: &outcome, into: &record)
             }
         }.get()
         store(seating, of: Array(operation.user), in: round, &record)
     }
 
     private func round(of key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Round {
-        let leaderboard = try resident(key, at: now)
+        let leaderboard = try shard.resident(key, at: now)
         return try Round(of: leaderboard, at: leaderboard.time(at: now))
     }
 
@@ -75,24 +77,22 @@ extension Shard {
     private func store(_ seating: Round.Seating, of user: [UInt8], in round: Round, _ record: inout RecordBuilder) {
         let leaderboard = round.leaderboard
         if let (last, move) = seating.move {
-            note(last.move(of: user), move, in: leaderboard, &record)
+            shard.note(last.move(of: user), move, in: leaderboard, &record)
         }
-        note(Note.seat(of: user), seating.seat, in: leaderboard, &record)
+        shard.note(Note.seat(of: user), seating.seat, in: leaderboard, &record)
         guard seating.isNew else { return }
         var field = round.field
-        if round.rules.capacity != nil, let banned = leaderboard.account?.banned,
-            user.withUnsafeBytes({ banned.contains($0) })
-        {
-            note(Note.uncountedSeat(of: user), seating.seat, in: leaderboard, &record)
+        if round.rules.capacity != nil, shard.bans.hasBan(on: user, in: leaderboard.key.project) {
+            shard.note(Note.uncountedSeat(of: user), seating.seat, in: leaderboard, &record)
         } else {
             field.playerCount += 1
         }
         if let (key, cohort) = seating.cohort {
             beginCountingCohorts(in: round, into: &record)
-            note(key, cohort, in: leaderboard, &record)
-            note(round.note.cohort(named: Cohort.name(cohort.number)), cohort, in: leaderboard, &record)
+            shard.note(key, cohort, in: leaderboard, &record)
+            shard.note(round.note.cohort(named: Cohort.name(cohort.number)), cohort, in: leaderboard, &record)
             field.cohortCount = max(field.cohortCount, cohort.number)
         }
-        note(round.note.field, field, in: leaderboard, &record)
+        shard.note(round.note.field, field, in: leaderboard, &record)
     }
 }

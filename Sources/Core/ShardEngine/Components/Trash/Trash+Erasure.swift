@@ -15,7 +15,7 @@ package struct TrashWalk: Hashable, Sendable {
     }
 }
 
-extension Shard {
+extension Trash {
     /// For one project in one shard.
     private static let undeletionCountMax = 1024
     private static let undeletionMemory = Duration.seconds(24 * 60 * 60)
@@ -23,8 +23,8 @@ extension Shard {
     /// The pieces to load for `eraseFromTrash`.
     package func missing(for walk: TrashWalk, in project: String) -> [MissingPiece] {
         guard let key = next(in: walk, of: project) else { return [] }
-        let live = undeleted(in: walk, of: project).contains(key) ? missing(for: key) : []
-        return live + missing(of: numbers.trash.copies(of: key))
+        let live = undeleted(in: walk, of: project).contains(key) ? shard.missing(for: key) : []
+        return live + missing(of: shard.numbers.trash.copies(of: key))
     }
 
     /// Erases a player from the leaderboards with the next id, and returns their key. Nil if there is none.
@@ -35,18 +35,20 @@ extension Shard {
     {
         guard let key = next(in: walk, of: project) else { return nil }
         let live: [LeaderboardKey] = undeleted(in: walk, of: project).contains(key) ? [key] : []
-        for target in numbers.trash.copies(of: key).map(\.trashKey) + live {
-            guard let whole = numbers[target].map(residentLeaderboard), !whole.isPlainSet,
+        for target in shard.numbers.trash.copies(of: key).map(\.trashKey) + live {
+            guard let whole = shard.numbers[target].map(shard.residentLeaderboard), !whole.isPlainSet,
                 whole.kind.policy.erased == .byKey
             else { continue }
-            _ = try erase(user, fromWhole: whole, walk.kind, into: &record)
+            _ = try shard.erase(user, fromWhole: whole, walk.kind, into: &record)
         }
         return key
     }
 
     /// A memo lasts for twice `undeletionMemory`, so that one can stand for all undeletions of a key in that time.
     func noteUndeletion(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
-        let (memos, needed) = (undeletionMemos(of: key.project), record.time.advanced(by: Self.undeletionMemory))
+        let (memos, needed) = (
+            shard.tombstones.undeletionMemos(of: key.project), record.time.advanced(by: Self.undeletionMemory)
+        )
         if memos.contains(where: { $0.key == key && $0.expiresAt >= needed }) { return }
         guard memos.count < Self.undeletionCountMax else {
             throw .limitReached(what: "leaderboards undeleted in two days", limit: Self.undeletionCountMax)
@@ -54,19 +56,15 @@ extension Shard {
         let memo = DeletedLeaderboard(
             key, deletedAt: record.time, expiresAt: needed.advanced(by: Self.undeletionMemory),
             entryCount: MemoKind.undeletion.rawValue)
-        _ = makeMemo(memo, into: &record)
-    }
-
-    func undeletionMemos(of project: String) -> Set<DeletedLeaderboard> {
-        numbers.trash.memos(of: project).filter { $0.entryCount == MemoKind.undeletion.rawValue }
+        _ = shard.tombstones.makeMemo(memo, into: &record)
     }
 
     private func undeleted(in walk: TrashWalk, of project: String) -> [LeaderboardKey] {
-        walk.includesUndeleted ? undeletionMemos(of: project).map(\.key) : []
+        walk.includesUndeleted ? shard.tombstones.undeletionMemos(of: project).map(\.key) : []
     }
 
     private func next(in walk: TrashWalk, of project: String) -> LeaderboardKey? {
-        let keys: [LeaderboardKey] = numbers.trash.all(of: project).map(\.key) + undeleted(in: walk, of: project)
+        let keys: [LeaderboardKey] = shard.numbers.trash.all(of: project).map(\.key) + undeleted(in: walk, of: project)
         return keys.filter { $0.id > walk.last }.min()
     }
 }

@@ -10,7 +10,7 @@ enum TrashLimits {
     static let byteCountMax = 1 << 30
 }
 
-extension Shard {
+extension Trash {
     private struct TrashItem {
         let deleted: DeletedLeaderboard
         let partCount: Int
@@ -22,7 +22,7 @@ extension Shard {
     /// The smallest go first and the largest never does, so that a program that creates and deletes in a loop doesn't
     /// displace an accident. The limits of bytes and parts apply to the others.
     func displaced(by whole: Leaderboard) -> [DeletedLeaderboard] {
-        var kept = numbers.trash.all(of: whole.key.project).map(item)
+        var kept = shard.numbers.trash.all(of: whole.key.project).map(item)
         kept.sort { left, right in
             if left.byteCount != right.byteCount { return left.byteCount < right.byteCount }
             if left.deleted.deletedAt == right.deleted.deletedAt { return left.deleted.key < right.deleted.key }
@@ -46,10 +46,10 @@ extension Shard {
     }
 
     private func item(_ deleted: DeletedLeaderboard) -> TrashItem {
-        let all = numbers.trash.numbers(of: deleted)
+        let all = shard.numbers.trash.numbers(of: deleted)
         var byteCount = 0
         for number in all {
-            switch leaderboards[number]! {
+            switch shard.leaderboards[number]! {
             case .resident(let leaderboard): byteCount += leaderboard.countedSize.storedBytes
             case .stored(let stored): byteCount += stored.size.storedBytes
             }

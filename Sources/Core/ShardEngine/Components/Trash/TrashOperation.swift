@@ -26,9 +26,9 @@ extension TrashOperation: ByteCoded {
     }
 }
 
-extension Shard {
+extension Trash {
     func log(_ operation: TrashOperation, into record: inout RecordBuilder) {
-        begin(.trash, in: &record)
+        shard.begin(.trash, in: &record)
         operation.write(to: &record.writer)
         let isApplied = apply(operation)
         precondition(isApplied, "the new key must be free")
@@ -36,27 +36,31 @@ extension Shard {
 
     /// False if it doesn't suit the shard.
     func apply(_ operation: TrashOperation) -> Bool {
-        let leaderboard = residentLeaderboard(operation.leaderboard)
+        let leaderboard = shard.residentLeaderboard(operation.leaderboard)
         let (old, new) = (leaderboard.key, operation.newKey(for: leaderboard.key))
-        guard !leaderboard.isPlainSet, old.kind.isInTrash != new.kind.isInTrash, numbers[new] == nil else {
+        guard !leaderboard.isPlainSet, old.kind.isInTrash != new.kind.isInTrash, shard.numbers[new] == nil else {
             return false
         }
-        let (account, oldKind) = (usage.account(of: old.project), leaderboard.kind)
+        let (account, oldKind) = (shard.usage.account(of: old.project), leaderboard.kind)
         if oldKind.policy.counted != .nothing { account.count(LeaderboardSize(), insteadOf: leaderboard.countedSize) }
         leaderboard.draft?.abandonFill()
         leaderboard.rename(to: new, createdAt: leaderboard.createdAt)
         if leaderboard.kind.policy.counted != .nothing {
             account.count(leaderboard.countedSize, insteadOf: LeaderboardSize())
         }
-        numbers.insert(new, leaderboard.kind, number: leaderboard.number)
-        numbers.remove(old)
+        shard.numbers.insert(new, leaderboard.kind, number: leaderboard.number)
+        shard.numbers.remove(old)
         account.countDeletion(of: old, oldKind)
         account.countCreation(of: new, leaderboard.kind)
-        if oldKind == .leaderboard { deletions.add(old, number: leaderboard.number) }
-        if leaderboard.kind == .leaderboard, leaderboard.reviewSummary != nil { listAsReviewed(new) }
-        recent.removeAll()
-        changed(leaderboard)
+        if oldKind == .leaderboard { shard.bookkeeping.deletions.add(old, number: leaderboard.number) }
+        if leaderboard.kind == .leaderboard, leaderboard.reviewSummary != nil { shard.reviews.listAsReviewed(new) }
+        shard.recent.removeAll()
+        shard.changed(leaderboard)
         leaderboard.enlist()
         return true
     }
+}
+
+extension Note {
+    static let absences = NoteKey<[Absence]>("U")
 }

@@ -91,7 +91,7 @@ extension Shard {
 
     /// Does nothing during a checkpoint, or if the season isn't in memory. The next scan then finds it again.
     package func scrub(_ season: UnscrubbedSeason) {
-        guard snapshot == nil, case .resident(let leaderboard)? = leaderboards[season.leaderboard],
+        guard checkpoints.snapshot == nil, case .resident(let leaderboard)? = leaderboards[season.leaderboard],
             let index = leaderboard.index(ofSeason: season.season, window: season.window),
             leaderboard.seasons[index].board != nil
         else { return }

@@ -12,6 +12,17 @@ package import ShardModel
 //
 // Commands continue in between: before one changes a chunk that hasn't been taken, the chunk is written.
 
+/// A shard's progress in its checkpoint store.
+final class CheckpointState {
+    /// The next number for stored pieces.
+    var nextSerial: UInt64 = 1
+    var snapshot: ShardSnapshot?
+    /// Pieces that only the previous checkpoint needs. The next one removes them.
+    var retiredByLast: [StoredPiece] = []
+    /// Pieces of leaderboards that were deleted since the last checkpoint.
+    var pendingRetirements: [StoredPiece] = []
+}
+
 /// A checkpoint in progress.
 struct ShardSnapshot {
     var manifest: ShardManifest
@@ -37,17 +48,17 @@ struct ShardSnapshot {
 }
 
 extension Shard {
-    package var isCheckpointing: Bool { snapshot != nil }
+    package var isCheckpointing: Bool { checkpoints.snapshot != nil }
 
     /// Fixes the contents of a checkpoint: everything applied so far. The parameters identify the last record.
     package func beginCheckpoint(
         generation: UInt64, position: LogPosition, number: UInt64, hash: ChainHash, epoch: UInt64
     ) {
-        precondition(snapshot == nil, "a checkpoint is already in progress")
+        precondition(checkpoints.snapshot == nil, "a checkpoint is already in progress")
         var parts: [ShardSnapshot.Part] = []
         var folded: [FoldedPart] = []
         var entries: [StoredLeaderboard] = []
-        var retired = pendingRetirements
+        var retired = checkpoints.pendingRetirements
         let pendingCount = retired.count
         for number in sortedNumbers {
             switch leaderboards[number]! {
@@ -57,68 +68,73 @@ extension Shard {
                     entries.append(leaderboard.entry(manifest: pieces.manifest))
                     continue
                 }
-                let manifest = nextSerial
-                nextSerial += 1
+                let manifest = checkpoints.nextSerial
+                checkpoints.nextSerial += 1
                 entries.append(leaderboard.entry(manifest: manifest))
                 if leaderboard.isResting {
                     folded.append(FoldedPart(leaderboard, manifest: manifest))
                 } else {
                     let old = leaderboard.stored
-                    let part = leaderboard.beginSnapshot(manifest: manifest, nextSerial: &nextSerial)
+                    let part = leaderboard.beginSnapshot(manifest: manifest, nextSerial: &checkpoints.nextSerial)
                     retired += old?.retired(by: part.pieces) ?? []
                     parts.append(part)
                 }
             }
         }
         var tables = ByteWriter(capacity: 1024)
-        requests.write(to: &tables)
-        uploads.write(to: &tables)
+        idempotencyKeys.requests.write(to: &tables)
+        uploads.table.write(to: &tables)
         usage.write(to: &tables)
         let hasReviews = entries.contains { $0.reviews != nil }
         let adoptions = usage.adoptionOperations
         let version: UInt8 =
-            !adoptions.isEmpty ? 8 : archive.isInUse ? 7 : hasReviews ? 6 : !moves.isEmpty ? 5 : usage.hasBans ? 4 : 3
+            !adoptions.isEmpty
+            ? 8 : idempotencyKeys.archive.isInUse ? 7 : hasReviews ? 6 : !moves.isEmpty ? 5 : usage.hasBans ? 4 : 3
         if version >= 4 { usage.writeBans(to: &tables) }
         if version >= 5 { moves.write(to: &tables) }
         if version >= 8 { adoptions.write(to: &tables) }
-        archive.write(to: &tables, withRuns: true)
-        let requestWrites = beginRequestWrites(withIndexes: true)
+        idempotencyKeys.archive.write(to: &tables, withRuns: true)
+        let requestWrites = idempotencyKeys.beginRequestWrites(withIndexes: true)
         let manifest = ShardManifest(
             generation: generation, position: position, number: number, hash: hash, epoch: epoch, time: time,
-            nextNumber: nextNumber, nextSerial: nextSerial, leaderboards: entries, retired: retired,
-            tables: tables.bytes, requestSerials: archive.serials, version: version)
-        snapshot = ShardSnapshot(
-            manifest: manifest, parts: parts, folded: folded, requests: requestWrites, removals: retiredByLast,
+            nextNumber: nextNumber, nextSerial: checkpoints.nextSerial, leaderboards: entries, retired: retired,
+            tables: tables.bytes, requestSerials: idempotencyKeys.archive.serials, version: version)
+        checkpoints.snapshot = ShardSnapshot(
+            manifest: manifest, parts: parts, folded: folded, requests: requestWrites,
+            removals: checkpoints.retiredByLast,
             pendingRetirementCount: pendingCount)
         isDirty = false
     }
 
     /// Sets the position of the last record in the checkpoint.
-    package func setCheckpointPosition(_ position: LogPosition) { snapshot?.manifest.position = position }
+    package func setCheckpointPosition(_ position: LogPosition) { checkpoints.snapshot?.manifest.position = position }
 
     /// Returns more chunks to be stored, about `byteCount` bytes and those that commands have set aside; none when all
     /// were taken.
     package func takePieces(byteCount: Int) -> [(piece: StoredPiece, bytes: [UInt8])] {
         var pieces: [(piece: StoredPiece, bytes: [UInt8])] = []
-        if let part = snapshot?.parts[safe: snapshot!.nextPart] {
-            part.leaderboard.collect(into: &pieces, part.boards[snapshot!.nextBoard...])
+        if let part = checkpoints.snapshot?.parts[safe: checkpoints.snapshot!.nextPart] {
+            part.leaderboard.collect(into: &pieces, part.boards[checkpoints.snapshot!.nextBoard...])
         }
         var bytes = pieces.reduce(0) { $0 + $1.bytes.count }
-        while bytes < byteCount, let part = snapshot?.parts[safe: snapshot!.nextPart] {
+        while bytes < byteCount, let part = checkpoints.snapshot?.parts[safe: checkpoints.snapshot!.nextPart] {
             let before = pieces.count
-            var board = snapshot!.nextBoard
+            var board = checkpoints.snapshot!.nextBoard
             if !part.takeSome(into: &pieces, nextBoard: &board) {
-                (snapshot!.nextPart, board) = (snapshot!.nextPart + 1, 0)
+                (checkpoints.snapshot!.nextPart, board) = (checkpoints.snapshot!.nextPart + 1, 0)
             }
-            snapshot!.nextBoard = board
+            checkpoints.snapshot!.nextBoard = board
             for index in before..<pieces.count { bytes += pieces[index].bytes.count }
         }
-        while bytes < byteCount, let index = snapshot?.nextFolded, index < snapshot!.folded.count {
-            snapshot!.manifest.retired += snapshot!.folded[index].store(into: &pieces, nextSerial: &nextSerial)
-            snapshot!.nextFolded += 1
+        while bytes < byteCount, let index = checkpoints.snapshot?.nextFolded,
+            index < checkpoints.snapshot!.folded.count
+        {
+            checkpoints.snapshot!.manifest.retired += checkpoints.snapshot!.folded[index].store(
+                into: &pieces, nextSerial: &checkpoints.nextSerial)
+            checkpoints.snapshot!.nextFolded += 1
             bytes += FoldedPart.unfoldingBytes
         }
-        while bytes < byteCount, let piece = snapshot?.requests.next() {
+        while bytes < byteCount, let piece = checkpoints.snapshot?.requests.next() {
             pieces.append(piece)
             bytes += piece.bytes.count
         }
@@ -129,9 +145,9 @@ extension Shard {
     package func finishCheckpoint() -> (
         shard: ShardManifest, leaderboards: [(piece: StoredPiece, bytes: [UInt8])], removals: [StoredPiece]
     ) {
-        guard var snapshot else { preconditionFailure("no checkpoint is in progress") }
+        guard var snapshot = checkpoints.snapshot else { preconditionFailure("no checkpoint is in progress") }
         precondition(snapshot.nextFolded == snapshot.folded.count, "leaderboards are left")
-        snapshot.manifest.nextSerial = nextSerial
+        snapshot.manifest.nextSerial = checkpoints.nextSerial
         let manifests = snapshot.parts.map { part in
             (StoredPiece(kind: .leaderboardManifest, serial: part.pieces.manifest), part.manifest.encoded())
         }
@@ -140,7 +156,7 @@ extension Shard {
 
     /// Call this when the checkpoint is durable.
     package func completeCheckpoint() {
-        guard let snapshot else { return }
+        guard let snapshot = checkpoints.snapshot else { return }
         for part in snapshot.parts {
             part.endSnapshot()
             part.leaderboard.stored = part.pieces
@@ -152,17 +168,17 @@ extension Shard {
             retireIfDeleted(part.leaderboard, part.pieces)
         }
         for part in snapshot.folded { retireIfDeleted(part.leaderboard, part.complete()) }
-        complete(snapshot.requests)
-        retiredByLast = snapshot.manifest.retired
-        pendingRetirements.removeFirst(snapshot.pendingRetirementCount)
-        self.snapshot = nil
+        idempotencyKeys.complete(snapshot.requests)
+        checkpoints.retiredByLast = snapshot.manifest.retired
+        checkpoints.pendingRetirements.removeFirst(snapshot.pendingRetirementCount)
+        self.checkpoints.snapshot = nil
     }
 
     /// If a leaderboard was deleted in the meantime, only the finished checkpoint will ever refer to its pieces.
     private func retireIfDeleted(_ leaderboard: Leaderboard, _ pieces: StoredPieces) {
         // A newer copy out of a parcel has the same number.
         if numbers[leaderboard.key] != leaderboard.number || isReplaced(leaderboard) {
-            pendingRetirements += pieces.all
+            checkpoints.pendingRetirements += pieces.all
         }
     }
 
@@ -173,17 +189,17 @@ extension Shard {
 
     /// Call this when the checkpoint failed. Everything that changed since the previous one counts as changed again.
     package func abandonCheckpoint() {
-        guard let snapshot else { return }
+        guard let snapshot = checkpoints.snapshot else { return }
         for part in snapshot.parts {
             part.abandonSnapshot()
             part.leaderboard.isClean = false
-            pendingRetirements += part.leaderboard.unused(part.pieces)
+            checkpoints.pendingRetirements += part.leaderboard.unused(part.pieces)
         }
         for part in snapshot.folded {
             part.leaderboard.isClean = false
-            if let pieces = part.pieces { pendingRetirements += part.leaderboard.unused(pieces) }
+            if let pieces = part.pieces { checkpoints.pendingRetirements += part.leaderboard.unused(pieces) }
         }
-        self.snapshot = nil
+        self.checkpoints.snapshot = nil
         isDirty = true
     }
 }

@@ -11,23 +11,23 @@ extension Shard {
         self.init(id: id, settings: settings, limits: limits)
         time = manifest.time
         nextNumber = manifest.nextNumber
-        nextSerial = manifest.nextSerial
-        retiredByLast = manifest.retired
+        checkpoints.nextSerial = manifest.nextSerial
+        checkpoints.retiredByLast = manifest.retired
         for stored in manifest.leaderboards {
             leaderboards[stored.number] = .stored(stored)
             numbers.insert(stored.key, stored.kind, number: stored.number)
-            if stored.reviews != nil { listAsReviewed(stored.key) }
+            if stored.reviews != nil { reviews.listAsReviewed(stored.key) }
             deadlines[stored.number] = stored.deadline
             let account = usage.account(of: stored.key.project)
             account.count(stored.kind)
             if stored.kind.policy.counted != .nothing { account.count(stored.size, insteadOf: LeaderboardSize()) }
         }
-        storedCount = manifest.leaderboards.count
+        bookkeeping.storedCount = manifest.leaderboards.count
         let problem = manifest.tables.withUnsafeBytes { bytes -> ByteReader.Problem? in
             var reader = ByteReader(bytes)
             do throws(ByteReader.Problem) {
-                try requests.read(from: &reader)
-                try uploads.read(from: &reader)
+                try idempotencyKeys.requests.read(from: &reader)
+                try uploads.table.read(from: &reader)
                 if manifest.hasUsage { try usage.read(from: &reader) } else { usage.countedSince = manifest.number }
                 if manifest.hasBans { try usage.readBans(from: &reader) }
                 if manifest.hasMoves { try moves.read(from: &reader) }
@@ -37,7 +37,8 @@ extension Shard {
                     }
                 }
                 if manifest.hasArchive, !(manifest.hasAdoptions && reader.isAtEnd) {
-                    try archive.read(from: &reader, serials: manifest.requestSerials, horizon: settings.requestHorizon)
+                    try idempotencyKeys.archive.read(
+                        from: &reader, serials: manifest.requestSerials, horizon: settings.requestHorizon)
                 }
                 return nil
             } catch {
@@ -65,7 +66,7 @@ extension Shard {
     }
 
     /// Pieces with this serial or a higher one may be left over from an unfinished checkpoint.
-    package var firstUnusedSerial: UInt64 { nextSerial }
+    package var firstUnusedSerial: UInt64 { checkpoints.nextSerial }
 
     /// Adds a loaded leaderboard to the shard, unless it's already there.
     package func install(_ loaded: LoadedLeaderboard) {
@@ -76,12 +77,10 @@ extension Shard {
         loaded.leaderboard.countedSize = stored.size
         loaded.leaderboard.join(usage.account(of: stored.key.project))
         loaded.leaderboard.followBans()
-        if let checker = evictedCheckers.removeValue(forKey: number) {
-            loaded.leaderboard.members.reviews?.checker = checker
-        }
+        reviews.returnChecker(to: loaded.leaderboard)
         loaded.leaderboard.settle()
         leaderboards[number] = .resident(loaded.leaderboard)
-        storedCount -= 1
+        bookkeeping.storedCount -= 1
         if loaded.leaderboard.hasNotes { mayHaveNotes = true }
     }
 
@@ -92,7 +91,7 @@ extension Shard {
             guard case .stored(stored)? = leaderboards[stored.number] else { return false }
             return true
         case .season(let number, let window, let id): return season(id, of: window, leaderboard: number) != nil
-        case .requests(let lookup): return isCurrent(lookup)
+        case .requests(let lookup): return idempotencyKeys.isCurrent(lookup)
         case .hold(let number, let user):
             guard case .resident(let leaderboard)? = leaderboards[number] else { return false }
             return leaderboard.isHeld(user)

@@ -2,7 +2,7 @@ package import Leaderboards
 package import ShardModel
 
 /// The content of a checkpoint, sorted by destination.
-package struct Belongings: Sendable {
+package struct MigrationSet: Sendable {
     /// Leaderboards, requests and moves for each destination.
     fileprivate var shares: [Int: Parcel] = [:]
     fileprivate let shipments: [Int: [RequestShipment]]
@@ -30,7 +30,9 @@ package struct Belongings: Sendable {
         do { shard = try Shard(id: ShardID(0), manifest, settings: settings) } catch {
             throw .contentDiffers("\(error)")
         }
-        (recordNumber, time, archiveByteCountMax) = (manifest.number, manifest.time, shard.archive.byteCountMax)
+        (recordNumber, time, archiveByteCountMax) = (
+            manifest.number, manifest.time, shard.idempotencyKeys.archive.byteCountMax
+        )
         let goes: (String) -> Bool = { projects?.contains($0) ?? true }
         var shares: [Int: Parcel] = [:]
         var going: [UInt32: (key: LeaderboardKey, destination: Int)] = [:]
@@ -46,7 +48,7 @@ package struct Belongings: Sendable {
             shares[destination, default: Parcel()].leaderboards.append(stored)
             going[stored.number] = (stored.key, destination)
         }
-        shard.requests.forEachAnswer { name, answer in
+        shard.idempotencyKeys.requests.forEachAnswer { name, answer in
             guard let (key, destination) = going[answer.leaderboard] else { return }
             shares[destination, default: Parcel()].requests.append(Parcel.Request(name: name, key: key, answer: answer))
         }
@@ -61,12 +63,12 @@ package struct Belongings: Sendable {
             if let destination = destination(key) { shares[destination, default: Parcel()].adoptions.append(operation) }
         }
         self.shares = shares
-        shipments = shard.shipments(by: destination)
+        shipments = shard.idempotencyKeys.shipments(by: destination)
         bans = shard.usage.banning.filter { goes($0.project) }.map { ($0.project, $0.banned?.names ?? []) }
         counters = shard.usage.sorted.map { ($0.project, $0.counters) }
         var writer = ByteWriter()
-        shard.uploads.keep(projects: goes)
-        shard.uploads.write(to: &writer)
+        shard.uploads.table.keep(projects: goes)
+        shard.uploads.table.write(to: &writer)
         uploads = writer.bytes
     }
 
@@ -83,7 +85,7 @@ package struct Belongings: Sendable {
     }
 
     /// A copy with the project-wide bans and adopted patterns of only some projects.
-    package func keepingBans(of isKept: (String) -> Bool) -> Belongings {
+    package func keepingBans(of isKept: (String) -> Bool) -> MigrationSet {
         var copy = self
         copy.bans = bans.filter { isKept($0.project) }
         copy.patterns = patterns.filter { isKept($0.project) }
@@ -104,7 +106,7 @@ package struct Belongings: Sendable {
     package static func parcels(for move: HomeMove, in manifest: ShardManifest, settings: ShardSettings)
         throws(LoadError) -> [Parcel]
     {
-        let belongings = try Belongings(manifest, settings: settings) { $0 == move.key ? 0 : nil }
+        let belongings = try MigrationSet(manifest, settings: settings) { $0 == move.key ? 0 : nil }
         var parcel = belongings.shares[0] ?? Parcel()
         parcel.homes = [move.at(.arrived)]
         parcel.adoptions += belongings.patterns.filter { $0.project == move.key.project }
@@ -144,7 +146,7 @@ package struct Consignment: Sendable {
 
     /// The parcels that bring the destination up to date, in their order. Extras are added there and never removed, so they
     /// are sent once.
-    package mutating func parcels(from belongings: Belongings, with extras: Extras = []) -> [Parcel] {
+    package mutating func parcels(from belongings: MigrationSet, with extras: Extras = []) -> [Parcel] {
         let share = belongings.shares[destination] ?? Parcel()
         let current = Dictionary(uniqueKeysWithValues: share.leaderboards.map { ($0.key, $0) })
         var (parcels, open, byteCount) = ([Parcel](), Parcel(), 0)

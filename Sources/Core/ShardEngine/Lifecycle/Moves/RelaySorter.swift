@@ -19,7 +19,7 @@ package struct RelaySorter: Sendable {
     private var preamble: [UInt8]?
 
     /// - Parameter belongings: what the children have received
-    package init(after belongings: Belongings, of parent: Int, _ layout: ShardLayout) {
+    package init(after belongings: MigrationSet, of parent: Int, _ layout: ShardLayout) {
         (self.layout, children, isSeparating) = (layout.completed, layout.children(of: parent), layout.isSeparating)
         (checkpointNumber, destinations) = (belongings.recordNumber, belongings.destinations)
         guard belongings.archiveByteCountMax > 0 else { return }

@@ -103,7 +103,7 @@ extension Shard {
     }
 
     /// The same for what projects have done in another shard.
-    package func inheritCounters(of belongings: Belongings) {
+    package func inheritCounters(of belongings: MigrationSet) {
         for (project, counters) in belongings.counters { usage.account(of: project).counters += counters }
     }
 
@@ -190,15 +190,15 @@ extension Shard {
         untoldMove = recordInTheMaking
         switch operation {
         case .divide(let division):
-            for shelf in shelvesSorted(by: operation).map(residentLeaderboard) {
-                sortOut(shelf, in: division.inForce)
+            for shelf in values.shelvesSorted(by: operation).map(residentLeaderboard) {
+                values.sortOut(shelf, in: division.inForce)
                 changed(shelf)
             }
             enter(division)
         case .relay: preconditionFailure("a relay is applied separately")
         case .moveHome(let move):
             moves.homes[move.key] = move
-            if move.stage == .left { forgetCases { $0 == move.key } }
+            if move.stage == .left { adoptions.forgetCases { $0 == move.key } }
         case .receive(let label, let offset, let bytes):
             if offset == 0 { moves.parcel = MoveState.IncompleteParcel(label: label, time: time) }
             moves.parcel?.bytes += bytes
@@ -219,26 +219,27 @@ extension Shard {
     private func enter(_ division: Division) {
         if division.stage == .filling {
             moves = MoveState()
-            requests = RequestTable(horizon: settings.requestHorizon, countMax: settings.requestCountMax)
-            pendingRetirements += StoredPiece.requests(archive.serials)
-            archive = RequestArchive()
+            idempotencyKeys.requests = RequestTable(
+                horizon: settings.requestHorizon, countMax: settings.requestCountMax)
+            checkpoints.pendingRetirements += StoredPiece.requests(idempotencyKeys.archive.serials)
+            states.idempotencyKeys.archive = RequestArchive()
             for account in usage.all {
                 account.banned = nil
-                account.replaceAdoptions(Adoptions())
+                account.replaceAdoptions(ProjectAdoptions())
             }
         }
         if division.stage == .divided {
             moves.homes = moves.homes.filter { keeps($0.key, after: division) }
-            forgetCases { !keeps($0, after: division) }
-            uploads.keep { keeps($0, after: division) }
+            adoptions.forgetCases { !keeps($0, after: division) }
+            uploads.table.keep { keeps($0, after: division) }
             for account in usage.sorted where !keeps(account.project, after: division) {
                 account.banned = nil
-                account.replaceAdoptions(Adoptions())
-                apply(RequestArchiveOperation.purge(project: account.project))
+                account.replaceAdoptions(ProjectAdoptions())
+                idempotencyKeys.apply(RequestArchiveOperation.purge(project: account.project))
             }
         }
         // Locks arrive with their keys. A follower restores them when it becomes the owner.
-        if division.stage == .opened, recordInTheMaking != 0 { holdInterruptedProjects() }
+        if division.stage == .opened, recordInTheMaking != 0 { transactions.holdInterruptedProjects() }
         moves.division = division
         moves.division?.reusesNumbers = division.isRelayed && nextNumber > 1
     }
@@ -248,7 +249,9 @@ extension Shard {
         var former: [LeaderboardKey: UInt32] = [:]
         for number in dropped {
             guard let residency = leaderboards[number] else { continue }
-            if case .stored(let stored) = residency { pendingRetirements += preparation.pieces[stored.manifest]!.all }
+            if case .stored(let stored) = residency {
+                checkpoints.pendingRetirements += preparation.pieces[stored.manifest]!.all
+            }
             former[residency.key] = number
             applyDeletion(of: number, isCounted: false)
         }
@@ -258,13 +261,13 @@ extension Shard {
     private func admit(_ unpacked: UnpackedParcel, as former: [LeaderboardKey: UInt32], in layout: ShardLayout?)
         -> [UInt8]
     {
-        for (project, users) in unpacked.parcel.bans { ban(users, in: project) }
-        for operation in unpacked.parcel.adoptions { apply(operation) }
+        for (project, users) in unpacked.parcel.bans { bans.ban(users, in: project) }
+        for operation in unpacked.parcel.adoptions { adoptions.apply(operation) }
         for leaderboard in unpacked.leaderboards {
             if leaderboard.key.isSpreadShelf, let layout {
-                sortOut(leaderboard, in: layout)
+                values.sortOut(leaderboard, in: layout)
                 if let number = numbers[leaderboard.key] {
-                    take(valuesOf: leaderboard, onto: residentLeaderboard(number))
+                    values.take(valuesOf: leaderboard, onto: residentLeaderboard(number))
                     continue
                 }
             }
@@ -273,13 +276,13 @@ extension Shard {
         for var request in unpacked.parcel.requests {
             guard let number = numbers[request.key] else { continue }
             request.answer.leaderboard = number
-            requests.remember(request.answer, for: request.name, at: request.answer.time)
+            idempotencyKeys.requests.remember(request.answer, for: request.name, at: request.answer.time)
         }
-        for arrived in unpacked.parcel.arrivedRequests { admit(arrived) }
+        for arrived in unpacked.parcel.arrivedRequests { idempotencyKeys.admit(arrived) }
         for move in unpacked.parcel.homes { moves.homes[move.key] = move }
         if let table = unpacked.uploads {
             // A restore can join the shards of several sections.
-            if moves.division == nil { uploads.add(table) } else { uploads = table }
+            if moves.division == nil { uploads.table.add(table) } else { uploads.table = table }
         }
         let sets = moves.division?.reusesNumbers == true ? unpacked.leaderboards.filter(\.isPlainSet).map(\.number) : []
         return ArrivedBoards.encode(unpacked.leaderboards, clearing: sets)
@@ -294,22 +297,16 @@ extension Shard {
         leaderboard.followBans()
         leaderboards[number] = .resident(leaderboard)
         numbers.insert(leaderboard.key, leaderboard.kind, number: number)
-        if leaderboard.reviewSummary != nil { listAsReviewed(leaderboard.key) }
+        if leaderboard.reviewSummary != nil { reviews.listAsReviewed(leaderboard.key) }
         deadlines[number] = leaderboard.deadline
         if leaderboard.hasNotes { mayHaveNotes = true }
         changed(leaderboard)
     }
 
-    private func ban(_ users: [[UInt8]], in project: String) {
-        let account = usage.account(of: project)
-        let banned = account.banned ?? BannedUsers()
-        account.banned = banned
-        let countBefore = banned.count
-        for user in users where banned.count < Self.bannedCountMax { _ = user.withUnsafeBytes { banned.set(true, $0) } }
-        guard banned.count > countBefore else { return }
-        for case .resident(let leaderboard) in leaderboards.values where leaderboard.key.project == project {
-            leaderboard.followBans()
-            changed(leaderboard)
-        }
+    /// The pieces to load for a step of a move.
+    package func missing(for operation: MoveOperation) -> [MissingPiece] {
+        guard hasStored else { return [] }
+        let relayed = (try? relay(in: operation)).map { Set($0.named.keys).union($0.fingerprints.keys).sorted() }
+        return (relayed ?? values.shelvesSorted(by: operation)).compactMap(missing(numbered:))
     }
 }

@@ -87,11 +87,6 @@ struct Commitments: Sendable {
     }
 }
 
-extension SeasonNote {
-    /// The prefixes of all claims and of all upgrades.
-    var claimPrefixes: [[UInt8]] { [claim(of: []).bytes, upgrades(of: []).bytes].map { Array($0.dropLast()) } }
-}
-
 extension Notes {
     func forEach(withPrefix prefix: [UInt8], _ body: (_ key: Bytes, _ value: Bytes) -> Void) {
         forEach(from: prefix) { key, value in
@@ -99,22 +94,5 @@ extension Notes {
             body(key, value)
             return true
         }
-    }
-}
-
-extension Leaderboard {
-    func paidSeason(_ slot: SeasonSlot) -> Commitments.PaidSeason? {
-        guard slot.isClosed, let rewards = members.notes[slot.note.rewards.bytes] else { return nil }
-        var sum: UInt64 = 0
-        for prefix in slot.note.claimPrefixes {
-            members.notes.forEach(withPrefix: prefix) { key, value in
-                var hasher = ContentHasher(seed: checksum(ofBuffer: key))
-                hasher.combine(checksum(ofBuffer: value))
-                sum &+= hasher.finalize().low
-            }
-        }
-        return Commitments.PaidSeason(
-            name: slot.name, end: slot.season.end ?? .never, content: slot.content,
-            rewardsChecksum: checksum(of: rewards), claimsChecksum: sum, result: self[slot.note.result])
     }
 }

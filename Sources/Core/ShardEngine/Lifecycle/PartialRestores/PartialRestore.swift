@@ -2,33 +2,38 @@ package import Leaderboards
 import RankTrees
 package import ShardModel
 
-// The serving shard's part in a partial restore (`docs/internals/backups.md`).
-extension Shard {
+/// The serving shard's part in a partial restore (`docs/internals/backups.md`).
+package struct PartialRestore {
+    let shard: Shard
+
     private static let notePageByteCount = 256 << 10
 
     /// The pieces to load for a step.
     package func missing(for step: RestoreStep, of key: LeaderboardKey, at now: Timestamp) -> [MissingPiece] {
         switch step {
-        case .listErasure, .readErasures, .lockErasures, .unlockErasures: return missingErasures(of: key.project)
+        case .listErasure, .readErasures, .lockErasures, .unlockErasures:
+            return shard.erasureLog.missingErasures(of: key.project)
         case .survey(let batch): return missing(toSurvey: batch)
         case .readNotes(let deletedAt, _):
-            guard let copy = copyKey(of: key, deletedAt: deletedAt), let piece = missingWhole(copy) else { return [] }
+            guard let copy = copyKey(of: key, deletedAt: deletedAt), let piece = shard.missingWhole(copy) else {
+                return []
+            }
             return [piece]
         case .receive, .discard: return []
-        case .stage: return missingShelf(of: key.project)
+        case .stage: return shard.values.missingShelf(of: key.project)
         case .commit(let commit):
             if case let pieces = missing(toSurvey: commit.batch), !pieces.isEmpty { return pieces }
-            if commit.batch.isDefined { return missing(toDelete: commit.batch.keys[0], at: now) }
-            return commit.batch.keys.compactMap { missingWhole($0) }
+            if commit.batch.isDefined { return shard.trash.missing(toDelete: commit.batch.keys[0], at: now) }
+            return commit.batch.keys.compactMap { shard.missingWhole($0) }
         }
     }
 
     /// The slow part of a commit, for another thread.
     package func unpacking(for commit: RestoreCommit) -> @Sendable () -> Result<RestoreParcel, LoadError> {
-        guard let received = moves.parcel, received.label == commit.label else {
+        guard let received = shard.moves.parcel, received.label == commit.label else {
             return { .failure(.contentDiffers("the parcel has expired, or another has taken its place")) }
         }
-        return { [bytes = received.bytes, settings, limits] in
+        return { [bytes = received.bytes, settings = shard.settings, limits = shard.limits] in
             Result { () throws(LoadError) -> RestoreParcel in
                 let parcel = try RestoreParcel(bytes, settings: settings, limits: limits)
                 guard parcel.matches(commit.batch) else { throw .contentDiffers("the parcel has other keys") }
@@ -45,25 +50,25 @@ extension Shard {
         into record: inout RecordBuilder
     ) throws(Refusal) -> [UInt8] {
         switch step {
-        case .listErasure(let user): try listErasure(of: user, in: key.project, into: &record)
-        case .readErasures(let first): return erasures(of: key.project, from: first).encoded
+        case .listErasure(let user): try shard.erasureLog.listErasure(of: user, in: key.project, into: &record)
+        case .readErasures(let first): return shard.erasureLog.erasures(of: key.project, from: first).encoded
         case .lockErasures(let count, let end):
-            let isLocked = try lockErasures(of: key.project, count: count, until: end, into: &record)
+            let isLocked = try shard.erasureLog.lockErasures(of: key.project, count: count, until: end, into: &record)
             return (isLocked ? RestoreOutcome.done(restored: []) : RestoreOutcome.newErasures).encoded
-        case .unlockErasures(let end): unlockErasures(of: key.project, lockedUntil: end, into: &record)
+        case .unlockErasures(let end): shard.erasureLog.unlockErasures(of: key.project, lockedUntil: end, into: &record)
         case .survey(let batch): return survey(batch, at: record.time).encoded
         case .readNotes(let deletedAt, let first):
-            guard let copy = copyKey(of: key, deletedAt: deletedAt), let number = numbers[copy] else {
+            guard let copy = copyKey(of: key, deletedAt: deletedAt), let number = shard.numbers[copy] else {
                 throw .unknownLeaderboard
             }
-            return notePage(of: residentLeaderboard(number), from: first).encoded
+            return notePage(of: shard.residentLeaderboard(number), from: first).encoded
         case .receive(let label, let offset, let bytes):
-            let limit = settings.records.commandByteCountMax
+            let limit = shard.settings.records.commandByteCountMax
             guard bytes.count <= limit else { throw .limitReached(what: "bytes of a part of a parcel", limit: limit) }
             // No leaderboard changes its place, so the node has nothing to learn.
-            let untold = untoldMove
-            defer { untoldMove = untold }
-            do { try move(.receive(label, offset: offset, bytes: bytes), into: &record) } catch {
+            let untold = shard.untoldMove
+            defer { shard.untoldMove = untold }
+            do { try shard.move(.receive(label, offset: offset, bytes: bytes), into: &record) } catch {
                 throw .objection(.busy)
             }
         case .commit(let commit):
@@ -81,71 +86,75 @@ extension Shard {
     ) throws(Refusal) -> RestoreOutcome {
         let batch = commit.batch
         guard record.time < commit.deadline, hasParcel(commit.label, at: record.time),
-            !batch.keys.contains(where: { holds.bars($0) }),
+            !batch.keys.contains(where: { shard.holds.bars($0) }),
             hasStagedFields(of: parcel, in: batch.keys[0].project, at: record.time)
         else { throw .objection(.busy) }
-        try requireRoomForLeaderboard()
+        try shard.requireRoomForLeaderboard()
         let present = survey(batch, at: record.time)
         guard present.isComplete, present.fingerprint == commit.fingerprint else { return .newCommitments }
         var operation = RestoreOperation(label: commit.label)
         for key in batch.keys where (commit.replaces && key.kind != .playerDirectory) || !present.existing.contains(key)
         {
-            let old = numbers[key].map(residentLeaderboard)
+            let old = shard.numbers[key].map(shard.residentLeaderboard)
             if let old, !old.isPlainSet, !batch.isDefined { continue }
             if batch.isDefined { try requireFreeParts(of: parcel, replacing: old) }
             if let old, !old.isPlainSet {
-                try delete(key, into: &record)
+                try shard.delete(key, into: &record)
             } else if let old {
-                delete(SortedSet(leaderboard: old), into: &record)
+                shard.delete(SortedSet(leaderboard: old), into: &record)
             }
-            removeValueIfExpired(key, into: &record)
-            if value(key, at: record.time) != nil { change(key, .remove, seed: seed, into: &record) }
+            shard.values.removeValueIfExpired(key, into: &record)
+            if shard.values.value(key, at: record.time) != nil {
+                shard.values.change(key, .remove, seed: seed, into: &record)
+            }
             operation.keys.append(key)
         }
         if let key = operation.keys.first {
-            if !parcel.values.isEmpty { _ = makeShelf(of: key.project, seed: seed, into: &record) }
-            if batch.isDefined { operation.announced = nextNumber }
+            if !parcel.values.isEmpty { _ = shard.values.makeShelf(of: key.project, seed: seed, into: &record) }
+            if batch.isDefined { operation.announced = shard.nextNumber }
         }
         log(operation, parcel, into: &record)
         if operation.announced != 0 {
-            markReplacedCopies(of: batch.keys[0], into: &record)
-            noteAbsence(since: batch.moment, of: residentLeaderboard(operation.announced), &record)
+            shard.tombstones.markReplacedCopies(of: batch.keys[0], into: &record)
+            shard.trash.noteAbsence(since: batch.moment, of: shard.residentLeaderboard(operation.announced), &record)
         }
         return .done(restored: operation.keys)
     }
 
     /// A Redis client can create a plain set with the key of a part.
     private func requireFreeParts(of parcel: RestoreParcel, replacing old: Leaderboard?) throws(Refusal) {
-        let freed = Set(old.map { partNumbers(of: $0) } ?? [])
+        let freed = Set(old.map { shard.partNumbers(of: $0) } ?? [])
         for part in parcel.boards.leaderboards.dropFirst() {
-            if let number = numbers[part.key], !freed.contains(number) { throw .leaderboardExists }
+            if let number = shard.numbers[part.key], !freed.contains(number) { throw .leaderboardExists }
         }
     }
 
     private func hasParcel(_ label: ParcelLabel, at now: Timestamp) -> Bool {
-        moves.parcel.map { $0.label == label && now < $0.expiresAt } ?? false
+        shard.moves.parcel.map { $0.label == label && now < $0.expiresAt } ?? false
     }
 
     private func missing(toSurvey batch: RestoreBatch) -> [MissingPiece] {
         let key = batch.keys[0]
-        return missingShelf(of: key.project)
-            + (batch.isDefined ? missingForCommitments(of: key, from: batch.moment) : [])
+        return shard.values.missingShelf(of: key.project)
+            + (batch.isDefined ? shard.tombstones.missingForCommitments(of: key, from: batch.moment) : [])
     }
 
     private func survey(_ batch: RestoreBatch, at now: Timestamp) -> RestoreSurvey {
-        let existing = batch.keys.filter { (contains($0) && !isExpired($0, at: now)) || value($0, at: now) != nil }
+        let existing = batch.keys.filter {
+            (shard.contains($0) && !shard.isExpired($0, at: now)) || shard.values.value($0, at: now) != nil
+        }
         var survey = RestoreSurvey(existing: existing)
         guard batch.isDefined else { return survey }
-        survey.commitments = commitments(of: batch.keys[0], from: batch.moment)
+        survey.commitments = shard.tombstones.commitments(of: batch.keys[0], from: batch.moment)
         // They matter for the places of claims. The leaderboard follows them anyway when it arrives.
         if survey.commitments?.contains(where: { !$0.seasons.isEmpty }) == true {
-            survey.projectBans = usage[batch.keys[0].project]?.banned?.names ?? []
+            survey.projectBans = shard.usage[batch.keys[0].project]?.bannedNames ?? []
         }
         return survey
     }
 
     private func copyKey(of key: LeaderboardKey, deletedAt: Timestamp?) -> LeaderboardKey? {
-        deletedAt == nil ? key : numbers.trash.copies(of: key).first { $0.deletedAt == deletedAt }?.trashKey
+        deletedAt == nil ? key : shard.numbers.trash.copies(of: key).first { $0.deletedAt == deletedAt }?.trashKey
     }
 
     private func notePage(of leaderboard: Leaderboard, from first: [UInt8]) -> [ValueField] {
@@ -165,6 +174,5 @@ extension Shard {
 
 // Prefixes.
 extension Note {
-    static let strikeResults = Array(strikes(of: []).bytes.prefix(1))
     static let seasons = Array(SeasonNote(window: "", season: "").prefix.prefix(1))
 }

@@ -70,20 +70,22 @@ package struct RestoreParcel: Sendable {
     }
 }
 
-extension Shard {
+extension PartialRestore {
     func log(_ operation: RestoreOperation, _ parcel: RestoreParcel?, into record: inout RecordBuilder) {
-        begin(.restore, in: &record)
+        shard.begin(.restore, in: &record)
         operation.write(to: &record.writer)
         record.writer.writeRun(apply(operation, parcel))
     }
 
     /// Precondition: the project's shelf is in memory, if it exists.
     func replayRestore(_ operation: RestoreOperation, from reader: inout ByteReader) throws {
-        guard let received = moves.parcel, received.label == operation.label,
-            operation.keys.allSatisfy({ numbers[$0] == nil })
+        guard let received = shard.moves.parcel, received.label == operation.label,
+            operation.keys.allSatisfy({ shard.numbers[$0] == nil })
         else { throw ReplayError.outOfOrder("step of a partial restore") }
         var parcel: RestoreParcel?
-        if !operation.keys.isEmpty { parcel = try RestoreParcel(received.bytes, settings: settings, limits: limits) }
+        if !operation.keys.isEmpty {
+            parcel = try RestoreParcel(received.bytes, settings: shard.settings, limits: shard.limits)
+        }
         guard apply(operation, parcel).elementsEqual(try reader.readRun()) else {
             throw ReplayError.outcomeDiffers("leaderboards of a partial restore")
         }
@@ -91,25 +93,25 @@ extension Shard {
 
     /// Returns the outcome.
     private func apply(_ operation: RestoreOperation, _ parcel: RestoreParcel?) -> [UInt8] {
-        moves.parcel = nil
+        shard.moves.parcel = nil
         guard let parcel, let first = operation.keys.first else { return [] }
         let keys = Set(operation.keys)
         let arrived = parcel.boards.leaderboards.filter { operation.announced != 0 || keys.contains($0.key) }
-        for leaderboard in arrived { admit(leaderboard, as: nextNumber) }
-        recent.removeAll()
+        for leaderboard in arrived { shard.admit(leaderboard, as: shard.nextNumber) }
+        shard.recent.removeAll()
         for var request in parcel.boards.parcel.requests where operation.announced != 0 {
-            guard request.answer.time.advanced(by: settings.requestHorizon) > time else { continue }
+            guard request.answer.time.advanced(by: shard.settings.requestHorizon) > shard.time else { continue }
             request.answer.leaderboard = operation.announced
-            requests.remember(request.answer, for: request.name, at: request.answer.time)
+            shard.idempotencyKeys.requests.remember(request.answer, for: request.name, at: request.answer.time)
         }
-        let account = usage.account(of: first.project)
+        let account = shard.usage.account(of: first.project)
         if operation.announced != 0 { account.counters.leaderboardsCreated &+= 1 }
-        if let shelf = residentShelf(first.shelf) {
+        if let shelf = shard.values.residentShelf(first.shelf) {
             // The project isn't billed for these writes.
             let counters = account.counters
             for value in parcel.values where keys.contains(LeaderboardKey(project: first.project, id: value.id).visible)
             {
-                apply(ValueOperation(shelf: shelf.number, id: value.id, change: value.change))
+                shard.values.apply(ValueOperation(shelf: shelf.number, id: value.id, change: value.change))
             }
             account.counters = counters
         }

@@ -18,16 +18,16 @@ package struct RestoreSource {
 
     package init(_ shard: Shard, loader: LeaderboardLoader, project: String, destination: String) throws(LoadError) {
         (self.shard, self.loader, self.project, self.destination) = (shard, loader, project, destination)
-        try load(shard.missingShelf(of: project))
+        try load(shard.values.missingShelf(of: project))
     }
 
     /// Adds the erasures that this shard lists.
     package func addErasures(to list: inout ErasureList) throws(LoadError) {
-        try load(shard.missingErasures(of: project))
-        var page = shard.erasures(of: project, from: 0)
+        try load(shard.erasureLog.missingErasures(of: project))
+        var page = shard.erasureLog.erasures(of: project, from: 0)
         while !page.isEmpty {
             list.add(page)
-            page = shard.erasures(of: project, from: page.next)
+            page = shard.erasureLog.erasures(of: project, from: page.next)
         }
     }
 
@@ -65,7 +65,7 @@ package struct RestoreSource {
 
     /// The players who are banned from the whole project. Every shard has them.
     package func bans(without erased: ErasureList) -> [[UInt8]] {
-        let names: [[UInt8]] = shard.usage[project]?.banned?.names ?? []
+        let names: [[UInt8]] = shard.usage[project]?.bannedNames ?? []
         return names.filter { name in !name.withUnsafeBytes { erased.contains($0, from: shard.time) } }
     }
 
@@ -74,7 +74,7 @@ package struct RestoreSource {
         var intents: [UInt64: [UInt8]] = [:]
         for key in allKeys {
             if let number = JointStepFinder.number(in: key.id, .intent) {
-                intents[number] = shard.commands(ofIntent: key)
+                intents[number] = shard.transactions.commands(ofIntent: key)
             }
         }
         return intents
@@ -99,12 +99,13 @@ package struct RestoreSource {
         guard batch.isDefined, let whole = try leaderboards(of: batch).first else { return [] }
         var record = shard.makeRecord(at: shard.time)
         // The replay's job doesn't come back with it.
-        shard.removeDraft(of: whole, into: &record)
+        shard.drafts.removeDraft(of: whole, into: &record)
         var users: Set<[UInt8]> = []
         for promise in whole.promises {
             let isCommitted = decided.contains(promise.transaction)
             if isCommitted { users.formUnion(promise.batch.users) }
-            _ = try shard.finish(promise.transaction, isCommitted: isCommitted, in: whole.key, into: &record)
+            _ = try shard.atomicSubmissions.finish(
+                promise.transaction, isCommitted: isCommitted, in: whole.key, into: &record)
         }
         return users
     }
@@ -123,7 +124,7 @@ package struct RestoreSource {
             for set in all {
                 for user in erased(in: [set], erasures) { _ = try shard.erase(set.key, user: user, into: &record) }
             }
-            batch.keys.removeAll { !shard.contains(own($0)) && shard.value(own($0), at: shard.time) == nil }
+            batch.keys.removeAll { !shard.contains(own($0)) && shard.values.value(own($0), at: shard.time) == nil }
             return []
         }
         if whole.kind == .playerDirectory { return [] }
@@ -143,7 +144,7 @@ package struct RestoreSource {
         var staged: [LeaderboardKey: [StagedFields]] = [:]
         var values: [ValueOperation] = []
         for key in batch.keys {
-            guard let value = shard.value(own(key), at: shard.time) else { continue }
+            guard let value = shard.values.value(own(key), at: shard.time) else { continue }
             let (pages, rest) = StagedFields.split(value, for: label)
             if !pages.isEmpty {
                 staged[key] = pages
@@ -165,7 +166,7 @@ package struct RestoreSource {
             leaderboard.move(toProject: project)
         }
         if batch.isDefined, destination == project, let whole = parcel.leaderboards.first {
-            shard.requests.forEachAnswer { name, answer in
+            shard.idempotencyKeys.requests.forEachAnswer { name, answer in
                 guard answer.leaderboard == whole.number else { return }
                 parcel.requests.append(Parcel.Request(name: name, key: whole.key, answer: answer))
             }
@@ -193,13 +194,14 @@ package struct RestoreSource {
 
     private var allKeys: [LeaderboardKey] {
         let boards: [LeaderboardKey] = shard.leaderboards.values.map(\.key).filter { $0.project == project }
-        let ids = shard.residentShelf(LeaderboardKey(project: project, id: "").shelf)?.members.notes.valueIDs ?? []
+        let ids =
+            shard.values.residentShelf(LeaderboardKey(project: project, id: "").shelf)?.members.notes.valueIDs ?? []
         return Set(boards + ids.map { LeaderboardKey(project: project, id: $0) }).sorted()
     }
 
     private func describe(_ key: LeaderboardKey, at now: Timestamp) throws(LoadError) -> (Bool, Int)? {
         guard let number = shard.numbers[key], let residency = shard.leaderboards[number] else {
-            return shard.value(key, at: max(now, shard.time)).map { (false, $0.byteCount) }
+            return shard.values.value(key, at: max(now, shard.time)).map { (false, $0.byteCount) }
         }
         if shard.isExpired(key, at: max(now, shard.time)) { return nil }
         switch residency {
@@ -248,9 +250,9 @@ package struct RestoreSource {
             leaderboard.seasonSlots[index].markRewritten()
         }
         leaderboard.markAllChanged()
-        let serial = shard.nextSerial
-        shard.nextSerial += 1
-        let part = leaderboard.beginSnapshot(manifest: serial, nextSerial: &shard.nextSerial)
+        let serial = shard.checkpoints.nextSerial
+        shard.checkpoints.nextSerial += 1
+        let part = leaderboard.beginSnapshot(manifest: serial, nextSerial: &shard.checkpoints.nextSerial)
         var chunks: [(piece: StoredPiece, bytes: [UInt8])] = []
         part.takeAll(into: &chunks)
         for (piece, bytes) in chunks { pieces[piece] = bytes }

@@ -57,26 +57,27 @@ extension StagedFields: ByteCoded {
     }
 }
 
-extension Shard {
+extension PartialRestore {
     /// Precondition: the project's shelf is in memory, if it exists.
     func stage(_ page: StagedFields, for key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder)
         throws(Refusal)
     {
-        let limit = settings.records.commandByteCountMax
+        let limit = shard.settings.records.commandByteCountMax
         guard page.encoded.count <= limit else { throw .limitReached(what: "bytes of a page of fields", limit: limit) }
         let hidden = key.hidden(.restored, page.label.number)
-        let count: Int = value(hidden, at: record.time)?.count ?? 0
+        let count: Int = shard.values.value(hidden, at: record.time)?.count ?? 0
         guard count == page.offset else { throw .objection(.busy) }
-        try requireRoomForLeaderboard()
-        change(hidden, .putFields(page.kind, page.fields), seed: seed, into: &record)
-        change(hidden, .setDeadline(record.time.advanced(by: StagedFields.lifetime)), seed: seed, into: &record)
+        try shard.requireRoomForLeaderboard()
+        shard.values.change(hidden, .putFields(page.kind, page.fields), seed: seed, into: &record)
+        shard.values.change(
+            hidden, .setDeadline(record.time.advanced(by: StagedFields.lifetime)), seed: seed, into: &record)
     }
 
     /// False if pages have expired or were flushed.
     func hasStagedFields(of parcel: RestoreParcel, in project: String, at now: Timestamp) -> Bool {
         parcel.values.allSatisfy { operation in
             let key = LeaderboardKey(project: project, id: operation.id)
-            return !key.isHidden || value(key, at: now) != nil
+            return !key.isHidden || shard.values.value(key, at: now) != nil
         }
     }
 }

@@ -1,0 +1,78 @@
+import Leaderboards
+import ShardModel
+
+/// Keeps a project's `ErasureList`. Precondition: `missingErasures` returns nothing.
+struct ErasureLog {
+    let shard: Shard
+
+    func missingErasures(of project: String) -> [MissingPiece] {
+        shard.missingWhole(ErasureList.memo(of: project).trashKey).map { [$0] } ?? []
+    }
+
+    func erasures(of project: String, from number: Int) -> ErasureList.Page {
+        var page = ErasureList.Page(next: number)
+        erasureMemo(of: project)?.members.notes.forEach(from: ErasureList.entryNote(number)) { key, value in
+            guard key.starts(with: ErasureList.entryPrefix) else { return false }
+            page.entries.append(Note.value(validated: Array(value)))
+            page.next = Int(clamping: ValueNote.number(in: key.dropFirst()) &+ 1)
+            return page.entries.count < ErasureList.pageCountMax
+        }
+        return page
+    }
+
+    func listErasure(of user: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
+        let number = try unlockedHead(of: project, at: record.time).count
+        let memo = store(ErasureList.Head(count: number + 1), of: project, &record)
+        let new = ErasureList.Entry(player: IDHash(of: user), at: record.time)
+        shard.carryOut(
+            NoteOperation(leaderboard: memo.number, key: ErasureList.entryNote(number), value: new.encoded),
+            into: &record)
+        // More than one, so that the list can shrink. The new entry ends the loop at the latest.
+        for _ in 0..<16 {
+            guard let key = memo.members.notes.firstKey(from: ErasureList.entryPrefix),
+                let bytes = memo.members.notes[key]
+            else { return }
+            let oldest: ErasureList.Entry = Note.value(validated: bytes)
+            guard oldest.at.advanced(by: Tombstones.memoRetention) < record.time else { return }
+            shard.carryOut(NoteOperation(leaderboard: memo.number, key: key, value: nil), into: &record)
+        }
+    }
+
+    /// Returns false, and doesn't lock, if the list has grown beyond `count`.
+    func lockErasures(of project: String, count: Int, until end: Timestamp, into record: inout RecordBuilder)
+        throws(Refusal) -> Bool
+    {
+        guard try unlockedHead(of: project, at: record.time).count == count else { return false }
+        _ = store(ErasureList.Head(count: count, lockedUntil: end), of: project, &record)
+        return true
+    }
+
+    func unlockErasures(of project: String, lockedUntil end: Timestamp, into record: inout RecordBuilder) {
+        let head = erasureHead(of: project)
+        if head.lockedUntil == end { _ = store(ErasureList.Head(count: head.count), of: project, &record) }
+    }
+
+    private func erasureMemo(of project: String) -> Leaderboard? {
+        shard.numbers[ErasureList.memo(of: project).trashKey].map(shard.residentLeaderboard)
+    }
+
+    private func erasureHead(of project: String) -> ErasureList.Head {
+        guard let bytes = erasureMemo(of: project)?.members.notes[ErasureList.headNote] else {
+            return ErasureList.Head()
+        }
+        return Note.value(validated: bytes)
+    }
+
+    private func unlockedHead(of project: String, at now: Timestamp) throws(Refusal) -> ErasureList.Head {
+        let head = erasureHead(of: project)
+        if let end = head.lockedUntil, end > now { throw .objection(.busy) }
+        return head
+    }
+
+    private func store(_ head: ErasureList.Head, of project: String, _ record: inout RecordBuilder) -> Leaderboard {
+        let memo = erasureMemo(of: project) ?? shard.tombstones.makeMemo(ErasureList.memo(of: project), into: &record)
+        shard.carryOut(
+            NoteOperation(leaderboard: memo.number, key: ErasureList.headNote, value: head.encoded), into: &record)
+        return memo
+    }
+}

@@ -1,0 +1,71 @@
+package import Leaderboards
+import ShardModel
+
+extension Shard {
+    /// Starts an operation. The shard's time is that of its last record, so it advances only when something is logged:
+    /// a command without effect must not leave a trace that a replay wouldn't reproduce.
+    func begin(_ tag: OperationTag, in record: inout RecordBuilder) {
+        advanceTime(to: record.time)
+        record.begin(tag)
+        // A division relies on it, whatever the operation does.
+        isDirty = true
+    }
+
+    func advanceTime(to now: Timestamp) {
+        guard now > time else { return }
+        time = now
+        // What follows can't be rolled back, so it waits until the changes are kept.
+        if savepoint != nil { return }
+        idempotencyKeys.requests.forget(before: now)
+        idempotencyKeys.archive.expire(at: now, retiring: &checkpoints.pendingRetirements)
+        uploads.table.forget(before: now)
+        if !exports.frozen.isEmpty { exports.expireExports(at: now) }
+        if let end = moves.parcel?.expiresAt, end <= now { moves.parcel = nil }
+    }
+
+    /// Like `makeRecord(at:)`, in the memory of a record that is no longer needed.
+    package func makeRecord(at now: Timestamp, reusing record: consuming RecordBuilder) -> RecordBuilder {
+        RecordBuilder(time: max(now, time), room: settings.records, reusing: record.writer)
+    }
+
+    package func noteTie(_ number: UInt64, into record: inout RecordBuilder) {
+        begin(.tie, in: &record)
+        TieOperation(number: number).write(to: &record.writer)
+    }
+
+    /// Lets other shards' changes count. They don't within a step, so that a command which was admitted runs to its end.
+    package func beginStep() { usage.residents.stepNumber &+= 1 }
+
+    /// Deletes one key for good. Precondition: it's in memory, or its pieces have been retired.
+    func discard(_ number: UInt32, into record: inout RecordBuilder) {
+        begin(.deleteLeaderboard, in: &record)
+        record.writer.writeVarint(UInt64(number))
+        applyDeletion(of: number)
+    }
+
+    /// Logs and applies an operation.
+    func carryOut<Operation: SimpleOperation>(_ operation: Operation, into record: inout RecordBuilder) {
+        begin(Operation.tag, in: &record)
+        operation.write(to: &record.writer)
+        apply(operation)
+    }
+
+    func apply(_ operation: some SimpleOperation) {
+        let leaderboard = residentLeaderboard(operation.leaderboard)
+        operation.apply(to: leaderboard)
+        mayHaveNotes = true
+        if type(of: operation).tag == .reviewRules || type(of: operation).tag == .review {
+            reviews.listAsReviewed(leaderboard.key)
+        }
+        changed(leaderboard)
+        leaderboard.enlist()
+    }
+
+    /// Writes a note, or removes it.
+    func note<Value: ByteCoded>(
+        _ key: NoteKey<Value>, _ value: Value?, in leaderboard: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        if value == nil, leaderboard.members.notes[key.bytes] == nil { return }
+        carryOut(NoteOperation(leaderboard: leaderboard.number, key: key.bytes, value: value?.encoded), into: &record)
+    }
+}

@@ -8,7 +8,8 @@ extension Shard {
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition, seed: UInt64, into record: inout RecordBuilder
     ) throws(Refusal) -> LeaderboardDescription {
         keyspace.deleteIfExpired(key, into: &record)
-        if numbers[key] != nil || values.value(key, at: record.time) != nil { throw .leaderboardExists }
+        if numbers[key] != nil { throw .leaderboardExists }
+        try propose(.creation(key), into: &record)
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
         try requireRoomForLeaderboard()
@@ -45,9 +46,7 @@ extension Shard {
         try checkEvents(addedBy: definition, to: leaderboard, at: record.time)
         try checkWindows(removedBy: definition, from: leaderboard)
         try reserveRoom(toRedefine: leaderboard, as: definition, moving: moved, &record)
-        try tournaments.keepLadder(of: leaderboard, before: definition, into: &record)
-        groups.keepGroupRules(of: leaderboard, before: definition, into: &record)
-        strikes.noteRemovedSnapshots(of: leaderboard, before: definition, into: &record)
+        try propose(.redefinition(leaderboard, definition), into: &record)
         var definition = definition
         definition.version = current.version + 1
         definition.clockOffsetMilliseconds = current.clockOffsetMilliseconds
@@ -106,7 +105,9 @@ extension Shard {
             throw .objection(.busy)
         }
         let isTrashed = try trash.moveToTrash(key, into: &record)
-        tombstones.keepTombstone(of: number, into: &record)
+        if case .resident(let whole)? = leaderboards[number], whole.kind.mayOwnParts {
+            broadcast(.deletion(whole), into: &record)
+        }
         if isTrashed { return }
         if inMemory(key)?.kind.policy.events == .ifAdopted { adoptions.announce(.deleted, of: key, &record) }
         deleteParts(of: number, into: &record)

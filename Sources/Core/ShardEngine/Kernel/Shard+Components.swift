@@ -29,6 +29,36 @@ extension Shard {
     package var keyspace: Keyspace { Keyspace(shard: self) }
     package var partialRestore: PartialRestore { PartialRestore(shard: self) }
     package var quotas: Quotas { Quotas(shard: self) }
+
+    /// In the order in which they handle an event. A restore repeats strikes before it checks results, and an erasure
+    /// keeps a player's places in results before it removes their reviews.
+    static let componentTypes: [any ShardComponent.Type] = [
+        RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
+        Tournaments.self, Groups.self, Strikes.self, Results.self, Reviews.self, Attachments.self, Drafts.self,
+        AtomicSubmissions.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self, ErasureLog.self,
+        Trash.self,
+    ]
+
+    var components: [any ShardComponent] { Self.componentTypes.map { $0.init(shard: self) } }
+
+    /// The tables of the kernel and the components, in their stored order.
+    var tables: [any ShardTable] {
+        var tables: [any ShardTable] = [UsageSection(shard: self), MoveSection(shard: self)]
+        for case .table(let type) in Self.componentTypes.flatMap({ $0.storage }) {
+            tables.append(type.init(shard: self))
+        }
+        return tables.sorted { $0.section < $1.section }
+    }
+
+    /// Puts an event to all components, which may refuse it.
+    func propose(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
+        for component in components { try component.handle(event, into: &record) }
+    }
+
+    /// The same for an event that can't be refused.
+    func broadcast(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        do { try propose(event, into: &record) } catch { preconditionFailure("a component has refused with \(error)") }
+    }
 }
 
 /// The state that components keep outside leaderboards. Only the component of the same name uses a property.

@@ -13,14 +13,35 @@ extension Shard {
         writer.write(time.milliseconds)
         writer.writeVarint(UInt64(nextNumber))
         for number in sortedNumbers { residentLeaderboard(number).writeFingerprint(to: &writer) }
-        idempotencyKeys.requests.write(to: &writer)
-        uploads.table.write(to: &writer)
-        if usage { writeUsage(to: &writer) }
-        if self.usage.hasBans { self.usage.writeBans(to: &writer) }
-        if !moves.isEmpty { moves.write(to: &writer) }
-        idempotencyKeys.archive.write(to: &writer, withRuns: false)
-        if case let adoptions = self.usage.adoptionOperations, !adoptions.isEmpty { adoptions.write(to: &writer) }
+        hashTables(into: &writer, withUsage: usage)
         return writer.withBytes { ChainHash.zero.extended(by: $0) }
+    }
+
+    /// The fingerprint of everything in memory, and the leaderboards that are only on disk. O(leaderboards + stored
+    /// outcomes).
+    package func fingerprint() -> (found: ShardFingerprint, missing: [StoredLeaderboard]) {
+        var writer = ByteWriter(capacity: 4096)
+        writer.write(time.milliseconds)
+        writer.writeVarint(UInt64(nextNumber))
+        hashTables(into: &writer, withUsage: false)
+        let rest = writer.withBytes { ChainHash.zero.extended(by: $0) }
+        var parts: [ShardFingerprint.Part] = []
+        var missing: [StoredLeaderboard] = []
+        for number in sortedNumbers {
+            switch leaderboards[number]! {
+            case .resident(let leaderboard): parts.append(.init(leaderboard.key, leaderboard.fingerprint))
+            case .stored(let stored): missing.append(stored)
+            }
+        }
+        return (ShardFingerprint(rest: rest, leaderboards: parts), missing)
+    }
+
+    /// Later tables come last and only if they aren't empty, so that the hash agrees with that of older versions.
+    private func hashTables(into writer: inout ByteWriter, withUsage: Bool) {
+        for table in tables.sorted(by: { ($0.section.version, $0.section) < ($1.section.version, $1.section) }) {
+            guard table.section == .usage ? withUsage : table.section.version == 0 || !table.isEmpty else { continue }
+            table.write(to: &writer, forHash: true)
+        }
     }
 }
 

@@ -1,38 +1,40 @@
-import Leaderboards
+package import Leaderboards
 import RankTrees
 package import ShardModel
 
-// Erasures that keep bans. Each restores them in the same step, so no score can get in between.
+// An erasure that keeps bans restores them in the same step, so no score can get in between.
 extension Shard {
+    /// Removes a person from every ranking of a leaderboard and forgets the name, also if they were hidden.
+    ///
+    /// Returns false if the leaderboard doesn't know them.
+    package func erase(
+        _ key: LeaderboardKey, user: [UInt8], kind: ErasureKind = .complete, into record: inout RecordBuilder
+    ) throws(Refusal) -> Bool {
+        let leaderboard = try resident(key, at: record.time)
+        guard leaderboard.kind.policy.erased == .byKey else { return false }
+        if leaderboard.isPlainSet {
+            let leader = leaderboard.adopted?.leader?.user
+            let wasThere = user.withUnsafeBytes {
+                removeFromOpenBoards($0, of: leaderboard, isAnnounced: false, into: &record)
+            }
+            adoptions.announceLeader(of: leaderboard, replacing: leader, &record)
+            if wasThere, leaderboard.allTime.count == 0 { delete(SortedSet(leaderboard: leaderboard), into: &record) }
+            return wasThere
+        }
+        return try erase(user, fromWhole: leaderboard, kind, into: &record)
+    }
+
     /// Unless the erasure is complete, the result says only whether the player had an entry, and so reveals no ban.
     func erase(
         _ user: [UInt8], fromWhole leaderboard: Leaderboard, _ kind: ErasureKind, into record: inout RecordBuilder
     ) throws(Refusal) -> Bool {
-        let notes = byteCount(toEraseNotesOf: user, in: leaderboard, &record)
-        try reserveRoom(toWithdraw: user, from: leaderboard, extra: notes, &record)
-        if kind == .complete { return erase(user, fromWhole: leaderboard, into: &record) }
+        let erasure = PlayerErasure(of: user, from: leaderboard, kind, in: self, &record)
+        try reserveRoom(toWithdraw: user, from: leaderboard, extra: erasure.byteCount(in: &record), &record)
+        if kind == .complete { return erasure.run(&record) }
         let member = user.withUnsafeBytes { leaderboard.members.table.find($0) }
         let hadEntry = member.flatMap { leaderboard.allTime.slot(of: $0) } != nil
         let wasHidden = leaderboard.localMarks(of: user) != 0
-        var seats: [(key: NoteKey<Seat>, seat: Seat)] = []
-        if kind == .keepingBansAndSeats, let round = try? Round(of: leaderboard, at: leaderboard.time(at: record.time))
-        {
-            for key in [Note.seat(of: user), Note.uncountedSeat(of: user)] {
-                if let seat = leaderboard[key], seat.season == round.season.id { seats.append((key, seat)) }
-            }
-        }
-        // A player with an account returns with the same ID, and could send a struck score again.
-        var struck: [[UInt8]] = []
-        if kind == .keepingBansAndSeats {
-            leaderboard.members.notes.forEachNote(withPrefix: Note.struckSubmissions(of: user)) { key, _ in
-                struck.append(Array(key))
-            }
-        }
-        _ = erase(user, fromWhole: leaderboard, into: &record)
-        for key in struck {
-            carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: []), into: &record)
-        }
-        for (key, seat) in seats { note(key, seat, in: leaderboard, &record) }
+        erasure.run(&record)
         if wasHidden {
             // The reviews are gone, so hiding by a review becomes a ban.
             let ban = HidingOperation(
@@ -45,17 +47,20 @@ extension Shard {
         return hadEntry
     }
 
-    package func forgetKeepingBan(
-        project: String, user: [UInt8], isTold: Bool, into record: inout RecordBuilder
-    ) throws(Refusal) {
-        let wasBanned = user.withUnsafeBytes { usage[project]?.banned?.contains($0) ?? false }
-        let hiding = adoptions.keysWithCase(of: user, in: project).filter {
-            adoptions.playerCase(of: user, in: $0).hides
-        }
-        try forget(project: project, user: user, isTold: isTold, into: &record)
-        for key in hiding where adoptions.hasRoomForEvents(in: record) {
-            adoptions.carryOut(.moderate(key, PlayerCase(user: user, ban: .direct)), into: &record)
-        }
-        if wasBanned { try setBanned(true, project: project, user: user, isTold: false, into: &record) }
+    /// Erases a player from the player directory. Precondition: that is in memory, if it exists.
+    package func eraseProfile(of user: [UInt8], in project: String, keepsResets: Bool, into record: inout RecordBuilder)
+    {
+        guard let roster = directory.roster(of: project) else { return }
+        PlayerErasure(of: user, from: roster, keepsResets ? .keepingBans : .complete, in: self, &record).run(&record)
+    }
+
+    /// Ends an erasure in this shard: no list has the name any more, and readers of the log hear of it.
+    package func forget(
+        project: String, user: [UInt8], isTold: Bool, keepsBans: Bool = false, into record: inout RecordBuilder
+    ) {
+        let erasure = ProjectErasure(of: user, in: project, isByPlayer: keepsBans)
+        broadcast(.projectErasure(erasure), into: &record)
+        write(.erase, project, user, isTold, into: &record)
+        for change in erasure.afterwards { change(&record) }
     }
 }

@@ -25,12 +25,12 @@ extension Shard {
         {
             return PlayerData()
         }
-        var data = source.board.window == nil ? leaderboard.notes(about: user) : PlayerData()
+        var data = PlayerData()
         if let member = user.withUnsafeBytes({ leaderboard.members.table.find($0) }) {
             leaderboard.add(member, in: source.board, to: &data)
         }
         if source.board.window == nil {
-            if leaderboard.isPlainSet { data.isHidden = adoptions.playerCase(of: user, in: source.key).hides }
+            for component in components { component.export(user, from: leaderboard, to: &data) }
             data.unread += partNumbers(of: leaderboard).map { PlayerData.Source(leaderboards[$0]!.key) }
         }
         return data
@@ -38,26 +38,6 @@ extension Shard {
 }
 
 extension Leaderboard {
-    fileprivate func notes(about user: [UInt8]) -> PlayerData {
-        var data = PlayerData()
-        if kind.isInTrash { data.reviews = members.notes.reviews(of: user) }
-        (data.strikes, data.excludedUntil) = (strikes(of: user), excludedUntil(user))
-        if let seat = self[Note.seat(of: user)] {
-            var copy = PlayerData.Seat(season: seat.season, joinedAt: seat.joinedAt)
-            (copy.league, copy.cohort) = (ladder?.name(of: seat.league), seat.cohort)
-            (copy.usedAttempts, copy.extraAttempts) = (seat.usedAttempts, seat.extraAttempts)
-            data.seat = copy
-        }
-        for (index, slot) in seasons.enumerated() {
-            if let move = self[slot.note.move(of: user)] {
-                data.leagueMoves[slot.season.id] = (formerLadder(ofSeasonAt: index) ?? ladder)?.name(of: move.league)
-            }
-            guard let claim = self[slot.note.claim(of: user)] else { continue }
-            let claims = [claim] + (self[slot.note.upgrades(of: user)] ?? []).map(\.claim)
-            data.claims += claims.map { PlayerData.SeasonClaim(season: slot.season.id, $0) }
-        }
-        return data
-    }
 
     fileprivate func add(_ member: UInt32, in wanted: BoardSelector, to data: inout PlayerData) {
         if let window = wanted.window {

@@ -5,7 +5,6 @@ package import ShardModel
 extension Shard {
     private static let purgedLeaderboardCountMax = 256
     private static let purgedByteCountMax = 16 << 20
-    private static let purgedBanCountMax = 64
 
     /// The pieces to load for the next call of `purge`.
     package func missing(toPurge project: String) -> [MissingPiece] {
@@ -22,13 +21,9 @@ extension Shard {
             discard(number, into: &record)
         }
         guard batch.isEmpty else { return false }
-        if idempotencyKeys.archive.projects[project] != nil {
-            idempotencyKeys.changeArchive(.purge(project: project), into: &record)
-        }
-        if usage[project]?.adoptions.isEmpty == false { adoptions.carryOut(.purge(project: project), into: &record) }
-        let banned = bans.bannedUsers(of: project, after: nil, limit: Self.purgedBanCountMax)
-        for user in banned { try setBanned(false, project: project, user: user, isTold: false, into: &record) }
-        return banned.isEmpty
+        let count = record.operationCount
+        try propose(.purge(project: project), into: &record)
+        return record.operationCount == count
     }
 
     /// Parts and drafts come first, so that none outlives its leaderboard.

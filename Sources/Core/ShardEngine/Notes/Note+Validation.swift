@@ -4,47 +4,22 @@ import ShardModel
 // An undecodable note must not pass for a missing one: a reward could be claimed twice. So notes are validated where
 // they enter a shard, from the log or from a checkpoint, and the record or the leaderboard is refused as damaged.
 extension Note {
-    /// Throws unless the value has the type that `NoteKey.swift` gives its key.
+    /// By letter.
+    private static let types: [(any ByteCoded.Type)?] = {
+        var types = [(any ByteCoded.Type)?](repeating: nil, count: 256)
+        for case .notes(let own) in Shard.componentTypes.flatMap({ $0.storage }) {
+            for (letter, type) in own { types[Int(letter.value)] = type }
+        }
+        return types
+    }()
+
+    /// Throws unless the value has the type that its component declares for the key.
     static func validate(_ value: [UInt8], forKey key: [UInt8]) throws(ByteReader.Problem) {
         let letter = try key.withUnsafeBytes { key in
             Result { () throws(ByteReader.Problem) in try kind(of: key) }
         }.get()
-        switch letter {
-        case "p", "u": _ = try Seat.decode(value)
-        case "0": _ = try Commitments.decode(value)
-        case "1": _ = try ErasureList.Entry.decode(value)
-        case "2": _ = try ErasureList.Head.decode(value)
-        case "6": _ = try RankingTag.decode(value)
-        case "7": _ = try AttachmentLink.decode(value)
-        case "8": _ = try StagedPart.decode(value)
-        case "A": _ = try [ReviewRule].decode(value)
-        case "B": _ = try ScoreReview.decode(value)
-        case "E": _ = try ReviewNote.Count.decode(value)
-        case "P": _ = try StrikeResult.decode(value)
-        case "Q": _ = try PlayerScore.decode(value)
-        case "K", "N", "O": _ = try ReplayedUser.decode(value)
-        case "L": _ = try Scoring.decode(value)
-        case "M": _ = try ReplayRecord.decode(value)
-        case "U": _ = try [Absence].decode(value)
-        case "t": _ = try Promise.decode(value)
-        case "h", "f": _ = try Transaction.decode(value)
-        case "n", "X": _ = try Field.decode(value)
-        case "W": _ = try [GroupScoring].decode(value)
-        case "o", "k": _ = try Cohort.decode(value)
-        case "l": _ = try Ladder.decode(value)
-        case "m": _ = try LeagueMove.decode(value)
-        case "F": _ = try StoredResult.decode(value)
-        case "G", "S", "T": _ = try Milestone.decode(value)
-        case "H": _ = try ErasedMember.decode(value)
-        case "I": _ = try [ClaimUpgrade].decode(value)
-        case "J": _ = try ReviewWait.decode(value)
-        case "r": _ = try [Reward].decode(value)
-        case "c": _ = try Claim.decode(value)
-        case "\u{90}": _ = try PlayerAccount.decode(value)
-        case "\u{92}": _ = try PendingTransfer.decode(value)
-        // Written by a newer version, and never read by this one.
-        default: break
-        }
+        // A note with an unknown letter was written by a newer version, and is never read by this one.
+        _ = try types[Int(letter.value)]?.decode(value)
     }
 
     /// Precondition: the bytes were validated, or encoded by this process.

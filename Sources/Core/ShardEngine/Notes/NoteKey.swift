@@ -1,9 +1,7 @@
 import Leaderboards
 import ShardModel
 
-/// The key of a note: a letter and runs. Stored, so never reuse a letter. `Note.validate` lists them too.
-/// `ReviewNote` has the letters A to E, and partial restores have the digits 0 to 3.
-/// `AttachmentNote` has the digits 6 to 8.
+/// The key of a note: a letter and runs. Components declare their letters in `storage`, and the kernel has `b` and `s`.
 struct NoteKey<Value> {
     let bytes: [UInt8]
 

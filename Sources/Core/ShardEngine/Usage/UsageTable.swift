@@ -121,3 +121,29 @@ struct UsageTable {
         }
     }
 }
+
+/// Counters stay in the shard that has counted them, unless a restore hands them on with `inheritCounters`.
+struct UsageSection: ShardTable {
+    let shard: Shard
+    var section: ManifestSection { .usage }
+    var isEmpty: Bool { false }
+
+    func write(to writer: inout ByteWriter, forHash: Bool) {
+        if forHash { shard.writeUsage(to: &writer) } else { shard.usage.write(to: &writer) }
+    }
+
+    func read(from reader: inout ByteReader, of manifest: ShardManifest) throws(ByteReader.Problem) {
+        try shard.usage.read(from: &reader)
+    }
+
+    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
+    {
+        set.counters = shard.usage.sorted.map { ($0.project, $0.counters) }
+    }
+
+    func admit(_ unpacked: UnpackedParcel) {}
+
+    func dropMoved(by division: Division) {}
+
+    func removeAll() {}
+}

@@ -151,3 +151,20 @@ extension SubmissionOutcome {
 extension SubmissionBatch {
     var users: [[UInt8]] { submissions.map { Array(text($0.user)) } }
 }
+
+extension AtomicSubmissions: ShardComponent {
+    static var storage: [ComponentStorage] {
+        [.notes(["t": Promise.self, "h": Transaction.self, "f": Transaction.self]), .memory]
+    }
+    static let payer = Payer.project
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        // A deletion waits for promises, and `RestoreSource.settle` has finished those of a backup.
+        case .deletion, .partialRestore: break
+        case .creation, .redefinition, .reranking, .undeletion, .erasure, .selfErasure, .projectErasure, .purge: break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}

@@ -171,3 +171,23 @@ extension Leaderboard {
         return AttachOperation.Target(leaderboard: number, rankings: rankings)
     }
 }
+
+extension Attachments: ShardComponent {
+    static var storage: [ComponentStorage] {
+        [.notes(["6": RankingTag.self, "7": AttachmentLink.self, "8": StagedPart.self])]
+    }
+    static let payer = Payer.player
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .erasure(let erasure), .selfErasure(let erasure):
+            // Complete attachments go with their entries.
+            erasure.removeNotes(AttachmentNote.uploads(of: erasure.user))
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+            break
+        }
+    }
+
+    /// The exported rows have their attachments' sizes, and `attachment(of:toExport:isDraft:)` reads them.
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}

@@ -39,38 +39,6 @@ final class BannedUsers {
     }
 }
 
-// Format in the shard's manifest, from version 4 on:
-//
-//   varint  projects with banned users, sorted by name, then for each: run project, varint users, for each run name
-extension UsageTable {
-    var banning: [UsageAccount] {
-        all.filter { $0.banned?.count ?? 0 > 0 }.sorted { $0.project < $1.project }
-    }
-
-    var hasBans: Bool { all.contains { $0.banned?.count ?? 0 > 0 } }
-
-    func writeBans(to writer: inout ByteWriter) {
-        let accounts = banning
-        writer.writeVarint(UInt64(accounts.count))
-        for account in accounts {
-            writer.writeRun(account.project)
-            writer.writeVarint(UInt64(account.banned!.count))
-            for name in account.banned!.names { writer.writeRun(name) }
-        }
-    }
-
-    mutating func readBans(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        for _ in 0..<(try reader.readCount(atMost: 1 << 30)) {
-            let account = account(of: try reader.readString())
-            let banned = BannedUsers()
-            for _ in 0..<(try reader.readCount(atMost: Bans.bannedCountMax)) {
-                _ = banned.set(true, try reader.readRun())
-            }
-            account.banned = banned
-        }
-    }
-}
-
 extension Leaderboard {
     /// Adds a member. A user whom the project has banned is hidden from the beginning.
     func addMember(named name: UnsafeRawBufferPointer) -> UInt32 {

@@ -7,6 +7,7 @@ package struct Bans {
 
     /// Maximum number of users whom a project may hide everywhere: each shard has all their names in memory.
     package static let bannedCountMax = 10_000
+    private static let purgedBanCountMax = 64
 
     /// The users whom a project hides everywhere after a name, in the order of their bytes.
     package func bannedUsers(of project: String, after name: [UInt8]?, limit: Int) -> [[UInt8]] {
@@ -16,7 +17,11 @@ package struct Bans {
             names.lazy.filter { other in name.map { $0.lexicographicallyPrecedes(other) } ?? true }.prefix(limit))
     }
 
-    func ban(_ users: [[UInt8]], in project: String) {
+    private var banning: [UsageAccount] {
+        shard.usage.all.filter { $0.banCount ?? 0 > 0 }.sorted { $0.project < $1.project }
+    }
+
+    private func ban(_ users: [[UInt8]], in project: String) {
         let account = shard.usage.account(of: project)
         let banned = account.banned ?? BannedUsers()
         account.banned = banned
@@ -32,4 +37,87 @@ package struct Bans {
     func hasBan(on user: [UInt8], in project: String) -> Bool {
         user.withUnsafeBytes { shard.usage[project]?.banned?.contains($0) ?? false }
     }
+}
+
+extension Bans: ShardComponent {
+    static var storage: [ComponentStorage] { [.table(Bans.self)] }
+    static let payer = Payer.allowance
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .partialRestore(let restore): followProjectBans(in: restore)
+        case .projectErasure(let erasure):
+            // The erasure's own operation lifts the ban.
+            let (user, project) = (erasure.user, erasure.project)
+            guard erasure.isByPlayer, hasBan(on: user, in: project) else { return }
+            erasure.afterwards.append {
+                shard.changeBan(to: true, project: project, user: user, isTold: false, into: &$0)
+            }
+        case .purge(let project):
+            for user in bannedUsers(of: project, after: nil, limit: Self.purgedBanCountMax) {
+                shard.changeBan(to: false, project: project, user: user, isTold: false, into: &record)
+            }
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .erasure, .selfErasure: break
+        }
+    }
+
+    /// An export asks for the ban once, with `bannedUsers`.
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+
+    /// An erasure lifts a ban, but a banned player keeps no place in results.
+    private func followProjectBans(in restore: Reconciliation) {
+        let (account, bans) = (shard.usage.account(of: restore.whole.key.project), BannedUsers())
+        let inBackup = account.banned
+        let kept = restore.erased.filter { user in user.withUnsafeBytes { inBackup?.contains($0) ?? false } }
+        for user in restore.projectBans + kept { _ = user.withUnsafeBytes { bans.set(true, $0) } }
+        account.banned = bans
+        for leaderboard in restore.wholeAndParts { leaderboard.followBans() }
+        account.banned = inBackup
+    }
+}
+
+// Format in the shard's manifest, from version 4 on:
+//
+//   varint  projects with banned users, sorted by name, then for each: run project, varint users, for each run name
+extension Bans: ShardTable {
+    var section: ManifestSection { .bans }
+    var isEmpty: Bool { banning.isEmpty }
+
+    func write(to writer: inout ByteWriter, forHash: Bool) {
+        let accounts = banning
+        writer.writeVarint(UInt64(accounts.count))
+        for account in accounts {
+            writer.writeRun(account.project)
+            writer.writeVarint(UInt64(account.banned!.count))
+            for name in account.banned!.names { writer.writeRun(name) }
+        }
+    }
+
+    func read(from reader: inout ByteReader, of manifest: ShardManifest) throws(ByteReader.Problem) {
+        for _ in 0..<(try reader.readCount(atMost: 1 << 30)) {
+            let account = shard.usage.account(of: try reader.readString())
+            let banned = BannedUsers()
+            for _ in 0..<(try reader.readCount(atMost: Bans.bannedCountMax)) {
+                _ = banned.set(true, try reader.readRun())
+            }
+            account.banned = banned
+        }
+    }
+
+    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
+    {
+        set.bans = banning.filter { goes($0.project) }.map { ($0.project, $0.bannedNames) }
+    }
+
+    func admit(_ unpacked: UnpackedParcel) {
+        for (project, users) in unpacked.parcel.bans { ban(users, in: project) }
+    }
+
+    func dropMoved(by division: Division) {
+        for account in shard.usage.sorted where !shard.keeps(account.project, after: division) {
+            account.banned = nil
+        }
+    }
+
+    func removeAll() { for account in shard.usage.all { account.banned = nil } }
 }

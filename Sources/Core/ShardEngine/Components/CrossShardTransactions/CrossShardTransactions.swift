@@ -131,3 +131,18 @@ package struct CrossShardTransactions {
         shard.values.shelf(of: key)?.members.notes.head(of: key.id)
     }
 }
+
+extension CrossShardTransactions: ShardComponent {
+    static var storage: [ComponentStorage] { [.keys(.scratch), .memory] }
+    static let payer = Payer.project
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
+            .projectErasure, .purge:
+            break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}

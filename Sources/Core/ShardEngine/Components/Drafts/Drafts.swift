@@ -132,8 +132,7 @@ package struct Drafts {
         var new = current.merging(draft.state.rules, since: draft.state.base)
         if current.expiry.idleDays == nil, new.expiry.idleDays != nil { new.expiry.idleSince = now.day }
         try reserveRoom(toExchange: draft, of: leaderboard, for: new, &record)
-        try shard.tournaments.keepLadder(of: leaderboard, before: new, into: &record)
-        shard.groups.keepGroupRules(of: leaderboard, before: new, into: &record)
+        try shard.propose(.reranking(leaderboard, new), into: &record)
         new.version = mark(leaderboard, into: &record).version + 1
         let replays = leaderboard.replays.exchanged(draft, from: current, to: new, at: record.time)
         let leaders = shard.leadingMembers(of: leaderboard)
@@ -273,5 +272,32 @@ extension LeaderboardDefinition {
     /// Whether entries of one fit boards of the other.
     fileprivate func hasSameShape(as other: LeaderboardDefinition) -> Bool {
         columns.map(\.type) == other.columns.map(\.type) && dimensions == other.dimensions && runDimensions.isEmpty
+    }
+}
+
+extension Drafts: ShardComponent {
+    static var storage: [ComponentStorage] {
+        [
+            .notes([
+                "K": ReplayedUser.self, "N": ReplayedUser.self, "O": ReplayedUser.self, "L": Scoring.self,
+                "M": ReplayRecord.self, "T": Milestone.self,
+            ]), .keys(.legacyDraft), .memory,
+        ]
+    }
+    static let payer = Payer.player
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .erasure(let erasure), .selfErasure(let erasure):
+            let (leaderboard, user) = (erasure.leaderboard, erasure.user)
+            erasure.changes.append { eraseReplayNotes(of: user, in: leaderboard, &$0) }
+        // `RestoreSource.settle` has removed the draft.
+        case .partialRestore: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge: break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
+        data.excludedUntil = leaderboard.excludedUntil(user)
     }
 }

@@ -76,3 +76,21 @@ struct ErasureLog {
         return memo
     }
 }
+
+extension ErasureLog: ShardComponent {
+    static var storage: [ComponentStorage] {
+        [.keys(.tombstone), .notes(["1": ErasureList.Entry.self, "2": ErasureList.Head.self])]
+    }
+    static let payer = Payer.operator
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        // `listErasure` is the first step of an erasure.
+        case .erasure, .selfErasure: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+            break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}

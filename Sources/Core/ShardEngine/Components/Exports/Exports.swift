@@ -100,3 +100,18 @@ extension ExportPage {
         }
     }
 }
+
+extension Exports: ShardComponent {
+    static var storage: [ComponentStorage] { [.memory] }
+    static let payer = Payer.allowance
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
+            .projectErasure, .purge:
+            break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}

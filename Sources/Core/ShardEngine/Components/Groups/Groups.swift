@@ -203,3 +203,19 @@ extension Board {
             countedCount: groups.countedCount(of: group, in: slices[dimension]))
     }
 }
+
+extension Groups: ShardComponent {
+    static var storage: [ComponentStorage] { [.notes(["W": [GroupScoring].self, "g": nil])] }
+    static let payer = Payer.project
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .redefinition(let leaderboard, let new), .reranking(let leaderboard, let new):
+            keepGroupRules(of: leaderboard, before: new, into: &record)
+        case .creation, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure, .projectErasure, .purge: break
+        }
+    }
+
+    /// A player's group is a dimension's value, which is exported and erased with their entries.
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}

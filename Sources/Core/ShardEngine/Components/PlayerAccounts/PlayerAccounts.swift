@@ -152,3 +152,22 @@ package struct PlayerAccounts {
         return transfer
     }
 }
+
+extension PlayerAccounts: ShardComponent {
+    static var storage: [ComponentStorage] {
+        [.notes(["\u{90}": PlayerAccount.self, "\u{91}": nil, "\u{92}": PendingTransfer.self, "\u{93}": nil])]
+    }
+    static let payer = Payer.player
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        // `eraseAccount` is a step of its own, since it also revokes the player's tokens.
+        case .erasure, .selfErasure: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+            break
+        }
+    }
+
+    /// An export asks for the account once, with `accountState`.
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}

@@ -51,9 +51,7 @@ package struct Profiles {
     }
 
     /// - Parameter keepsResets: for players who erase themselves, which must not undo moderation
-    package func eraseProfile(of user: [UInt8], in project: String, keepsResets: Bool, into record: inout RecordBuilder)
-    {
-        guard let roster = shard.directory.roster(of: project) else { return }
+    private func erase(_ user: [UInt8], from roster: Leaderboard, keepsResets: Bool, into record: inout RecordBuilder) {
         let key = ProfileKey(user: user)
         var notes = roster.members.notes.changes(naming: key, nil)
         if !keepsResets { notes.append(RosterNote(key.resets, nil)) }
@@ -115,4 +113,29 @@ extension Notes {
         }
         return notes + new.indexed.additions(others.isEmpty ? stem : key.bytes)
     }
+}
+
+extension Profiles: ShardComponent {
+    static var storage: [ComponentStorage] {
+        [
+            .notes([
+                "\u{80}": nil, "\u{81}": nil, "\u{82}": nil, "\u{83}": nil, "\u{88}": nil, "\u{89}": nil, "\u{8A}": nil,
+            ])
+        ]
+    }
+    static let payer = Payer.player
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .erasure(let erasure), .selfErasure(let erasure):
+            let (roster, user, isOwn) = (erasure.leaderboard, erasure.user, erasure.kind != .complete)
+            guard roster.kind.policy.erased == .byProfile else { return }
+            erasure.changes.append { erase(user, from: roster, keepsResets: isOwn, into: &$0) }
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+            break
+        }
+    }
+
+    /// An export asks for the profile once, with `profileData`.
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }

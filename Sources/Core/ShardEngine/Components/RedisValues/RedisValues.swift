@@ -145,3 +145,20 @@ extension ValueChange {
         }
     }
 }
+
+extension RedisValues: ShardComponent {
+    static var storage: [ComponentStorage] { [.keys(.valueStore), .keys(.legacyValue), .memory] }
+    static let payer = Payer.project
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
+        switch event {
+        case .creation(let key): if value(key, at: record.time) != nil { throw .leaderboardExists }
+        case .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
+            .projectErasure, .purge:
+            break
+        }
+    }
+
+    /// Values are opaque, so neither an export nor an erasure can tell whose they are.
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}

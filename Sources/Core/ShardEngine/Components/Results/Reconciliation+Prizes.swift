@@ -11,7 +11,7 @@ extension Reconciliation {
     }
 
     /// Returns the seasons that the backup has too, each according to the latest copy that has it.
-    mutating func closePaidSeasons(_ record: inout RecordBuilder) -> [Payout] {
+    func closePaidSeasons(_ record: inout RecordBuilder) -> [Payout] {
         var payouts: [Payout] = []
         var seen: Set<SeasonName> = []
         for copy in ownCopies {
@@ -43,7 +43,7 @@ extension Reconciliation {
         return payouts
     }
 
-    mutating func carryClaims(of payout: Payout, _ record: inout RecordBuilder) {
+    func carryClaims(of payout: Payout, _ record: inout RecordBuilder) {
         let paid = payout.season
         guard let index = whole.index(ofSeason: paid.name.id, window: paid.name.window) else { return }
         let slot = whole.seasons[index]
@@ -62,7 +62,7 @@ extension Reconciliation {
     }
 
     /// Claims stay, and so do the promotions of leagues.
-    mutating func withdrawRewards(of name: SeasonName, _ record: inout RecordBuilder) {
+    func withdrawRewards(of name: SeasonName, _ record: inout RecordBuilder) {
         let note = SeasonNote(window: name.window, season: name.id)
         guard whole.members.notes[note.paidElsewhere] == nil || whole[note.rewards] != nil else { return }
         shard.carryOut(NoteOperation(leaderboard: whole.number, key: note.paidElsewhere, value: []), into: &record)

@@ -141,3 +141,43 @@ extension Leaderboard {
         showsAllTime(window) && rewards(of: window).isEmpty ? nil : form.definition.contest.claimHold
     }
 }
+
+extension Results: ShardComponent {
+    static var storage: [ComponentStorage] {
+        [
+            .notes([
+                "F": StoredResult.self, "G": Milestone.self, "H": ErasedMember.self, "I": [ClaimUpgrade].self,
+                "J": ReviewWait.self, "c": Claim.self, "r": [Reward].self, "V": nil, "Y": nil,
+            ])
+        ]
+    }
+    static let payer = Payer.player
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .partialRestore(let restore):
+            // Before the erasures, because an erased winner keeps their place only in a closed season.
+            for payout in restore.closePaidSeasons(&record) {
+                restore.afterErasures.append { restore.carryClaims(of: payout, &$0) }
+            }
+        case .erasure(let erasure), .selfErasure(let erasure):
+            let (leaderboard, user) = (erasure.leaderboard, erasure.user)
+            erasure.changes.append { keepPlaces(of: user, in: leaderboard, &$0) }
+            for slot in leaderboard.seasons where leaderboard.hasNotes {
+                erasure.removeNotes(slot.note.claim(of: user).bytes)
+                erasure.removeNotes(slot.note.upgrades(of: user).bytes)
+            }
+        // The trash reserves room for `seasonMarks`, and logs them.
+        case .deletion: break
+        case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge: break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
+        for slot in leaderboard.seasons {
+            guard let claim = leaderboard[slot.note.claim(of: user)] else { continue }
+            let claims = [claim] + (leaderboard[slot.note.upgrades(of: user)] ?? []).map(\.claim)
+            data.claims += claims.map { PlayerData.SeasonClaim(season: slot.season.id, $0) }
+        }
+    }
+}

@@ -104,14 +104,6 @@ package struct Reviews {
         }
     }
 
-    /// The marks go with the member.
-    func eraseReviews(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        for var review in leaderboard.members.notes.reviews(of: user) {
-            review.decision = nil
-            log(.remove, review, in: leaderboard, &record)
-        }
-    }
-
     func log(
         _ change: ReviewOperation.Change, _ review: ScoreReview, in leaderboard: Leaderboard,
         _ record: inout RecordBuilder
@@ -149,5 +141,34 @@ package struct Reviews {
 
     func dropIdleCheckers(at now: Timestamp) {
         state.evictedCheckers = state.evictedCheckers.filter { $0.value.pace?.hasScores(at: now) == true }
+    }
+}
+
+extension Reviews: ShardComponent {
+    static var storage: [ComponentStorage] {
+        [
+            .notes(["A": [ReviewRule].self, "B": ScoreReview.self, "C": nil, "D": nil, "E": ReviewNote.Count.self]),
+            .memory,
+        ]
+    }
+    static let payer = Payer.player
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .erasure(let erasure), .selfErasure(let erasure):
+            // The marks go with the member.
+            let leaderboard = erasure.leaderboard
+            for var review in leaderboard.members.notes.reviews(of: erasure.user) {
+                review.decision = nil
+                erasure.changes.append { log(.remove, review, in: leaderboard, &$0) }
+            }
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+            break
+        }
+    }
+
+    /// An export takes the other reviews from the review queue.
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
+        if leaderboard.kind.isInTrash { data.reviews = leaderboard.members.notes.reviews(of: user) }
     }
 }

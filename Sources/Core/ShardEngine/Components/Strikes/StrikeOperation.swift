@@ -111,11 +111,4 @@ extension Strikes {
         }
     }
 
-    func eraseStrikes(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        let keys = leaderboard.struckScoreKeys(of: user)
-        if !leaderboard.hasNote(startingWith: Note.struckSubmissions(of: user)), keys.isEmpty { return }
-        for key in keys + [Note.strikes(of: user).bytes, Note.struckSubmissions(of: user)] {
-            shard.carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: nil), into: &record)
-        }
-    }
 }

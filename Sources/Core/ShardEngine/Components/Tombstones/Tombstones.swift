@@ -41,9 +41,7 @@ package struct Tombstones {
         return shard.definePlain(memo.trashKey, LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
     }
 
-    /// Call this when a leaderboard is deleted, whether or not it has gone into the trash.
-    func keepTombstone(of number: UInt32, into record: inout RecordBuilder) {
-        guard case .resident(let whole)? = shard.leaderboards[number], whole.kind.mayOwnParts else { return }
+    private func keepTombstone(of whole: Leaderboard, into record: inout RecordBuilder) {
         var commitments = Commitments(of: whole)
         if commitments.isEmpty { return }
         let key = whole.key.untrashed
@@ -153,4 +151,21 @@ package struct Tombstones {
     func undeletionMemos(of project: String) -> Set<DeletedLeaderboard> {
         shard.numbers.trash.memos(of: project).filter { $0.entryCount == MemoKind.undeletion.rawValue }
     }
+}
+
+extension Tombstones: ShardComponent {
+    static var storage: [ComponentStorage] { [.keys(.tombstone), .notes(["0": Commitments.self, "3": nil])] }
+    static let payer = Payer.allowance
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
+        switch event {
+        case .deletion(let whole): keepTombstone(of: whole, into: &record)
+        case .undeletion(let whole, let deleted): try requireNoLaterCommitments(than: whole, deleted)
+        case .creation, .redefinition, .reranking, .partialRestore, .erasure, .selfErasure, .projectErasure, .purge:
+            break
+        }
+    }
+
+    /// Tombstones have only hashes of IDs, so there is nothing to export or erase.
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }

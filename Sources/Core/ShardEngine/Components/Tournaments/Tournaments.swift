@@ -96,3 +96,46 @@ package struct Tournaments {
         shard.note(round.note.field, field, in: leaderboard, &record)
     }
 }
+
+extension Tournaments: ShardComponent {
+    static var storage: [ComponentStorage] {
+        [
+            .notes([
+                "p": Seat.self, "u": Seat.self, "n": Field.self, "X": Field.self, "o": Cohort.self, "k": Cohort.self,
+                "l": Ladder.self, "m": LeagueMove.self, "e": nil,
+            ])
+        ]
+    }
+    static let payer = Payer.player
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
+        switch event {
+        case .redefinition(let leaderboard, let new), .reranking(let leaderboard, let new):
+            try keepLadder(of: leaderboard, before: new, into: &record)
+        case .erasure(let erasure), .selfErasure(let erasure):
+            let (leaderboard, user) = (erasure.leaderboard, erasure.user)
+            guard leaderboard.hasNotes else { return }
+            let round = try? Round(of: leaderboard, at: leaderboard.time(at: record.time))
+            let kept = erasure.kind == .keepingBansAndSeats ? round?.season.id : nil
+            for key in [Note.seat(of: user), Note.uncountedSeat(of: user)] where leaderboard[key]?.season != kept {
+                erasure.removeNotes(key.bytes)
+            }
+            for slot in leaderboard.seasons { erasure.removeNotes(slot.note.move(of: user).bytes) }
+        case .creation, .deletion, .undeletion, .partialRestore, .projectErasure, .purge: break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
+        if let seat = leaderboard[Note.seat(of: user)] {
+            var copy = PlayerData.Seat(season: seat.season, joinedAt: seat.joinedAt)
+            (copy.league, copy.cohort) = (leaderboard.ladder?.name(of: seat.league), seat.cohort)
+            (copy.usedAttempts, copy.extraAttempts) = (seat.usedAttempts, seat.extraAttempts)
+            data.seat = copy
+        }
+        for (index, slot) in leaderboard.seasons.enumerated() {
+            guard let move = leaderboard[slot.note.move(of: user)] else { continue }
+            let ladder = leaderboard.formerLadder(ofSeasonAt: index) ?? leaderboard.ladder
+            data.leagueMoves[slot.season.id] = ladder?.name(of: move.league)
+        }
+    }
+}

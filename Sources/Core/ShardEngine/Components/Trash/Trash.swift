@@ -76,7 +76,7 @@ package struct Trash {
         {
             throw .leaderboardExists
         }
-        try shard.tombstones.requireNoLaterCommitments(than: whole, deleted)
+        try shard.propose(.undeletion(whole, deleted), into: &record)
         var growth = Holdings(leaderboards: 1)
         for leaderboard in all {
             growth.entries += leaderboard.countedSize.entries
@@ -133,4 +133,19 @@ package struct Trash {
 extension Leaderboard {
     var absences: [Absence] { hasNotes ? self[Note.absences] ?? [] : [] }
 
+}
+
+extension Trash: ShardComponent {
+    static var storage: [ComponentStorage] { [.keys(.deleted), .keys(.deletedPart), .notes(["U": [Absence].self])] }
+    static let payer = Payer.allowance
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        // `moveToTrash`, `undelete` and `eraseFromTrash` lead to these events.
+        case .deletion, .undeletion, .erasure, .selfErasure: break
+        case .creation, .redefinition, .reranking, .partialRestore, .projectErasure, .purge: break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }

@@ -30,3 +30,49 @@ struct Uploads {
         shard.isDirty = true
     }
 }
+
+extension Uploads: ShardComponent {
+    static var storage: [ComponentStorage] { [.table(Uploads.self)] }
+    static let payer = Payer.operator
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
+            .projectErasure, .purge:
+            break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}
+
+extension Uploads: ShardTable {
+    var section: ManifestSection { .uploads }
+    var isEmpty: Bool { table.count == 0 }
+
+    func write(to writer: inout ByteWriter, forHash: Bool) { table.write(to: &writer) }
+
+    func read(from reader: inout ByteReader, of manifest: ShardManifest) throws(ByteReader.Problem) {
+        try table.read(from: &reader)
+    }
+
+    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
+    {
+        var writer = ByteWriter()
+        var leaving = table
+        leaving.keep(projects: goes)
+        leaving.write(to: &writer)
+        set.uploads = writer.bytes
+    }
+
+    func admit(_ unpacked: UnpackedParcel) {
+        guard let arrived = unpacked.uploads else { return }
+        // A restore can join the shards of several sections.
+        if shard.moves.division == nil { table.add(arrived) } else { table = arrived }
+    }
+
+    func dropMoved(by division: Division) { table.keep { shard.keeps($0, after: division) } }
+
+    /// The parent's table replaces this one.
+    func removeAll() {}
+}

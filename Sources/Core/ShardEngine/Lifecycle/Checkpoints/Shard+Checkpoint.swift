@@ -81,24 +81,16 @@ extension Shard {
                 }
             }
         }
-        var tables = ByteWriter(capacity: 1024)
-        idempotencyKeys.requests.write(to: &tables)
-        uploads.table.write(to: &tables)
-        usage.write(to: &tables)
-        let hasReviews = entries.contains { $0.reviews != nil }
-        let adoptions = usage.adoptionOperations
-        let version: UInt8 =
-            !adoptions.isEmpty
-            ? 8 : idempotencyKeys.archive.isInUse ? 7 : hasReviews ? 6 : !moves.isEmpty ? 5 : usage.hasBans ? 4 : 3
-        if version >= 4 { usage.writeBans(to: &tables) }
-        if version >= 5 { moves.write(to: &tables) }
-        if version >= 8 { adoptions.write(to: &tables) }
-        idempotencyKeys.archive.write(to: &tables, withRuns: true)
+        var writer = ByteWriter(capacity: 1024)
+        var version: UInt8 = entries.contains { $0.reviews != nil } ? 6 : 3
+        let tables = tables
+        for table in tables where !table.isEmpty { version = max(version, table.section.version) }
+        for table in tables where table.section.version <= version { table.write(to: &writer, forHash: false) }
         let requestWrites = idempotencyKeys.beginRequestWrites(withIndexes: true)
         let manifest = ShardManifest(
             generation: generation, position: position, number: number, hash: hash, epoch: epoch, time: time,
             nextNumber: nextNumber, nextSerial: checkpoints.nextSerial, leaderboards: entries, retired: retired,
-            tables: tables.bytes, requestSerials: idempotencyKeys.archive.serials, version: version)
+            tables: writer.bytes, requestSerials: idempotencyKeys.archive.serials, version: version)
         checkpoints.snapshot = ShardSnapshot(
             manifest: manifest, parts: parts, folded: folded, requests: requestWrites,
             removals: checkpoints.retiredByLast,

@@ -23,22 +23,12 @@ extension Shard {
             if stored.kind.policy.counted != .nothing { account.count(stored.size, insteadOf: LeaderboardSize()) }
         }
         bookkeeping.storedCount = manifest.leaderboards.count
+        if !manifest.hasUsage { usage.countedSince = manifest.number }
         let problem = manifest.tables.withUnsafeBytes { bytes -> ByteReader.Problem? in
             var reader = ByteReader(bytes)
             do throws(ByteReader.Problem) {
-                try idempotencyKeys.requests.read(from: &reader)
-                try uploads.table.read(from: &reader)
-                if manifest.hasUsage { try usage.read(from: &reader) } else { usage.countedSince = manifest.number }
-                if manifest.hasBans { try usage.readBans(from: &reader) }
-                if manifest.hasMoves { try moves.read(from: &reader) }
-                if manifest.hasAdoptions {
-                    for operation in try [AdoptionOperation](from: &reader) {
-                        usage.account(of: operation.project).adoptions.apply(operation)
-                    }
-                }
-                if manifest.hasArchive, !(manifest.hasAdoptions && reader.isAtEnd) {
-                    try idempotencyKeys.archive.read(
-                        from: &reader, serials: manifest.requestSerials, horizon: settings.requestHorizon)
+                for table in tables where table.section.version <= manifest.version {
+                    try table.read(from: &reader, of: manifest)
                 }
                 return nil
             } catch {

@@ -40,10 +40,7 @@ package struct ShardManifest: Sendable {
     /// The oldest layout that has room for the tables, so that older versions read as much as they can.
     let version: UInt8
     var hasUsage: Bool { version >= 3 }
-    var hasBans: Bool { version >= 4 }
-    var hasMoves: Bool { version >= 5 }
     var hasArchive: Bool { version >= 7 }
-    var hasAdoptions: Bool { version >= 8 }
 
     /// The pages and indexes of request keys: the only pieces that belong to no leaderboard.
     package var requestPieces: [StoredPiece] { StoredPiece.requests(requestSerials) }

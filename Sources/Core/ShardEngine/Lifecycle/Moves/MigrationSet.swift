@@ -4,17 +4,17 @@ package import ShardModel
 /// The content of a checkpoint, sorted by destination.
 package struct MigrationSet: Sendable {
     /// Leaderboards, requests and moves for each destination.
-    fileprivate var shares: [Int: Parcel] = [:]
-    fileprivate let shipments: [Int: [RequestShipment]]
-    fileprivate var bans: [(project: String, users: [[UInt8]])]
+    var shares: [Int: Parcel] = [:]
+    var shipments: [Int: [RequestShipment]] = [:]
+    var bans: [(project: String, users: [[UInt8]])] = []
     /// The adopted patterns, which every destination gets.
-    fileprivate var patterns: [AdoptionOperation] = []
-    fileprivate let uploads: [UInt8]
-    let counters: [(project: String, counters: UsageCounters)]
+    var patterns: [AdoptionOperation] = []
+    var uploads: [UInt8] = []
+    var counters: [(project: String, counters: UsageCounters)] = []
     /// The last record of the checkpoint, and its time.
     let recordNumber: UInt64
     let time: Timestamp
-    let archiveByteCountMax: Int
+    var archiveByteCountMax = 0
 
     /// - Parameters:
     ///   - heirs: all shards that may get strings, hashes and sets
@@ -30,12 +30,8 @@ package struct MigrationSet: Sendable {
         do { shard = try Shard(id: ShardID(0), manifest, settings: settings) } catch {
             throw .contentDiffers("\(error)")
         }
-        (recordNumber, time, archiveByteCountMax) = (
-            manifest.number, manifest.time, shard.idempotencyKeys.archive.byteCountMax
-        )
+        (recordNumber, time) = (manifest.number, manifest.time)
         let goes: (String) -> Bool = { projects?.contains($0) ?? true }
-        var shares: [Int: Parcel] = [:]
-        var going: [UInt32: (key: LeaderboardKey, destination: Int)] = [:]
         // Parts are adjacent, so that `ArrivedBoards` has their definition once.
         for stored in manifest.leaderboards.sorted(by: { $0.key < $1.key }) {
             if stored.key.isSpreadShelf {
@@ -46,30 +42,8 @@ package struct MigrationSet: Sendable {
             }
             guard let destination = destination(shard.whole(of: stored.key)) else { continue }
             shares[destination, default: Parcel()].leaderboards.append(stored)
-            going[stored.number] = (stored.key, destination)
         }
-        shard.idempotencyKeys.requests.forEachAnswer { name, answer in
-            guard let (key, destination) = going[answer.leaderboard] else { return }
-            shares[destination, default: Parcel()].requests.append(Parcel.Request(name: name, key: key, answer: answer))
-        }
-        for move in shard.moves.sortedHomes {
-            if let destination = destination(move.key) { shares[destination, default: Parcel()].homes.append(move) }
-        }
-        for operation in shard.usage.adoptionOperations where goes(operation.project) {
-            guard case .moderate(let key, _) = operation else {
-                patterns.append(operation)
-                continue
-            }
-            if let destination = destination(key) { shares[destination, default: Parcel()].adoptions.append(operation) }
-        }
-        self.shares = shares
-        shipments = shard.idempotencyKeys.shipments(by: destination)
-        bans = shard.usage.banning.filter { goes($0.project) }.map { ($0.project, $0.banned?.names ?? []) }
-        counters = shard.usage.sorted.map { ($0.project, $0.counters) }
-        var writer = ByteWriter()
-        shard.uploads.table.keep(projects: goes)
-        shard.uploads.table.write(to: &writer)
-        uploads = writer.bytes
+        for table in shard.tables { table.pack(into: &self, projects: goes, keys: destination) }
     }
 
     /// What a parent hands to its children.

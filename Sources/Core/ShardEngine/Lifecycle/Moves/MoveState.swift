@@ -57,3 +57,32 @@ package struct MoveState: Sendable {
             bytes: Array(try reader.readRun()))
     }
 }
+
+struct MoveSection: ShardTable {
+    let shard: Shard
+    var section: ManifestSection { .moves }
+    var isEmpty: Bool { shard.moves.isEmpty }
+
+    func write(to writer: inout ByteWriter, forHash: Bool) { shard.moves.write(to: &writer) }
+
+    func read(from reader: inout ByteReader, of manifest: ShardManifest) throws(ByteReader.Problem) {
+        try shard.moves.read(from: &reader)
+    }
+
+    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
+    {
+        for move in shard.moves.sortedHomes {
+            if let child = destination(move.key) { set.shares[child, default: Parcel()].homes.append(move) }
+        }
+    }
+
+    func admit(_ unpacked: UnpackedParcel) {
+        for move in unpacked.parcel.homes { shard.moves.homes[move.key] = move }
+    }
+
+    func dropMoved(by division: Division) {
+        shard.moves.homes = shard.moves.homes.filter { shard.keeps($0.key, after: division) }
+    }
+
+    func removeAll() { shard.moves = MoveState() }
+}

@@ -173,11 +173,11 @@ extension Shard {
         leaderboards.filter { !$0.value.key.isSpreadShelf && isMeant(whole(of: $0.value.key)) }.keys.sorted()
     }
 
-    private func keeps(_ key: LeaderboardKey, after division: Division) -> Bool {
+    func keeps(_ key: LeaderboardKey, after division: Division) -> Bool {
         division.inForce.shard(of: key) == id.number
     }
 
-    private func keeps(_ project: String, after division: Division) -> Bool {
+    func keeps(_ project: String, after division: Division) -> Bool {
         division.inForce.shard(Int(id.number), serves: project)
     }
 
@@ -217,26 +217,9 @@ extension Shard {
     }
 
     private func enter(_ division: Division) {
-        if division.stage == .filling {
-            moves = MoveState()
-            idempotencyKeys.requests = RequestTable(
-                horizon: settings.requestHorizon, countMax: settings.requestCountMax)
-            checkpoints.pendingRetirements += StoredPiece.requests(idempotencyKeys.archive.serials)
-            states.idempotencyKeys.archive = RequestArchive()
-            for account in usage.all {
-                account.banned = nil
-                account.replaceAdoptions(ProjectAdoptions())
-            }
-        }
-        if division.stage == .divided {
-            moves.homes = moves.homes.filter { keeps($0.key, after: division) }
-            adoptions.forgetCases { !keeps($0, after: division) }
-            uploads.table.keep { keeps($0, after: division) }
-            for account in usage.sorted where !keeps(account.project, after: division) {
-                account.banned = nil
-                account.replaceAdoptions(ProjectAdoptions())
-                idempotencyKeys.apply(RequestArchiveOperation.purge(project: account.project))
-            }
+        for table in tables {
+            if division.stage == .filling { table.removeAll() }
+            if division.stage == .divided { table.dropMoved(by: division) }
         }
         // Locks arrive with their keys. A follower restores them when it becomes the owner.
         if division.stage == .opened, recordInTheMaking != 0 { transactions.holdInterruptedProjects() }
@@ -261,8 +244,8 @@ extension Shard {
     private func admit(_ unpacked: UnpackedParcel, as former: [LeaderboardKey: UInt32], in layout: ShardLayout?)
         -> [UInt8]
     {
-        for (project, users) in unpacked.parcel.bans { bans.ban(users, in: project) }
-        for operation in unpacked.parcel.adoptions { adoptions.apply(operation) }
+        let tables = tables
+        for table in tables where table.section.precedesLeaderboards { table.admit(unpacked) }
         for leaderboard in unpacked.leaderboards {
             if leaderboard.key.isSpreadShelf, let layout {
                 values.sortOut(leaderboard, in: layout)
@@ -273,17 +256,7 @@ extension Shard {
             }
             admit(leaderboard, as: former[leaderboard.key] ?? nextNumber)
         }
-        for var request in unpacked.parcel.requests {
-            guard let number = numbers[request.key] else { continue }
-            request.answer.leaderboard = number
-            idempotencyKeys.requests.remember(request.answer, for: request.name, at: request.answer.time)
-        }
-        for arrived in unpacked.parcel.arrivedRequests { idempotencyKeys.admit(arrived) }
-        for move in unpacked.parcel.homes { moves.homes[move.key] = move }
-        if let table = unpacked.uploads {
-            // A restore can join the shards of several sections.
-            if moves.division == nil { uploads.table.add(table) } else { uploads.table = table }
-        }
+        for table in tables where !table.section.precedesLeaderboards { table.admit(unpacked) }
         let sets = moves.division?.reusesNumbers == true ? unpacked.leaderboards.filter(\.isPlainSet).map(\.number) : []
         return ArrivedBoards.encode(unpacked.leaderboards, clearing: sets)
     }

@@ -128,7 +128,7 @@ package struct RestoreSource {
             return []
         }
         if whole.kind == .playerDirectory { return [] }
-        var reconciliation = try Reconciliation(whole, in: shard, with: survey)
+        let reconciliation = try Reconciliation(whole, in: shard, with: survey)
         reconciliation.committed = committed
         return reconciliation.run(erasing: erased(in: all, erasures), &record)
     }

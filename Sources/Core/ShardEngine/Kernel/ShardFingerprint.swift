@@ -54,32 +54,6 @@ package struct ShardFingerprint: Hashable, Sendable {
     }
 }
 
-extension Shard {
-    /// The fingerprint of everything in memory, and the leaderboards that are only on disk. O(leaderboards + stored
-    /// outcomes).
-    package func fingerprint() -> (found: ShardFingerprint, missing: [StoredLeaderboard]) {
-        var writer = ByteWriter(capacity: 4096)
-        writer.write(time.milliseconds)
-        writer.writeVarint(UInt64(nextNumber))
-        idempotencyKeys.requests.write(to: &writer)
-        uploads.table.write(to: &writer)
-        if usage.hasBans { usage.writeBans(to: &writer) }
-        if !moves.isEmpty { moves.write(to: &writer) }
-        idempotencyKeys.archive.write(to: &writer, withRuns: false)
-        if case let adoptions = usage.adoptionOperations, !adoptions.isEmpty { adoptions.write(to: &writer) }
-        let rest = writer.withBytes { ChainHash.zero.extended(by: $0) }
-        var parts: [ShardFingerprint.Part] = []
-        var missing: [StoredLeaderboard] = []
-        for number in sortedNumbers {
-            switch leaderboards[number]! {
-            case .resident(let leaderboard): parts.append(.init(leaderboard.key, leaderboard.fingerprint))
-            case .stored(let stored): missing.append(stored)
-            }
-        }
-        return (ShardFingerprint(rest: rest, leaderboards: parts), missing)
-    }
-}
-
 extension Leaderboard {
     var fingerprint: ChainHash {
         var writer = ByteWriter()

@@ -1,0 +1,70 @@
+import Leaderboards
+import ShardModel
+
+extension Adoptions: ShardComponent {
+    static var storage: [ComponentStorage] { [.table(Adoptions.self)] }
+    static let payer = Payer.allowance
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .projectErasure(let erasure):
+            // The erasure's own operation removes the player's cases.
+            let (user, keys) = (
+                erasure.user, erasure.isByPlayer ? keysWithCase(of: erasure.user, in: erasure.project) : []
+            )
+            for key in keys where playerCase(of: user, in: key).hides {
+                erasure.afterwards.append { record in
+                    guard hasRoomForEvents(in: record) else { return }
+                    carryOut(.moderate(key, PlayerCase(user: user, ban: .direct)), into: &record)
+                }
+            }
+        case .purge(let project):
+            if shard.usage[project]?.adoptions.isEmpty == false { carryOut(.purge(project: project), into: &record) }
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure:
+            break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
+        if leaderboard.isPlainSet { data.isHidden = playerCase(of: user, in: leaderboard.key).hides }
+    }
+}
+
+extension Adoptions: ShardTable {
+    var section: ManifestSection { .adoptions }
+    var isEmpty: Bool { shard.usage.all.allSatisfy(\.adoptions.isEmpty) }
+
+    func write(to writer: inout ByteWriter, forHash: Bool) { shard.usage.adoptionOperations.write(to: &writer) }
+
+    func read(from reader: inout ByteReader, of manifest: ShardManifest) throws(ByteReader.Problem) {
+        for operation in try [AdoptionOperation](from: &reader) {
+            shard.usage.account(of: operation.project).adoptions.apply(operation)
+        }
+    }
+
+    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
+    {
+        for operation in shard.usage.adoptionOperations where goes(operation.project) {
+            guard case .moderate(let key, _) = operation else {
+                set.patterns.append(operation)
+                continue
+            }
+            if let child = destination(key) { set.shares[child, default: Parcel()].adoptions.append(operation) }
+        }
+    }
+
+    func admit(_ unpacked: UnpackedParcel) {
+        for operation in unpacked.parcel.adoptions { apply(operation) }
+    }
+
+    func dropMoved(by division: Division) {
+        forgetCases { !shard.keeps($0, after: division) }
+        for account in shard.usage.sorted where !shard.keeps(account.project, after: division) {
+            account.replaceAdoptions(ProjectAdoptions())
+        }
+    }
+
+    func removeAll() {
+        for account in shard.usage.all { account.replaceAdoptions(ProjectAdoptions()) }
+    }
+}

@@ -1,0 +1,70 @@
+import Leaderboards
+import ShardModel
+
+/// One kind of state in a shard, with the commands that change it.
+///
+/// The requirements have no default implementations, and `handle` must switch without `default`. So a new component
+/// decides about every operation, and a new operation is put to every component.
+protocol ShardComponent: SendableMetatype {
+    /// Decides what checkpoints, recovery, splits and moves do with the state.
+    static var storage: [ComponentStorage] { get }
+    static var payer: Payer { get }
+
+    init(shard: Shard)
+
+    /// Runs on the shard's owner, so every change must be logged.
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal)
+    /// Adds what a leaderboard, one of its parts or a sorted set has about a player.
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData)
+}
+
+enum ComponentStorage {
+    /// Notes of a leaderboard or of the player directory, which are stored, moved, deleted, restored and purged with it.
+    ///
+    /// Lists the letters of their keys, each with the type that validates its values. Never reuse a letter.
+    case notes(KeyValuePairs<Unicode.Scalar, (any ByteCoded.Type)?>)
+    /// Keys of its own, which follow `KeyKind.policy`.
+    case keys(KeyKind)
+    case table(any ShardTable.Type)
+    /// Only the shard's owner has it. Callers start again after a recovery or a move.
+    case memory
+}
+
+/// Who pays for a component's bytes.
+enum Payer {
+    /// They count as stored bytes of the project that has the key, on behalf of the player whom they name.
+    case player
+    /// The same, but they belong to no player.
+    case project
+    /// They count towards no quota, and each project has a fixed allowance.
+    case allowance
+    /// They count towards no quota, and only their age or a limit for the whole shard bounds them.
+    case `operator`
+}
+
+/// An operation on more than one kind of state. Throwing refuses a creation, redefinition, re-ranking, undeletion or
+/// purge, and keeps what earlier components have logged. The others can't be refused.
+enum LifecycleEvent {
+    /// A leaderboard is about to be created, possibly with the id of a deleted one.
+    case creation(LeaderboardKey)
+    /// A leaderboard is about to get another definition with the same order.
+    case redefinition(Leaderboard, LeaderboardDefinition)
+    /// A leaderboard is about to exchange its rankings with those of its draft.
+    case reranking(Leaderboard, LeaderboardDefinition)
+    /// A leaderboard has gone into the trash, or is about to be discarded.
+    case deletion(Leaderboard)
+    /// A leaderboard is about to leave the trash.
+    case undeletion(Leaderboard, DeletedLeaderboard)
+    /// A leaderboard from a backup must honour what has happened since. The shard is that of the backup.
+    case partialRestore(Reconciliation)
+    case erasure(PlayerErasure)
+    /// The player has asked for it, so it must not undo moderation or renew their attempts.
+    case selfErasure(PlayerErasure)
+    /// The last step of both, for state outside leaderboards.
+    case projectErasure(ProjectErasure)
+    /// All keys of a deleted project are gone. Repeated until no component logs anything.
+    case purge(project: String)
+}
+
+/// A change that a component leaves to a later point of the same step.
+typealias DeferredChange = (inout RecordBuilder) -> Void

@@ -1,0 +1,60 @@
+import ShardModel
+
+/// The plan to erase a player from a leaderboard with a definition, or from the player directory.
+///
+/// Components only add to the plan, so that nothing has changed if the record turns out to be too short for it.
+final class PlayerErasure {
+    let user: [UInt8]
+    let leaderboard: Leaderboard
+    let kind: ErasureKind
+    /// Together they may log as much as one score. They must not capture the plan.
+    var changes: [DeferredChange] = []
+    private var removals: [NoteOperation] = []
+    private let shard: Shard
+
+    init(
+        of user: [UInt8], from leaderboard: Leaderboard, _ kind: ErasureKind, in shard: Shard,
+        _ record: inout RecordBuilder
+    ) {
+        (self.user, self.leaderboard, self.kind, self.shard) = (user, leaderboard, kind, shard)
+        shard.broadcast(kind == .complete ? .erasure(self) : .selfErasure(self), into: &record)
+    }
+
+    /// Plans the removal of all notes whose keys have a prefix.
+    func removeNotes(_ prefix: [UInt8]) {
+        guard leaderboard.members.notes.firstKey(from: prefix)?.starts(with: prefix) == true else { return }
+        removals.append(NoteOperation(leaderboard: leaderboard.number, key: prefix, value: nil))
+    }
+
+    /// An upper bound for what the components log.
+    func byteCount(in record: inout RecordBuilder) -> Int {
+        removals.reduce(shard.settings.records.scoreByteCountMax) { sum, removal in
+            sum + record.measure { removal.write(to: &$0) }
+        }
+    }
+
+    /// Returns false if the leaderboard doesn't know the player. Precondition: its parts are in memory.
+    @discardableResult
+    func run(_ record: inout RecordBuilder) -> Bool {
+        let count = record.operationCount
+        for change in changes { change(&record) }
+        for removal in removals { shard.carryOut(removal, into: &record) }
+        for number in [leaderboard.number] + shard.partNumbers(of: leaderboard) {
+            _ = user.withUnsafeBytes { shard.erase($0, from: shard.residentLeaderboard(number), into: &record) }
+        }
+        return record.operationCount > count
+    }
+}
+
+/// The erasure of a player from what a shard has of their project as a whole.
+final class ProjectErasure {
+    let user: [UInt8]
+    let project: String
+    let isByPlayer: Bool
+    /// They follow the erasure's operation, and must not capture this object.
+    var afterwards: [DeferredChange] = []
+
+    init(of user: [UInt8], in project: String, isByPlayer: Bool) {
+        (self.user, self.project, self.isByPlayer) = (user, project, isByPlayer)
+    }
+}

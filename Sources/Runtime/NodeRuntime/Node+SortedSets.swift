@@ -51,11 +51,7 @@ extension Node: SortedSetService {
         shards[place.index].endWait(of: work)
     }
 
-    package func waitingCount() async -> Int {
-        var count = 0
-        for shard in (try? shards()) ?? [] { count += await shard.waitingCount }
-        return count
-    }
+    package func waitingCount() async -> Int { await ((try? shards()) ?? []).inspect { $0.waiting.count }.reduce(0, +) }
 
     package func keys(of project: String) async throws(ServiceError) -> [LeaderboardKey] {
         try await askShards { shard throws(ServiceError) in try await shard.keys(of: project) }.flatMap { $0 }

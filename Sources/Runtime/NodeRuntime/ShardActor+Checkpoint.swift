@@ -26,14 +26,6 @@ struct CheckpointProgress {
     var bytesSinceLast = 0
     /// How much the last checkpoint wrote, or the one under way.
     var writtenBytes = 0
-
-    init(_ recovered: RecoveredShard) {
-        generations = recovered.generations
-        lastNumber = recovered.checkpointNumber
-        lastPosition = recovered.checkpointPosition
-        bytesSinceLast = recovered.appliedBytes
-        previousPosition = recovered.previousPosition
-    }
 }
 
 extension ShardActor {

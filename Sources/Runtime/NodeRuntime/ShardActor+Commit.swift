@@ -255,7 +255,7 @@ extension ShardActor {
             var end = recovered.tail
             end.isClaimed = tail.isClaimed
             commits.restart(behind: end)
-            checkpoint = CheckpointProgress(recovered)
+            checkpoint = recovered.checkpoint
             shard.recordInTheMaking = commits.open
             endReload()
         } catch {

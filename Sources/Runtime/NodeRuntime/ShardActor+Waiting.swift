@@ -17,8 +17,6 @@ extension ShardActor {
         eventLoop.execute { self.assumeIsolated { $0.end(work) } }
     }
 
-    var waitingCount: Int { waiting.count }
-
     func takeOrEnter(_ work: any WaitingWork) {
         do throws(ServiceError) {
             if work.isGivenUp { throw .stopping }

@@ -121,7 +121,7 @@ actor ShardActor {
         commits = CommitQueue(behind: recovered.tail)
         state = ShardLifecycle(isShared: isShared)
         lease = environment.ownership.map { OwnerLease(terms: $0.terms) }
-        checkpoint = CheckpointProgress(recovered)
+        checkpoint = recovered.checkpoint
         shard.recordInTheMaking = commits.open
         environment.limit(shard)
         shard.transactions.holdInterruptedProjects()

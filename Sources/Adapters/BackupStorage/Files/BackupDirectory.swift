@@ -96,8 +96,7 @@ package struct BackupDirectory: Sendable {
 
     /// Nil if the backup has none.
     package func control(_ manifest: BackupManifest) throws(BackupError) -> [UInt8]? {
-        guard let file = manifest.control else { return nil }
-        return try contents(of: file)
+        try manifest.control.map(contents(of:))
     }
 
     package func contents(of file: FileSeal) throws(BackupError) -> [UInt8] {

@@ -24,35 +24,23 @@ package enum BackupError: Error, Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-/// An error sent over HTTP at the end of an incomplete stream. Numbers are never reused.
-struct BackupFailure {
-    enum Code: UInt64 {
-        case truncated = 1
-        case noCheckpoint = 2
-        case damaged = 3
-        case unavailable = 4
+// An error is sent over HTTP at the end of an incomplete stream. Codes are never reused.
+extension BackupError {
+    static func code(of error: any Error) -> UInt64 {
+        switch error as? BackupError {
+        case .truncated: 1
+        case .noCheckpoint: 2
+        case .damaged: 3
+        case .refused, .unavailable, .file, nil: 4
+        }
     }
 
-    let code: Code
-    let text: String
-
-    init(_ error: any Error) {
-        text = "\(error)"
-        code =
-            switch error as? BackupError {
-            case .truncated: .truncated
-            case .noCheckpoint: .noCheckpoint
-            case .damaged: .damaged
-            case .refused, .unavailable, .file, nil: .unavailable
-            }
-    }
-
-    static func error(_ code: UInt64, of shard: ShardID?, _ text: String) -> BackupError {
-        switch Code(rawValue: code) {
-        case .truncated: .truncated
-        case .noCheckpoint: shard.map { .noCheckpoint($0) } ?? .unavailable(text)
-        case .damaged: .damaged(text.isEmpty ? "the node's data is damaged; see the node's log" : text)
-        case .unavailable, nil: .unavailable(text.isEmpty ? "the node can't read its data at the moment" : text)
+    static func received(_ code: UInt64, of shard: ShardID?, _ text: String) -> BackupError {
+        switch code {
+        case 1: .truncated
+        case 2: shard.map { .noCheckpoint($0) } ?? .unavailable(text)
+        case 3: .damaged(text.isEmpty ? "the node's data is damaged; see the node's log" : text)
+        default: .unavailable(text.isEmpty ? "the node can't read its data at the moment" : text)
         }
     }
 }

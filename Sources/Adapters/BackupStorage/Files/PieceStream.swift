@@ -18,7 +18,7 @@ package import StoragePorts
 //  24  the piece
 //
 // If the rest can't be sent, a frame of kind 254 comes instead of the end: its serial is the error's code
-// (BackupFailure), its payload the text. Files never have it. Of several shard manifests the last one counts, since the
+// (BackupError), its payload the text. Files never have it. Of several shard manifests the last one counts, since the
 // node may take another checkpoint in the meantime. Pieces that it doesn't refer to are unused.
 package enum PieceStream {
     static let formatVersion: UInt32 = 1
@@ -42,8 +42,7 @@ package enum PieceStream {
     package static func end(after frameCount: Int) -> [UInt8] { frame(kind: endKind, serial: UInt64(frameCount), []) }
 
     package static func failure(_ error: any Error) -> [UInt8] {
-        let failure = BackupFailure(error)
-        return frame(kind: failureKind, serial: failure.code.rawValue, Array(failure.text.utf8))
+        frame(kind: failureKind, serial: BackupError.code(of: error), Array("\(error)".utf8))
     }
 
     private static func frame(kind: UInt8, serial: UInt64, _ payload: [UInt8]) -> [UInt8] {
@@ -109,7 +108,7 @@ package struct PieceDecoder {
             return .end
         }
         if kind == PieceStream.failureKind {
-            throw BackupFailure.error(
+            throw BackupError.received(
                 serial, of: shard, String(decoding: frame.dropFirst(PieceStream.frameByteCount), as: UTF8.self))
         }
         guard let kind = CheckpointKey.Kind(rawValue: kind) else {

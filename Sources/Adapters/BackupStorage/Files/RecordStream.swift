@@ -8,7 +8,7 @@ package import StoragePorts
 //
 //   u64     position, then the record
 //   u64     UInt64.max, then u64: number of records before
-//   u64     UInt64.max - 1, then u64: instead of the end, if the rest can't be sent; the error's code (BackupFailure)
+//   u64     UInt64.max - 1, then u64: instead of the end, if the rest can't be sent; the error's code (BackupError)
 package enum RecordStream {
     package static func frame(_ entry: LogEntry) throws(BackupError) -> [UInt8] {
         let record = entry.record.encoded()
@@ -19,7 +19,7 @@ package enum RecordStream {
     package static func end(after count: Int) -> [UInt8] { [UInt64.max, UInt64(count)].flatMap(\.littleEndianBytes) }
 
     package static func failure(_ error: any Error) -> [UInt8] {
-        [UInt64.max - 1, BackupFailure(error).code.rawValue].flatMap(\.littleEndianBytes)
+        [UInt64.max - 1, BackupError.code(of: error)].flatMap(\.littleEndianBytes)
     }
 
     /// The record at the start of `bytes`. Nil if it is incomplete.
@@ -53,7 +53,7 @@ struct RecordDecoder {
         guard rest.count >= 16 else { return nil }
         let position = PieceStream.load(rest, 0, as: UInt64.self)
         if position == .max - 1 {
-            throw BackupFailure.error(PieceStream.load(rest, 8, as: UInt64.self), of: nil, "")
+            throw BackupError.received(PieceStream.load(rest, 8, as: UInt64.self), of: nil, "")
         }
         if position == .max {
             let total = PieceStream.load(rest, 8, as: UInt64.self)

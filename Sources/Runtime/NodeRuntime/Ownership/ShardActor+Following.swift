@@ -74,7 +74,7 @@ extension ShardActor {
             dropMemory()
         } else {
             commits.tail = recovered.tail
-            checkpoint.bytesSinceLast += recovered.appliedBytes
+            checkpoint.bytesSinceLast += recovered.checkpoint.bytesSinceLast
             if recovered.damage != nil { dropMemory() }
         }
         endLending()

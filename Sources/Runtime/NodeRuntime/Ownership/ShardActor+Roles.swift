@@ -141,7 +141,7 @@ extension ShardActor {
     private func install(_ recovered: RecoveredShard) {
         shard = recovered.shard
         commits.restart(behind: recovered.tail)
-        checkpoint = CheckpointProgress(recovered)
+        checkpoint = recovered.checkpoint
         shard.recordInTheMaking = 0
         environment.limit(shard)
     }

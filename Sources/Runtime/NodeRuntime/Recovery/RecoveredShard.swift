@@ -1,4 +1,3 @@
-internal import Leaderboards
 internal import ShardEngine
 internal import ShardModel
 
@@ -8,15 +7,8 @@ internal import ShardModel
 struct RecoveredShard: @unchecked Sendable {
     var shard: Shard
     var tail = ShardTail()
-    /// The last record that the newest checkpoint reflects, and the one before.
-    var checkpointPosition: LogPosition?
-    var previousPosition: LogPosition?
-    /// The number of the newest checkpoint's last record.
-    var checkpointNumber: UInt64 = 0
-    /// The size of the records applied after it.
-    var appliedBytes = 0
-    /// The stored checkpoints, oldest first. The shard was loaded from the last.
-    var generations: [UInt64] = []
+    /// The shard was loaded from the last of its generations.
+    var checkpoint = CheckpointProgress()
     /// Pieces that only earlier checkpoints needed, to be deleted.
     var retired: [StoredPiece] = []
     /// Set if a piece of the checkpoint can't be read, so that the one before is needed.

@@ -14,10 +14,10 @@ extension ShardRecovery {
             let generations = try store.serials(of: .shardManifest, shard: id).filter { !isVoid($0, of: id) }
             for generation in generations.reversed() where limit.map({ generation < $0 }) ?? true {
                 if var recovered = restore(id, from: generation) {
-                    recovered.generations = generations.filter { $0 <= generation }
-                    if let previous = recovered.generations.dropLast().last {
+                    recovered.checkpoint.generations = generations.filter { $0 <= generation }
+                    if let previous = recovered.checkpoint.generations.dropLast().last {
                         let manifest = try? store.manifest(previous, of: id)
-                        recovered.previousPosition = manifest?.position
+                        recovered.checkpoint.previousPosition = manifest?.position
                         // A crash may have prevented this removal, which is part of taking the newest checkpoint.
                         recovered.retired = manifest?.retired ?? []
                     }
@@ -53,8 +53,8 @@ extension ShardRecovery {
         var recovered = RecoveredShard(shard: shard)
         recovered.tail = ShardTail(
             position: manifest.position, number: manifest.number, hash: manifest.hash, epoch: manifest.epoch)
-        recovered.checkpointPosition = manifest.position
-        recovered.checkpointNumber = manifest.number
+        recovered.checkpoint.lastPosition = manifest.position
+        recovered.checkpoint.lastNumber = manifest.number
         return recovered
     }
 
@@ -64,7 +64,7 @@ extension ShardRecovery {
         let store = environment.store
         // Copies what is needed, since a shard itself can't be sent to another thread.
         let leftovers = shards.map {
-            ($0.shard.id, $0.generations.last ?? 0, $0.shard.firstUnusedSerial, Set($0.retired))
+            ($0.shard.id, $0.checkpoint.generations.last ?? 0, $0.shard.firstUnusedSerial, Set($0.retired))
         }
         do {
             try await environment.threads.runIfActive {

@@ -59,7 +59,7 @@ extension ShardRecovery {
         var start: LogPosition?
         for recovered in shards {
             let id = recovered.shard.id
-            guard let checkpoint = recovered.checkpointPosition else {
+            guard let checkpoint = recovered.checkpoint.lastPosition else {
                 // Without a checkpoint the log must have the shard's whole history.
                 if ends[id] != nil { start = await environment.log.firstPosition() }
                 continue
@@ -97,7 +97,7 @@ extension ShardRecovery {
         recovered.tail.number = record.number
         recovered.tail.hash = entry.hash
         recovered.tail.epoch = record.epoch
-        recovered.appliedBytes += record.payload.count
+        recovered.checkpoint.bytesSinceLast += record.payload.count
     }
 
     private func apply(_ record: LogRecord, to recovered: inout RecoveredShard) throws(RecoveryError) {

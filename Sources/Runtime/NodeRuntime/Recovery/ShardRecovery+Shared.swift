@@ -29,7 +29,7 @@ extension ShardRecovery {
         if try await fetchIfOfUse(id, fit, from: number, before: end) {
             recovered = try await load(id, before: nil)
         }
-        let generations = recovered.generations
+        let generations = recovered.checkpoint.generations
         if end.number > recovered.tail.number {
             do throws(RecoveryError) {
                 try await applyShared(to: &recovered, through: end.position)

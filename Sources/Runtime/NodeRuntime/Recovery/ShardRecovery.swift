@@ -36,7 +36,7 @@ struct ShardRecovery {
     private func recoverDamaged(_ damaged: RecoveredShard) async throws(RecoveryError) -> RecoveredShard {
         var recovered = damaged
         while let damage = recovered.damage {
-            guard let generation = recovered.generations.last else { throw .gap(damaged.shard.id, damage) }
+            guard let generation = recovered.checkpoint.generations.last else { throw .gap(damaged.shard.id, damage) }
             environment.logger.error("checkpoint \(generation) of shard \(damaged.shard.id) is damaged: \(damage)")
             do throws(RecoveryError) {
                 recovered = try await reload(damaged.shard.id, before: generation)

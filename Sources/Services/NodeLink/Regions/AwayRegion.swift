@@ -45,14 +45,13 @@ final class AwayRegion: Sendable {
         state.withLock { $0.choice = $0.choice.among(Array(gateways.indices), measuring) }
     }
 
-    /// Replaces the gateways, and keeps what is known of those that stay.
-    func replaced(by gateways: [GatewayAddress], _ links: NodeLinks, _ measuring: Measuring) -> AwayRegion {
+    /// Marks the gateways as replaced, and returns what is known of those that stay.
+    func retire(for gateways: [GatewayAddress], _ measuring: Measuring) -> GatewayChoice {
         let places = gateways.map { self.gateways.firstIndex(of: $0) }
-        let choice = state.withLock {
+        return state.withLock {
             $0.isReplaced = true
             return $0.choice.among(places, measuring)
         }
-        return AwayRegion(gateways, links, choice)
     }
 
     var sights: [GatewaySight] {

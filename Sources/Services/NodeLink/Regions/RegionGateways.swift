@@ -54,21 +54,18 @@ package final class RegionGateways: RegionLinks, Service {
     package func use(_ map: RegionMap) {
         regions.withLock { regions in
             for region in map.regions where region.name != me {
-                guard let old = regions[region.name] else {
-                    let away = AwayRegion(
-                        region.gateways, links(to: region), GatewayChoice(count: region.gateways.count, map.measuring))
-                    regions[region.name] = away
-                    changed.yield(.came(away))
-                    continue
-                }
-                guard region.gateways != old.gateways else {
+                let old = regions[region.name]
+                if let old, old.gateways == region.gateways {
                     old.measure(by: map.measuring)
                     continue
                 }
-                let away = old.replaced(by: region.gateways, links(to: region), map.measuring)
+                let choice =
+                    old?.retire(for: region.gateways, map.measuring)
+                    ?? GatewayChoice(count: region.gateways.count, map.measuring)
+                let away = AwayRegion(region.gateways, links(to: region), choice)
                 regions[region.name] = away
                 changed.yield(.came(away))
-                changed.yield(.went(old))
+                if let old { changed.yield(.went(old)) }
             }
         }
     }
@@ -147,17 +144,11 @@ package final class RegionGateways: RegionLinks, Service {
     private func askOnce(_ gateway: Int, of away: AwayRegion) async {
         let question = RegionGreeting(region: me, epoch: epoch).encoded
         let start = ContinuousClock.now
-        do throws(ServiceError) {
-            let bytes = try await away.links.call(
-                .regionGreeting, question, to: UInt64(gateway + 1), within: .seconds(2))
-            let time = ContinuousClock.now - start
-            guard let answer = try? PeerAnswer<RegionGreeting>.decode(bytes), let greeting = try? answer.result.get()
-            else { return away.failed(gateway) }
-            away.measured(time, of: gateway, epoch: greeting.epoch)
-            heard(greeting)
-        } catch {
-            return away.failed(gateway)
-        }
+        let greeting: RegionGreeting? = try? decodeAnswer(
+            await away.links.call(.regionGreeting, question, to: UInt64(gateway + 1), within: .seconds(2)))
+        guard let greeting else { return away.failed(gateway) }
+        away.measured(.now - start, of: gateway, epoch: greeting.epoch)
+        heard(greeting)
         if away.choice.chosen == gateway { await askForMirrors(gateway, of: away) }
     }
 

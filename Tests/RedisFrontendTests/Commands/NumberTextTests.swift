@@ -40,7 +40,7 @@ struct NumberTextTests {
             ("1e400", .infinity, false),
         ] as [(Argument, Double, Bool)])
     func bounds(text: Argument, score: Double, isExclusive: Bool) throws {
-        let bound = try #require(ScoreBound(text))
+        let bound = try ScoreBound(text)
         #expect(bound.score == score)
         #expect(bound.isExclusive == isExclusive)
     }
@@ -48,7 +48,7 @@ struct NumberTextTests {
     @Test(
         "Invalid score bounds are refused",
         arguments: ["a", "((1", " (1", "[1", "1 ", "nan", "(nan", "-", "1)"] as [Argument])
-    func badBounds(text: Argument) { #expect(ScoreBound(text) == nil) }
+    func badBounds(text: Argument) { #expect(throws: CommandError.invalidScoreBound) { try ScoreBound(text) } }
 
     @Test(
         "Lex bounds start with [ or ( or are - or +",
@@ -56,7 +56,7 @@ struct NumberTextTests {
             ("-", .lowest), ("+", .highest), ("[a", .inclusive("a")), ("(a", .exclusive("a")), ("[", .inclusive("")),
             ("((", .exclusive("(")), ("+\0z", .highest), ("", nil), ("a", nil), ("-a", nil), ("+inf", nil), (" -", nil),
         ] as [(Argument, LexBound?)])
-    func lexBounds(text: Argument, bound: LexBound?) { #expect(LexBound(text) == bound) }
+    func lexBounds(text: Argument, bound: LexBound?) { #expect((try? LexBound(text)) == bound) }
 
     @Test(
         "Cursors are read like strtoul",
@@ -68,11 +68,10 @@ struct NumberTextTests {
 
     @Test("Ranges contain what lies between their bounds")
     func membership() throws {
-        let (numbers, names) = (try scores("(1", "2"), try lex("(a", "[b"))
-        #expect(numbers.min.score == 1 && numbers.min.isExclusive)
-        #expect(numbers.max.score == 2 && !numbers.max.isExclusive)
-        #expect(names.min == .exclusive("a") && names.max == .inclusive("b"))
-        #expect(try lex("-", "+").min == .lowest && lex("-", "+").max == .highest)
-        #expect(try lex("+", "-").min == .highest && lex("+", "-").max == .lowest)
+        #expect(try ScoreBound("(1").score == 1 && ScoreBound("(1").isExclusive)
+        #expect(try ScoreBound("2").score == 2 && !ScoreBound("2").isExclusive)
+        #expect(try lex("(a", "[b") == .lex(min: .exclusive("a"), max: .inclusive("b")))
+        #expect(try lex("-", "+") == .lex(min: .lowest, max: .highest))
+        #expect(try lex("+", "-") == .lex(min: .highest, max: .lowest))
     }
 }

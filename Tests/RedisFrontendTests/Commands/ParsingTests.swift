@@ -36,8 +36,8 @@ struct ParsingTests {
         #expect(try parse("ZSCORE k ''") == .score(key: "k", member: ""))
         #expect(try parse("ZMSCORE k a b") == .scores(key: "k", members: list("a", "b")))
         #expect(try parse("ZCARD k") == .count(key: "k"))
-        #expect(try parse("ZCOUNT k (1 +inf") == .countByScore(key: "k", scores("(1", "+inf")))
-        #expect(try parse("ZLEXCOUNT k - [b") == .countByLex(key: "k", lex("-", "[b")))
+        #expect(try parse("ZCOUNT k (1 +inf") == .countRange(key: "k", scores("(1", "+inf")))
+        #expect(try parse("ZLEXCOUNT k - [b") == .countRange(key: "k", lex("-", "[b")))
         #expect(try parse("ZRANK k m") == .rank(key: "k", member: "m", isReversed: false, withScore: false))
         #expect(try parse("ZREVRANK k m withscore") == .rank(key: "k", member: "m", isReversed: true, withScore: true))
     }
@@ -50,7 +50,7 @@ struct ParsingTests {
             RangeQuery(key: "k", selection: selection, limit: limit, isReversed: isReversed, withScores: withScores)
         }
         let ranks = RangeSelection.ranks(start: 0, stop: -1)
-        let oneToTwo = try RangeSelection.scores(scores("(1", "2"))
+        let oneToTwo = try scores("(1", "2")
         let limit = RangeLimit(offset: -3, count: 4)
         #expect(try parse("ZRANGE k 0 -1") == .range(query(ranks)))
         #expect(try parse("ZRANGE k 0 -1 LIMIT 5 -1 WITHSCORES") == .range(query(ranks, withScores: true)))
@@ -59,14 +59,14 @@ struct ParsingTests {
         #expect(try parse("ZRANGE k 2 (1 REV BYSCORE") == .range(query(oneToTwo, isReversed: true)))
         #expect(try parse("ZRANGEBYSCORE k (1 2") == .range(query(oneToTwo)))
         #expect(try parse("ZREVRANGEBYSCORE k 2 (1") == .range(query(oneToTwo, isReversed: true)))
-        #expect(try parse("ZRANGEBYLEX k - (a") == .range(query(.lex(lex("-", "(a")))))
-        #expect(try parse("ZREVRANGEBYLEX k (a -") == .range(query(.lex(lex("-", "(a")), isReversed: true)))
+        #expect(try parse("ZRANGEBYLEX k - (a") == .range(query(lex("-", "(a"))))
+        #expect(try parse("ZREVRANGEBYLEX k (a -") == .range(query(lex("-", "(a"), isReversed: true)))
         #expect(
             try parse("ZRANGESTORE d k 2 (1 BYSCORE REV LIMIT -3 4")
                 == .storeRange(destination: "d", query(oneToTwo, limit, isReversed: true)))
         #expect(try parse("ZREMRANGEBYRANK k 0 -1") == .removeRange(key: "k", ranks))
         #expect(try parse("ZREMRANGEBYSCORE k (1 2") == .removeRange(key: "k", oneToTwo))
-        #expect(try parse("ZREMRANGEBYLEX k - (a") == .removeRange(key: "k", .lex(lex("-", "(a"))))
+        #expect(try parse("ZREMRANGEBYLEX k - (a") == .removeRange(key: "k", lex("-", "(a")))
     }
 
     @Test("Popping")

@@ -48,5 +48,5 @@ extension ArraySlice<UInt8>: @retroactive ExpressibleByStringLiteral, @retroacti
 
 func list(_ texts: Argument...) -> ArgumentList { Arguments(texts)[0...] }
 
-func scores(_ min: Argument, _ max: Argument) throws -> ScoreRange { try ScoreRange(min: min, max: max) }
-func lex(_ min: Argument, _ max: Argument) throws -> LexRange { try LexRange(min: min, max: max) }
+func scores(_ min: Argument, _ max: Argument) throws -> RangeSelection { try RangeSelection(.score, min, max) }
+func lex(_ min: Argument, _ max: Argument) throws -> RangeSelection { try RangeSelection(.lex, min, max) }

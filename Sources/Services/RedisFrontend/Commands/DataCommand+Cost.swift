@@ -4,7 +4,7 @@ extension DataCommand {
         switch self {
         case .add(let add): add.entries.count
         case .remove(_, let members), .scores(_, let members): members.count
-        case .increment, .score, .count, .countByScore, .countByLex, .rank, .randomMember: 1
+        case .increment, .score, .count, .countRange, .rank, .randomMember: 1
         case .keyspace(let command): command.cost
         case .value(let command): command.cost
         case .pop(_, _, let count): Self.some(count ?? 1)

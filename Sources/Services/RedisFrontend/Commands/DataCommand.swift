@@ -14,8 +14,7 @@ enum DataCommand: Equatable, Sendable {
     case score(key: Argument, member: Argument)
     case scores(key: Argument, members: ArgumentList)
     case count(key: Argument)
-    case countByScore(key: Argument, ScoreRange)
-    case countByLex(key: Argument, LexRange)
+    case countRange(key: Argument, RangeSelection)
     case rank(key: Argument, member: Argument, isReversed: Bool, withScore: Bool)
 
     case range(RangeQuery)
@@ -48,7 +47,7 @@ enum DataCommand: Equatable, Sendable {
         case .add(let add): add.key
         case .range(let query), .storeRange(_, let query): query.key
         case .increment(let key, _), .remove(let key, _), .score(let key, _), .scores(let key, _), .count(let key),
-            .countByScore(let key, _), .countByLex(let key, _), .rank(let key, _, _, _), .removeRange(let key, _),
+            .countRange(let key, _), .rank(let key, _, _, _), .removeRange(let key, _),
             .randomMember(let key), .randomMembers(let key, _, _), .scan(let key, _, _):
             key
         case .pop, .popFirst, .blockingPop, .blockingPopFirst, .combine, .storeCombination, .countIntersection,
@@ -60,7 +59,7 @@ enum DataCommand: Equatable, Sendable {
     /// The key of a read that leaves out an adopted set's hidden members.
     var rankingKey: Argument? {
         switch self {
-        case .count, .countByScore, .countByLex, .rank, .range, .randomMember, .randomMembers: sortedSetKey
+        case .count, .countRange, .rank, .range, .randomMember, .randomMembers: sortedSetKey
         default: nil
         }
     }
@@ -77,8 +76,8 @@ extension DataCommand {
         case .zscore: .score(key: arguments[1], member: arguments[2])
         case .zmscore: .scores(key: arguments[1], members: arguments[2...])
         case .zcard: .count(key: arguments[1])
-        case .zcount: .countByScore(key: arguments[1], try ScoreRange(min: arguments[2], max: arguments[3]))
-        case .zlexcount: .countByLex(key: arguments[1], try LexRange(min: arguments[2], max: arguments[3]))
+        case .zcount: .countRange(key: arguments[1], try RangeSelection(.score, arguments[2], arguments[3]))
+        case .zlexcount: .countRange(key: arguments[1], try RangeSelection(.lex, arguments[2], arguments[3]))
         case .zrank, .zrevrank: try parseRank(name, arguments)
 
         case .zrange: .range(try RangeQuery(arguments))

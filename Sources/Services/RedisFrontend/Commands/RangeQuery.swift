@@ -12,16 +12,18 @@ struct RangeQuery: Equatable, Sendable {
 enum RangeSelection: Equatable, Sendable {
     /// 0-based and inclusive; negative ones count from the end.
     case ranks(start: Int, stop: Int)
-    case scores(ScoreRange)
-    case lex(LexRange)
+    /// As in `ZCOUNT key (1.5 +inf`.
+    case scores(min: ScoreBound, max: ScoreBound)
+    /// Members in byte order, as in `ZRANGEBYLEX key [a (b`.
+    case lex(min: LexBound, max: LexBound)
 
     enum Kind: Sendable { case rank, score, lex }
 
     init(_ kind: Kind, _ first: Argument, _ last: Argument) throws(CommandError) {
         switch kind {
         case .rank: self = .ranks(start: try first.integer(), stop: try last.integer())
-        case .score: self = .scores(try ScoreRange(min: first, max: last))
-        case .lex: self = .lex(try LexRange(min: first, max: last))
+        case .score: self = .scores(min: try ScoreBound(first), max: try ScoreBound(last))
+        case .lex: self = .lex(min: try LexBound(first), max: try LexBound(last))
         }
     }
 }

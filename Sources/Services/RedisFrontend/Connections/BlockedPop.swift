@@ -101,13 +101,8 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
 
     private func callEnd() {
         guard let (eventLoop, _) = end else { preconditionFailure("already finished, or not started") }
-        if eventLoop.inEventLoop { callBack() } else { eventLoop.execute { self.callBack() } }
-    }
-
-    private func callBack() {
-        let whenEnded = end?.whenEnded
-        end = nil
-        whenEnded?(reply.buffer)
+        guard eventLoop.inEventLoop else { return eventLoop.execute { self.callEnd() } }
+        end.take()?.whenEnded(reply.buffer)
     }
 }
 

@@ -45,7 +45,7 @@ extension ClientSession {
         }
     }
 
-    /// For shards whose owner runs a version without this command. DEL deletes plain sets and refuses any others.
+    /// For shards in other regions. DEL deletes plain sets and refuses any others.
     private func delete(
         _ keys: [LeaderboardKey], at place: ShardPlace, after error: ServiceError, through forwarder: CommandForwarder
     ) async throws(ServiceError) {

@@ -8,7 +8,7 @@ internal import ShardModel
 extension ClientSession {
     mutating func runScattered(_ command: PreparedCommand, _ project: String) async {
         switch command.name {
-        // Older nodes take part in these, too.
+        // These go a key at a time, without holds.
         case .del, .unlink, .exists, .touch: await addUp(command)
         default:
             do throws(CommandError) {

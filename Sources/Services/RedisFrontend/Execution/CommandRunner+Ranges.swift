@@ -132,25 +132,18 @@ extension SortedSet {
 
     func places(_ selection: RangeSelection, isReversed: Bool) -> Range<Int> {
         switch selection {
-        case .scores(let range): return places(range)
-        case .lex(let range): return places(range)
+        case .scores(let lower, let upper):
+            let start = count(below: lower, inclusive: lower.isExclusive)
+            return start..<max(start, count(below: upper, inclusive: !upper.isExclusive))
+        case .lex(let lower, let upper):
+            let start = places(before: lower, isUpper: false)
+            return start..<max(start, places(before: upper, isUpper: true))
         case .ranks(let start, let stop):
             let first = start < 0 ? max(0, start + count) : start
             let last = min(stop < 0 ? stop + count : stop, count - 1)
             guard first <= last, first < count else { return 0..<0 }
             return isReversed ? (count - 1 - last)..<(count - first) : first..<(last + 1)
         }
-    }
-
-    func places(_ range: ScoreRange) -> Range<Int> {
-        let start = count(below: range.min, inclusive: range.min.isExclusive)
-        let end = count(below: range.max, inclusive: !range.max.isExclusive)
-        return start..<max(start, end)
-    }
-
-    func places(_ range: LexRange) -> Range<Int> {
-        let start = places(before: range.min, isUpper: false)
-        return start..<max(start, places(before: range.max, isUpper: true))
     }
 
     private func places(before bound: LexBound, isUpper: Bool) -> Int {

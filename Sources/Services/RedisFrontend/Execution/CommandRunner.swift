@@ -94,8 +94,7 @@ struct CommandRunner {
         case .score(let key, let member): member.withBytes { writeScore(of: $0, in: set(key)) }
         case .scores(let key, let members): scores(key, members)
         case .count(let key): reply.integer(set(key)?.count ?? 0)
-        case .countByScore(let key, let range): reply.integer(set(key)?.places(range).count ?? 0)
-        case .countByLex(let key, let range): reply.integer(set(key)?.places(range).count ?? 0)
+        case .countRange(let key, let range): reply.integer(set(key)?.places(range, isReversed: false).count ?? 0)
         case .rank(let key, let member, let isReversed, let withScore):
             member.withBytes { writeRank(of: $0, in: set(key), isReversed: isReversed, withScore: withScore) }
         case .range(let query): try range(query)

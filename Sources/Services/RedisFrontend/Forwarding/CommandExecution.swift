@@ -79,8 +79,9 @@ struct CommandExecution: Sendable {
         version: ProtocolVersion
     ) async throws(ServiceError) -> CommandReplies? {
         let scripts = SlowScripts(
-            commands.compactMap { try? $0.get() }, unlessChanged: watched, version: version,
-            replyByteCountMax: configuration.replyByteCountMax, allowance: configuration.replyAllowance, service)
+            commands: commands.compactMap { try? $0.get() }, watched: watched, version: version,
+            replyByteCountMax: configuration.replyByteCountMax, allowance: configuration.replyAllowance,
+            service: service)
         let result = await withCheckedContinuation { continuation in
             scripts.start { continuation.resume(returning: $0) }
         }

@@ -110,7 +110,9 @@ struct CommandReplies: PeerMessage, Hashable {
     }
 
     var count: Int { ends.count }
-    var replies: [ByteBuffer] { bytes.slices(endingAt: ends) }
+    var replies: [ByteBuffer] {
+        ends.indices.map { bytes.getSlice(at: start(of: $0), length: ends[$0] - start(of: $0))! }
+    }
 
     func start(of index: Int) -> Int { index == 0 ? 0 : ends[index - 1] }
 
@@ -140,17 +142,6 @@ struct CommandReplies: PeerMessage, Hashable {
             ends.append(bytes.count)
         }
         self.init(bytes.withBytes { ByteBuffer(bytes: $0) }, endingAt: ends)
-    }
-}
-
-extension ByteBuffer {
-    /// Slices of the readable bytes, which share their memory.
-    fileprivate func slices(endingAt ends: [Int]) -> [ByteBuffer] {
-        var start = readerIndex
-        return ends.map { end in
-            defer { start = end }
-            return getSlice(at: start, length: end - start)!
-        }
     }
 }
 

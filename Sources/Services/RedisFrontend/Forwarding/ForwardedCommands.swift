@@ -12,13 +12,9 @@ struct ForwardedCommands: Sendable {
     /// Maximum number of commands in a message, and the approximate maximum of their size: few enough for one record.
     static let commandCountMax = 1024
     static let byteCountMax = 1 << 18
+}
 
-    init(_ request: CommandsRequest, count: Int, isRepeatable: Bool) {
-        self.request = request
-        self.count = count
-        self.isRepeatable = isRepeatable
-    }
-
+extension ForwardedCommands {
     init(firstOf commands: some Sequence<PreparedCommand>, project: String, version: ProtocolVersion) {
         var writer = ReplyWriter()
         var count = 0
@@ -30,7 +26,8 @@ struct ForwardedCommands: Sendable {
             count += 1
         }
         self.init(
-            CommandsRequest(project: project, version: version, writer), count: count, isRepeatable: isRepeatable)
+            request: CommandsRequest(project: project, version: version, writer), count: count,
+            isRepeatable: isRepeatable)
     }
 
     static func isEnough(_ count: Int, _ writer: ReplyWriter) -> Bool {

@@ -113,6 +113,7 @@ extension ShardBatch {
             writer.buffer.writeBytes(UnsafeRawBufferPointer(rebasing: bytes[piece]))
         }
         return ForwardedCommands(
-            CommandsRequest(project: project, version: version, writer), count: count, isRepeatable: isRepeatable)
+            request: CommandsRequest(project: project, version: version, writer), count: count,
+            isRepeatable: isRepeatable)
     }
 }

@@ -16,7 +16,7 @@ final class PipelinedScripts {
     /// Whether the round ends before the next script.
     private(set) var isDeferred = false
     /// The script that was too slow.
-    fileprivate var slow: (call: ScriptCall, replyByteCountMax: Int)?
+    fileprivate var slow: ScriptCall?
     private var time = Duration.zero
 
     func beginRound() { (isDeferred, time) = (false, .zero) }
@@ -30,7 +30,7 @@ final class PipelinedScripts {
         runner.run(call, &record)
         time += exchange(&runner.scriptTime, with: .zero)
         if exchange(&runner.hasSlowScript, with: false) {
-            slow = (call, runner.replyByteCountMax)
+            slow = call
         } else if let key = runner.missingKey.take(), missingKeys.count < CommandRunner.missingKeyCountMax {
             missingKeys.append(key)
         } else {
@@ -46,11 +46,13 @@ extension ShardBatch {
     ///
     /// - Parameter work: the part, or what wraps it
     func startRound(as work: any ShardWork, _ service: any SortedSetService) {
-        guard let (call, replyByteCountMax) = scripts?.slow.take(), let next = rest.first, next.kind == .prepared,
+        guard let call = scripts?.slow.take(), let next = rest.first, next.kind == .prepared,
             case .script(call) = preparedCommand(next).command
         else { return service.enqueue(work, at: place) }
-        SlowScripts([preparedCommand(next)], version: version, replyByteCountMax: replyByteCountMax, service).start {
-            result in
+        SlowScripts(
+            commands: [preparedCommand(next)], watched: [:], version: version, replyByteCountMax: replyByteCountMax,
+            allowance: ReplyAllowance(byteCountMax: replyByteCountMax), service: service
+        ).start { result in
             if case .success(let replies?) = result { self.add(reply: replies[0]) }
             work.finish(result.map { _ in .start })
         }

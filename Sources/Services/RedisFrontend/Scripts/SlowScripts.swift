@@ -19,18 +19,9 @@ struct SlowScripts: Sendable {
     let watched: Crossing.Watched
     let version: ProtocolVersion
     let replyByteCountMax: Int
-    private let allowance: ReplyAllowance
+    let allowance: ReplyAllowance
     let service: any SortedSetService
     private let deadline = ContinuousClock.now + patience
-
-    init(
-        _ commands: [PreparedCommand], unlessChanged watched: Crossing.Watched = [:], version: ProtocolVersion,
-        replyByteCountMax: Int, allowance: ReplyAllowance? = nil, _ service: any SortedSetService
-    ) {
-        (self.commands, self.watched, self.version) = (commands, watched, version)
-        (self.replyByteCountMax, self.service) = (replyByteCountMax, service)
-        self.allowance = allowance ?? ReplyAllowance(byteCountMax: replyByteCountMax)
-    }
 
     /// - Parameter ended: gets a reply for each command, or nil if a watched key has changed
     func start(_ ended: @escaping @Sendable (Result<[ByteBuffer]?, ServiceError>) -> Void) {

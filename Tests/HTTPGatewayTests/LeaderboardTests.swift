@@ -6,6 +6,7 @@ import Leaderboards
 import NodeCalls
 import ShardModel
 import Testing
+import UseCases
 
 @testable import HTTPGateway
 
@@ -42,15 +43,12 @@ import Testing
              {"name":"f","from":"2026-01-01T00:00:00Z","until":"2026-02-01T00:00:00Z"}]}
             """#
         let document = try Array(text.utf8).withUnsafeBytes { bytes throws(JSONError) in try JSONValue(bytes) }
-        var reader = DefinitionReader()
-        let (id, definition) = reader.read(document)
-        #expect(reader.problems == [])
+        let (id, definition) = try ObjectReader.read(document) { $0.leaderboard() }
         #expect(id == "a")
         #expect(definition.windows.count == 4)
         #expect(definition.columns[0].maximum == .integer(9_007_199_254_740_993))
-        var again = DefinitionReader()
-        #expect(again.read(definition.json).definition == definition)
-        #expect(again.problems == [])
+        let again = try ObjectReader.read(definition.json) { $0.leaderboard() }
+        #expect(again.definition == definition)
     }
 
     @Test("A merge patch changes only the fields that it names")

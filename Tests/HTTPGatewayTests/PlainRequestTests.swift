@@ -147,8 +147,8 @@ import Testing
     func separateBody(isLate: Bool) async throws {
         let (channel, behind) = (NIOAsyncTestingChannel(), Recorder.Seen())
         try await channel.testingEventLoop.executeInContext {
-            let echo = Self.handler(on: channel.eventLoop) { _, context, receiver in
-                receiver(.answered(HTTPGateway.Response(status: .ok, body: .complete(context.body!))))
+            let echo = Self.handler(on: channel.eventLoop) { _, context in
+                HTTPGateway.Response(status: .ok, body: .complete(context.body!))
             }
             try channel.pipeline.syncOperations.addHandlers(echo, Recorder(behind))
         }
@@ -179,12 +179,9 @@ import Testing
         let (channel, behind) = (NIOAsyncTestingChannel(), Recorder.Seen())
         let gate = AsyncStream<Void>.makeStream()
         try await channel.testingEventLoop.executeInContext {
-            let handler = Self.handler(on: channel.eventLoop) { _, _, receiver in
-                receiver(
-                    .unfinished {
-                        for await _ in gate.stream { break }
-                        return HTTPGateway.Response(status: .ok)
-                    })
+            let handler = Self.handler(on: channel.eventLoop) { _, _ in
+                for await _ in gate.stream { break }
+                return HTTPGateway.Response(status: .ok)
             }
             try channel.pipeline.syncOperations.addHandlers(handler, Recorder(behind))
         }

@@ -16,9 +16,10 @@ extension GatewayResponder {
         var headers = problem.headers
         headers[.contentType] = "application/problem+json"
         if let retryAfter = problem.retryAfter { headers[.retryAfter] = String(retryAfter) }
-        return Response(
-            status: HTTPResponse.Status(code: problem.code.status), headers: headers,
-            body: .complete(writer.buffer))
+        var response = Response(
+            status: .init(code: problem.code.status), headers: headers, body: .complete(writer.buffer))
+        (response.requestID, response.isPrivate) = (requestID, true)
+        return response
     }
 
     /// The answer to bytes that aren't a valid request, which never get past the connection.
@@ -37,12 +38,9 @@ extension GatewayResponder {
 
     /// The answer to an HTTP/2 request whose fields weren't kept.
     func refusalOfLargeHead() -> Response {
-        let requestID = requestIDs.next()
         let detail =
             "The path, query and headers may have at most \(configuration.listener.limits.headerByteCountMax) bytes together."
-        var response = answer(Problem(.headersTooLarge, detail), requestID)
-        response.complete(requestID)
-        return response
+        return answer(Problem(.headersTooLarge, detail), requestIDs.next())
     }
 
     /// A whole JSON document.
@@ -56,12 +54,24 @@ extension GatewayResponder {
 
     /// An object that ends with the position in the log that it reflects.
     func answer(at position: LogPosition, _ members: (inout JSONWriter) -> Void) -> Response {
-        var writer = JSONWriter()
-        writer.object {
+        answer {
             members(&$0)
             $0.member("position", position)
         }
-        return answer(writer)
+    }
+
+    func answer(status: HTTPResponse.Status = .ok, headers: HTTPFields = [:], members: (inout JSONWriter) -> Void)
+        -> Response
+    {
+        var writer = JSONWriter()
+        writer.object(members)
+        return answer(writer, status: status, headers: headers)
+    }
+
+    func answer(json: JSONValue, status: HTTPResponse.Status = .ok, headers: HTTPFields = [:]) -> Response {
+        var writer = JSONWriter()
+        writer.value(json)
+        return answer(writer, status: status, headers: headers)
     }
 
     private static let ofJSON: HTTPFields = [.contentType: "application/json"]
@@ -69,19 +79,6 @@ extension GatewayResponder {
     func body(of inquiry: Inquiry, types: [String]) async throws -> ByteBuffer {
         try check(inquiry.request, types: types)
         return try await body(of: inquiry)
-    }
-
-    /// The whole body, if it has arrived.
-    func arrivedBody(of inquiry: Inquiry, withAttachment: Bool = false) throws(Problem) -> ByteBuffer? {
-        let declared =
-            inquiry.context.body?.readableBytes
-            ?? inquiry.request.headers.value(of: .contentLength).flatMap { Int($0) }
-        if let declared, declared > bodyLimit(withAttachment) { throw bodyTooLarge(withAttachment) }
-        return inquiry.context.body
-    }
-
-    private func bodyLimit(_ withAttachment: Bool) -> Int {
-        configuration.bodyByteCountMax + (withAttachment ? AttachmentField.bodyAllowance : 0)
     }
 
     func bodyTooLarge(_ withAttachment: Bool) -> Problem {
@@ -93,8 +90,12 @@ extension GatewayResponder {
 
     /// The whole body.
     func body(of inquiry: Inquiry, withAttachment: Bool = false) async throws -> ByteBuffer {
-        if let arrived = try arrivedBody(of: inquiry, withAttachment: withAttachment) { return arrived }
-        let (request, countMax) = (inquiry.request, bodyLimit(withAttachment))
+        let request = inquiry.request
+        let countMax = configuration.bodyByteCountMax + (withAttachment ? AttachmentField.bodyAllowance : 0)
+        let declared =
+            inquiry.context.body?.readableBytes ?? request.headers.value(of: .contentLength).flatMap { Int($0) }
+        if let declared, declared > countMax { throw bodyTooLarge(withAttachment) }
+        if let arrived = inquiry.context.body { return arrived }
         var iterator = request.body.makeAsyncIterator()
         // Small bodies arrive in one piece, which is used without a copy.
         guard var body = try await iterator.next() else { return ByteBuffer() }
@@ -134,30 +135,18 @@ extension GatewayResponder {
 
     func healthz() throws -> Response {
         try requireProgress()
-        var writer = JSONWriter()
-        writer.object { $0.member("status", "ok") }
-        return answer(writer)
+        return answer { $0.member("status", "ok") }
     }
 
     func readyz() async throws -> Response {
         try requireProgress()
         switch await service.readiness() {
         case .ready:
-            var writer = JSONWriter()
-            writer.object { $0.member("status", "ready") }
-            return answer(writer)
+            return answer { $0.member("status", "ready") }
         case .starting(let progress): throw Problem(.unavailable, "The node is starting: \(progress)", retryAfter: 1)
         case .stopping: throw Problem(.unavailable, "The node is stopping.", retryAfter: 5)
         case .failed(let reason): throw Problem(.unavailable, "The node has failed: \(reason)", retryAfter: 30)
         }
-    }
-}
-
-extension Response {
-    /// Adds the request's id, and keeps caches from giving the answer to another client.
-    mutating func complete(_ requestID: String) {
-        self.requestID = requestID
-        isPrivate = true
     }
 }
 
@@ -185,6 +174,32 @@ extension HTTPFields {
         guard contains(name) else { return nil }
         let values = self[values: name]
         return values.count == 1 ? values[0] : values.joined(separator: ", ")
+    }
+}
+
+/// Members whose values have parts.
+extension JSONWriter {
+    mutating func member(_ name: StaticString, json: JSONValue) {
+        self.name(name)
+        value(json)
+    }
+
+    mutating func object(_ name: StaticString, _ members: (inout JSONWriter) -> Void) {
+        self.name(name)
+        object(members)
+    }
+
+    mutating func array<Item>(
+        _ name: StaticString, _ items: some Sequence<Item>, _ write: (inout JSONWriter, Item) -> Void
+    ) {
+        self.name(name)
+        array(items, write)
+    }
+
+    mutating func objects<Item>(
+        _ name: StaticString, _ items: some Sequence<Item>, _ members: (inout JSONWriter, Item) -> Void
+    ) {
+        array(name, items) { writer, item in writer.object { members(&$0, item) } }
     }
 }
 

@@ -3,15 +3,17 @@ package import Leaderboards
 
 /// Collects all errors in a body, so that they are reported together.
 package final class Findings {
-    private(set) var problems: [DefinitionProblem] = []
+    package private(set) var problems: [DefinitionProblem] = []
     /// Further ones are left out.
     package static let countMax = 100
 
     package init() {}
 
-    package func add(_ field: String, _ code: Code, _ message: String) {
+    package func add(_ field: String, _ code: Code, _ message: String) { add(field, code: code.rawValue, message) }
+
+    package func add(_ field: String, code: String, _ message: String) {
         guard problems.count < Self.countMax else { return }
-        problems.append(DefinitionProblem(field: field, code: code.rawValue, message: message))
+        problems.append(DefinitionProblem(field: field, code: code, message: message))
     }
 
     package func check() throws {
@@ -62,6 +64,8 @@ package final class ObjectReader {
         if required { findings.add(field(name), .missing, "The field is required.") }
         return nil
     }
+
+    package func takeRest() -> [JSONValue.Member] { exchange(&members, with: []) }
 
     /// Reports the members that nobody took as unknown.
     package func end() {
@@ -121,8 +125,7 @@ extension ObjectReader {
     package func flag(_ name: String, required: Bool = false) -> Bool {
         guard let value = take(name, required: required) else { return false }
         if case .boolean(let flag) = value { return flag }
-        findings.add(field(name), .type, "Expected a boolean, not \(value.kind).")
-        return false
+        return wrongType(name, "a boolean", value) ?? false
     }
 
     package func time(_ name: String) -> Timestamp? {
@@ -173,7 +176,7 @@ extension ObjectReader {
         return texts
     }
 
-    private func wrongType<Value>(_ name: String, _ expected: String, _ value: JSONValue) -> Value? {
+    package func wrongType<Value>(_ name: String, _ expected: String, _ value: JSONValue) -> Value? {
         findings.add(field(name), .type, "Expected \(expected), not \(value.kind).")
         return nil
     }

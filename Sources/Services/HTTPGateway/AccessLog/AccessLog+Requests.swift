@@ -44,7 +44,11 @@ extension RequestNotes {
         } else if let length = request.headers.value(of: .contentLength) {
             note { $0.bytesIn = ClientNumber.integer(length, in: ClientNumber.safeCounts) ?? 0 }
         } else if request.method != .get, request.method != .head {
-            request = request.with(CountedBody(base: request.body, exchange: self))
+            let counted = request.body.map { piece in
+                self.note { $0.bytesIn += piece.readableBytes }
+                return piece
+            }
+            request = request.with(counted)
         }
     }
 }
@@ -93,23 +97,4 @@ private struct CountingWriter: ResponseBodyWriter {
 
     @concurrent
     consuming func finish(_ trailingHeaders: HTTPFields?) async throws { try await base.finish(trailingHeaders) }
-}
-
-private struct CountedBody: AsyncSequence, Sendable {
-    let base: RequestBody
-    let exchange: RequestNotes
-
-    struct AsyncIterator: AsyncIteratorProtocol {
-        var base: RequestBody.AsyncIterator
-        let exchange: RequestNotes
-
-        @concurrent
-        mutating func next() async throws -> ByteBuffer? {
-            let piece = try await base.next()
-            if let piece { exchange.note { $0.bytesIn += piece.readableBytes } }
-            return piece
-        }
-    }
-
-    func makeAsyncIterator() -> AsyncIterator { AsyncIterator(base: base.makeAsyncIterator(), exchange: exchange) }
 }

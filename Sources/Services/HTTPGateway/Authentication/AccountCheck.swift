@@ -35,8 +35,8 @@ final class AccountCheck: ShardWork, Deliverable, @unchecked Sendable {
     func run(_ step: ShardStep, into record: inout RecordBuilder) {
         guard let id = request.caller.userName else { return }
         state =
-            step.shard.hasAccount(id, in: project)
-            ? step.shard.accountState(of: id, in: project) : AccountState(user: id)
+            step.shard.accounts.hasAccount(id, in: project)
+            ? step.shard.accounts.accountState(of: id, in: project) : AccountState(user: id)
     }
 
     func finish(_ result: Result<LogPosition, ServiceError>) {

@@ -30,9 +30,17 @@ extension GatewayResponder {
     }
 
     /// Admits a request, or throws the reason why not.
-    func admit(_ access: AccessRequest) async throws(Problem) -> (Caller, RateFigures?) {
-        switch await gatekeeper.admit(access) {
+    func admit(_ access: AccessRequest, after handover: Handover? = nil) async throws(Problem) -> (Caller, RateFigures?)
+    {
+        let verdict: Gatekeeper.Verdict
+        switch handover {
+        case .handled(let caller, let figures, _): return (caller, figures)
+        case nil, .judged(.unverified), .judged(.deferred): verdict = await gatekeeper.admit(access)
+        case .judged(let earlier): verdict = earlier
+        }
+        switch verdict {
         case .admitted(let caller, let figures):
+            if let known = gatekeeper.resolved(caller, isReading: access.scope == .read) { return (known, figures) }
             let player = try await resolve(caller, access)
             return (player, figures)
         case .denied(let denial): throw Problem(denial, of: access)
@@ -51,7 +59,7 @@ extension GatewayResponder {
 
     /// The user of a path, if the caller could send a score for them.
     func player(_ inquiry: Inquiry, _ match: Route.Match) throws(Problem) -> [UInt8] {
-        let (user, caller) = (try match.userName(), inquiry.access.caller)
+        let (user, caller) = (try match.userName(), inquiry.caller)
         if let denial = caller.denial(ofScoreOn: try match.leaderboardID().utf8, for: user) { throw Problem(denial) }
         try CallerFilter(gatekeeper, caller)?.check(String(decoding: user, as: UTF8.self), as: .user, at: "user")
         return user
@@ -61,7 +69,7 @@ extension GatewayResponder {
     ///
     /// - Returns: a request key by which the signature is remembered, for a submission without a key of its own
     func checkSignature(_ inquiry: Inquiry, _ body: ByteBuffer, hasKey: Bool) throws(Problem) -> String? {
-        let caller = inquiry.access.caller
+        let caller = inquiry.caller
         guard caller.mustSign else { return nil }
         let header = inquiry.request.headers.value(of: .laurelSignature)
         let denial = body.withUnsafeReadableBytes {
@@ -70,13 +78,6 @@ extension GatewayResponder {
         if let denial { throw Problem(denial) }
         return hasKey ? nil : gatekeeper.requestKey(ofSignature: header, from: caller)
     }
-}
-
-/// An admitted caller, and the request by which it was admitted.
-struct Access: Sendable {
-    var caller: Caller
-    /// For checking again during a long upload.
-    var request: AccessRequest
 }
 
 extension Caller {

@@ -14,7 +14,7 @@ enum PlayerView {
 extension GatewayResponder {
     /// The responder that has the caller's point of view. New routes with the scope `read` get it by default.
     func reader(for inquiry: Inquiry, _ match: Route.Match, _ query: Query) throws(Problem) -> GatewayResponder {
-        guard let player = inquiry.access.caller.viewer, match.route.scope == .read else { return self }
+        guard let player = inquiry.caller.viewer, match.route.scope == .read else { return self }
         switch match.route.playerView {
         case .chosenByHandler: return self
         case .exceptPlainPage: if query[.since] == nil, query[.user] == nil { return self }
@@ -26,7 +26,7 @@ extension GatewayResponder {
 
     /// Whether a player asks about another user who is hidden, and must get the answer for an unknown one.
     func isHidden(_ user: [UInt8]?, from inquiry: Inquiry, in key: LeaderboardKey) async throws -> Bool {
-        guard let player = inquiry.access.caller.viewer, let user, user != player else { return false }
+        guard let player = inquiry.caller.viewer, let user, user != player else { return false }
         return try await !service.hidden(among: [user], in: key).isEmpty
     }
 }

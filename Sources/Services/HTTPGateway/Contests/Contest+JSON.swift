@@ -12,7 +12,7 @@ extension Contest {
             ),
             ("tournament", tournament?.json),
             ("rewards", rewards.isEmpty ? nil : .array(rewards.map(\.json))),
-            ("hold_claims", claimHold.map { word($0, DefinitionReader.claimHolds) }),
+            ("hold_claims", claimHold.map { word($0, DefinitionWords.claimHolds) }),
             ("groups", groups.isEmpty ? nil : .array(groups.map(\.json))),
         ]
         return all.compactMap { name, value in value.map { JSONValue.Member(name, $0) } }
@@ -54,8 +54,8 @@ extension Reward {
 extension GroupRule {
     fileprivate var json: JSONValue {
         [
-            "dimension": .string(dimension), "score": word(isAverage, DefinitionReader.groupScores), "top": .count(top),
-            "switching": word(switchesNextSeason, DefinitionReader.switchings),
+            "dimension": .string(dimension), "score": word(isAverage, DefinitionWords.groupScores), "top": .count(top),
+            "switching": word(switchesNextSeason, DefinitionWords.switchings),
         ]
     }
 }

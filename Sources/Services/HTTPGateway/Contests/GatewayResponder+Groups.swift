@@ -25,8 +25,7 @@ extension GatewayResponder {
     func groups(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let found = try await service.answer(question(about: nil, inquiry.key(match), query))
         return answer(at: found.position) {
-            $0.name("groups")
-            $0.array(found.value.groups) { writer, group in writer.object { $0.members(of: group) } }
+            $0.objects("groups", found.value.groups) { $0.members(of: $1) }
             $0.frame(of: found.value)
         }
     }
@@ -38,12 +37,9 @@ extension GatewayResponder {
         let members = await nameDirectory.named(found.value.members, in: inquiry.project)
         return answer(at: found.position) {
             $0.members(of: group)
-            $0.name("contributions")
-            $0.array(members.enumerated()) { writer, member in
-                writer.object {
-                    $0.entryMembers(member.element, ReadOptions())
-                    $0.member("counts", question.offset + member.offset < group.countedCount)
-                }
+            $0.objects("contributions", members.enumerated()) { writer, member in
+                writer.entryMembers(member.element, ReadOptions())
+                writer.member("counts", question.offset + member.offset < group.countedCount)
             }
             $0.frame(of: found.value)
         }
@@ -60,8 +56,7 @@ extension GatewayResponder {
         var board = try query.board()
         (board.dimension, board.value) = (query[.by], group)
         let offset = try query.rowOffset() ?? 0
-        return GroupQuestion(
-            key, board, offset: offset, limit: try query.integer(.limit, in: 1...Self.limitMax) ?? Self.limitDefault)
+        return GroupQuestion(key, board, offset: offset, limit: try query.pageLimit())
     }
 }
 

@@ -29,14 +29,10 @@ extension GatewayResponder {
         let names = await nameDirectory.names(of: users, in: inquiry.project)
         return answer(at: found.position) {
             $0.summary(of: result, window: page.board.window)
-            $0.name("places")
-            $0.array(result.places) { writer, place in writer.object { $0.members(of: place, names[place.user]) } }
-            $0.name("hidden_claims")
-            $0.array(result.hiddenClaims) { writer, winner in
-                writer.object {
-                    $0.player(winner.user, named: names[winner.user])
-                    $0.members(of: winner.claim)
-                }
+            $0.objects("places", result.places) { $0.members(of: $1, names[$1.user]) }
+            $0.objects("hidden_claims", result.hiddenClaims) { writer, winner in
+                writer.player(winner.user, named: names[winner.user])
+                writer.members(of: winner.claim)
             }
             $0.member(
                 "next", result.next.map { Cursor(.forward(offset: $0), season: result.season).encoded(for: list) })
@@ -58,8 +54,7 @@ extension GatewayResponder {
             by: inquiry.principal)
         return answer(at: found.position) {
             $0.member("season", board.season)
-            $0.name("user")
-            $0.user(user[...])
+            $0.player(user)
             $0.members(of: found.value)
         }
     }
@@ -75,22 +70,19 @@ extension JSONWriter {
         member("settled_by", result.settlement?.cause.name)
         member("open_reviews", result.openReviewCount)
         member("players", result.playerCount)
-        name("held_seasons")
-        array(result.heldSeasons) { $0.string($1) }
+        array("held_seasons", result.heldSeasons) { $0.string($1) }
         let rules: JSONValue = [
-            "hold_claims": result.hold.map { word($0, DefinitionReader.claimHolds) } ?? .null,
+            "hold_claims": result.hold.map { word($0, DefinitionWords.claimHolds) } ?? .null,
             "rewards": .array(result.rewards.map(\.json)), "leagues": result.leagues?.json ?? .null,
         ]
-        name("rules")
-        json(Array(rules.description.utf8))
+        member("rules", json: rules)
     }
 
     fileprivate mutating func members(of place: SeasonResult.Place, _ displayName: String?) {
         member("rank", place.rank)
         player(place.user, named: displayName)
         score(place.score)
-        name("cohort")
-        if let cohort = place.cohort { integer(Int64(cohort)) } else { null() }
+        member("cohort", json: .count(place.cohort))
         member("league", place.league)
         member("next_league", place.nextLeague)
         member("reward", place.reward?.name)

@@ -25,14 +25,11 @@ extension GatewayResponder {
             window: try query.required(.window), season: query[.season] ?? BoardSelector.previousSeason)
         let list = listName(key, board, query) + "\n" + name
         var offset = 0
-        if let text = query[.cursor] {
-            let cursor = try Cursor(text, for: list)
-            guard case .forward(let place) = cursor.place else {
-                throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
-            }
+        if let cursor = try query.cursor(in: list) {
+            guard case .forward(let place) = cursor.place else { throw Problem.foreignCursor }
             (offset, board.season) = (place, cursor.season)
         }
-        let limit = try query.integer(.limit, in: 1...Self.limitMax) ?? 100
+        let limit = try query.listLimit()
         return (try RewardQuestion(key, board, user: query.user(), offset: offset, limit: limit), list)
     }
 
@@ -41,7 +38,7 @@ extension GatewayResponder {
         let (question, list) = try seasonPage(of: key, query, named: "rewards")
         var found = try await service.answer(question)
         // A hidden player is among the provisional winners, but is never promised a prize that they can't claim.
-        if !found.value.isFinal, let player = inquiry.access.caller.userName {
+        if !found.value.isFinal, let player = inquiry.caller.userName {
             let own = try await PlayerService(service, player: player).answer(question)
             if !own.value.isFinal { found = own }
         }
@@ -51,8 +48,7 @@ extension GatewayResponder {
         return answer(at: found.position) {
             $0.member("season", page.season)
             $0.member("final", page.isFinal)
-            $0.name("winners")
-            $0.array(page.winners) { writer, winner in writer.object { $0.members(of: winner, names[winner.user]) } }
+            $0.objects("winners", page.winners) { $0.members(of: $1, names[$1.user]) }
             $0.member("next", page.next.map { Cursor(.forward(offset: $0), season: page.season).encoded(for: list) })
         }
     }

@@ -21,10 +21,10 @@ extension GatewayResponder {
     ]
 
     func tournament(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let (key, user) = (try inquiry.key(match), try query.user() ?? inquiry.access.caller.userName)
+        let (key, user) = (try inquiry.key(match), try query.user() ?? inquiry.caller.userName)
         let isHidden = try await isHidden(user, from: inquiry, in: key)
         let request = TournamentRequest(key, user: isHidden ? [] : user ?? [])
-        return try await standing(after: request, hasUser: user != nil, viewer: inquiry.access.caller.userName)
+        return try await standing(after: request, hasUser: user != nil, viewer: inquiry.caller.userName)
     }
 
     func join(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {

@@ -65,8 +65,8 @@ enum TagCondition {
     }
 }
 
-extension String {
-    fileprivate var trimmed: Substring {
+extension StringProtocol where SubSequence == Substring {
+    var trimmed: Substring {
         var text = self[...]
         while let first = text.first, first == " " || first == "\t" { text.removeFirst() }
         while let last = text.last, last == " " || last == "\t" { text.removeLast() }

@@ -18,21 +18,15 @@ extension GatewayResponder {
     func adoptions(_ inquiry: Inquiry, _: Route.Match, _: Query) async throws -> Response {
         try inquiry.principal.authorizeAllLeaderboards()
         let all = try await service.adoptions(of: inquiry.project)
-        var writer = JSONWriter()
-        writer.value(["adoptions": .array(all.map(\.json))])
-        return answer(writer)
+        return answer(json: ["adoptions": .array(all.map(\.json))])
     }
 
     func adoptSets(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         try inquiry.principal.authorizeAllLeaderboards()
-        let document = try await document(of: inquiry, type: "application/json")
-        var reader = DefinitionReader()
-        let adoption = reader.adoption(of: try percentDecoded(match[.pattern]), document)
-        guard reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
+        let document = try await document(of: inquiry)
+        let adoption = try ObjectReader.read(document) { $0.adoption(of: try percentDecoded(match[.pattern])) }
         try await actions.adopt(adoption, by: inquiry.principal)
-        var writer = JSONWriter()
-        writer.value(adoption.json)
-        return answer(writer)
+        return answer(json: adoption.json)
     }
 
     func releaseSets(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
@@ -43,16 +37,15 @@ extension GatewayResponder {
     }
 }
 
-extension DefinitionReader {
-    fileprivate mutating func adoption(of pattern: String, _ document: JSONValue) -> SetAdoption {
-        var fields = fields(of: document, at: "")
+extension ObjectReader {
+    fileprivate func adoption(of pattern: String) -> SetAdoption {
         // A response can be sent back.
-        if let repeated = fields.take("pattern"), repeated != .string(pattern) {
+        if let repeated = take("pattern"), repeated != .string(pattern) {
             problem("pattern", .invalidValue, "It must be the same as in the path.")
         }
-        let order = choice(fields.take("order"), at: "order", Self.orders) ?? .descending
-        let rules = rules(["rules": fields.take("rules") ?? .array([])])
-        refuse(fields, at: "")
+        let order = choice("order", DefinitionWords.orders) ?? .descending
+        let rules = ObjectReader(["rules": take("rules") ?? .array([])], findings).rules()
+        refuseRest()
         return SetAdoption(pattern: pattern, order: order, rules: rules)
     }
 }

@@ -21,14 +21,12 @@ extension GatewayResponder {
     static let listLimitMax = 100
 
     func create(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
-        let document = try await document(of: inquiry, type: "application/json")
-        var reader = DefinitionReader()
-        let (id, definition) = reader.read(document)
-        var problems = reader.problems
+        let document = try await document(of: inquiry)
+        let reader = ObjectReader(document, Findings())
+        let (id, definition) = reader.leaderboard()
+        var problems = reader.findings.problems
         if id == nil, document.kind == .object, !problems.contains(where: { $0.field == "id" }) {
-            problems.insert(
-                DefinitionProblem(
-                    field: "id", code: ProblemCode.missingField.rawValue, message: "The field is required."), at: 0)
+            problems.insert(contentsOf: Problem(.missingField, at: "id", "The field is required.").fields, at: 0)
         }
         // A refused id is reported first, also when nothing will be created.
         if let id, !problems.isEmpty || query[.dryRun] ?? "false" != "false" {
@@ -43,7 +41,7 @@ extension GatewayResponder {
         } catch let error as ServiceError {
             // A plain sorted set was never created by such a call, so "it exists" alone would be confusing.
             guard error == .refused(.leaderboardExists), let there = try? await service.describe(key).value,
-                there.isPlainSet
+                there.definition.isPlainSet
             else { throw error }
             throw Problem(
                 .leaderboardExists,
@@ -58,9 +56,7 @@ extension GatewayResponder {
         let now = clock.now()
         let description = LeaderboardDescription(
             key: key, definition: definition, createdAt: now, updatedAt: now, entryCount: 0)
-        var writer = JSONWriter()
-        writer.value(JSONValue.object(description.members).adding("warnings", definition.warningsJSON))
-        return answer(writer)
+        return answer(json: JSONValue.object(description.members).adding("warnings", definition.warningsJSON))
     }
 
     func list(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
@@ -68,16 +64,13 @@ extension GatewayResponder {
         let name = "\(inquiry.project)\nleaderboards"
         let id = try query.name(behind: name)
         // One more than requested shows whether there is a next page.
-        let found = try await service.list(for: inquiry.access.caller, after: id, limit: limit + 1)
+        let found = try await service.list(for: inquiry.caller, after: id, limit: limit + 1)
         let page = found.prefix(limit)
         let next = found.count > limit ? page.last.map { Cursor(.after($0.key.id)).encoded(for: name) } : nil
-        var writer = JSONWriter(capacity: 512 * page.count + 64)
-        writer.object {
-            $0.name("leaderboards")
-            $0.array(page) { $0.value(.object($1.members)) }
+        return answer {
+            $0.array("leaderboards", page) { $0.value(.object($1.members)) }
             $0.member("next", next)
         }
-        return answer(writer)
     }
 
     func describe(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
@@ -93,19 +86,13 @@ extension GatewayResponder {
     func change(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let expected = try TagCondition(inquiry.request.headers, .ifMatch)
-        let patch = try await document(
-            of: inquiry, type: "application/merge-patch+json", "application/json")
+        let patch = try await document(of: inquiry, types: ["application/merge-patch+json", "application/json"])
         guard patch.kind == .object else {
             throw JSONError(.wrongType, "Expected an object, not \(patch.kind.rawValue).")
         }
         let current = try await service.describe(key).value.definition
         try expected?.require(current.version)
-        if let id = patch["id"], id != .null, id != .string(key.id) { throw Problem(Refusal.immutable(field: "id")) }
-
-        var reader = DefinitionReader()
-        var (_, definition) = reader.read(current.json.merged(with: patch))
-        guard reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
-        definition.keepSpelling(of: current)
+        let definition = try ObjectReader.read(patch) { try $0.patching(current, id: key.id) }
         do {
             return answer(
                 changed: try await actions.change(key.id, from: current, to: definition, by: inquiry.principal))
@@ -130,8 +117,8 @@ extension GatewayResponder {
         return Response(status: .noContent)
     }
 
-    func document(of inquiry: Inquiry, type: String...) async throws -> JSONValue {
-        try await utf8(body(of: inquiry, types: type)).withUnsafeReadableBytes { bytes throws(JSONError) in
+    func document(of inquiry: Inquiry, types: [String] = ["application/json"]) async throws -> JSONValue {
+        try await utf8(body(of: inquiry, types: types)).withUnsafeReadableBytes { bytes throws(JSONError) in
             try JSONValue(bytes)
         }
     }
@@ -152,15 +139,10 @@ extension GatewayResponder {
         var headers = headers
         headers[.eTag] = tag
         let position = JSONValue.Member("position", .string(description.position.description))
-        var writer = JSONWriter()
-        writer.value(JSONValue.object(description.value.members + [position]).adding("warnings", warnings))
-        return answer(writer, status: status, headers: headers)
+        return answer(
+            json: JSONValue.object(description.value.members + [position]).adding("warnings", warnings), status: status,
+            headers: headers)
     }
-}
-
-extension LeaderboardDescription {
-    /// Whether it was made by its first entry over the Redis protocol, without a definition.
-    var isPlainSet: Bool { definition.isPlainSet }
 }
 
 extension LeaderboardDefinition {

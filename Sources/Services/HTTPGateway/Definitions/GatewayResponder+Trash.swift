@@ -29,20 +29,15 @@ extension GatewayResponder {
         let found = try await service.deletedLeaderboards(of: inquiry.project, after: cursor, limit: limit + 1)
         let page = found.prefix(limit)
         let next = found.count > limit ? page.last.map { Cursor(.after($0.cursor)).encoded(for: name) } : nil
-        var writer = JSONWriter()
-        writer.object {
-            $0.name("leaderboards")
-            $0.array(page) { writer, deleted in
-                writer.object {
-                    $0.member("id", deleted.key.id)
-                    $0.member("entry_count", deleted.entryCount)
-                    $0.member("deleted_at", deleted.deletedAt.description)
-                    $0.member("expires_at", deleted.expiresAt.description)
-                }
+        return answer {
+            $0.objects("leaderboards", page) { writer, deleted in
+                writer.member("id", deleted.key.id)
+                writer.member("entry_count", deleted.entryCount)
+                writer.member("deleted_at", deleted.deletedAt.description)
+                writer.member("expires_at", deleted.expiresAt.description)
             }
             $0.member("next", next)
         }
-        return answer(writer)
     }
 
     private func undelete(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {

@@ -2,7 +2,7 @@ import Formats
 import Leaderboards
 import ShardModel
 
-/// A definition as JSON, from which `DefinitionReader` reads the same definition.
+/// A definition as JSON, from which `ObjectReader` reads the same definition.
 extension LeaderboardDefinition {
     /// Without id and version.
     var json: JSONValue { .object(members) }
@@ -10,7 +10,7 @@ extension LeaderboardDefinition {
     fileprivate var members: [JSONValue.Member] {
         var members: [JSONValue.Member] = [
             JSONValue.Member("columns", .array(columns.indices.map(json(ofColumn:)))),
-            JSONValue.Member("tie", word(tie, DefinitionReader.ties)),
+            JSONValue.Member("tie", word(tie, DefinitionWords.ties)),
             JSONValue.Member("windows", .array(windows.map(\.json))),
             JSONValue.Member("dimensions", .array(dimensions.map(json(ofDimension:)))),
         ]
@@ -69,9 +69,9 @@ extension Column {
     fileprivate var json: JSONValue {
         JSONValue.object([
             JSONValue.Member("name", .string(name)),
-            JSONValue.Member("type", word(type, DefinitionReader.types)),
-            JSONValue.Member("order", word(order, DefinitionReader.orders)),
-            JSONValue.Member("operator", word(self.operator, DefinitionReader.operators)),
+            JSONValue.Member("type", word(type, DefinitionWords.types)),
+            JSONValue.Member("order", word(order, DefinitionWords.orders)),
+            JSONValue.Member("operator", word(self.operator, DefinitionWords.operators)),
             JSONValue.Member("min", minimum.map { JSONValue($0) } ?? .null),
             JSONValue.Member("max", maximum.map { JSONValue($0) } ?? .null),
         ]).adding("decimals", decimals.map { JSONValue.integer($0) })
@@ -100,11 +100,11 @@ extension WindowSchedule {
             ]
         case .every(let cycle):
             [
-                JSONValue.Member("every", word(cycle.period, DefinitionReader.periods)),
+                JSONValue.Member("every", word(cycle.period, DefinitionWords.periods)),
                 JSONValue.Member("count", .integer(cycle.count)),
                 JSONValue.Member("starting", .optional(cycle.anchor?.description)),
                 JSONValue.Member("at", .string(cycle.time.description)),
-                JSONValue.Member("weekday", word(cycle.weekday, DefinitionReader.weekdays)),
+                JSONValue.Member("weekday", word(cycle.weekday, DefinitionWords.weekdays)),
                 JSONValue.Member("day", .integer(cycle.day)),
                 JSONValue.Member("month", .integer(cycle.month)),
             ]

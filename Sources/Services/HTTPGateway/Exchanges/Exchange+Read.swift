@@ -104,7 +104,7 @@ extension Exchange: NameReader {
     func ask(for caller: Caller) throws(Problem) {
         if !read.query.isEmpty { try CallerFilter(gateway.gatekeeper, caller)?.check(read.query, sparingUser: false) }
         setKey(id: read.id.bytes, of: caller)
-        if kind == .top, let viewer = caller.userName, gateway.service.knowsViewers(of: key) { read.viewer = viewer }
+        if kind == .top, let viewer = caller.userName { read.viewer = viewer }
         if !enqueue() { awaitPage() }
     }
 
@@ -127,7 +127,8 @@ extension Exchange: NameReader {
     }
 
     func readDidFail(_ error: ServiceError) {
-        if error.endsRead { fail(error) } else { awaitPage() }
+        // A full disk drops the scores that the read showed, not the read.
+        if error != .noSpace, error.isFinal(isRepeatable: true) { fail(error) } else { awaitPage() }
     }
 
     /// For a shard on another node, and for a second attempt.

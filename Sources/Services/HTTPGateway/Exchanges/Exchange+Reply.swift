@@ -14,7 +14,7 @@ extension Exchange {
         let mayBePacked = isLong ? request[.acceptEncoding] != nil : false
         guard !mayBePacked, watch?.endWithoutSpan() ?? true else {
             let response = gateway.answer(json, headers: isReplay ? [.idempotencyReplayed: "true"] : [:])
-            return handOver(.handled(caller, figures, .answered(response)))
+            return handOver(.handled(caller, figures, .success(response)))
         }
         values.removeAll(keepingAtMost: .max)
         values.append(decimal: body.count)

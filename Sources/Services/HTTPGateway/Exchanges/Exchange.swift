@@ -18,10 +18,10 @@ protocol ExchangeOwner: AnyObject {
 
 /// What the short path has already done for a request, and the general path must not repeat.
 indirect enum Handover: Sendable {
-    /// The request was counted against its limits.
+    /// If the verdict is final, the request was counted against its limits.
     case judged(Gatekeeper.Verdict)
     /// It was also carried out, or refused.
-    case handled(Caller, RateFigures?, Progress)
+    case handled(Caller, RateFigures?, Result<Response, any Error>)
 }
 
 /// One whole request, from its bytes to its response, in memory that the next request reuses (docs/internals/http.md).
@@ -104,7 +104,6 @@ final class Exchange: @unchecked Sendable {
         // The spans of a traced request follow its task.
         guard watch?.context == nil, kind == .score ? parseScore() : parseRead(target) else { return handOver() }
         let verdict = judge(credential)
-        if case .unverified = verdict { return handOver() }
         guard case .admitted(let admitted, let figures) = verdict else { return handOver(.judged(verdict)) }
         inFlight.identify(admitted)
         if kind == .score, !takesScore(of: admitted) { return handOver(.judged(verdict)) }
@@ -200,24 +199,15 @@ final class Exchange: @unchecked Sendable {
     }
 
     /// Ends an admitted request with an error.
-    func fail(_ error: any Error) { handOver(.handled(caller, figures, .failed(error))) }
+    func fail(_ error: any Error) { handOver(.handled(caller, figures, .failure(error))) }
 
     func handOver(_ handover: Handover? = nil) {
         var context = GatewayContext(address: peer)
         (context.knownKey, context.watch, context.startTime, context.handover) = (knownKey, watch, startTime, handover)
         (context.body, context.inFlight) = (ByteBuffer(bytes: request.body), inFlight)
-        let whole = Request(request, body: context.body)
-        general(whole, context) { progress in
-            if self.eventLoop.inEventLoop { return self.end(after: progress) }
-            Courier.send(to: self.eventLoop) { self.end(after: progress) }
-        }
-    }
-
-    private func end(after progress: Progress) {
-        if case .answered(let response) = progress { return end(with: response) }
-        actor.run {
+        actor.run { [context] in
             self.inFlight.adoptTask()
-            return try await progress.end()
+            return try await self.general(Request(self.request, body: context.body), context)
         } then: { result in
             do {
                 self.end(with: try result.get())
@@ -231,5 +221,13 @@ final class Exchange: @unchecked Sendable {
     private func end(with response: Response) {
         owner.take()!.send(response, tag: tag)
         pool!.give(self)
+    }
+}
+
+extension ShardRouting {
+    fileprivate func isLocal(_ place: ShardPlace, forRead isRead: Bool) -> Bool {
+        if owner(at: place) == nil { return true }
+        // A read that goes to the owner is counted on its way there.
+        return isRead && owner(at: place, forReads: 0) == nil && owner(at: place, forReads: 1) == nil
     }
 }

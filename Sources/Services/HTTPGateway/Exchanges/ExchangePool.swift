@@ -8,7 +8,7 @@ import NodeCalls
 ///
 /// Used on its event loop only, hence `@unchecked Sendable`.
 final class ExchangePool: @unchecked Sendable {
-    typealias GeneralPath = @Sendable (Request, GatewayContext, @escaping Progress.Receiver) -> Void
+    typealias GeneralPath = @Sendable (Request, GatewayContext) async throws -> Response
 
     static let idleCountMax = 256
 
@@ -24,7 +24,7 @@ final class ExchangePool: @unchecked Sendable {
     /// - Parameter general: replaces the responder's general path
     init(_ responder: PublicResponder, on eventLoop: any EventLoop, general: GeneralPath? = nil) {
         self.responder = responder
-        self.general = general ?? responder.begin
+        self.general = general ?? { try await responder.respond(to: $0, $1) }
         actor = LoopActor(eventLoop)
     }
 

@@ -59,7 +59,7 @@ final class ClientChannels: Sendable {
         // A live board may keep the context.
         defer { if !isStreamed { inFlight.end() } }
         do {
-            var response = try await Progress.answer { responder.begin(request, context, $0) }
+            var response = try await responder.respond(to: request, context)
             guard case .stream(let write) = response.body else { return response }
             isStreamed = true
             response.body = .stream { writer in

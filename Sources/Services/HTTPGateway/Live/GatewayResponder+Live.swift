@@ -15,7 +15,7 @@ extension GatewayResponder {
         Route(
             .get, "/v1/leaderboards/{id}/live", scope: .read,
             query: Parameter.board + [.limit, .fromRank, .user, .ticket, .lastEvent], playerView: .chosenByHandler
-        ) { try await $0.live($1, $2, $3) },
+        ) { try await $0.live($1, $3, [$1.key($2)]) },
         Route(
             .get, "/v1/live", scope: .read, query: Parameter.board + [.boardID, .limit, .fromRank, .user, .ticket],
             playerView: .chosenByHandler
@@ -30,11 +30,6 @@ extension GatewayResponder {
     /// Hidden users see themselves, which takes a question each.
     private static let hiddenCountMax = 32
 
-    func live(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = try inquiry.key(match)
-        return try await live(inquiry, query, [key])
-    }
-
     func liveBoards(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
         let ids = query.values.filter { $0.parameter == .boardID }.map(\.value)
         guard 1...Self.liveBoardCountMax ~= ids.count, Set(ids).count == ids.count else {
@@ -42,14 +37,14 @@ extension GatewayResponder {
                 .invalidParameter, at: "board",
                 "Name 1 to \(Self.liveBoardCountMax) different leaderboards: board=race&board=cup.")
         }
-        for id in ids where !inquiry.access.caller.mayUse(leaderboard: id.utf8) {
+        for id in ids where !inquiry.caller.mayUse(leaderboard: id.utf8) {
             throw Problem(Denial.foreignLeaderboard)
         }
         return try await live(inquiry, query, ids.map { LeaderboardKey(project: inquiry.project, id: $0) })
     }
 
     private func live(_ inquiry: Inquiry, _ query: Query, _ keys: [LeaderboardKey]) async throws -> Response {
-        let caller = inquiry.access.caller
+        let caller = inquiry.caller
         let headers = inquiry.request.headers
         if let ticket = query[.ticket], try credential(headers) == nil {
             guard await gatekeeper.isFirstUse(ofTicket: ticket, lifetime: LiveTickets.lifetime) else {
@@ -63,7 +58,7 @@ extension GatewayResponder {
             project: inquiry.project, address: inquiry.context.client?.limited.description,
             countMax: gatekeeper.streamCountMax(of: caller.project), user: try query.user() ?? caller.userName,
             lastEvent: lastEvent, expiresAt: caller.expiresAt,
-            mayStay: { [gatekeeper, request = inquiry.access.request] in gatekeeper.stillAdmits(request, to: ids) })
+            mayStay: { [gatekeeper, request = inquiry.access] in gatekeeper.stillAdmits(request, to: ids) })
         let sources = try keys.map { key in
             guard let player = caller.viewer else { return try source(key, query) }
             return try source(key, query, of: player)
@@ -150,8 +145,7 @@ extension GatewayResponder {
                 var writer = JSONWriter()
                 writer.object {
                     $0.member("leaderboard", key.id)
-                    $0.name("me")
-                    if let entry { $0.entry(entry, reader) } else { $0.null() }
+                    $0.member("me", entry, reader)
                 }
                 return writer.buffer
             },
@@ -188,13 +182,11 @@ extension GatewayResponder {
     // MARK: Tickets
 
     func makeTicket(_ inquiry: Inquiry, _: Query) -> Response {
-        let (access, now) = (inquiry.access.request, clock.now())
-        var writer = JSONWriter()
-        writer.object {
+        let (access, now) = (inquiry.access, clock.now())
+        return answer(status: .created) {
             $0.member("ticket", tickets.ticket(for: access.credential ?? "", project: access.project, at: now))
             $0.member("expires_at", now.advanced(by: LiveTickets.lifetime))
         }
-        return answer(writer, status: .created)
     }
 }
 

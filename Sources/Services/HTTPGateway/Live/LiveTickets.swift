@@ -8,10 +8,7 @@ struct LiveTickets: Sendable {
     private let seal: TokenSeal
 
     init(secret: [UInt8]) {
-        seal = TokenSeal(secret: secret) { count in
-            var generator = SystemRandomNumberGenerator()
-            return (0..<count).map { _ in UInt8.random(in: .min ... .max, using: &generator) }
-        }
+        seal = TokenSeal(secret: secret) { count in (0..<count).map { _ in UInt8.random(in: .min ... .max) } }
     }
 
     /// - Parameter project: as in `Laurel-Project`, for a player's token

@@ -117,152 +117,111 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
 }
 
 extension ProblemCode {
-    package var status: Int {
-        switch self {
-        case .malformedRequest, .invalidJSON, .invalidUTF8, .jsonTooDeep, .invalidPath, .invalidParameter,
-            .unknownParameter, .invalidHeader, .invalidCursor, .invalidEncoding:
-            400
-        case .missingAPIKey, .invalidAPIKey, .signatureInvalid, .signatureReplayed: 401
-        case .invalidDeviceSecret, .invalidTransferCode, .loginRefused: 401
-        case .guestsDisabled: 403
-        case .accountInUse, .notAGuest: 409
-        case .missingScope, .liveProject, .foreignLeaderboard, .foreignUser, .tenantSuspended, .addressDenied,
-            .planLimit,
-            .requestBlocked:
-            403
-        case .attachmentNotFound: 404
-        case .notFound, .unknownReceipt, .noTournament, .noReward, .unknownGroup, .unknownLeaderboard, .unknownUser,
-            .unknownReview, .unknownReplay, .unknownWindow,
-            .unknownSeason, .unknownDimension,
-            .noHistory, .unknownScore:
-            404
-        case .methodNotAllowed: 405
-        case .slowBody: 408
-        case .leaderboardExists, .conditionFailed, .notJoined, .joiningClosed, .tournamentClosed, .tournamentFull,
-            .noAttemptsLeft, .seasonNotFinal, .claimsHeld, .alreadyClaimed, .clockGoesBack, .versionConflict,
-            .limitReached,
-            .alreadyUploaded, .replayFailed, .nameTaken,
-            .idempotencyKeyForgotten, .historyIncomplete, .scoreStruck:
-            409
-        case .preconditionFailed: 412
-        case .bodyTooLarge: 413
-        case .pathTooLong: 414
-        case .headersTooLarge: 431
-        case .unsupportedMediaType: 415
-        case .unknownField, .buildRefused, .missingField, .duplicateField, .wrongType, .numberOutOfRange, .invalidName,
-            .invalidTime, .nameBlocked,
-            .invalidValue, .tooLong, .tooMany, .lineTooLong, .invalidDefinition, .immutableField, .scoreColumnCount,
-            .scoreType, .scoreOutOfBounds, .scoreOverflow, .seasonClosed, .timeInFuture, .idempotencyKeyReused:
-            422
-        case .rateLimited, .tooManyStreams, .historyBehind: 429
-        case .shardCorrupted: 500
-        case .overloaded, .unavailable, .outcomeUnknown: 503
-        case .noSpace: 507
-        }
-    }
-
+    package var status: Int { statusAndTitle.0 }
     /// The same for every occurrence.
-    package var title: String {
+    package var title: String { statusAndTitle.1 }
+
+    private var statusAndTitle: (Int, String) {
         switch self {
-        case .malformedRequest: "The request is not valid HTTP"
-        case .invalidJSON: "The body is not valid JSON"
-        case .invalidUTF8: "The text is not valid UTF-8"
-        case .jsonTooDeep: "The JSON is nested too deeply"
-        case .invalidPath: "The path is malformed"
-        case .invalidParameter: "A query parameter has a wrong value"
-        case .unknownParameter: "There is no such query parameter"
-        case .invalidHeader: "A header has a wrong value"
-        case .invalidCursor: "The cursor belongs to another list"
-        case .missingAPIKey: "An API key is required"
-        case .invalidAPIKey: "The API key is not valid"
-        case .signatureInvalid: "The signature is not valid"
-        case .signatureReplayed: "The signature was used before"
-        case .invalidDeviceSecret: "The device secret is not valid"
-        case .invalidTransferCode: "The transfer code is not valid"
-        case .loginRefused: "The login was refused"
-        case .guestsDisabled: "The project takes no new guests"
-        case .accountInUse: "The account already has a player"
-        case .notAGuest: "The player is not a guest"
-        case .missingScope: "The key lacks the required scope"
-        case .foreignLeaderboard: "The key is not for this leaderboard"
-        case .foreignUser: "The token is not for this user"
-        case .tenantSuspended: "The tenant is suspended"
-        case .addressDenied: "The address is not allowed"
-        case .planLimit: "The plan's limit is reached"
-        case .requestBlocked: "The text looks like an attack"
-        case .rateLimited: "Too many requests"
-        case .tooManyStreams: "Too many open streams"
-        case .historyBehind: "The event history is behind"
-        case .notFound: "There is nothing at this path"
-        case .methodNotAllowed: "The path does not support this method"
-        case .bodyTooLarge: "The body is too large"
-        case .pathTooLong: "The path and query are too long"
-        case .headersTooLarge: "The headers are too large"
-        case .unsupportedMediaType: "The content type is not supported"
-        case .invalidEncoding: "The body can't be unpacked"
-        case .slowBody: "The body arrives too slowly"
-        case .unknownField: "There is no such field"
-        case .missingField: "A field is missing"
-        case .duplicateField: "A field occurs twice"
-        case .wrongType: "A value has the wrong type"
-        case .numberOutOfRange: "A number is out of range"
-        case .invalidName: "A name is not allowed"
-        case .invalidTime: "A time is malformed"
-        case .invalidValue: "A value is not allowed"
-        case .tooLong: "A value is too long"
-        case .tooMany: "There are too many elements"
-        case .lineTooLong: "A line is too long"
-        case .unknownLeaderboard: "There is no such leaderboard"
-        case .unknownUser: "The user has no entry"
-        case .unknownScore: "There is no such score"
-        case .historyIncomplete: "The remaining scores are unknown"
-        case .scoreStruck: "The score was struck"
-        case .unknownReview: "There is no such review"
-        case .unknownReplay: "There is no such replay"
-        case .replayFailed: "The replay has failed"
-        case .unknownWindow: "The leaderboard has no such window"
-        case .unknownSeason: "The window has no such season"
-        case .unknownDimension: "The leaderboard has no such dimension"
-        case .noHistory: "No events are kept"
-        case .leaderboardExists: "The leaderboard exists"
-        case .versionConflict: "The leaderboard was changed in the meantime"
-        case .preconditionFailed: "The leaderboard has another version"
-        case .invalidDefinition: "The definition is not valid"
-        case .immutableField: "The field can't be changed"
-        case .scoreColumnCount: "The score has the wrong number of values"
-        case .scoreType: "The score is not of the column's type"
-        case .scoreOutOfBounds: "The score is out of bounds"
-        case .scoreOverflow: "The sum is too large for the column"
-        case .seasonClosed: "The season is closed"
-        case .timeInFuture: "The time lies in the future"
-        case .idempotencyKeyReused: "The idempotency key was used for something else"
-        case .idempotencyKeyForgotten: "The idempotency key may have been forgotten"
-        case .limitReached: "A limit is reached"
-        case .alreadyUploaded: "The line was uploaded before"
-        case .nameTaken: "The name is taken"
-        case .nameBlocked: "The name is blocked"
-        case .conditionFailed: "The entry isn't as the condition says"
-        case .buildRefused: "The build may not send scores"
-        case .attachmentNotFound: "The entry has no attachment"
-        case .unknownReceipt: "No score with this key is remembered"
-        case .noTournament: "The leaderboard has no tournament"
-        case .notJoined: "The user hasn't joined"
-        case .joiningClosed: "It is too late to join"
-        case .tournamentClosed: "The tournament takes no scores now"
-        case .tournamentFull: "The tournament is full"
-        case .noAttemptsLeft: "The user has no attempts left"
-        case .noReward: "The user has no reward"
-        case .claimsHeld: "Claims are on hold"
-        case .seasonNotFinal: "The season isn't final yet"
-        case .alreadyClaimed: "The reward was claimed before"
-        case .unknownGroup: "There is no such group"
-        case .clockGoesBack: "The clock can't go back"
-        case .liveProject: "This is for test projects only"
-        case .overloaded: "The service is overloaded"
-        case .unavailable: "The service is not available now"
-        case .outcomeUnknown: "The outcome is unknown"
-        case .noSpace: "The disk is full"
-        case .shardCorrupted: "Stored data is damaged"
+        case .malformedRequest: (400, "The request is not valid HTTP")
+        case .invalidJSON: (400, "The body is not valid JSON")
+        case .invalidUTF8: (400, "The text is not valid UTF-8")
+        case .jsonTooDeep: (400, "The JSON is nested too deeply")
+        case .invalidPath: (400, "The path is malformed")
+        case .invalidParameter: (400, "A query parameter has a wrong value")
+        case .unknownParameter: (400, "There is no such query parameter")
+        case .invalidHeader: (400, "A header has a wrong value")
+        case .invalidCursor: (400, "The cursor belongs to another list")
+        case .missingAPIKey: (401, "An API key is required")
+        case .invalidAPIKey: (401, "The API key is not valid")
+        case .signatureInvalid: (401, "The signature is not valid")
+        case .signatureReplayed: (401, "The signature was used before")
+        case .invalidDeviceSecret: (401, "The device secret is not valid")
+        case .invalidTransferCode: (401, "The transfer code is not valid")
+        case .loginRefused: (401, "The login was refused")
+        case .guestsDisabled: (403, "The project takes no new guests")
+        case .accountInUse: (409, "The account already has a player")
+        case .notAGuest: (409, "The player is not a guest")
+        case .missingScope: (403, "The key lacks the required scope")
+        case .foreignLeaderboard: (403, "The key is not for this leaderboard")
+        case .foreignUser: (403, "The token is not for this user")
+        case .tenantSuspended: (403, "The tenant is suspended")
+        case .addressDenied: (403, "The address is not allowed")
+        case .planLimit: (403, "The plan's limit is reached")
+        case .requestBlocked: (403, "The text looks like an attack")
+        case .rateLimited: (429, "Too many requests")
+        case .tooManyStreams: (429, "Too many open streams")
+        case .historyBehind: (429, "The event history is behind")
+        case .notFound: (404, "There is nothing at this path")
+        case .methodNotAllowed: (405, "The path does not support this method")
+        case .bodyTooLarge: (413, "The body is too large")
+        case .pathTooLong: (414, "The path and query are too long")
+        case .headersTooLarge: (431, "The headers are too large")
+        case .unsupportedMediaType: (415, "The content type is not supported")
+        case .invalidEncoding: (400, "The body can't be unpacked")
+        case .slowBody: (408, "The body arrives too slowly")
+        case .unknownField: (422, "There is no such field")
+        case .missingField: (422, "A field is missing")
+        case .duplicateField: (422, "A field occurs twice")
+        case .wrongType: (422, "A value has the wrong type")
+        case .numberOutOfRange: (422, "A number is out of range")
+        case .invalidName: (422, "A name is not allowed")
+        case .invalidTime: (422, "A time is malformed")
+        case .invalidValue: (422, "A value is not allowed")
+        case .tooLong: (422, "A value is too long")
+        case .tooMany: (422, "There are too many elements")
+        case .lineTooLong: (422, "A line is too long")
+        case .unknownLeaderboard: (404, "There is no such leaderboard")
+        case .unknownUser: (404, "The user has no entry")
+        case .unknownScore: (404, "There is no such score")
+        case .historyIncomplete: (409, "The remaining scores are unknown")
+        case .scoreStruck: (409, "The score was struck")
+        case .unknownReview: (404, "There is no such review")
+        case .unknownReplay: (404, "There is no such replay")
+        case .replayFailed: (409, "The replay has failed")
+        case .unknownWindow: (404, "The leaderboard has no such window")
+        case .unknownSeason: (404, "The window has no such season")
+        case .unknownDimension: (404, "The leaderboard has no such dimension")
+        case .noHistory: (404, "No events are kept")
+        case .leaderboardExists: (409, "The leaderboard exists")
+        case .versionConflict: (409, "The leaderboard was changed in the meantime")
+        case .preconditionFailed: (412, "The leaderboard has another version")
+        case .invalidDefinition: (422, "The definition is not valid")
+        case .immutableField: (422, "The field can't be changed")
+        case .scoreColumnCount: (422, "The score has the wrong number of values")
+        case .scoreType: (422, "The score is not of the column's type")
+        case .scoreOutOfBounds: (422, "The score is out of bounds")
+        case .scoreOverflow: (422, "The sum is too large for the column")
+        case .seasonClosed: (422, "The season is closed")
+        case .timeInFuture: (422, "The time lies in the future")
+        case .idempotencyKeyReused: (422, "The idempotency key was used for something else")
+        case .idempotencyKeyForgotten: (409, "The idempotency key may have been forgotten")
+        case .limitReached: (409, "A limit is reached")
+        case .alreadyUploaded: (409, "The line was uploaded before")
+        case .nameTaken: (409, "The name is taken")
+        case .nameBlocked: (422, "The name is blocked")
+        case .conditionFailed: (409, "The entry isn't as the condition says")
+        case .buildRefused: (422, "The build may not send scores")
+        case .attachmentNotFound: (404, "The entry has no attachment")
+        case .unknownReceipt: (404, "No score with this key is remembered")
+        case .noTournament: (404, "The leaderboard has no tournament")
+        case .notJoined: (409, "The user hasn't joined")
+        case .joiningClosed: (409, "It is too late to join")
+        case .tournamentClosed: (409, "The tournament takes no scores now")
+        case .tournamentFull: (409, "The tournament is full")
+        case .noAttemptsLeft: (409, "The user has no attempts left")
+        case .noReward: (404, "The user has no reward")
+        case .claimsHeld: (409, "Claims are on hold")
+        case .seasonNotFinal: (409, "The season isn't final yet")
+        case .alreadyClaimed: (409, "The reward was claimed before")
+        case .unknownGroup: (404, "There is no such group")
+        case .clockGoesBack: (409, "The clock can't go back")
+        case .liveProject: (403, "This is for test projects only")
+        case .overloaded: (503, "The service is overloaded")
+        case .unavailable: (503, "The service is not available now")
+        case .outcomeUnknown: (503, "The outcome is unknown")
+        case .noSpace: (507, "The disk is full")
+        case .shardCorrupted: (500, "Stored data is damaged")
         }
     }
 }

@@ -11,22 +11,11 @@ import UseCases
 extension GatewayResponder {
     var nameDirectory: NameDirectory { configuration.names }
 
-    func named(_ events: [EventDocument], in project: String) async -> [EventDocument] {
-        let names = await nameDirectory.names(of: events.flatMap(\.mentionedUsers), in: project)
-        return names.isEmpty ? events : events.map { $0.named(from: names) }
-    }
-
     func named(_ page: Positioned<Page>, in project: String, isRequired: Bool) async throws -> Positioned<Page> {
         guard isRequired else { return await nameDirectory.named(page, in: project) }
         var page = page
         page.value.entries = try await nameDirectory.withAllNames(page.value.entries, in: project)
         return page
-    }
-
-    /// For exports, which wait or fail rather than omit names.
-    func withAllNames(_ events: [EventDocument], in project: String) async throws -> [EventDocument] {
-        let names = try await service.currentNames(of: Array(Set(events.flatMap(\.mentionedUsers))), in: project)
-        return events.map { $0.named(from: names) }
     }
 
     /// Whether `adoptNames` may have work to do.
@@ -65,7 +54,7 @@ extension Inquiry {
 extension JSONWriter {
     /// The members `user` and, if there is one, `name`.
     @inline(__always)
-    mutating func player(_ id: [UInt8], named displayName: String?) {
+    mutating func player(_ id: [UInt8], named displayName: String? = nil) {
         name("user")
         id.withUnsafeBytes { user($0) }
         if let displayName { member("name", displayName) }

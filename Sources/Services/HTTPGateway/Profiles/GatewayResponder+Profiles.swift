@@ -29,13 +29,11 @@ extension GatewayResponder {
     func profile(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let user = try match.userName()
         let found = try await service.profile(of: user, in: inquiry.project)
-        var writer = JSONWriter()
-        writer.profile(user, found.name)
-        return answer(writer)
+        return answer { $0.profile(user, found.name) }
     }
 
     func searchProfiles(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
-        let caller = inquiry.access.caller
+        let caller = inquiry.caller
         guard caller.seesAllLeaderboards else { throw Denial.foreignLeaderboard }
         let prefix = try query.required(.prefix)
         guard UserName.isLength(prefix.utf8.count) else {
@@ -45,16 +43,13 @@ extension GatewayResponder {
         let found = try await service.profiles(
             matching: prefix, in: inquiry.project, limit: limit, includesBanned: caller.scopes.contains(.admin),
             viewer: caller.userName ?? [])
-        var writer = JSONWriter()
-        writer.object {
-            $0.name("players")
-            $0.array(found) { $0.profile($1.user, $1.name) }
+        return answer {
+            $0.objects("players", found) { $0.profile($1.user, $1.name) }
         }
-        return answer(writer)
     }
 
     func setName(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let (user, caller) = (try match.userName(), inquiry.access.caller)
+        let (user, caller) = (try match.userName(), inquiry.caller)
         if let player = caller.userName {
             guard player == user else { throw Problem(.foreignUser, "Players can only set their own name.") }
         } else {
@@ -62,7 +57,7 @@ extension GatewayResponder {
             // Such a key is built into a game, and a signature wouldn't cover the user in the path.
             if caller.mustSign, !caller.scopes.contains(.admin) { throw Denial.missingScope(.admin) }
         }
-        let body = try await profileBody(of: inquiry)
+        let body = try await document(of: inquiry)
         try body.requireProfileFields(["name"])
         let change = try nameChange(of: user, to: body["name"], by: caller)
         let outcome =
@@ -70,14 +65,12 @@ extension GatewayResponder {
             ? await actions.forceName(change, by: inquiry.principal)
             : await actions.setNames([change], in: inquiry.project, from: .profile)[0]
         if let problem = outcome.problem { throw problem }
-        var writer = JSONWriter()
-        writer.profile(user, change.name?.text)
-        return answer(writer)
+        return answer { $0.profile(user, change.name?.text) }
     }
 
     func setNames(_ inquiry: Inquiry, _: Query) async throws -> Response {
         try inquiry.principal.authorizeAllLeaderboards()
-        let body = try await profileBody(of: inquiry)
+        let body = try await document(of: inquiry)
         try body.requireProfileFields(["players"], optional: ["from_metadata"])
         guard case .array(let players)? = body["players"] else {
             throw Problem(.wrongType, at: "players", "Expected an array.")
@@ -90,34 +83,26 @@ extension GatewayResponder {
         }
         var (changes, problems) = ([NameChange](), [Int: Problem]())
         for (index, player) in players.enumerated() {
-            do { changes.append(try nameChange(player, by: inquiry.access.caller)) } catch { problems[index] = error }
+            do { changes.append(try nameChange(player, by: inquiry.caller)) } catch { problems[index] = error }
             // Normalizing a thousand names would hold up the thread's other connections.
             if index % 32 == 31 { await Task.yield() }
         }
         let outcomes = try await actions.setNames(
             changes, in: inquiry.project, from: isFromMetadata ? .metadata : .profile)
         var results = Array(zip(changes, outcomes))[...]
-        var writer = JSONWriter(capacity: 96 * players.count)
-        writer.object {
-            $0.name("results")
-            $0.array(players.indices) { writer, index in
+        return answer {
+            $0.array("results", players.indices) { writer, index in
                 if let problem = problems[index] { return writer.problemElement(problem) }
                 let (change, outcome) = results.removeFirst()
                 if let problem = outcome.problem { return writer.problemElement(problem) }
-                writer.profile(change.user, change.name?.text)
+                writer.object { $0.profile(change.user, change.name?.text) }
             }
         }
-        return answer(writer)
     }
 
     func resetName(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         try await actions.resetName(of: match.userName(), by: inquiry.principal)
         return Response(status: .noContent)
-    }
-
-    private func profileBody(of inquiry: Inquiry) async throws -> JSONValue {
-        let body = try await body(of: inquiry, types: ["application/json"])
-        return try utf8(body).withUnsafeReadableBytes { bytes throws(JSONError) in try JSONValue(bytes) }
     }
 
     private func nameChange(_ player: JSONValue, by caller: Caller) throws(Problem) -> NameChange {
@@ -175,10 +160,7 @@ extension NamingOutcome {
 
 extension JSONWriter {
     fileprivate mutating func profile(_ user: [UInt8], _ name: String?) {
-        object {
-            $0.name("user")
-            $0.user(user[...])
-            $0.member("name", name)
-        }
+        player(user)
+        member("name", name)
     }
 }

@@ -52,24 +52,23 @@ extension Cursor {
     }
 
     init(_ text: String, for list: String) throws(Problem) {
-        let wrong = Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
         guard text.utf8.count <= Self.textByteCountMax, let bytes = bytes(ofBase64URL: text), bytes.count > 8 else {
-            throw wrong
+            throw .foreignCursor
         }
         let content = Array(bytes.dropLast(8))
         let checksum = bytes.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: content.count, as: UInt64.self) }
-        guard checksum == Cursor.checksum(content, list) else { throw wrong }
+        guard checksum == Cursor.checksum(content, list) else { throw .foreignCursor }
         var reader = CursorReader(bytes: content)
         switch reader.byte() {
         case 1: place = .forward(offset: reader.rowOffset())
         case 2: place = .backward(offset: reader.rowOffset())
         case 3: place = .after(reader.text())
         case 4: place = .after(reader.text(byteCount: Int(reader.byte()) << 8 | Int(reader.byte())))
-        default: throw wrong
+        default: throw .foreignCursor
         }
         let season = reader.text()
         self.season = season.isEmpty ? nil : season
-        guard reader.isAtEnd else { throw wrong }
+        guard reader.isAtEnd else { throw .foreignCursor }
     }
 
     private static func checksum(_ content: [UInt8], _ list: String) -> UInt64 {
@@ -118,5 +117,22 @@ extension [UInt8] {
     fileprivate mutating func append(text: String) {
         append(UInt8(text.utf8.count))
         append(contentsOf: text.utf8)
+    }
+}
+
+extension Problem {
+    static var foreignCursor: Problem {
+        Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
+    }
+}
+
+extension Query {
+    func cursor(in list: String) throws -> Cursor? { try self[.cursor].map { try Cursor($0, for: list) } }
+
+    /// The last name of the page before. Nil for the first page.
+    func name(behind list: String) throws -> String? {
+        guard let cursor = try cursor(in: list) else { return nil }
+        guard case .after(let name) = cursor.place else { throw Problem.foreignCursor }
+        return name
     }
 }

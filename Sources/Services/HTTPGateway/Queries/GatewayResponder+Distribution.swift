@@ -18,20 +18,15 @@ extension GatewayResponder {
         let options = try query.readOptions()
         let found = try await service.distribution(
             key, query.board(), options, isFromOtherEnd: try await isReversed(key, query))
-        var writer = JSONWriter(capacity: 64 * found.value.marks.count + 256)
-        writer.object {
-            $0.name("marks")
-            $0.array(found.value.marks) { writer, mark in
-                writer.object {
-                    $0.member("percent", mark.percent)
-                    $0.member("rank", mark.rank)
-                    $0.score(mark.score)
-                }
+        return answer(headers: options.headers(of: found)) {
+            $0.objects("marks", found.value.marks) { writer, mark in
+                writer.member("percent", mark.percent)
+                writer.member("rank", mark.rank)
+                writer.score(mark.score)
             }
             $0.member("total", found.value.total)
             $0.seasonMembers(found.value.season, found.value.nextReset, isOver: isOver(found.value))
             $0.positionMembers(found, options)
         }
-        return answer(writer, headers: options.headers(of: found))
     }
 }

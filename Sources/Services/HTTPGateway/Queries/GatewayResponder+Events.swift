@@ -24,8 +24,6 @@ extension GatewayResponder {
         },
     ]
 
-    static let eventLimitMax = 1000
-    static let eventLimitDefault = 100
     /// How many events of an export are in memory.
     private static let exportedAtOnce = 5000
 
@@ -34,32 +32,28 @@ extension GatewayResponder {
     /// There is always a next cursor: a program keeps it, and asks again with it later.
     func events(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
         let history = try history()
-        let caller = inquiry.access.caller
+        let caller = inquiry.caller
         let list = "\(inquiry.project)\nevents"
         var wanted = try wantedEvents(inquiry, query)
-        wanted.limit = try query.integer(.limit, in: 1...Self.eventLimitMax) ?? Self.eventLimitDefault
+        wanted.limit = try query.listLimit()
         let choice: EventChoice = try (query.user(), query.eventTypes())
-        if let text = query[.cursor] { wanted.after = try EventPlace(text, for: list) }
-        let page: EventPage
-        do throws(FeedError) { page = try await history.events(wanted) } catch {
-            throw Problem(.unavailable, "The history can't be read now.", retryAfter: 5)
-        }
-        let events = await named(caller.visible(page.events, choice), in: inquiry.project)
-        var writer = JSONWriter(capacity: 320 * page.events.count + 64)
-        writer.object {
-            $0.name("events")
-            $0.array(events) { $0.event($1) }
-            $0.member("next", page.end.cursor(for: list))
+        if let place = try query.eventPlace(in: list) { wanted.after = place }
+        let page = try await history.events(wanted)
+        var events = caller.visible(page.events, choice)
+        let names = await nameDirectory.names(of: events.flatMap(\.mentionedUsers), in: inquiry.project)
+        if !names.isEmpty { events = events.map { $0.named(from: names) } }
+        return answer {
+            $0.array("events", events) { $0.event($1) }
+            $0.member("next", Cursor(.after(page.end.description)).encoded(for: list))
             $0.member("more", page.hasMore)
         }
-        return answer(writer)
     }
 
     /// All events up to now, as lines of JSON or as a table.
     ///
     /// If the history fails or the caller loses access in the middle, the connection is closed, so that nobody takes a part for the whole.
     func exportEvents(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
-        let (history, access) = (try history(), inquiry.access)
+        let history = try history()
         let choice: EventChoice = try (query.user(), query.eventTypes())
         var wanted = try wantedEvents(inquiry, query)
         wanted.limit = Self.exportedAtOnce
@@ -75,9 +69,14 @@ extension GatewayResponder {
             var (wanted, page) = (start, first)
             if isTable { try await output.write(ByteBuffer(string: EventTable.header(withNames: hasNames))) }
             while true {
-                var events = access.caller.visible(page.events, choice)
-                if hasNames { events = try await self.withAllNames(events, in: inquiry.project) }
-                guard self.gatekeeper.stillAdmits(access.request, to: events.map(\.leaderboard)) else {
+                var events = inquiry.caller.visible(page.events, choice)
+                if hasNames {
+                    // Exports wait or fail rather than omit names.
+                    let users = Array(Set(events.flatMap(\.mentionedUsers)))
+                    let names = try await self.service.currentNames(of: users, in: inquiry.project)
+                    events = events.map { $0.named(from: names) }
+                }
+                guard self.gatekeeper.stillAdmits(inquiry.access, to: events.map(\.leaderboard)) else {
                     throw Problem(Denial.invalidCredential)
                 }
                 if !events.isEmpty {
@@ -119,14 +118,14 @@ extension GatewayResponder {
         wanted.types = try query.eventTypes()
         wanted.since = try query.time(.since)
         wanted.user = try query.user().map(EventDocument.text(of:))
-        if let player = inquiry.access.caller.userName { wanted.user = EventDocument.text(of: player) }
+        if let player = inquiry.caller.userName { wanted.user = EventDocument.text(of: player) }
         // Even an empty page would betray a ban by its cursor, so the history mustn't look for other types.
-        if inquiry.access.caller.user != nil {
+        if inquiry.caller.user != nil {
             let allowed = wanted.types.filter(\.isForPlayers)
             wanted.types = allowed.isEmpty ? Set(EventType.allCases.filter(\.isForPlayers)) : allowed
         }
         if let id = try query.leaderboard() {
-            guard inquiry.access.caller.mayUse(leaderboard: id.utf8) else { throw Problem(Denial.foreignLeaderboard) }
+            guard inquiry.caller.mayUse(leaderboard: id.utf8) else { throw Problem(Denial.foreignLeaderboard) }
             wanted.leaderboard = id
         }
         return wanted
@@ -145,20 +144,13 @@ extension Caller {
     }
 }
 
-extension EventPlace {
-    fileprivate func cursor(for list: String) -> String {
-        Cursor(.after(description)).encoded(for: list)
-    }
-
-    fileprivate init(_ text: String, for list: String) throws(Problem) {
-        guard case .after(let text) = try Cursor(text, for: list).place, let place = EventPlace(text) else {
-            throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
-        }
-        self = place
-    }
-}
-
 extension Query {
+    func eventPlace(in list: String) throws -> EventPlace? {
+        guard let text = try name(behind: list) else { return nil }
+        guard let place = EventPlace(text) else { throw Problem.foreignCursor }
+        return place
+    }
+
     fileprivate func eventTypes() throws(Problem) -> Set<EventType> {
         guard let names = self[.type] else { return [] }
         if let types = EventQuery.types(named: names) { return types }

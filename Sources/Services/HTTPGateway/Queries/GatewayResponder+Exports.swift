@@ -8,41 +8,28 @@ import Tenancy
 
 /// `top` with the header `Laurel-Export`: pages that all show the moment of the first.
 extension GatewayResponder {
-    /// Nil if the shard's owner is an older node, which only has live pages.
     func exportPage(_ name: String, _ rows: Range<Int>, _ live: PageQuestion, isReversed: Bool, list: String)
-        async throws -> Response?
+        async throws -> Response
     {
         let request = ExportRequest(name: name, isReversed: isReversed, offset: rows.lowerBound, limit: rows.count)
-        let found: Positioned<PeerList<ExportPage>>
-        do throws(ServiceError) {
-            found = try await service.answer(ExportQuestion(live.key, live.board, request))
-        } catch {
-            if error == .unknownOperation { return nil }
-            throw error
-        }
+        let found = try await service.answer(ExportQuestion(live.key, live.board, request))
         guard let export = found.value.elements.first else {
             throw Problem(
                 .invalidCursor, at: "cursor", "The export has expired, or a page was skipped. Start the export again.")
         }
         let page = try await named(found.map { _ in export.page }, in: live.key.project, isRequired: true).value
-        var writer = JSONWriter(capacity: 192 * page.entries.count + 512)
-        writer.object {
-            $0.name("entries")
-            $0.array(page.entries.indices) { writer, index in
-                writer.object {
-                    $0.entryMembers(page.entries[index], live.options)
-                    $0.dimensions(at: index, of: export)
-                }
+        return answer {
+            $0.objects("entries", page.entries.indices) { writer, index in
+                writer.entryMembers(page.entries[index], live.options)
+                writer.dimensions(at: index, of: export)
             }
-            $0.name("dimensions")
-            $0.value(.strings(export.dimensions))
+            $0.member("dimensions", json: .strings(export.dimensions))
             $0.member("total", page.total)
             $0.seasonMembers(page.season, page.nextReset, isOver: isOver(page))
             $0.member("next", PageCursors(page, list: list, board: live.board).next)
             $0.member("prev", String?.none)
             $0.positionMembers(found, live.options)
         }
-        return answer(writer)
     }
 }
 
@@ -57,7 +44,7 @@ extension Inquiry {
         guard 1...128 ~= name.utf8.count else {
             throw Problem(.invalidHeader, at: "Laurel-Export", "It must have 1 to 128 bytes.")
         }
-        guard access.caller.viewer == nil, query[.user] == nil, query[.since] == nil else {
+        guard caller.viewer == nil, query[.user] == nil, query[.since] == nil else {
             throw Problem(
                 .invalidHeader, at: "Laurel-Export", "It needs a secret API key, and excludes user and since.")
         }
@@ -68,8 +55,7 @@ extension Inquiry {
 extension JSONWriter {
     fileprivate mutating func dimensions(at index: Int, of export: ExportPage) {
         if export.dimensions.isEmpty { return }
-        name("dimensions")
-        object {
+        object("dimensions") {
             for (dimension, values) in zip(export.dimensions, export.values) where !values[index].isEmpty {
                 $0.name(escaping: dimension)
                 $0.string(values[index])

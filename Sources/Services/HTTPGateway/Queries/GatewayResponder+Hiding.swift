@@ -23,9 +23,6 @@ extension GatewayResponder {
         Route(.delete, "/v1/users/{user}", scope: .admin, query: [.cursor]) { try await $0.erase($1, $2, $3) },
     ]
 
-    static let hiddenLimitMax = 1000
-    static let hiddenLimitDefault = 100
-
     func setHidden(_ isHidden: Bool, _ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let id = try match.leaderboardID()
         try await actions.setHidden(isHidden, user: match.userName(), on: id, by: inquiry.principal)
@@ -56,7 +53,7 @@ extension GatewayResponder {
     private func page(
         _ list: String, _ query: Query, _ find: (_ last: [UInt8]?, _ limit: Int) async throws -> [[UInt8]]
     ) async throws -> Response {
-        let limit = try query.integer(.limit, in: 1...Self.hiddenLimitMax) ?? Self.hiddenLimitDefault
+        let limit = try query.listLimit()
         let last = try query.name(behind: list).flatMap { UserName.decoded(Array($0.utf8)) }
         // One more than requested shows whether there is a next page.
         let found = try await find(last, limit + 1)
@@ -66,36 +63,20 @@ extension GatewayResponder {
             let name = last.withUnsafeBytes { UserName.encoded($0) }
             next = Cursor(.after(String(decoding: name, as: UTF8.self))).encoded(for: list)
         }
-        var writer = JSONWriter(capacity: 32 * page.count + 64)
-        writer.object {
-            $0.name("users")
-            $0.array(page) { $0.user($1[...]) }
+        return answer {
+            $0.array("users", page) { $0.user($1[...]) }
             $0.member("next", next)
         }
-        return answer(writer)
     }
 
     func erase(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        if inquiry.access.caller.sessionGeneration != nil { return try await eraseSelf(inquiry, match, query) }
+        if inquiry.caller.sessionGeneration != nil { return try await eraseSelf(inquiry, match, query) }
         try inquiry.principal.authorizeAllLeaderboards()
         let list = "\(inquiry.project)\nerasure"
         let erasure = try await actions.erase(match.userName(), after: query.name(behind: list), by: inquiry.principal)
-        var writer = JSONWriter()
-        writer.object {
+        return answer {
             $0.member("leaderboards", erasure.leaderboardCount)
             $0.member("next", erasure.last.map { Cursor(.after($0)).encoded(for: list) })
         }
-        return answer(writer)
-    }
-}
-
-extension Query {
-    /// The last name of the page before. Nil for the first page.
-    func name(behind list: String) throws -> String? {
-        guard let text = self[.cursor] else { return nil }
-        guard case .after(let name) = try Cursor(text, for: list).place else {
-            throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
-        }
-        return name
     }
 }

@@ -28,7 +28,8 @@ extension GatewayResponder {
             throw Problem(.invalidParameter, at: "at", "Give either a time or a window, not both.")
         }
         guard let time = try query.time(.at) else { return query }
-        return query.selecting(try await ranking(of: key, at: time).board)
+        let board = try await ranking(of: key, at: time).board
+        return query.replacing(.at, by: [(.window, board.window ?? ""), (.season, board.season ?? "")])
     }
 
     /// The latest snapshot that isn't later than a time.
@@ -58,9 +59,8 @@ extension GatewayResponder {
     }
 
     /// Nil if the query doesn't ask for it.
-    func moves(
-        of users: [[UInt8]], on board: BoardSelector, _ query: Query, _ key: LeaderboardKey
-    ) async throws -> Moves? {
+    func moves(of shown: [Entry], on board: BoardSelector, _ query: Query, _ key: LeaderboardKey) async throws -> Moves?
+    {
         guard let since = try query.time(.since) else { return nil }
         if query[.order] != nil || board.window != nil {
             throw Problem(.invalidParameter, at: "since", "It is for the all-time ranking in its own order.")
@@ -68,19 +68,12 @@ extension GatewayResponder {
         var past = try await ranking(of: key, at: since)
         (past.board.dimension, past.board.value) = (board.dimension, board.value)
         var moves = Moves(since: past.end, ranks: [:])
-        for start in stride(from: 0, to: users.count, by: Self.userCountMax) {
-            let some = Array(users[start..<min(start + Self.userCountMax, users.count)])
+        for start in stride(from: 0, to: shown.count, by: Self.userCountMax) {
+            let some = shown[start...].prefix(Self.userCountMax).map(\.user)
             let entries = try await service.entries(key, past.board, users: some, ReadOptions()).value.entries
             for case let entry? in entries { moves.ranks[entry.user] = entry.rank }
         }
         return moves
-    }
-}
-
-extension Query {
-    /// The same query for a season, without a time.
-    fileprivate func selecting(_ board: BoardSelector) -> Query {
-        replacing(.at, by: [(.window, board.window ?? ""), (.season, board.season ?? "")])
     }
 }
 
@@ -90,8 +83,6 @@ extension JSONWriter {
     }
 
     mutating func move(of entry: Entry, _ moves: Moves?) {
-        guard let moves else { return }
-        name("moved")
-        if let places = moves.places(of: entry) { value(.integer(places)) } else { null() }
+        if let moves { member("moved", json: .count(moves.places(of: entry))) }
     }
 }

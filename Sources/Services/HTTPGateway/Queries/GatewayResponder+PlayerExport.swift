@@ -14,7 +14,7 @@ extension GatewayResponder {
     /// If the history fails or the caller loses access in the middle, the connection is closed.
     func exportPlayer(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let export: PlayerExport
-        if inquiry.access.caller.sessionGeneration != nil {
+        if inquiry.caller.sessionGeneration != nil {
             try requireOwnSession(inquiry, match)
             export = try await actions.exportSelf(
                 match.userName(), withEventsFrom: configuration.history, by: inquiry.principal,
@@ -24,7 +24,7 @@ extension GatewayResponder {
             export = try await actions.export(
                 match.userName(), withEventsFrom: configuration.history, by: inquiry.principal)
         }
-        let request = inquiry.access.request
+        let request = inquiry.access
         let body = ResponseBody.stream { output in
             var export = export
             while let part = try await export.nextPart() {

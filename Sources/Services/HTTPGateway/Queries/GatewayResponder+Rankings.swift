@@ -10,19 +10,19 @@ import UseCases
 
 /// Pages of a ranking, and the ranks of single users.
 extension GatewayResponder {
-    static let topRoute = Route.direct(
+    static let topRoute = Route(
         .get, "/v1/leaderboards/{id}/top", scope: .read,
         query: Parameter.board + [.limit, .cursor, .fromRank, .user, .at, .since, .atLeast],
         playerView: .exceptPlainPage
-    ) { try $0.top($1, $2, $3, $4) }
-    static let rankRoute = Route.direct(
+    ) { try await $0.top($1, $2, $3) }
+    static let rankRoute = Route(
         .get, "/v1/leaderboards/{id}/rank/{user}", scope: .read, query: Parameter.board + [.at, .since, .atLeast],
         playerView: .exceptOwnEntry
-    ) { try $0.rank($1, $2, $3, $4) }
-    static let aroundRoute = Route.direct(
+    ) { try await $0.rank($1, $2, $3) }
+    static let aroundRoute = Route(
         .get, "/v1/leaderboards/{id}/around/{user}", scope: .read,
         query: Parameter.board + [.radius, .at, .atLeast], playerView: .exceptOwnEntry
-    ) { try $0.around($1, $2, $3, $4) }
+    ) { try await $0.around($1, $2, $3) }
     static let rankingRoutes = [
         topRoute, rankRoute, aroundRoute,
         Route(.post, "/v1/leaderboards/{id}/ranks", scope: .read, query: Parameter.board + [.at, .atLeast, .sorted]) {
@@ -37,46 +37,28 @@ extension GatewayResponder {
     static let radiusDefault = 5
     static let userCountMax = 500
 
-    func top(
-        _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, _ receiver: @escaping Progress.Receiver
-    ) throws {
+    func top(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
-        var selector = try query.board()
+        var board = try query.board()
         let options = try query.readOptions()
         let user = try query.user()
         let limit = try query.pageLimit()
-        let list = listName(key, selector, query)
-        let cursor = try query[.cursor].map { text throws(Problem) in try Cursor(text, for: list) }
+        let list = listName(key, board, query)
+        let cursor = try query.cursor(in: list)
         let rows = try rows(cursor, from: query.rowOffset(), limit)
-        if let season = cursor?.season { selector.season = season }
-        let board = selector
-        var page = PageQuestion(key, board, .from(offset: rows.lowerBound, limit: rows.count), options)
+        if let season = cursor?.season { board.season = season }
+        var question = PageQuestion(key, board, .from(offset: rows.lowerBound, limit: rows.count), options)
         // They see themselves, even if nobody else does.
-        if let viewer = user ?? inquiry.access.caller.userName, service.knowsViewers(of: key) { page.viewer = viewer }
-        let question = page
+        question.viewer = user ?? inquiry.caller.userName
         let requiresNames = try inquiry.requiresNames
         let export = try inquiry.exportName(query)
-        guard query[.order] == nil, user == nil, query[.since] == nil, !requiresNames, export == nil else {
-            return receiver(
-                .unfinished {
-                    let isReversed = try await self.isReversed(key, query)
-                    if let export,
-                        let response = try await self.exportPage(
-                            export, rows, question, isReversed: isReversed, list: list)
-                    {
-                        return response
-                    }
-                    var page =
-                        isReversed
-                        ? try await self.service.reversedPage(key, board, rows, options)
-                        : try await self.service.answer(question)
-                    page = try await self.named(page, in: key.project, isRequired: requiresNames)
-                    let me = try await self.ownEntry(user, on: &page, isReversed, key, board, options)
-                    let moves = try await self.moves(of: page.value.entries.map(\.user), on: board, query, key)
-                    return self.answer(page, list, board, options, me: me, moves)
-                })
-        }
-        ask(question, query, receiver) { self.answer($0, list, board, options, me: .unasked) }
+        let isReversed = try await isReversed(key, query)
+        if let export { return try await exportPage(export, rows, question, isReversed: isReversed, list: list) }
+        var page = try await isReversed ? service.reversedPage(key, board, rows, options) : service.answer(question)
+        page = try await named(page, in: key.project, isRequired: requiresNames)
+        let me = try await ownEntry(user, on: &page, isReversed, key, board, options)
+        let moves = try await moves(of: page.value.entries, on: board, query, key)
+        return answer(page, list, board, options, me: me, moves)
     }
 
     /// The entry of the user whom a request for a page names, from the page if it is there.
@@ -109,34 +91,10 @@ extension GatewayResponder {
     }
 
     /// Asks for rows, and turns them round if the query says so.
-    private func ask(
-        _ question: PageQuestion, _ query: Query, _ receiver: @escaping Progress.Receiver,
-        _ answer: @escaping @Sendable (Positioned<Page>) throws -> Response
-    ) {
-        let project = question.key.project
-        let rest: Progress.Rest = {
-            var page = try await self.service.answer(question)
-            if try await self.isReversed(question.key, query) { page.value = page.value.reversed() }
-            return try await answer(self.nameDirectory.named(page, in: project))
-        }
-        guard query[.order] == nil, question.options.areUsual,
-            let (shards, place) = shard(of: question.key, forRead: true)
-        else {
-            return receiver(.unfinished(rest))
-        }
-        let work = PageWork(question, clock) { result in
-            switch result {
-            case .success(let page):
-                var named = page
-                if self.nameDirectory.addCachedNames(to: &named.value.entries, in: project) {
-                    receiver(Progress { try answer(named) })
-                } else {
-                    receiver(.unfinished { try await answer(self.nameDirectory.named(page, in: project)) })
-                }
-            case .failure(let error): receiver(error.endsRead ? .failed(error) : .unfinished(rest))
-            }
-        }
-        shards.enqueue(work, at: place)
+    private func namedPage(_ question: PageQuestion, _ query: Query) async throws -> Positioned<Page> {
+        var page = try await service.answer(question)
+        if try await isReversed(question.key, query) { page.value = page.value.reversed() }
+        return await nameDirectory.named(page, in: question.key.project)
     }
 
     /// The requested 0-based places.
@@ -148,7 +106,7 @@ extension GatewayResponder {
         switch cursor.place {
         case .forward(let offset): return offset..<offset + limit
         case .backward(let offset): return max(0, offset - limit)..<offset
-        case .after: throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
+        case .after: throw Problem.foreignCursor
         }
     }
 
@@ -187,42 +145,24 @@ extension GatewayResponder {
         answer.isOverByTestClock ?? answer.nextReset.map { $0 <= clock.now() } ?? false
     }
 
-    func rank(
-        _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, _ receiver: @escaping Progress.Receiver
-    ) throws {
+    func rank(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let question = try neighbours(inquiry, match, query, radius: 0)
-        guard query[.since] != nil else {
-            return ask(question, query, receiver) { try self.answer($0, question, nil) }
-        }
-        receiver(
-            .unfinished {
-                let found = try await self.service.answer(question)
-                let page = await self.nameDirectory.named(found, in: question.key.project)
-                let users = page.value.entries.map(\.user)
-                let moves = try await self.moves(of: users, on: question.board, query, question.key)
-                return try self.answer(page, question, moves)
-            })
-    }
-
-    private func answer(_ page: Positioned<Page>, _ question: PageQuestion, _ moves: Moves?) throws -> Response {
+        let page = try await namedPage(question, query)
+        let moves = try await moves(of: page.value.entries, on: question.board, query, question.key)
         guard !page.value.entries.isEmpty else { throw Problem(Refusal.unknownUser) }
         let options = question.options
         var writer = JSONWriter()
         writer.rank(page, options, isOver: isOver(page.value), moves)
-        return self.answer(writer, headers: options.headers(of: page))
+        return answer(writer, headers: options.headers(of: page))
     }
 
-    func around(
-        _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, _ receiver: @escaping Progress.Receiver
-    ) throws {
+    func around(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let radius = try query.pageRadius()
         let user = try match.userName()
         let question = try neighbours(inquiry, match, query, radius: radius)
-        ask(question, query, receiver) { page in
-            self.answer(
-                page, self.listName(question.key, question.board, query), question.board, question.options,
-                me: .entry(page.value.entries.first { $0.user == user }))
-        }
+        let page = try await namedPage(question, query)
+        let me = OwnEntry.entry(page.value.entries.first { $0.user == user })
+        return answer(page, listName(question.key, question.board, query), question.board, question.options, me: me)
     }
 
     private func neighbours(
@@ -247,17 +187,14 @@ extension GatewayResponder {
         }
         let entries = await nameDirectory.named(answers.value.entries.compactMap(\.self), in: key.project)
         let isSorted = try query.flag(.sorted)
-        var writer = JSONWriter(capacity: 128 * users.count + 256)
-        writer.object {
+        return answer(headers: options.headers(of: answers)) {
             $0.name("entries")
             if isSorted { $0.ranking(among: entries, options) } else { $0.array(entries) { $0.entry($1, options) } }
-            $0.name("not_found")
-            $0.array(zip(users, answers.value.entries).lazy.filter { $0.1 == nil }) { $0.user($1.0[...]) }
+            $0.array("not_found", zip(users, answers.value.entries).lazy.filter { $0.1 == nil }) { $0.user($1.0[...]) }
             $0.member("total", answers.value.total)
             $0.seasonMembers(answers.value.season, answers.value.nextReset, isOver: isOver(answers.value))
             $0.positionMembers(answers, options)
         }
-        return answer(writer, headers: options.headers(of: answers))
     }
 
     /// `{"users":["ann","bob"]}`
@@ -316,15 +253,15 @@ extension Query {
         try integer(.limit, in: 1...GatewayResponder.limitMax) ?? GatewayResponder.limitDefault
     }
 
+    /// For lists other than rankings.
+    func listLimit() throws(Problem) -> Int { try integer(.limit, in: 1...1000) ?? 100 }
+
     func pageRadius() throws(Problem) -> Int {
         try integer(.radius, in: 0...GatewayResponder.radiusMax) ?? GatewayResponder.radiusDefault
     }
 }
 
 extension ReadOptions {
-    /// The answer must be fresh and durable.
-    fileprivate var areUsual: Bool { !relaxed && ageMax == nil && ageMaxOnError == nil }
-
     /// The greatest age of an answer, if the client accepts old ones.
     func milliseconds<Value>(of answer: Positioned<Value>) -> Int? {
         if ageMax == nil, ageMaxOnError == nil { return nil }

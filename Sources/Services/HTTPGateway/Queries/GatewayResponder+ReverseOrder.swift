@@ -11,7 +11,7 @@ extension GatewayResponder {
     /// Whether the request asks for the reverse order. Throws if the leaderboard has only one order.
     func isReversed(_ key: LeaderboardKey, _ query: Query) async throws -> Bool {
         guard let text = query[.order] else { return false }
-        guard let order = DefinitionReader.orders.first(where: { $0.0 == text })?.1 else {
+        guard let order = DefinitionWords.orders.first(where: { $0.0 == text })?.1 else {
             throw Problem(
                 .invalidParameter, at: "order", "It must be asc, for the lowest score first, or desc, for the highest.")
         }

@@ -34,35 +34,31 @@ extension GatewayResponder {
         let score = Score(try query.numbers(.score, countMax: Score.columnCountMax))
         guard score.count > 0 else { throw Problem(.invalidParameter, at: "score", "Say which score: add score=…") }
         let options = try query.readOptions()
-        let search = ScoreSearch(
-            score, radius: try query.integer(.radius, in: 0...Self.radiusMax) ?? Self.radiusDefault)
+        let search = ScoreSearch(score, radius: try query.pageRadius())
         return try await answer(search, inquiry, match, query, showing: { $0.above + $0.below }) {
             writer, found, frame, names in
             writer.member("rank", found.rank)
             writer.member("percentile", percentile(place: found.place, of: frame.total + 1))
             writer.member("better", found.betterCount)
             writer.member("equal", found.equalCount)
-            writer.name("above")
-            writer.array(found.above) { $0.entry($1.named(from: names), options) }
-            writer.name("below")
-            writer.array(found.below) { $0.entry($1.named(from: names), options) }
+            writer.array("above", found.above) { $0.entry($1.named(from: names), options) }
+            writer.array("below", found.below) { $0.entry($1.named(from: names), options) }
         }
     }
 
     func range(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let list = try listName(key, query.board(), query) + "\n\(query[.scoreMin] ?? "")\n\(query[.scoreMax] ?? "")"
-        let cursor = try query[.cursor].map { text throws(Problem) in try Cursor(text, for: list) }
+        let cursor = try query.cursor(in: list)
         let offset = if case .forward(let offset)? = cursor?.place { offset } else { 0 }
         let options = try query.readOptions()
         let search = try RangeSearch(
             from: query.bound(.scoreMin), through: query.bound(.scoreMax), offset: offset,
-            limit: query.integer(.limit, in: 1...Self.limitMax) ?? Self.limitDefault)
+            limit: query.pageLimit())
         let inSeason = cursor?.season.map { query.replacing(.season, by: [(.season, $0)]) } ?? query
         return try await answer(search, inquiry, match, inSeason, showing: { $0.entries }) {
             writer, found, frame, names in
-            writer.name("entries")
-            writer.array(found.entries) { $0.entry($1.named(from: names), options) }
+            writer.array("entries", found.entries) { $0.entry($1.named(from: names), options) }
             writer.member("count", found.count)
             let end = offset + found.entries.count
             writer.member(
@@ -76,12 +72,9 @@ extension GatewayResponder {
             from: query.bound(.scoreMin), through: query.bound(.scoreMax),
             bucketCount: query.integer(.buckets, in: 1...Self.bucketCountMax) ?? Self.bucketCountDefault)
         return try await answer(search, inquiry, match, query, showing: { _ in [] }) { writer, found, _, _ in
-            writer.name("buckets")
-            writer.array(found.elements) { writer, bucket in
-                writer.object {
-                    $0.score(bucket.start)
-                    $0.member("count", bucket.count)
-                }
+            writer.objects("buckets", found.elements) { writer, bucket in
+                writer.score(bucket.start)
+                writer.member("count", bucket.count)
             }
         }
     }
@@ -92,18 +85,10 @@ extension GatewayResponder {
         let search = TierSearch(measure, bounds: bounds, user: user)
         return try await answer(search, inquiry, match, query, showing: { $0.shownEntries }) {
             writer, found, _, names in
-            writer.name("tiers")
-            writer.array(found.tiers.indices) { writer, index in
-                writer.object {
-                    $0.member("tier", index + 1)
-                    $0.member("count", found.tiers[index].reach - (index == 0 ? 0 : found.tiers[index - 1].reach))
-                    $0.name("last")
-                    if let last = found.tiers[index].last {
-                        $0.entry(last.named(from: names), ReadOptions())
-                    } else {
-                        $0.null()
-                    }
-                }
+            writer.objects("tiers", found.tiers.indices) { writer, index in
+                writer.member("tier", index + 1)
+                writer.member("count", found.tiers[index].reach - (index == 0 ? 0 : found.tiers[index - 1].reach))
+                writer.member("last", found.tiers[index].last?.named(from: names), ReadOptions())
             }
             if user != nil { writer.ownTier(found, names) }
         }
@@ -117,18 +102,16 @@ extension GatewayResponder {
         let key = try inquiry.key(match)
         var question = try SearchQuestion(key, query.board(), query.readOptions(), search)
         question.isReversed = try await isReversed(key, query)
-        question.viewer = try query.user() ?? inquiry.access.caller.userName
+        question.viewer = try query.user() ?? inquiry.caller.userName
         let found = try await service.answer(question)
         let frame = found.value.frame
         let names = await nameDirectory.names(of: entries(found.value.finding).map(\.user), in: key.project)
-        var writer = JSONWriter()
-        writer.object {
+        return answer(headers: question.options.headers(of: found)) {
             write(&$0, found.value.finding, frame, names)
             $0.member("total", frame.total)
             $0.seasonMembers(frame.season, frame.nextReset, isOver: isOver(frame))
             $0.positionMembers(found, question.options)
         }
-        return answer(writer, headers: question.options.headers(of: found))
     }
 }
 

@@ -19,31 +19,24 @@ extension GatewayResponder {
         },
     ]
 
-    static let seasonLimitMax = 1000
-    static let seasonLimitDefault = 100
-
     /// The seasons that have begun, window by window, the latest first.
     func seasons(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
-        let limit = try query.integer(.limit, in: 1...Self.seasonLimitMax) ?? Self.seasonLimitDefault
+        let limit = try query.listLimit()
         let list = "\(key.project)\n\(key.id)\nseasons\n\(query[.window] ?? "")"
-        let cursor = try query[.cursor].map { text throws(Problem) in try Cursor(text, for: list) }
+        let cursor = try query.cursor(in: list)
 
-        let answer = try await service.seasons(key, window: query[.window])
-        let rest = answer.value[start(in: answer.value, after: cursor)...]
+        let found = try await service.seasons(key, window: query[.window])
+        let rest = found.value[start(in: found.value, after: cursor)...]
         let page = rest.prefix(limit)
         var next: String?
         if page.count < rest.count, let last = page.last {
             next = Cursor(.after(last.window), season: last.season.id).encoded(for: list)
         }
-        var writer = JSONWriter(capacity: 160 * page.count + 64)
-        writer.object {
-            $0.name("seasons")
-            $0.array(page) { $0.season($1) }
+        return answer(at: found.position) {
+            $0.objects("seasons", page) { $0.season($1) }
             $0.member("next", next)
-            $0.member("position", answer.position)
         }
-        return self.answer(writer)
     }
 
     /// The seasons to come, window by window, the next first.
@@ -59,12 +52,9 @@ extension GatewayResponder {
         let coming = windows.flatMap { window in
             window.upcoming(limit, after: now).map { (window: window.name, season: $0) }
         }
-        var writer = JSONWriter()
-        writer.object {
-            $0.name("seasons")
-            $0.array(coming) { writer, next in writer.object { $0.members(of: next.season, in: next.window) } }
+        return answer {
+            $0.objects("seasons", coming) { $0.members(of: $1.season, in: $1.window) }
         }
-        return answer(writer)
     }
 
     /// The running season of a window ends now. Returns it.
@@ -74,9 +64,7 @@ extension GatewayResponder {
             throw Problem(.invalidParameter, at: "window", "Say which window's season is to end: add window=…")
         }
         let ended = try await actions.endSeason(query[.season], window: window, of: key.id, by: inquiry.principal)
-        var writer = JSONWriter()
-        writer.season(ended)
-        return answer(writer)
+        return answer { $0.season(ended) }
     }
 
     /// Where the next page begins. Since the last one, seasons may have been added at the front of a window and removed
@@ -97,10 +85,8 @@ extension JSONWriter {
     }
 
     fileprivate mutating func season(_ description: SeasonDescription) {
-        object {
-            $0.members(of: description.season, in: description.window)
-            $0.member("entries", description.entryCount)
-            $0.member("final", description.isClosed)
-        }
+        members(of: description.season, in: description.window)
+        member("entries", description.entryCount)
+        member("final", description.isClosed)
     }
 }

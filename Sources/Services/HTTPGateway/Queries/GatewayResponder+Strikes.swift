@@ -27,16 +27,11 @@ extension GatewayResponder {
     ]
 
     private func playerScores(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let (key, user, limit) = try (inquiry.key(match), match.userName(), query.scoreLimit())
+        let (key, user, limit) = try (inquiry.key(match), match.userName(), query.listLimit())
         let list = "\(key.project)\n\(key.id)\nscores\n\(EventDocument.text(of: user))"
-        let place = try query.name(behind: list).map { text in
-            guard let place = EventPlace(text) else {
-                throw Problem(.invalidCursor, at: "cursor", "The cursor is malformed.")
-            }
-            return place
-        }
+        let place = try query.eventPlace(in: list)
         let board = try await service.describe(key).value
-        guard let history = configuration.history else { throw ActionError.noHistory }
+        let history = try history()
         if let home = service.foreignHome(of: key) { throw ActionError.foreignHistory(region: "\(home)") }
         let page = try await PlayerScores(of: user, on: board, in: history).page(
             before: place, limit: limit, strikesFrom: service)
@@ -44,7 +39,7 @@ extension GatewayResponder {
     }
 
     private func strikes(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let (key, limit) = try (inquiry.key(match), query.scoreLimit())
+        let (key, limit) = try (inquiry.key(match), query.listLimit())
         let list = "\(key.project)\n\(key.id)\nstrikes"
         var question = StrikesQuestion(key, user: try query.user())
         (question.after, question.limit) = (try query.name(behind: list), limit + 1)
@@ -63,25 +58,19 @@ extension GatewayResponder {
         var order = StrikeOrder(striking: isStruck, try percentDecoded(match[.score]), of: try query.user())
         (order.isForced, order.isDryRun) = try (query.flag(.force), query.flag(.dryRun))
         let result = try await actions.carryOut(order, on: match.leaderboardID(), by: inquiry.principal)
-        var writer = JSONWriter()
-        writer.object { $0.members(of: result) }
-        return answer(writer)
+        return answer { $0.members(of: result) }
     }
 
     private func answer(
         _ name: StaticString, _ scores: [PlayerScore], unreadable: [String] = [], next: String?, of list: String
     ) -> Response {
-        var writer = JSONWriter()
-        writer.object {
-            $0.name(name)
-            $0.array(scores) { writer, score in writer.object { $0.members(of: score) } }
+        answer {
+            $0.objects(name, scores) { $0.members(of: $1) }
             if !unreadable.isEmpty {
-                $0.name("unreadable")
-                $0.array(unreadable) { $0.string($1) }
+                $0.array("unreadable", unreadable) { $0.string($1) }
             }
             $0.member("next", next.map { Cursor(.after($0)).encoded(for: list) })
         }
-        return answer(writer)
     }
 
     /// Whether a score of the user that arrived since a submission was first sent has been struck: it may be the same.
@@ -91,8 +80,4 @@ extension GatewayResponder {
         let sent = SystemClock().now().advanced(by: .seconds(-Int(seconds) - 5))
         return try await service.strikes(StrikesQuestion(key, user: user)).contains { $0.score.receivedAt >= sent }
     }
-}
-
-extension Query {
-    fileprivate func scoreLimit() throws(Problem) -> Int { try integer(.limit, in: 1...1000) ?? 100 }
 }

@@ -47,10 +47,7 @@ extension JSONWriter {
             $0.seasonMembers(page.value.season, page.value.nextReset, isOver: isOver)
             $0.member("next", cursors.next)
             $0.member("prev", cursors.previous)
-            if case .entry(let entry) = me {
-                $0.name("me")
-                if let entry { $0.entry(entry, options) } else { $0.null() }
-            }
+            if case .entry(let entry) = me { $0.member("me", entry, options) }
             $0.positionMembers(page, options)
         }
     }
@@ -75,6 +72,12 @@ extension JSONWriter {
             $0.entryMembers(entry, options)
             if let moves { $0.move(of: entry, moves) }
         }
+    }
+
+    @inline(__always)
+    mutating func member(_ name: StaticString, _ entry: Entry?, _ options: ReadOptions) {
+        self.name(name)
+        if let entry { self.entry(entry, options) } else { null() }
     }
 
     /// Entries in the order of their ranks, each once, with their ranks among each other.

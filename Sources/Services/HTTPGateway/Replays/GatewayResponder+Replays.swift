@@ -27,27 +27,22 @@ extension GatewayResponder {
         let key = try inquiry.key(match)
         _ = try await service.describe(key)
         let found = try await history().replay(of: key)
-        var writer = JSONWriter()
-        writer.object {
-            $0.name("replays")
-            $0.array(found.map { [$0] } ?? []) { writer, replay in writer.object { $0.replay(replay) } }
+        return answer {
+            $0.objects("replays", found.map { [$0] } ?? []) { $0.replay($1) }
         }
-        return answer(writer)
     }
 
     /// A merge patch of the definition, and whose scores don't count.
     func startReplay(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
-        let document = try await document(of: inquiry, type: "application/json", "application/merge-patch+json")
+        let document = try await document(of: inquiry, types: ["application/json", "application/merge-patch+json"])
         let current = try await service.describe(key).value.definition
-        var reader = DefinitionReader()
         var progress = Replay.Progress(at: clock.now())
-        let patch = reader.replay(document, &progress)
-        if let id = patch["id"], id != .null, id != .string(key.id) { throw Problem(Refusal.immutable(field: "id")) }
-        var (_, definition) = reader.read(current.json.merged(with: patch))
-        definition.keepSpelling(of: current)
-        guard reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
-        if patch["builds"]?["refused"] != nil { progress.withoutBuilds = definition.contest.builds.refused }
+        let definition = try ObjectReader.read(document) {
+            $0.readReplay(into: &progress)
+            return try $0.patching(current, id: key.id)
+        }
+        if document["builds"]?["refused"] != nil { progress.withoutBuilds = definition.contest.builds.refused }
         let replay = Replay(key, id: "rpl_" + requestIDs.next(), by: definition, progress)
         let warnings = try await actions.ruleWarnings(for: replay, from: current)
         try await actions.startReplay(replay, from: current, by: inquiry.principal)
@@ -82,31 +77,21 @@ extension GatewayResponder {
         warnings: [String] = [], status: HTTPResponse.Status = .ok,
         headers: HTTPFields = [:], names: NameDirectory.Names = [:]
     ) -> Response {
-        var writer = JSONWriter(capacity: 2048)
-        writer.object {
+        answer(status: status, headers: headers) {
             $0.replay(replay)
             if let current {
-                $0.name("also_changes")
-                $0.array(current.otherFieldsChanged(by: replay.draft)) { $0.string($1) }
-                $0.name("rule_warnings")
-                $0.array(warnings) { $0.string($1) }
+                $0.array("also_changes", current.otherFieldsChanged(by: replay.draft)) { $0.string($1) }
+                $0.array("rule_warnings", warnings) { $0.string($1) }
             }
-            if let preview {
-                $0.name("comparison")
-                $0.preview(preview, names)
-            }
+            if let preview { $0.object("comparison") { $0.preview(preview, names) } }
         }
-        return answer(writer, status: status, headers: headers)
     }
 }
 
-extension DefinitionReader {
-    /// Takes what isn't part of the definition, and returns the rest.
-    fileprivate mutating func replay(_ document: JSONValue, _ progress: inout Replay.Progress) -> JSONValue {
-        var fields = fields(of: document, at: "")
-        let users = elements(fields.take("without_users"), at: "without_users", countMax: DraftPlan.userCountMax)
-        for (index, value) in (users ?? []).enumerated() {
-            let field = "without_users[\(index)]"
+extension ObjectReader {
+    /// Takes what isn't part of the definition.
+    fileprivate func readReplay(into progress: inout Replay.Progress) {
+        for (field, value) in list("without_users", countMax: DraftPlan.userCountMax) ?? [] {
             guard let name = text(value, at: field) else { continue }
             if let user = EventDocument.name(of: name) {
                 progress.withoutUsers.append(EventDocument.text(of: user))
@@ -114,14 +99,8 @@ extension DefinitionReader {
                 problem(field, .invalidName, UserName.problem.message)
             }
         }
-        if let until = text(fields.take("until"), at: "until") {
-            progress.until = Timestamp(rfc3339: until)?.milliseconds
-            if progress.until == nil {
-                problem("until", .invalidTime, Array(until.utf8).withUnsafeBytes(timeMessage))
-            }
-        }
-        progress.changesResults = flag(fields.take("closed_results"), at: "closed_results")
-        return .object(fields)
+        progress.until = time("until", or: .invalidTime)?.milliseconds
+        progress.changesResults = flag("closed_results")
     }
 }
 
@@ -137,33 +116,23 @@ extension JSONWriter {
         member("carried", progress.carriedCount ?? 0)
         member("closed_results", progress.changesResults == true)
         member("complete", replay.isComplete)
-        name("missing")
-        array(replay.gaps) { $0.string($1) }
+        array("missing", replay.gaps) { $0.string($1) }
         member("started_at", Timestamp(milliseconds: progress.startedAt))
         member("kept_until", Timestamp(milliseconds: progress.decidedAt).advanced(by: .seconds(Replay.days * 86_400)))
-        name("rules")
-        value(replay.draft.json)
+        member("rules", json: replay.draft.json)
     }
 
     fileprivate mutating func preview(_ preview: DraftPreview, _ names: NameDirectory.Names) {
-        object {
-            $0.comparison(preview.usual, isSame: preview.isSame)
-            $0.name("entries")
-            $0.entries(preview.usual.firstBefore, names)
-            $0.name("new_entries")
-            $0.entries(preview.usual.firstAfter, names)
-            $0.name("rankings")
-            $0.array(preview.rankings) { writer, part in
-                writer.object {
-                    $0.member("window", part.ranking.season?.window)
-                    $0.member("season", part.ranking.season?.id)
-                    $0.member("closed", part.ranking.isClosed)
-                    $0.member("result", part.ranking.hasResult)
-                    $0.comparison(part.comparison, isSame: part.comparison.isSame)
-                    $0.name("reward_changes")
-                    $0.array(part.comparison.rewardChanges) { $0.rewardChange($1) }
-                }
-            }
+        comparison(preview.usual, isSame: preview.isSame)
+        array("entries", preview.usual.firstBefore) { $0.entry($1.named(from: names), ReadOptions()) }
+        array("new_entries", preview.usual.firstAfter) { $0.entry($1.named(from: names), ReadOptions()) }
+        objects("rankings", preview.rankings) { writer, part in
+            writer.member("window", part.ranking.season?.window)
+            writer.member("season", part.ranking.season?.id)
+            writer.member("closed", part.ranking.isClosed)
+            writer.member("result", part.ranking.hasResult)
+            writer.comparison(part.comparison, isSame: part.comparison.isSame)
+            writer.objects("reward_changes", part.comparison.rewardChanges) { $0.rewardChange($1) }
         }
     }
 
@@ -171,30 +140,19 @@ extension JSONWriter {
         member("compared", comparison.count)
         member("moved", comparison.movedCount)
         member("same", isSame)
-        name("moves")
-        array(comparison.moves) { writer, move in
-            writer.object {
-                $0.name("user")
-                $0.user(move.user[...])
-                $0.member("rank", move.before)
-                $0.member("new_rank", move.after)
-            }
+        objects("moves", comparison.moves) { writer, move in
+            writer.player(move.user)
+            writer.member("rank", move.before)
+            writer.member("new_rank", move.after)
         }
         member("total", comparison.totalBefore)
         member("new_total", comparison.totalAfter)
     }
 
     private mutating func rewardChange(_ change: DraftComparison.RewardChange) {
-        object {
-            $0.name("user")
-            $0.user(change.user[...])
-            $0.member("reward", change.before)
-            $0.member("new_reward", change.after)
-            $0.member("claimed", change.hasClaimed)
-        }
-    }
-
-    private mutating func entries(_ entries: [Entry], _ names: NameDirectory.Names) {
-        array(entries) { $0.entry($1.named(from: names), ReadOptions()) }
+        player(change.user)
+        member("reward", change.before)
+        member("new_reward", change.after)
+        member("claimed", change.hasClaimed)
     }
 }

@@ -84,13 +84,10 @@ struct CallerFilter: Sendable {
 
 extension GatewayResponder {
     /// The key belongs to the whole request, so a refused key refuses all of it.
-    func inspect(idempotencyKey key: String?, of inquiry: Inquiry) throws(Problem) {
-        guard let key, let filter = CallerFilter(gatekeeper, inquiry.access.caller) else { return }
-        try filter.check(key, as: .idempotencyKey, at: "Idempotency-Key")
-    }
-
-    func inspect(_ query: Query, of inquiry: Inquiry, sparingUser: Bool) throws(Problem) {
-        try CallerFilter(gatekeeper, inquiry.access.caller)?.check(query, sparingUser: sparingUser)
+    func filteredIdempotencyKey(of inquiry: Inquiry) throws(Problem) -> String? {
+        guard let key = try idempotencyKey(inquiry.request.headers) else { return nil }
+        try CallerFilter(gatekeeper, inquiry.caller)?.check(key, as: .idempotencyKey, at: "Idempotency-Key")
+        return key
     }
 }
 

@@ -27,17 +27,15 @@ extension GatewayResponder {
     private static let triedEventsMax = 100_000
     private static let triedFindingsMax = 100
 
-    var reviewQueue: ReviewQueue { actions.reviewQueue }
-
     func rules(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let definition = try await service.describe(key).value.definition
-        return answer(try await reviewQueue.rules(of: key), of: definition)
+        return answer(try await actions.reviewQueue.rules(of: key), of: definition)
     }
 
     func setRules(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
-        let rules = try await wantedRules(inquiry)
+        let rules = try await ObjectReader.read(document(of: inquiry)) { $0.rules() }
         let definition = try await service.describe(key).value.definition
         try await actions.setReviewRules(rules, of: key.id, by: inquiry.principal)
         return answer(rules, of: definition)
@@ -46,7 +44,7 @@ extension GatewayResponder {
     /// Whom rules would have found.
     func tryRules(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
-        let rules = try await wantedRules(inquiry)
+        let rules = try await ObjectReader.read(document(of: inquiry)) { $0.rules() }
         try await actions.check(rules, of: key.id, by: inquiry.principal)
         guard var judge = try await ScoreJudge(rules, of: key, service) else {
             throw Problem(Refusal.unknownLeaderboard)
@@ -70,70 +68,47 @@ extension GatewayResponder {
             wanted.after = page.end
             isWhole = !page.hasMore
         }
-        var writer = JSONWriter()
-        writer.object {
+        return answer {
             $0.member("checked", checkedCount)
             $0.member("complete", isWhole && isCurrent)
-            $0.name("found")
-            $0.array(findings) { writer, finding in writer.object { $0.finding(finding) } }
+            $0.objects("found", findings) { $0.finding($1) }
         }
-        return answer(writer)
     }
 
     func reviews(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
-        let caller = inquiry.access.caller
+        let caller = inquiry.caller
         let list = "\(inquiry.project)\nreviews"
         var wanted = ReviewQuery(project: inquiry.project)
-        let limit = try query.integer(.limit, in: 1...Self.hiddenLimitMax) ?? Self.hiddenLimitDefault
+        let limit = try query.listLimit()
         // One more than requested shows whether there is a next page.
         wanted.limit = limit + 1
         wanted.leaderboard = try query.leaderboard()
         wanted.user = try query.user().map(EventDocument.text(of:))
-        if let text = query[.state] {
-            guard let state = Review.State(rawValue: text) else {
-                let states = Review.State.allCases.map(\.rawValue).joined(separator: ", ")
-                throw Problem(.invalidParameter, at: "state", "It must be one of \(states).")
-            }
-            wanted.state = state
-        }
-        if let text = query[.cursor] {
-            guard case .after(let place) = try Cursor(text, for: list).place, let space = place.firstIndex(of: " "),
+        wanted.state = try query.option(.state) ?? wanted.state
+        if let place = try query.name(behind: list) {
+            guard let space = place.firstIndex(of: " "),
                 let at = ClientNumber.integer(place[..<space], in: ClientNumber.safeIntegers), !place.utf8.contains(0)
-            else { throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.") }
+            else { throw Problem.foreignCursor }
             wanted.after = (Timestamp(milliseconds: Int64(at)), String(place[place.index(after: space)...]))
         }
-        let found = try await reviewQueue.reviews(wanted)
+        let found = try await actions.reviewQueue.reviews(wanted)
         let page = found.prefix(limit)
         let next = found.count > limit ? page.last.map { "\($0.finding.at.milliseconds) \($0.id)" } : nil
-        var writer = JSONWriter(capacity: 320 * page.count + 64)
-        writer.object {
-            $0.name("reviews")
-            $0.array(page.lazy.filter { caller.mayUse(leaderboard: $0.key.id.utf8) }) { $0.review($1) }
+        return answer {
+            $0.array("reviews", page.lazy.filter { caller.mayUse(leaderboard: $0.key.id.utf8) }) { $0.review($1) }
             $0.member("next", next.map { Cursor(.after($0)).encoded(for: list) })
         }
-        return answer(writer)
     }
 
     /// Keeps a score, hides the player, or takes the decision back.
     func decide(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
-        let document = try await document(of: inquiry, type: "application/json")
-        var reader = DefinitionReader()
-        let (state, note) = reader.decision(document)
-        guard let state, reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
+        let (state, note) = try await ObjectReader.read(document(of: inquiry)) { $0.decision() }
         let id = try match.leaderboardID()
         if id.utf8.contains(0) { throw Problem(.unknownReview, "No id has a zero byte.") }
-        let decided = try await actions.decide(review: id, state, note: note ?? "", by: inquiry.principal)
+        let decided = try await actions.decide(review: id, state, note: note, by: inquiry.principal)
         var writer = JSONWriter()
         writer.review(decided)
         return answer(writer)
-    }
-
-    private func wantedRules(_ inquiry: Inquiry) async throws -> [ReviewRule] {
-        let document = try await document(of: inquiry, type: "application/json")
-        var reader = DefinitionReader()
-        let rules = reader.rules(document)
-        guard reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
-        return rules
     }
 
     private func answer(_ rules: [ReviewRule], of definition: LeaderboardDefinition) -> Response {
@@ -141,28 +116,23 @@ extension GatewayResponder {
             guard let message = rules[index].warning(for: definition.columns[0]) else { return nil }
             return ["field": .string("rules[\(index)]"), "code": .string("inactive_rule"), "message": .string(message)]
         }
-        var writer = JSONWriter()
-        writer.object {
-            $0.name("rules")
-            $0.array(rules) { $0.value($1.json) }
+        return answer {
+            $0.array("rules", rules) { $0.value($1.json) }
             if warnings.isEmpty { return }
-            $0.name("warnings")
-            $0.value(.array(warnings))
+            $0.member("warnings", json: .array(warnings))
         }
-        return answer(writer)
     }
 }
 
-extension DefinitionReader {
+extension ObjectReader {
     /// Reads `{"decision":"keep","note":"…"}`.
-    fileprivate mutating func decision(_ document: JSONValue) -> (state: Review.State?, note: String?) {
-        var fields = fields(of: document, at: "")
+    fileprivate func decision() -> (state: Review.State, note: String) {
         let decisions: [(String, Review.State)] = [("keep", .kept), ("hide", .hidden), ("reopen", .open)]
-        let state = choice(fields.take("decision"), at: "decision", decisions)
-        let note = text(fields.take("note"), at: "note")
-        if let note, note.utf8.count > 1000 { problem("note", .invalidValue, "At most 1000 bytes are allowed.") }
-        if note?.utf8.contains(0) == true { problem("note", .invalidValue, "A zero byte isn't allowed.") }
-        refuse(fields, at: "")
-        return (required(state, at: "decision"), note)
+        let state = choice("decision", decisions)
+        let note = text("note") ?? ""
+        if note.utf8.count > 1000 { problem("note", .invalidValue, "At most 1000 bytes are allowed.") }
+        if note.utf8.contains(0) { problem("note", .invalidValue, "A zero byte isn't allowed.") }
+        refuseRest()
+        return (required(state, at: "decision") ?? .open, note)
     }
 }

@@ -11,8 +11,6 @@ struct Route: Hashable, @unchecked Sendable {
     typealias Handler = @Sendable (GatewayResponder, Inquiry, Match, Query) async throws -> Response
     typealias UnauthenticatedHandler =
         @Sendable (GatewayResponder, GatewayContext, Match, Query) async throws -> Response
-    typealias DirectHandler =
-        @Sendable (GatewayResponder, Inquiry, Match, Query, @escaping Progress.Receiver) throws -> Void
 
     private struct Declaration {
         let number = Route.count.add(1, ordering: .relaxed).oldValue
@@ -25,7 +23,7 @@ struct Route: Hashable, @unchecked Sendable {
         var playerView = PlayerView.always
         var exemption = ScopeExemption.nobody
         // Not optional: a function in a generic container is called through a thunk.
-        var begin: DirectHandler = { _, _, _, _, _ in preconditionFailure("the route has no scope") }
+        var handle: Handler = { _, _, _, _ in preconditionFailure("the route has no scope") }
         var respond: UnauthenticatedHandler = { _, _, _, _ in preconditionFailure("the route has a scope") }
     }
 
@@ -37,22 +35,11 @@ struct Route: Hashable, @unchecked Sendable {
         _ method: HTTPRequest.Method, _ template: String, scope: Scopes, query: [Parameter] = [],
         playerView: PlayerView = .always, handler: @escaping Handler
     ) {
-        let begin: DirectHandler = { gateway, inquiry, match, query, receiver in
-            receiver(.unfinished { try await handler(gateway, inquiry, match, query) })
-        }
-        self = .direct(method, template, scope: scope, query: query, playerView: playerView, handler: begin)
-    }
-
-    /// A hot route, whose handler runs without a task.
-    static func direct(
-        _ method: HTTPRequest.Method, _ template: String, scope: Scopes, query: [Parameter] = [],
-        playerView: PlayerView = .always, handler: @escaping DirectHandler
-    ) -> Route {
-        Route(
+        self.init(
             Declaration(
                 method: method, template: template, parameters: query, scope: scope,
                 namesLeaderboard: template.hasPrefix("/v1/leaderboards/{id}"), playerView: playerView,
-                exemption: Route.exemption(of: method, template), begin: handler))
+                exemption: Route.exemption(of: method, template), handle: handler))
     }
 
     static func unauthenticated(
@@ -85,7 +72,7 @@ struct Route: Hashable, @unchecked Sendable {
     var namesLeaderboard: Bool { declaration.pointee.namesLeaderboard }
     var playerView: PlayerView { declaration.pointee.playerView }
     var exemption: ScopeExemption { declaration.pointee.exemption }
-    var begin: DirectHandler { declaration.pointee.begin }
+    var handle: Handler { declaration.pointee.handle }
     var respond: UnauthenticatedHandler { declaration.pointee.respond }
 }
 

@@ -17,17 +17,14 @@ extension GatewayResponder {
 
     func signIn(_ inquiry: Inquiry, _: Query) async throws -> Response {
         let proof = try await signInProof(in: inquiry)
-        let access = inquiry.access
-        let session = try await sessions(of: access).signIn(proof, publishableKey: access.request.credential ?? "")
-        var writer = JSONWriter()
-        writer.object {
+        let session = try await sessions(of: inquiry).signIn(proof, publishableKey: inquiry.access.credential ?? "")
+        return answer {
             $0.member("user", session.user)
             if let name = session.name { $0.member("name", name) }
             $0.member("token", session.token)
             $0.member("expires_in", session.tokenSeconds)
             if let secret = session.deviceSecret { $0.member("device_secret", secret) }
         }
-        return answer(writer)
     }
 
     func linkLogin(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
@@ -35,24 +32,20 @@ extension GatewayResponder {
         guard case .login(let proof) = try await signInProof(in: inquiry) else {
             throw Problem(.missingField, at: "id_token", "Give id_token or steam_ticket.")
         }
-        let account = try await sessions(of: inquiry.access).link(proof)
-        var writer = JSONWriter()
-        writer.object {
-            $0.member("user", inquiry.access.caller.user)
+        let account = try await sessions(of: inquiry).link(proof)
+        return answer {
+            $0.member("user", inquiry.caller.user)
             $0.member("account", account)
         }
-        return answer(writer)
     }
 
     func offerTransfer(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         try requireOwnSession(inquiry, match)
-        let offer = try await sessions(of: inquiry.access).offerTransfer()
-        var writer = JSONWriter()
-        writer.object {
+        let offer = try await sessions(of: inquiry).offerTransfer()
+        return answer(status: .created) {
             $0.member("code", offer.code)
             $0.member("expires_in", offer.seconds)
         }
-        return answer(writer, status: .created)
     }
 
     func eraseSelf(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
@@ -61,31 +54,30 @@ extension GatewayResponder {
             throw Problem(.invalidCursor, at: "cursor", "Players erase themselves in one request, without a cursor.")
         }
         let count = try await actions.eraseSelf(match.userName(), by: inquiry.principal, from: inquiry.context.client)
-        var writer = JSONWriter()
-        writer.object {
+        return answer {
             $0.member("leaderboards", count)
-            $0.name("next")
-            $0.null()
+            $0.member("next", String?.none)
         }
-        return answer(writer)
     }
 
     /// The caller as the player whom their token stands for.
     func resolve(_ caller: Caller, _ request: AccessRequest) async throws(Problem) -> Caller {
+        let sessions = PlayerSessions(
+            service: service, gatekeeper: gatekeeper, caller: caller, address: request.address)
         do {
-            return try await sessions(of: Access(caller: caller, request: request))
-                .resolveCaller(isReading: request.scope == .read, names: configuration.names)
+            return try await sessions.resolveCaller(isReading: request.scope == .read, names: configuration.names)
         } catch {
             throw Problem(answering: error) ?? Problem(Denial.unavailable)
         }
     }
 
-    private func sessions(of access: Access) -> PlayerSessions {
-        PlayerSessions(service: service, gatekeeper: gatekeeper, caller: access.caller, address: access.request.address)
+    private func sessions(of inquiry: Inquiry) -> PlayerSessions {
+        PlayerSessions(
+            service: service, gatekeeper: gatekeeper, caller: inquiry.caller, address: inquiry.access.address)
     }
 
     func requireOwnSession(_ inquiry: Inquiry, _ match: Route.Match) throws {
-        let caller = inquiry.access.caller
+        let caller = inquiry.caller
         guard caller.sessionGeneration != nil else {
             throw Problem(.missingScope, "The request needs a token from POST /v1/sessions.")
         }

@@ -13,8 +13,7 @@ extension GatewayResponder {
 
     /// `{"updates":[…]}`, of which all count or none.
     func atomic(_ inquiry: Inquiry, _: Query) async throws -> Response {
-        let key = try idempotencyKey(inquiry.request.headers)
-        try inspect(idempotencyKey: key, of: inquiry)
+        let key = try filteredIdempotencyKey(of: inquiry)
         var updates = try await admittedUpdates(
             in: try await body(of: inquiry, types: ["application/json"]), key, inquiry)
         try updates.checkForTransaction()

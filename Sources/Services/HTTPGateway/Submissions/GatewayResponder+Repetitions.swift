@@ -3,7 +3,6 @@ import Formats
 import HTTPTypes
 import Leaderboards
 import NodeCalls
-import ShardEngine
 import ShardModel
 import Tenancy
 
@@ -18,7 +17,7 @@ extension GatewayResponder {
     func receipt(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         var requestKey = Array(try percentDecoded(match[.key]).utf8)
-        let player = inquiry.access.caller.userName
+        let player = inquiry.caller.userName
         if let user = try query.user() ?? player {
             guard player ?? user == user else { throw Problem(Denial.foreignUser) }
             requestKey = PlayerScope.key(requestKey, of: user)
@@ -43,28 +42,22 @@ extension GatewayResponder {
     func refuseForgotten(_ updates: inout Updates, age: UInt32, project: String) async throws {
         let batch = updates.batch
         var forgotten: Set<Submission.Slice> = []
-        var hasOlderNodes = false
         for submission in batch.submissions {
             let key = LeaderboardKey(project: project, id: batch.string(submission.leaderboard))
             var question = RepetitionQuestion(
                 key, requestKey: batch.storedKey(of: submission), ageSeconds: age)
             question.isOverriding = batch.terms(of: submission).override != nil
-            var mayRepeat = Duration.seconds(age) < ShardSettings().requestHorizon
             do throws(ServiceError) {
-                if !hasOlderNodes {
-                    let verdict = try await service.answer(question).value.number
-                    mayRepeat = verdict == 1
-                    if verdict == 2 {
-                        mayRepeat = try await !hasStrike(of: Array(batch.text(submission.user)), on: key, inLast: age)
-                    }
+                let verdict = try await service.answer(question).value.number
+                var mayRepeat = verdict == 1
+                if verdict == 2 {
+                    mayRepeat = try await !hasStrike(of: Array(batch.text(submission.user)), on: key, inLast: age)
                 }
+                if !mayRepeat { forgotten.insert(submission.requestKey) }
             } catch {
                 // The submission gets the same refusal.
-                if case .refused(let refusal) = error, refusal != .objection(.busy) { continue }
-                guard error == .unknownOperation else { throw error }
-                hasOlderNodes = true
+                guard case .refused(let refusal) = error, refusal != .objection(.busy) else { throw error }
             }
-            if !mayRepeat { forgotten.insert(submission.requestKey) }
         }
         let problem = Problem(
             .idempotencyKeyForgotten,

@@ -9,31 +9,21 @@ import Tenancy
 
 /// `POST /v1/scores/update`: one score, or `{"updates":[…]}`.
 extension GatewayResponder {
-    static let updateRoute = Route.direct(.post, "/v1/scores/update", scope: .write) { try $0.update($1, $4) }
+    static let updateRoute = Route(.post, "/v1/scores/update", scope: .write) { try await $0.update($1, $3) }
 
-    func update(_ inquiry: Inquiry, _ receiver: @escaping Progress.Receiver) throws {
-        let key = try idempotencyKey(inquiry.request.headers)
-        try inspect(idempotencyKey: key, of: inquiry)
+    func update(_ inquiry: Inquiry, _: Query) async throws -> Response {
+        let key = try filteredIdempotencyKey(of: inquiry)
         try check(inquiry.request, types: ["application/json"])
         let age = key == nil ? nil : try idempotencyAge(inquiry.request.headers)
-        if age == nil, !inquiry.access.caller.areScoresRationed,
-            let body = try arrivedBody(of: inquiry, withAttachment: true)
-        {
-            return submit(try updates(in: body, key, inquiry), project: inquiry.project, receiver)
-        }
-        receiver(
-            .unfinished {
-                let body = try await self.body(of: inquiry, withAttachment: true)
-                var updates = try await self.admittedUpdates(in: body, key, inquiry)
-                if let age { try await self.refuseForgotten(&updates, age: age, project: inquiry.project) }
-                let checked = updates
-                return try await Progress.answer { self.submit(checked, project: inquiry.project, $0) }
-            })
+        var updates = try await admittedUpdates(in: body(of: inquiry, withAttachment: true), key, inquiry)
+        if let age { try await refuseForgotten(&updates, age: age, project: inquiry.project) }
+        let answers = updates.batch.count == 0 ? [] : try await submit(updates.batch, project: inquiry.project)
+        return try answer(answers, to: updates)
     }
 
     /// Throws while the project's scores are paused, unless the request is the retry of one that was accepted.
     func admittedUpdates(in body: ByteBuffer, _ key: String?, _ inquiry: Inquiry) async throws -> Updates {
-        let isAdmitted = inquiry.access.caller.admitScores(byteCount: body.readableBytes)
+        let isAdmitted = inquiry.caller.admitScores(byteCount: body.readableBytes)
         guard isAdmitted || key != nil else { throw Problem.scoresPaused }
         let updates = try updates(in: body, key, inquiry)
         if isAdmitted { return updates }
@@ -63,102 +53,36 @@ extension GatewayResponder {
             try Updates(bytes, requestKey: key ?? signature, countMax: configuration.updateCountMax)
         }
         updates.areKnownBySignature = signature != nil
-        updates.batch.offlineSecondsMax = inquiry.access.caller.offlineSecondsMax
-        try updates.refuseForeign(to: inquiry.access.caller)
-        if let filter = CallerFilter(gatekeeper, inquiry.access.caller) { try updates.refuseBlocked(by: filter) }
+        updates.batch.offlineSecondsMax = inquiry.caller.offlineSecondsMax
+        try updates.refuseForeign(to: inquiry.caller)
+        if let filter = CallerFilter(gatekeeper, inquiry.caller) { try updates.refuseBlocked(by: filter) }
         return updates
     }
 
-    private func submit(_ updates: Updates, project: String, _ receiver: @escaping Progress.Receiver) {
-        let batch = updates.batch
-        // Scores for several leaderboards are divided among their shards.
-        // An attachment may take several records.
-        guard !batch.hasAttachment, let id = batch.onlyLeaderboard, !mayAdoptNames(from: batch, project: project),
-            let (shards, place) = shard(of: LeaderboardKey(project: project, id: id))
-        else {
-            return receiver(
-                .unfinished {
-                    let answers = batch.count == 0 ? [] : try await self.submit(batch, project: project)
-                    return try self.answer(answers, to: updates)
-                })
-        }
-        let work = SubmissionWork(batch, project: project) { result in
-            switch result {
-            case .success(let answers) where answers.count < batch.count:
-                self.submit(restOf: updates, after: answers, project: project, receiver)
-            case .success(let answers):
-                self.sample(batch, answers, project)
-                receiver(Progress { try self.answer(answers, to: updates) })
-            case .failure(let error):
-                if error.isFinal(isRepeatable: batch.isRepeatable) { return receiver(.failed(error)) }
-                receiver(
-                    .unfinished {
-                        let answers = try await self.submit(batch, project: project, after: error)
-                        return try self.answer(answers, to: updates)
-                    })
-            }
-        }
-        shards.enqueue(work, at: place)
-    }
-
-    /// Continues a batch that takes several records.
-    private func submit(
-        restOf updates: Updates, after done: [SubmissionAnswer], project: String,
-        _ receiver: @escaping Progress.Receiver
-    ) {
-        let batch = updates.batch
-        let rest = batch.picking(Array(done.count..<batch.count))
-        @Sendable func finish(after failure: ServiceError?) {
-            receiver(
-                .unfinished {
-                    self.sample(batch.picking(Array(done.indices)), done, project)
-                    let others = await self.answers(to: rest, project: project, after: failure)
-                    return try self.answer(done + others, to: updates)
-                })
-        }
-        guard let id = rest.onlyLeaderboard, let (shards, place) = shard(of: LeaderboardKey(project: project, id: id))
-        else { return finish(after: nil) }
-        let work = SubmissionWork(rest, project: project, isRest: true) { result in
-            switch result {
-            case .success(let more) where more.isEmpty: finish(after: nil)
-            case .success(let more) where more.count < rest.count:
-                self.submit(restOf: updates, after: done + more, project: project, receiver)
-            case .success(let more):
-                self.sample(batch, done + more, project)
-                receiver(Progress { try self.answer(done + more, to: updates) })
-            case .failure(let error): finish(after: error)
-            }
-        }
-        shards.enqueue(work, at: place)
-    }
-
-    /// Returns an error as the answer to each score, since the request's other scores have counted.
-    private func answers(to batch: SubmissionBatch, project: String, after failure: ServiceError?) async
-        -> [SubmissionAnswer]
-    {
-        do throws(ServiceError) {
-            if let failure, failure.isFinal(isRepeatable: batch.isRepeatable) { throw failure }
-            return try await submit(batch, project: project, after: failure)
-        } catch {
-            return Array(repeating: SubmissionAnswer(.failure(error), at: .start), count: batch.count)
-        }
-    }
-
     func answer(_ answers: [SubmissionAnswer], to updates: Updates) throws -> Response {
-        let submissions = updates.batch.submissions
-        guard updates.isList else {
-            let result = answers[0].result(of: submissions[0], isKnownBySignature: updates.areKnownBySignature)
-            return answer(try result.get(), updates, at: answers[0].position)
-        }
-        let results = zip(answers, submissions).map { answer, submission in
+        let batch = updates.batch
+        let results = zip(answers, batch.submissions).map { answer, submission in
             answer.result(of: submission, isKnownBySignature: updates.areKnownBySignature)
         }
-        return answer(updates.results(answers, results))
+        if updates.isList { return answer(updates.results(answers, results)) }
+        let outcome = try results[0].get()
+        var writer = JSONWriter()
+        writer.outcome(outcome, of: batch.submissions[0], in: batch, at: answers[0].position)
+        return answer(writer, headers: outcome.isReplay ? [.idempotencyReplayed: "true"] : [:])
     }
 
     /// Submits a batch. Returns an answer for each submission.
-    func submit(_ batch: SubmissionBatch, project: String) async throws(ServiceError) -> [SubmissionAnswer] {
-        let answers = try await submitWithoutNames(batch, project: project, upload: nil)
+    ///
+    /// - Parameter failure: of an earlier attempt. An unknown outcome stays unknown if this attempt fails too.
+    func submit(_ batch: SubmissionBatch, project: String, after failure: ServiceError? = nil)
+        async throws(ServiceError) -> [SubmissionAnswer]
+    {
+        var doubt = Doubt()
+        if let failure { _ = doubt.noting(failure) }
+        let answers: [SubmissionAnswer]
+        do { answers = try await submitWithoutNames(batch, project: project, upload: nil) } catch {
+            throw doubt.last(error)
+        }
         await adoptNames(from: batch, answers, project: project)
         return answers
     }
@@ -170,15 +94,6 @@ extension GatewayResponder {
         precondition(answers.count == batch.count, "The service answers every submission.")
         sample(batch, answers, project)
         return answers
-    }
-
-    /// The same after a failed attempt, if there was one. An unknown outcome stays unknown if this attempt fails too.
-    func submit(_ batch: SubmissionBatch, project: String, after failure: ServiceError?) async throws(ServiceError)
-        -> [SubmissionAnswer]
-    {
-        var doubt = Doubt()
-        if let failure { _ = doubt.noting(failure) }
-        do { return try await submit(batch, project: project) } catch { throw doubt.last(error) }
     }
 
     /// Reports the accepted scores to the anomaly detection: the first column, as it was submitted.
@@ -199,12 +114,6 @@ extension GatewayResponder {
                     project: ProjectID(unchecked: project), id: String(decoding: id, as: UTF8.self)))
             first = end
         }
-    }
-
-    private func answer(_ outcome: SubmissionOutcome, _ updates: Updates, at position: LogPosition) -> Response {
-        var writer = JSONWriter()
-        writer.outcome(outcome, of: updates.batch.submissions[0], in: updates.batch, at: position)
-        return answer(writer, headers: outcome.isReplay ? [.idempotencyReplayed: "true"] : [:])
     }
 }
 

@@ -62,30 +62,20 @@ private struct UnpackedBody: AsyncSequence, Sendable {
 
         @concurrent
         mutating func next() async throws -> ByteBuffer? {
-            while true {
-                do throws(GzipInflater.Failure) {
+            do {
+                while true {
                     if let piece = try inflater.next() { return piece }
-                } catch {
-                    throw problem(error)
+                    guard let piece = try await packed.next() else { break }
+                    inflater.append(piece)
                 }
-                guard let piece = try await packed.next() else { break }
-                inflater.append(piece)
-            }
-            do throws(GzipInflater.Failure) {
                 try inflater.finish()
-            } catch {
-                throw problem(error)
-            }
-            return nil
-        }
-
-        private func problem(_ failure: GzipInflater.Failure) -> Problem {
-            switch failure {
-            case .malformed, .truncated:
-                Problem(
-                    .invalidEncoding,
-                    failure == .truncated ? "The body ends too early." : "The body isn't gzip, or it is damaged.")
-            case .ratio, .size: Problem(.bodyTooLarge, "The unpacked body is too large.")
+                return nil
+            } catch let failure as GzipInflater.Failure {
+                switch failure {
+                case .malformed: throw Problem(.invalidEncoding, "The body isn't gzip, or it is damaged.")
+                case .truncated: throw Problem(.invalidEncoding, "The body ends too early.")
+                case .ratio, .size: throw Problem(.bodyTooLarge, "The unpacked body is too large.")
+                }
             }
         }
     }

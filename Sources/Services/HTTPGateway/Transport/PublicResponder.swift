@@ -4,6 +4,7 @@ import HTTPTypes
 import Logging
 import NIOCore
 import Synchronization
+import Telemetry
 
 /// Wraps the gateway in everything that has nothing to do with leaderboards: the client's real address, CORS, packing,
 /// telemetry and the access log.
@@ -21,19 +22,12 @@ final class PublicResponder: Sendable {
         log = configuration.accessLog
     }
 
-    func begin(_ request: Request, _ context: GatewayContext, _ receiver: @escaping Progress.Receiver) {
+    func respond(to request: Request, _ context: GatewayContext) async throws -> Response {
         let watch =
             context.watch
             ?? RequestWatch.begin(
                 request.method, traceparent: request.headers.value(of: RequestWatch.header),
                 isSecure: configuration.listener.certificate != nil)
-        guard let traced = watch?.context else { return begin(request, context, watch, receiver) }
-        RequestWatch.within(traced, receiver) { begin(request, context, watch, $0) }
-    }
-
-    private func begin(
-        _ request: Request, _ context: GatewayContext, _ watch: RequestWatch?, _ receiver: @escaping Progress.Receiver
-    ) {
         var (request, context) = (request, context)
         context.watch = watch
         context.client = configuration.trustedProxies.client(of: context.peer, request.headers)
@@ -46,39 +40,12 @@ final class PublicResponder: Sendable {
         }
         let start = log == nil ? NIODeadline.uptimeNanoseconds(0) : context.startTime ?? .now()
         if log != nil { context.exchange?.count(&request, context.body) }
-        let (asked, surroundings) = (request, context)
-
-        if let crossOrigin = configuration.crossOrigin, var preflight = crossOrigin.preflight(request) {
-            preflight.requestID = gateway.requestIDs.id(for: request.headers)
-            return receiver(.answered(completed(preflight, asked, surroundings, since: start)))
+        var response: Response
+        if let traced = watch?.context {
+            response = try await Tracer.$current.withValue(traced) { try await encodedResponse(to: request, context) }
+        } else {
+            response = try await encodedResponse(to: request, context)
         }
-        if request.headers.contains(.contentEncoding) {
-            context.body = nil
-            do {
-                try unpack(&request)
-            } catch {
-                let id = gateway.requestIDs.id(for: request.headers)
-                var refusal = gateway.answer(error, id)
-                refusal.complete(id)
-                return receiver(.answered(completed(refusal, asked, surroundings, since: start)))
-            }
-        }
-        gateway.begin(request, context) { progress in
-            receiver(
-                progress.map { response in
-                    let response = self.packed(response, for: asked)
-                    // Last, so that the headers are those of the whole answer, packed or not (RFC 9110, 9.3.2).
-                    let whole = asked.method == .head ? response.withoutBody : response
-                    return self.completed(whole, asked, surroundings, since: start)
-                })
-        }
-    }
-
-    /// Adds what CORS needs, and a line to the log.
-    private func completed(
-        _ response: Response, _ request: Request, _ context: GatewayContext, since start: NIODeadline
-    ) -> Response {
-        var response = response
         if let crossOrigin = configuration.crossOrigin {
             crossOrigin.complete(&response, for: request, project: context.exchange?.found.project)
         }
@@ -88,6 +55,23 @@ final class PublicResponder: Sendable {
             log.note(&response, to: request, exchange, client: context.client, since: start)
         }
         return response
+    }
+
+    private func encodedResponse(to request: Request, _ context: GatewayContext) async throws -> Response {
+        if var preflight = configuration.crossOrigin?.preflight(request) {
+            preflight.requestID = gateway.requestIDs.id(for: request.headers)
+            return preflight
+        }
+        var (request, context) = (request, context)
+        if request.headers.contains(.contentEncoding) {
+            context.body = nil
+            do { try unpack(&request) } catch {
+                return gateway.answer(error, gateway.requestIDs.id(for: request.headers))
+            }
+        }
+        let response = packed(try await gateway.respond(to: request, context), for: request)
+        // Last, so that the headers are those of the whole answer, packed or not (RFC 9110, 9.3.2).
+        return request.method == .head ? response.withoutBody : response
     }
 }
 

@@ -44,18 +44,6 @@ final class RequestWatch: @unchecked Sendable {
 
     var traceID: String? { (context ?? parent)?.traceID }
 
-    /// Lets what `begin` does, and what it leaves to a task, happen within a span.
-    static func within(
-        _ context: TraceContext, _ receiver: @escaping Progress.Receiver, _ begin: (@escaping Progress.Receiver) -> Void
-    ) {
-        Tracer.$current.withValue(context) {
-            begin { progress in
-                guard case .unfinished(let rest) = progress else { return receiver(progress) }
-                receiver(.unfinished { try await Tracer.$current.withValue(context) { try await rest() } })
-            }
-        }
-    }
-
     /// Counts a success that wasn't sampled. Returns false and does nothing if it was so slow that it needs `end`.
     func endWithoutSpan() -> Bool {
         let seconds = stopwatch.seconds

@@ -63,10 +63,10 @@ package struct TrustedProxies: Sendable {
         header.split(separator: ",", omittingEmptySubsequences: false).map { element in
             let values = element.split(separator: ";").compactMap { pair -> Substring? in
                 let parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-                return parts.count == 2 && trimmed(parts[0]).lowercased() == "for" ? parts[1] : nil
+                return parts.count == 2 && parts[0].trimmed.lowercased() == "for" ? parts[1] : nil
             }
             guard values.count == 1 else { return nil }
-            var value = trimmed(values[0])
+            var value = values[0].trimmed
             if value.count >= 2, value.first == "\"", value.last == "\"" { value = value.dropFirst().dropLast() }
             return node(value)
         }
@@ -74,7 +74,7 @@ package struct TrustedProxies: Sendable {
 
     /// An address as proxies write it: alone, with a port, or in brackets with or without one.
     private static func node(_ text: Substring) -> IPAddress? {
-        let text = trimmed(text)
+        let text = text.trimmed
         if text.first == "[" {
             guard let end = text.firstIndex(of: "]") else { return nil }
             let rest = text[text.index(after: end)...]
@@ -83,12 +83,6 @@ package struct TrustedProxies: Sendable {
         }
         if text.count(where: { $0 == ":" }) == 1 { return IPAddress(text.prefix { $0 != ":" }) }
         return IPAddress(text)
-    }
-
-    private static func trimmed(_ text: Substring) -> Substring {
-        let start = text.drop { $0 == " " || $0 == "\t" }
-        guard let last = start.lastIndex(where: { $0 != " " && $0 != "\t" }) else { return "" }
-        return start[...last]
     }
 }
 

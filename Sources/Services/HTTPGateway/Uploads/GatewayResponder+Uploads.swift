@@ -20,16 +20,15 @@ extension GatewayResponder {
     ]
 
     func bulk(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
-        let name = try idempotencyKey(inquiry.request.headers)
-        try inspect(idempotencyKey: name, of: inquiry)
+        let name = try filteredIdempotencyKey(of: inquiry)
         let firstLine = try query.integer(.fromLine, in: UploadReader.firstLines) ?? 1
         try check(inquiry.request, types: ["application/x-ndjson", "text/csv"])
         let options = try tableOptions(inquiry.request, query)
-        if inquiry.access.caller.mustSign {
+        if inquiry.caller.mustSign {
             throw Problem(.invalidSignature("This project requires signed scores, and an upload can't be signed."))
         }
         let upload = Upload(
-            responder: self, access: inquiry.access, name: name, tableOptions: options,
+            responder: self, inquiry: inquiry, name: name, tableOptions: options,
             reader: UploadReader(
                 from: UInt64(firstLine), isTable: options != nil, lineByteCountMax: configuration.lineByteCountMax,
                 partLineCountMax: configuration.partLineCountMax, partByteCountMax: configuration.partByteCountMax))
@@ -89,7 +88,7 @@ extension GatewayResponder {
 /// One upload in progress.
 private struct Upload: Sendable {
     let responder: GatewayResponder
-    let access: Access
+    let inquiry: Inquiry
     let name: String?
     let tableOptions: ImportOptions?
     let reader: UploadReader
@@ -97,23 +96,23 @@ private struct Upload: Sendable {
     @concurrent
     func run(_ body: RequestBody, progress: @concurrent (UploadTally) async throws -> Void) async throws -> UploadTally
     {
-        let filter = CallerFilter(responder.gatekeeper, access.caller)
+        let filter = CallerFilter(responder.gatekeeper, inquiry.caller)
         var reader = reader
         var table = tableOptions.map { Table($0) { id throws(Problem) in try await shape(of: id) } }
         var tally = UploadTally()
         var iterator = body.makeAsyncIterator()
         var isAtEnd = false
         var part = try await nextPart(&reader, &table, &iterator, &isAtEnd)
-        var caller = access.caller
+        var caller = inquiry.caller
         var isFirst = true
         while part.lineCount > 0 {
             // Rights can change during an upload. If they have ended, `submit` reports that.
-            if case .success(let present) = responder.gatekeeper.presentCaller(of: access.request) {
+            if case .success(let present) = responder.gatekeeper.presentCaller(of: inquiry.access) {
                 caller = caller.user.map { present.acting(as: $0) } ?? present
             }
             part.refuseForeign(to: caller)
             part.batch.offlineSecondsMax = caller.offlineSecondsMax
-            if let filter { part.refuseBlocked(by: filter) }
+            if let filter { part.remove { filter.problem(with: $0, in: $1) } }
             let current = part
             let isAdmitted = isFirst
             isFirst = false
@@ -154,9 +153,9 @@ private struct Upload: Sendable {
     }
 
     private func shape(of id: String) async throws(Problem) -> BoardShape? {
-        guard access.caller.mayUse(leaderboard: id.utf8) else { return nil }
+        guard inquiry.caller.mayUse(leaderboard: id.utf8) else { return nil }
         do throws(ServiceError) {
-            let key = LeaderboardKey(project: access.caller.project.text, id: id)
+            let key = LeaderboardKey(project: inquiry.project, id: id)
             return BoardShape(try await responder.service.describe(key).value.definition)
         } catch {
             if Problem(error).isTransient { throw Problem(error) }
@@ -167,14 +166,14 @@ private struct Upload: Sendable {
     /// Each part counts as a request. The first one was counted when the upload was admitted.
     private func submit(_ part: UploadPart, _ isAdmitted: Bool) async -> Result<[SubmissionAnswer], Problem> {
         if let problem = part.interruption { return .failure(problem) }
-        guard access.caller.admitScores(byteCount: part.batch.loggedByteCount) else { return .failure(.scoresPaused) }
+        guard inquiry.caller.admitScores(byteCount: part.batch.loggedByteCount) else { return .failure(.scoresPaused) }
         if !isAdmitted {
-            do throws(Problem) { _ = try await responder.admit(access.request) } catch { return .failure(error) }
+            do throws(Problem) { _ = try await responder.admit(inquiry.access) } catch { return .failure(error) }
         }
         if part.batch.count == 0 { return .success([]) }
         do throws(ServiceError) {
             return .success(
-                try await responder.submitWithoutNames(part.batch, project: access.caller.project.text, upload: name))
+                try await responder.submitWithoutNames(part.batch, project: inquiry.project, upload: name))
         } catch {
             return .failure(Problem(error))
         }

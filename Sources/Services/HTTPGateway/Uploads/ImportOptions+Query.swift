@@ -28,9 +28,7 @@ extension Query {
         self[parameter]?.split(separator: ",").map(String.init) ?? []
     }
 
-    fileprivate func option<Value: CaseIterable & RawRepresentable<String>>(_ parameter: Parameter) throws(Problem)
-        -> Value?
-    {
+    func option<Value: CaseIterable & RawRepresentable<String>>(_ parameter: Parameter) throws(Problem) -> Value? {
         guard let text = self[parameter] else { return nil }
         if let value = Value(rawValue: text) { return value }
         let names = Value.allCases.map(\.rawValue).joined(separator: " or ")

@@ -30,26 +30,18 @@ struct UploadPart: Sendable {
     /// Removes the submissions that the caller may not enter.
     mutating func refuseForeign(to caller: Caller) {
         guard !caller.maySubmitAll(of: batch) else { return }
-        var allowed: [Submission] = []
-        for submission in batch.submissions {
-            if let denial = caller.denial(of: submission, in: batch) {
-                refuse(submission.line, Problem(denial))
-            } else {
-                allowed.append(submission)
-            }
-        }
-        batch.submissions = allowed
+        remove { submission, batch in caller.denial(of: submission, in: batch).map { Problem($0) } }
     }
 
-    /// Removes the submissions that the project's filter blocks.
-    mutating func refuseBlocked(by filter: CallerFilter) {
-        var blocked: Set<UInt64> = []
+    /// Turns the submissions that have a problem into errors.
+    mutating func remove(_ problem: (Submission, SubmissionBatch) -> Problem?) {
+        var refused: Set<UInt64> = []
         for submission in batch.submissions {
-            guard let problem = filter.problem(with: submission, in: batch) else { continue }
+            guard let problem = problem(submission, batch) else { continue }
             refuse(submission.line, problem)
-            blocked.insert(submission.line)
+            refused.insert(submission.line)
         }
-        if !blocked.isEmpty { batch.submissions.removeAll { blocked.contains($0.line) } }
+        if !refused.isEmpty { batch.submissions.removeAll { refused.contains($0.line) } }
     }
 }
 

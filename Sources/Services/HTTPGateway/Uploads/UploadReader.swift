@@ -106,7 +106,9 @@ struct UploadReader {
     /// The end of the current line, and how many bytes separate it from the next one.
     private mutating func end(in bytes: UnsafeRawBufferPointer) -> (end: Int, gap: Int)? {
         switch layout {
-        case .lines(let separator)?: return firstIndex(of: separator, in: bytes).map { ($0, 1) }
+        case .lines(let separator)?:
+            let end = bytes.offset(of: Unicode.Scalar(separator))
+            return end < bytes.count ? (end, 1) : nil
         case .objects(var cutter)?:
             let found = cutter.end(in: bytes)
             layout = .objects(cutter)
@@ -166,22 +168,4 @@ struct UploadReader {
         part.rowByteCount += line.count
         return true
     }
-}
-
-/// Compares eight bytes at a time.
-private func firstIndex(of byte: UInt8, in bytes: UnsafeRawBufferPointer) -> Int? {
-    let ones: UInt64 = 0x0101_0101_0101_0101
-    let pattern = ones &* UInt64(byte)
-    var offset = 0
-    while bytes.count - offset >= 8 {
-        let word = UInt64(littleEndian: bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)) ^ pattern
-        let zeros = (word &- ones) & ~word & (ones << 7)
-        if zeros != 0 { return offset + (zeros.trailingZeroBitCount >> 3) }
-        offset += 8
-    }
-    while offset < bytes.count {
-        if bytes[offset] == byte { return offset }
-        offset += 1
-    }
-    return nil
 }

@@ -84,13 +84,10 @@ extension JSONWriter {
         object {
             $0.countMembers(tally)
             $0.member("lines", tally.lineCount)
-            $0.name("errors")
-            $0.array(tally.errors) { writer, error in
-                writer.object {
-                    $0.member("line", Int(error.line))
-                    $0.member("code", error.code.rawValue)
-                    $0.member("message", error.message)
-                }
+            $0.objects("errors", tally.errors) { writer, error in
+                writer.member("line", Int(error.line))
+                writer.member("code", error.code.rawValue)
+                writer.member("message", error.message)
             }
             $0.member("errors_omitted", tally.rejected - tally.errors.count)
             if let interruption = tally.interruption {

@@ -1,0 +1,77 @@
+import Formats
+import Leaderboards
+import ShardModel
+import UseCases
+
+extension ObjectReader {
+    /// Takes the fields of a contest out of those of a definition, whose windows and dimensions were read before.
+    func readContest(into definition: inout LeaderboardDefinition) {
+        let window = definition.usualBoard.window ?? ""
+        let type = definition.columns.first?.type ?? .decimal
+        definition.contest.builds = object("builds") { $0.builds() } ?? BuildRule()
+        definition.contest.tournament = object("tournament") { $0.tournament(in: window, type) }
+        let rewardWindow = definition.contest.tournament?.window ?? window
+        definition.contest.rewards = objects("rewards", countMax: Reward.countMax) { $0.reward(in: rewardWindow, type) }
+        definition.contest.claimHold = choice("hold_claims", DefinitionWords.claimHolds)
+        definition.contest.groups = objects("groups", countMax: LeaderboardDefinition.dimensionCountMax) { $0.group() }
+        if definition.cohortWindow != nil, !definition.dimensions.contains(Tournament.cohortDimension) {
+            definition.dimensions.append(Tournament.cohortDimension)
+        }
+    }
+
+    private func builds() -> BuildRule {
+        var rule = BuildRule()
+        rule.refused = texts("refused", countMax: BuildRule.countMax)
+        rule.isRequired = flag("required")
+        return rule
+    }
+
+    private func tournament(in window: String, _ type: Column.ValueType) -> Tournament {
+        var rules = Tournament(window: text("window") ?? window)
+        rules.needsJoining = flag("join_required")
+        for (name, limit) in Tournament.limits { rules[keyPath: limit] = integer(name) }
+        rules.closesAfterDuration = flag("close_after_duration")
+        rules.match = text("match")
+        rules.leagues = object("leagues") { $0.leagues(type) }
+        return rules
+    }
+
+    private func leagues(_ type: Column.ValueType) -> Leagues {
+        var leagues = Leagues(names: texts("names", countMax: Leagues.countMax))
+        leagues.promoted = integer("promote") ?? 0
+        leagues.demoted = integer("demote") ?? 0
+        leagues.idleSeasons = integer("idle_seasons")
+        leagues.minimumScore = minimumScore(type)
+        return leagues
+    }
+
+    private func reward(in window: String, _ type: Column.ValueType) -> Reward {
+        var reward = Reward(name: requiredText("name") ?? "", window: text("window") ?? window)
+        reward.rank = integer("rank")
+        // A number that is out of range stays so.
+        reward.millionths = number(take("percent"), at: "percent").map {
+            Int((min(max($0.double, 0), 101) * 10_000).rounded())
+        }
+        reward.league = text("league")
+        reward.minimumScore = minimumScore(type)
+        reward.prize = object("prize") { Array(JSONValue.object($0.takeRest()).description.utf8) }
+        return reward
+    }
+
+    private func group() -> GroupRule {
+        var rule = GroupRule(dimension: requiredText("dimension") ?? "")
+        rule.isAverage = choice("score", DefinitionWords.groupScores) ?? false
+        rule.top = integer("top")
+        rule.switchesNextSeason = choice("switching", DefinitionWords.switchings) ?? false
+        return rule
+    }
+
+    /// In the column's type, so that `10` and `10.0` make equal definitions.
+    private func minimumScore(_ type: Column.ValueType) -> Column.Value? {
+        bound("min_score", type).map { type == .decimal ? .decimal($0.double) : $0 }
+    }
+
+    private func texts(_ name: String, countMax: Int) -> [String] {
+        (list(name, countMax: countMax) ?? []).compactMap { name, value in required(text(value, at: name), at: name) }
+    }
+}

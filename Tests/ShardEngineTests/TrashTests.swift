@@ -76,7 +76,7 @@ struct TrashTests {
     func bounds(storedBytesMax: Int?) throws {
         let harness = try played()
         #expect(harness.delete(Examples.key) == nil)
-        harness.shard.setBudgets { _ in Budget(PlanLimits(storedBytesMax: storedBytesMax)) }
+        harness.shard.quotas.setBudgets { _ in Budget(PlanLimits(storedBytesMax: storedBytesMax)) }
         for number in 0..<120 {
             let key = LeaderboardKey(project: "p", id: "loop\(number)")
             _ = harness.create(key, LeaderboardDefinition(columns: [Examples.column()]))
@@ -110,7 +110,7 @@ struct TrashTests {
         var limits = PlanLimits()
         for isPaused in [true, false] {
             limits.isPaused = isPaused
-            shard.setBudgets { _ in Budget(limits) }
+            shard.quotas.setBudgets { _ in Budget(limits) }
             #expect(shard.hasDueWork(at: later) != isPaused)
             shard.restAll()
             #expect(shard.hasDueWork(at: later) != isPaused)

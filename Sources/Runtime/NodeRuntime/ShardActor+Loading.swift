@@ -61,7 +61,7 @@ extension ShardActor {
             if role == .owner, !state.isLent { shard.transactions.holdIfInterrupted(afterLoading: stored.key) }
         case .requests(let lookup):
             let fetched = try await onThread { () throws(LoadError) in try loader.fetch(lookup) }
-            if role == .owner, !state.isLent { shard.install(fetched) }
+            if role == .owner, !state.isLent { shard.idempotencyKeys.install(fetched) }
         case .hold: break
         case .season(let leaderboard, let window, let season):
             guard let sealed = shard.season(season, of: window, leaderboard: leaderboard) else { return }

@@ -19,7 +19,7 @@ struct InterleavedAddTests {
             let twin = TwinShard(.v2, isDirect: isDirect, records: records)
             _ = twin.replies(to: [["SET", "text", "a"]])
             let used = twin.shard.usage(of: "p").holdings
-            if seed & 2 != 0 { twin.shard.setBudgets { _ in Budget(PlanLimits(entriesMax: 1500), used: used) } }
+            if seed & 2 != 0 { twin.shard.quotas.setBudgets { _ in Budget(PlanLimits(entriesMax: 1500), used: used) } }
             return twin
         }
         for _ in 0..<40 {

@@ -68,7 +68,8 @@ struct ValueTwinTests {
         if seed & 4 != 0 { twin.replyByteCountMax = 2000 }
         if seed & 8 != 0 {
             let used = twin.shard.usage(of: "p").holdings
-            twin.shard.setBudgets { _ in Budget(PlanLimits(storedBytesMax: used.storedBytes + 5000), used: used) }
+            twin.shard.quotas.setBudgets { _ in Budget(PlanLimits(storedBytesMax: used.storedBytes + 5000), used: used)
+            }
         }
         return twin
     }

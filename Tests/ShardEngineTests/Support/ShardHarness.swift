@@ -187,7 +187,7 @@ final class ShardHarness {
         for piece in pieces {
             switch piece {
             case .leaderboard(let stored): shard.install(try store.loader.load(stored))
-            case .requests(let lookup): shard.install(try store.loader.fetch(lookup))
+            case .requests(let lookup): shard.idempotencyKeys.install(try store.loader.fetch(lookup))
             case .hold: throw Lost()
             case .season(let number, let window, let season):
                 if let sealed = shard.season(season, of: window, leaderboard: number) {

@@ -183,7 +183,7 @@ struct RunDimensionTests {
             LeaderboardDefinition(columns: [Examples.column()], dimensions: ["car"], runDimensions: ["car"]))
         try harness.enter("ann", 5, attributes: [("car", "red")])
         let shard = harness.shard
-        shard.setBudgets { Budget(PlanLimits(entriesMax: 3), used: shard.usage(of: $0).holdings) }
+        shard.quotas.setBudgets { Budget(PlanLimits(entriesMax: 3), used: shard.usage(of: $0).holdings) }
         #expect(try harness.enter("ann", 6, attributes: [("car", "blue")]).status == .accepted)
         let refusal = Refusal.planLimit(what: "entries", limit: 3)
         #expect(try harness.enter("ann", 7, attributes: [("car", "green")]).status == .refused(refusal))

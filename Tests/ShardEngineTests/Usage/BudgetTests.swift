@@ -9,7 +9,7 @@ struct BudgetTests {
     private let set = LeaderboardKey(project: "p", id: "set")
 
     private func limit(_ harness: ShardHarness, _ limits: PlanLimits, elsewhere: Holdings = Holdings()) {
-        harness.shard.setBudgets { [shard = harness.shard] project in
+        harness.shard.quotas.setBudgets { [shard = harness.shard] project in
             var used = shard.usage(of: project).holdings
             used += elsewhere
             return Budget(limits, used: used)

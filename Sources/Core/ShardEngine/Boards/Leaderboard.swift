@@ -179,6 +179,7 @@ final class Leaderboard {
     func rename(to key: LeaderboardKey, createdAt: Timestamp) {
         members.size.storedBytes += StoredBytes.ofLeaderboard(key) - StoredBytes.ofLeaderboard(self.key)
         allTime.overlay = nil
+        draft?.abandonFill()
         self.key = key
         self.createdAt = createdAt
         kind = KeyKind(key, form.definition)

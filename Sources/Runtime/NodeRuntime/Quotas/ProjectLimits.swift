@@ -17,10 +17,12 @@ extension ShardEnvironment {
         let (quotas, number) = (quotas, Int(shard.id.number))
         let isOutdated: @Sendable () -> Bool = { [weak table] in table.map { quotas.isOutdated(by: $0.layout) } ?? false
         }
-        shard.countLeaderboards { quotas.reserve(leaderboards: $1, of: $0, in: number, limit: $2) || isOutdated() }
+        shard.quotas.countLeaderboards {
+            quotas.reserve(leaderboards: $1, of: $0, in: number, limit: $2) || isOutdated()
+        }
         shard.quotas.follow(
             budgets: { quotas.budget(of: $0) }, tallies: { quotas.tally(of: $0, in: number, isOutdated: isOutdated) })
-        shard.setBudgets { quotas.budget(of: $0) }
+        shard.quotas.setBudgets { quotas.budget(of: $0) }
     }
 }
 
@@ -71,7 +73,7 @@ extension ShardActor {
     fileprivate func setBudgets(_ changed: [String: Budget], andOthers: Bool) {
         if state.isLent { return environment.quotas.repeatForAll() }
         guard andOthers else { return shard.quotas.setBudgets(of: changed) }
-        shard.setBudgets { changed[$0] ?? environment.quotas.budget(of: $0) }
+        shard.quotas.setBudgets { changed[$0] ?? environment.quotas.budget(of: $0) }
     }
 }
 

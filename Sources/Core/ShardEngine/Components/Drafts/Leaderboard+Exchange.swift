@@ -37,7 +37,7 @@ extension Leaderboard {
         redefine(definition, at: time)
         // Only players who return can expire earlier than expected.
         if allTime.count > playerCount { findNextExpiry() }
-        if members.reviews != nil { indexRules() }
+        if reviewSummary != nil { indexRules() }
         let new = scoring
         for (slot, own) in zip(seasons, scorings) {
             // `new` is `drafted` with its exclusion ended at the adoption.

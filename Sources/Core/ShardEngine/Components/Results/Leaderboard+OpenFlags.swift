@@ -6,10 +6,10 @@ import ShardModel
 extension Leaderboard {
     /// Counts those that were opened before the closing, about players with an entry in the season. O(open reviews).
     func countOpenReviews(of slot: SeasonSlot, atMost limit: Int = .max) -> Int {
-        guard let board = slot.board, let index = members.reviews else { return 0 }
+        guard let board = slot.board else { return 0 }
         let last = slot.isClosed ? self[slot.note.closing]?.reviewCount ?? 0 : .max
         var count = 0
-        for (user, reviews) in index.open {
+        for (user, reviews) in openReviews {
             guard user.withUnsafeBytes({ members.table.find($0) }).flatMap(board.slot) != nil else { continue }
             count += reviews.count { $0.number <= last }
             if count >= limit { return limit }
@@ -19,7 +19,7 @@ extension Leaderboard {
 
     /// Whether a result that waited for reviews has one about a player again, which was reopened or follows a strike.
     func holdsClaim(of user: [UInt8], in slot: SeasonSlot) -> Bool {
-        guard let reviews = members.reviews?.open[user], let result = self[slot.note.result], result.hold != nil,
+        guard let reviews = openReviews[user], let result = self[slot.note.result], result.hold != nil,
             result.settlement?.cause != .moderator
         else { return false }
         let last = self[slot.note.closing]?.reviewCount ?? 0
@@ -29,7 +29,7 @@ extension Leaderboard {
     /// When the first review that hides a member was opened. Nil unless only open reviews hide them.
     func hidingByOpenReviews(of member: UInt32) -> Milestone? {
         guard members.marks[member] == HidingReason.review.rawValue else { return nil }
-        let first = members.reviews?.open[members.name(of: member)]?.filter(\.hides).min { $0.number < $1.number }
+        let first = openReviews[members.name(of: member)]?.filter(\.hides).min { $0.number < $1.number }
         return first.map { Milestone(reviewCount: $0.number, at: $0.at) }
     }
 }

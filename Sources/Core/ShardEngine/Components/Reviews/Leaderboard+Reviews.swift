@@ -31,6 +31,9 @@ extension Leaderboard {
 
     /// The number of the latest flagged score. It never decreases.
     var reviewCount: Int { reviewIndex == nil ? 0 : members.notes.reviewCount }
+    /// By player.
+    var openReviews: [[UInt8]: [ReviewIndex.OpenReview]] { reviewIndex?.open ?? [:] }
+
     var openReviewCount: Int { reviewIndex?.openCount ?? 0 }
 
     /// The rules have the lowest key.

@@ -43,7 +43,6 @@ extension Trash {
         }
         let (account, oldKind) = (shard.usage.account(of: old.project), leaderboard.kind)
         if oldKind.policy.counted != .nothing { account.count(LeaderboardSize(), insteadOf: leaderboard.countedSize) }
-        leaderboard.draft?.abandonFill()
         leaderboard.rename(to: new, createdAt: leaderboard.createdAt)
         if leaderboard.kind.policy.counted != .nothing {
             account.count(leaderboard.countedSize, insteadOf: LeaderboardSize())

@@ -9,7 +9,7 @@ struct ConnectionTests {
     func reuse(security: TestServer.Security) async throws {
         let server = try TestServer(security)
         defer { server.end() }
-        let client = server.client { $0.connectionCountMax = 3 }
+        let client = server.client { ($0.connectionCountMax, $0.threadCount) = (3, 8) }
         let tasks = (0..<100).map { _ in Task { try await client.text(server.request("/peer")) } }
         var ports: Set<String> = []
         for task in tasks { ports.insert(try await task.value) }
@@ -102,6 +102,19 @@ struct ConnectionTests {
             #expect(await server.client { $0.trust = nil }.failure(server.request("/", host: host)) == nil)
         }
         for name in ["ca.key", "absent", "."] { #expect(OutboundTrust(addingFile: path(name)) == nil) }
+    }
+
+    @Test("A new connection resumes its origin's TLS session, until the addresses expire", arguments: [false, true])
+    func resumption(expires: Bool) async throws {
+        let server = try TestServer(.tls)
+        defer { server.end() }
+        let client = server.client { $0.addressLifetime = .seconds(expires ? 0 : 86_400) }
+        let request = server.request("/resumed") { $0.headers = [("Connection", "close")] }
+        #expect(try await client.text(request) == "False")
+        #expect(try await client.text(request) == (expires ? "False" : "True"))
+        for _ in 0..<2 {
+            #expect(await client.failure(server.request("/", host: "other.localhost")) == .certificateNameMismatch)
+        }
     }
 
     @Test("A client presents its certificate")

@@ -101,6 +101,7 @@ final class TestServer: Sendable {
                     if path == "/wait":
                         wait(query)
                     text = {"/peer": peer.getpeername()[1], "/address": peer.getsockname()[0], "/count": events[query]}
+                    text["/resumed"] = tls and peer.session_reused
                     body = body if path == "/echo" else str(text.get(path, "|".join(head))).encode()
                     peer.sendall(OK + b"Content-Length: %d\r\n\r\n" % len(body) + body * (head[0][:4] != "HEAD"))
                     if path == "/last":

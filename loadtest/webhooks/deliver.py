@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures how many events a second a webhook delivers, and whether an endpoint that never answers delays another one.
 
-    deliver.py LAURELD [--events 30000] [--seconds 20] [--directory /tmp/laurel-webhooks]
+    deliver.py LAURELD [--events 30000] [--seconds 20] [--handshakes] [--directory /tmp/laurel-webhooks]
 
 The receivers are processes on the same machine. The node, and all that it sends to, are on free ports of 127.0.0.1 only.
 """
@@ -14,6 +14,8 @@ import multiprocessing
 import pathlib
 import re
 import shutil
+import ssl
+import subprocess
 import sys
 import time
 from multiprocessing.connection import Connection
@@ -49,15 +51,20 @@ class Receiver(asyncio.Protocol):
             assert name is not None
             self.taken.append((name[1], int(score[1]) if score else 0, time.time()))
             self.rest = self.rest[whole:]
-            self.transport.write(b"HTTP/1.1 204 No Content\r\n\r\n")
+            closing = b"Connection: close\r\n" if self.transport.get_extra_info("sslcontext") else b""
+            self.transport.write(b"HTTP/1.1 204 No Content\r\n" + closing + b"\r\n")
 
 
-def receive(hangs: bool, parent: Connection) -> None:
+def receive(hangs: bool, identity: str | None, parent: Connection) -> None:
     """Answers "take" with what came since the last time."""
 
     async def serve() -> None:
         Receiver.taken, Receiver.hangs = [], hangs
-        server = await asyncio.get_running_loop().create_server(Receiver, "127.0.0.1", 0)
+        tls = None
+        if identity:
+            tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            tls.load_cert_chain(f"{identity}.crt", f"{identity}.key")
+        server = await asyncio.get_running_loop().create_server(Receiver, "127.0.0.1", 0, ssl=tls)
         parent.send(server.sockets[0].getsockname()[1])
         while await asyncio.to_thread(parent.recv) == "take":
             parent.send(Receiver.taken)
@@ -66,9 +73,9 @@ def receive(hangs: bool, parent: Connection) -> None:
     asyncio.run(serve())
 
 
-def receiver(hangs: bool = False) -> tuple[multiprocessing.Process, Connection, int]:
+def receiver(hangs: bool = False, identity: str | None = None) -> tuple[multiprocessing.Process, Connection, int]:
     ours, theirs = multiprocessing.Pipe()
-    process = multiprocessing.Process(target=receive, args=(hangs, theirs), daemon=True)
+    process = multiprocessing.Process(target=receive, args=(hangs, identity, theirs), daemon=True)
     process.start()
     return process, ours, ours.recv()
 
@@ -123,19 +130,26 @@ def main() -> None:
     parser.add_argument("--events", type=int, default=30_000)
     parser.add_argument("--seconds", type=float, default=20)
     parser.add_argument("--directory", default="/tmp/laurel-webhooks")
+    parser.add_argument("--handshakes", action="store_true", help="use TLS, and a new connection for each event")
     options = parser.parse_args()
     shutil.rmtree(options.directory, ignore_errors=True)
-    node = Node(options.laureld, options.directory, "--set=admin=127.0.0.1:0", "--set=webhook-allow=127.0.0.1")
+    pathlib.Path(options.directory).mkdir(parents=True)
+    data, identity = f"{options.directory}/data", f"{options.directory}/receiver"
+    certificate = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=receiver -addext subjectAltName=IP:127.0.0.1"
+    subprocess.run([*certificate.split(), "-out", f"{identity}.crt", "-keyout", f"{identity}.key"], check=True, capture_output=True)
+    settings = ["admin=127.0.0.1:0", "webhook-allow=127.0.0.1", f"outbound-authority={identity}.crt"]
+    node = Node(options.laureld, data, *(f"--set={setting}" for setting in settings))
     try:
-        office = Office(node, options.directory)
+        office = Office(node, data)
         boards = 100
         for board in range(boards):
             definition = {"id": f"board{board}", "columns": [{"name": "points", "type": "integer"}]}
             status, answer = node.request(node.connect(), "POST", "/v1/leaderboards", json.dumps(definition))
             assert status == 201, answer
-        _, taken, port = receiver()
+        _, taken, port = receiver(identity=identity if options.handshakes else None)
+        scheme = "https" if options.handshakes else "http"
         types = {"types": ["leader.changed"]}
-        endpoint = office.ask("", {"url": f"http://127.0.0.1:{port}/", **types})["id"]
+        endpoint = office.ask("", {"url": f"{scheme}://127.0.0.1:{port}/", **types})["id"]
         office.ask(f"/{endpoint}/pause", {})
         lead(node, range(1, options.events + 1), boards)
         time.sleep(5)

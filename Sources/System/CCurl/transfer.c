@@ -128,6 +128,16 @@ void laurel_transfer_set_tls(laurel_transfer *transfer, laurel_trust *trust, con
     SET(KEYPASSWD, "");
 }
 
+laurel_sessions *laurel_sessions_create(void) {
+    CURLSH *share = curl_share_init();
+    if (share) curl_share_setopt(share, CURLSHOPT_SHARE, CURL_LOCK_DATA_SSL_SESSION);
+    return (laurel_sessions *)share;
+}
+
+void laurel_sessions_destroy(laurel_sessions *sessions) { curl_share_cleanup((CURLSH *)sessions); }
+
+void laurel_transfer_set_sessions(laurel_transfer *transfer, laurel_sessions *sessions) { SET(SHARE, (CURLSH *)sessions); }
+
 bool laurel_transfer_start(
     laurel_transfer *transfer, laurel_pool *pool, void *context, laurel_receiver on_header, laurel_receiver on_body) {
     transfer->context = context;

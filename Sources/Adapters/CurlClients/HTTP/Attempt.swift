@@ -19,6 +19,8 @@ import Glibc
     unowned let transfer: Transfer
     private(set) var hasHead = false
     private let handle: OpaquePointer
+    /// Must outlive the handle.
+    private var sessions: SessionCache?
     private var headers: [(name: String, value: String)] = []
     private var headerByteCount = 0
     private var isPaused = false
@@ -49,8 +51,10 @@ import Glibc
     }
 
     /// Returns false if the attempt has failed.
-    func start(in pool: ConnectionPool) -> Bool {
-        unsafe laurel_transfer_start(
+    func start(in pool: ConnectionPool, resuming sessions: SessionCache?) -> Bool {
+        self.sessions = sessions
+        unsafe laurel_transfer_set_sessions(handle, sessions?.handle)
+        return unsafe laurel_transfer_start(
             handle, pool.handle, Unmanaged.passUnretained(self).toOpaque(),
             { unsafe Attempt.from($0).receive(line: UnsafeBufferPointer(start: $1, count: $2)) },
             { unsafe Attempt.from($0).receive(body: UnsafeBufferPointer(start: $1, count: $2)) })

@@ -26,3 +26,10 @@ import CCurl
         return unsafe Attempt.from(context).transfer
     }
 }
+
+/// The TLS sessions of one origin. A cache of libcurl has only eight, so origins would evict each other's.
+@safe final class SessionCache {
+    let handle: OpaquePointer? = unsafe laurel_sessions_create()
+
+    deinit { unsafe laurel_sessions_destroy(handle) }
+}

@@ -12,6 +12,8 @@ final class TransferScheduler {
         /// Unchecked. The first is the one that was tried last.
         var addresses: [IPAddress] = []
         var expiry: ContinuousClock.Instant
+        /// Replaced with the addresses, because a resumed session skips the check of the certificate's chain and expiry.
+        var sessions: SessionCache?
         var isResolving = false
         var waiting: [Transfer] = []
         var runningCount = 0
@@ -110,6 +112,7 @@ final class TransferScheduler {
         let working = origin.addresses.first
         origin.addresses = addresses
         origin.prefer(working)
+        if origin.server.isSecure { origin.sessions = SessionCache() }
         origin.expiry = now + configuration.addressLifetime
         origin.isResolving = false
         startWaiting(of: origin, in: pool)
@@ -136,7 +139,8 @@ final class TransferScheduler {
         let remaining: Duration = (transfer.connectDeadline ?? now) - now
         let share = max(remaining / transfer.addresses.count, min(transfer.request.connectTimeout, .seconds(1)))
         transfer.attempt = Attempt(transfer, to: transfer.addresses[0], connectTimeout: share, configuration)
-        if transfer.attempt?.start(in: pool) != true { concludeAttempt(of: transfer, in: pool) }
+        let sessions = origins[transfer.server.origin]?.sessions
+        if transfer.attempt?.start(in: pool, resuming: sessions) != true { concludeAttempt(of: transfer, in: pool) }
     }
 
     private func concludeAttempt(of transfer: Transfer, in pool: ConnectionPool) {

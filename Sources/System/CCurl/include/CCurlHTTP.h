@@ -35,6 +35,13 @@ void *laurel_pool_next_ended(laurel_pool *pool);
 /// Destroy its transfers first.
 void laurel_pool_destroy(laurel_pool *pool);
 
+/// TLS sessions that the transfers of one thread can resume.
+typedef struct laurel_sessions laurel_sessions;
+
+laurel_sessions *laurel_sessions_create(void);
+/// Destroy its transfers first.
+void laurel_sessions_destroy(laurel_sessions *sessions);
+
 /// One request to one IP address.
 typedef struct laurel_transfer laurel_transfer;
 
@@ -71,6 +78,7 @@ void laurel_transfer_add_header(laurel_transfer *transfer, const char *line);
 void laurel_transfer_set_body(laurel_transfer *transfer, const uint8_t *bytes, size_t count);
 /// A null `trust` accepts any server. The paths may be null. All transfers of a pool must pass the same `trust`.
 void laurel_transfer_set_tls(laurel_transfer *transfer, laurel_trust *trust, const char *certificate, const char *key);
+void laurel_transfer_set_sessions(laurel_transfer *transfer, laurel_sessions *sessions);
 bool laurel_transfer_start(
     laurel_transfer *transfer, laurel_pool *pool, void *context, laurel_receiver on_header, laurel_receiver on_body);
 bool laurel_transfer_resume(laurel_transfer *transfer);

@@ -67,6 +67,8 @@ struct Failure: Error, CustomStringConvertible {
         self.description = description
     }
 
+    init(problems: [String]) { self.init(.unsound, problems.map(Output.printable).joined(separator: "\n")) }
+
     static let nothingToChange = Failure(.usage, "There is nothing to change.")
 
     /// The exit codes, which docs/reference/cli.md lists.

@@ -3,7 +3,7 @@ import Foundation
 import HostProcess
 
 /// The options of all commands.
-struct AdminOptions: ParsableArguments {
+struct AdminOptions: ParsableArguments, OutputOptions {
     @Option(help: "The node's admin API. Default LAUREL_ADMIN, or http://127.0.0.1:8081.")
     var admin: String?
     @Option(
@@ -26,11 +26,10 @@ struct AdminOptions: ParsableArguments {
             ?? usual.first(where: FileManager.default.fileExists(atPath:)) ?? usual[0]
     }
 
-    /// Runs `body` with a client of the node.
-    func run<Result>(_ body: (AdminClient) async throws -> Result) async throws -> Result {
+    func client() throws -> AdminClient {
         let authorities = try authorities()
         let address = try address(isSecure: authorities != nil)
-        return try await body(AdminClient(address: address, authorities: authorities, token: bearerToken()))
+        return try AdminClient(address: address, authorities: authorities, token: bearerToken())
     }
 
     /// The file of the trusted authorities. Nil for those that this machine trusts.

@@ -8,8 +8,7 @@ struct NameOptions: ParsableArguments {
     func nodeNames(from client: AdminClient, _ options: AdminOptions) async -> NodeNames {
         guard !options.json, names || Output.isTerminal else { return NodeNames([]) }
         do {
-            let nodes: Answer<Page<Node>> = try await client.send(.get, "nodes")
-            return NodeNames(nodes.content.items.map(\.content))
+            return NodeNames(try await client.nodes())
         } catch {
             return NodeNames([])
         }

@@ -16,11 +16,8 @@ struct WaitOptions: ParsableArguments {
 
 extension AdminOptions {
     /// Prints the shards that move, or would move.
-    func show(moves answer: Answer<OrderResult>, names: NodeNames) throws {
-        if json { return try Output.json(answer.document) }
-        let moves: [JSONValue] = answer.content.moves.map { names.named($0) }
-        guard !moves.isEmpty else { return Output.say("Nothing moves.") }
-        let columns: [JSONColumn] = ["shard", "from", "to"]
-        Output.say(Table(columns: columns, items: moves).text)
+    func show(moves result: JSONValue, names: NodeNames) throws {
+        let moves = result[list: "moves"].map(names.named)
+        try show(result, text: moves.isEmpty ? "Nothing moves." : Table(["shard", "from", "to"], moves).text)
     }
 }

@@ -8,13 +8,10 @@ struct ProjectOptions: ParsableArguments {
     var http: String?
     @OptionGroup var key: KeyOption
 
-    /// Runs `body` with a client of the node.
-    func run<Result>(_ body: (AdminClient) async throws -> Result) async throws -> Result {
-        let environment = ProcessInfo.processInfo.environment
-        let client = AdminClient(
-            address: try Self.address(http).url(isSecure: false), authorities: environment["LAUREL_CA_FILE"],
-            root: "/v1/", token: try key.text())
-        return try await body(client)
+    func client() throws -> AdminClient {
+        try AdminClient(
+            address: Self.address(http).url(isSecure: false),
+            authorities: ProcessInfo.processInfo.environment["LAUREL_CA_FILE"], root: "/v1/", token: key.text())
     }
 
     /// - Parameter given: the value of `--http`

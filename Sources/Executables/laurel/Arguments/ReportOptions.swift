@@ -22,31 +22,7 @@ struct ReportOptions: ParsableArguments {
 
     /// Asks for a report and prints it.
     func print(_ path: String, _ query: [(String, String?)], columns: String) async throws {
-        try await admin.run { client in
-            if csv { return Output.write(try await client.whole(path, query: query + [("format", "csv")])) }
-            try admin.show(await client.send(.get, path, query: query), columns: columns)
-        }
-    }
-}
-
-/// An answer with the rows of a table.
-struct Rows: Decodable, Sendable {
-    var items: [[String: JSONValue]]
-}
-
-extension AdminOptions {
-    func show(_ rows: Answer<Rows>, columns: String) throws {
-        if json { return try Output.json(rows.document) }
-        Output.say(Table(columns, rows.content.items).text)
-    }
-}
-
-extension Table<[String: JSONValue]> {
-    /// - Parameter names: of the columns, with spaces between
-    init(_ names: String, _ rows: [[String: JSONValue]]) {
-        let columns = names.split(separator: " ").map(String.init).map { name in
-            Column<[String: JSONValue]>(name) { $0[name] }
-        }
-        self.init(columns: columns, items: rows)
+        guard csv else { return try await admin.send(.get, path, query: query, showItems: columns) }
+        Output.write(try await admin.client().whole(path, query: query + [("format", "csv")]))
     }
 }

@@ -44,14 +44,15 @@ extension Backup {
             abstract: "List the bases of a continuous backup, and the period that each can restore.")
         @Argument(help: "A directory, or s3://bucket/path.") var location: String
 
-        private struct Row: Sendable {
-            let timeline: ArchiveTimeline
-            let base: ArchiveBase
-
-            var verdict: String {
-                guard let check = base.check else { return "not verified" }
-                return check.failure.map { "damaged: \($0)" } ?? "passed \(Timestamp(milliseconds: check.time))"
+        private func row(_ timeline: ArchiveTimeline, _ base: ArchiveBase) -> [String] {
+            let verdict = base.check.map {
+                $0.failure.map { "damaged: \($0)" } ?? "passed \(Timestamp(milliseconds: $0.time))"
             }
+            return [
+                "\(timeline.number)", "\(Timestamp(milliseconds: base.time))",
+                "\(Timestamp(milliseconds: timeline.until))",
+                "\(base.byteCount)", timeline.source, verdict ?? "not verified",
+            ]
         }
 
         func run() async throws {
@@ -60,16 +61,9 @@ extension Backup {
                 return try await archive?.contents { Progress.say("Warning: \($0)") } ?? []
             }
             if timelines.isEmpty { throw Failure(.refused, "\(location) has no continuous backup") }
-            let columns: [Column<Row>] = [
-                Column("timeline") { $0.timeline.number.description },
-                Column("from") { Timestamp(milliseconds: $0.base.time).description },
-                Column("until") { Timestamp(milliseconds: $0.timeline.until).description },
-                Column("bytes") { $0.base.byteCount.description },
-                Column("source") { $0.timeline.source },
-                Column("verification") { $0.verdict },
-            ]
-            let rows = timelines.flatMap { timeline in timeline.bases.map { Row(timeline: timeline, base: $0) } }
-            Output.say(Table(columns: columns, items: rows).text)
+            let rows = timelines.flatMap { timeline in timeline.bases.map { row(timeline, $0) } }
+            Output.say(
+                Table(titles: ["timeline", "from", "until", "bytes", "source", "verification"], rows: rows).text)
         }
     }
 }

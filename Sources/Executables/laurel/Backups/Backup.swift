@@ -105,14 +105,10 @@ struct TakingOptions: ParsableArguments {
         taking.removesErased = true
         taking.toleratesHistoryFailure = true
         taking.findsCut = true
-        return try await options.run { client in
-            let origin = RemoteOrigin(client: client)
-            var taking = taking
-            if !withoutHistory { taking.history = { try await origin.history($0) } }
-            return try await BackupTaking(
-                origin, to: directory, taking, now: { SystemClock().now() }, say: Progress.say
-            ).run()
-        }
+        let origin = RemoteOrigin(client: try options.client())
+        if !withoutHistory { taking.history = { try await origin.history($0) } }
+        return try await BackupTaking(origin, to: directory, taking, now: { SystemClock().now() }, say: Progress.say)
+            .run()
     }
 }
 

@@ -16,14 +16,6 @@ final class RemoteDestination: RestoreTransport {
         let irreplaceable: [String]
     }
 
-    private struct AuditPage: Decodable, Sendable {
-        struct Entry: Decodable, Sendable { let at: String }
-
-        let items: [Entry]
-    }
-
-    private struct Reply: Decodable, Sendable { let result: String }
-
     let client: AdminClient
     private let project: String
     private var nextProgress = ContinuousClock.now
@@ -32,32 +24,32 @@ final class RemoteDestination: RestoreTransport {
     init(_ client: AdminClient, project: String) { (self.client, self.project) = (client, project) }
 
     func makeUpload(from origin: String, replaces: Bool, isDry: Bool) async throws -> RestoreUpload {
-        let answer: Answer<Outline> = try await client.send(.post, "projects/\(escaped(project))/restore", within: 600)
+        let outline = try await client.send(
+            .post, "projects/\(escaped(project))/restore", within: 600, as: Outline.self)
         var upload = RestoreUpload(
-            from: origin, to: project, among: answer.content.shards, through: self, replaces: replaces, isDry: isDry)
-        for erasure in answer.content.erasures {
+            from: origin, to: project, among: outline.shards, through: self, replaces: replaces, isDry: isDry)
+        for erasure in outline.erasures {
             let digest = [UInt8](hexadecimal: erasure.digest.utf8) ?? []
             try upload.addErasure(sha256: digest, at: Timestamp(milliseconds: erasure.milliseconds))
         }
-        upload.irreplaceable = Set(answer.content.irreplaceable)
+        upload.irreplaceable = Set(outline.irreplaceable)
         return upload
     }
 
     /// The time of that audit entry, or of the last one before it.
     func time(ofRevision revision: Int64) async throws -> Timestamp? {
-        let answer: Answer<AuditPage> = try await client.send(
-            .get, "audit", query: [("cursor", String(revision + 1)), ("limit", "1")])
-        return answer.content.items.first.flatMap { Timestamp(rfc3339: $0.at) }
+        let page = try await client.send(
+            .get, "audit", query: [("cursor", String(revision + 1)), ("limit", "1")], expecting: "items")
+        return page[list: "items"].first.flatMap { Timestamp(rfc3339: $0[cell: "at"]) }
     }
 
-    func audit(_ note: String) async throws {
-        let _: Answer<Reply> = try await client.send(
-            .post, "projects/\(escaped(project))/restore", body: ["note": .string(note)])
-    }
+    func audit(_ note: String) async throws { _ = try await post(["note": .string(note)]) }
 
-    func ban(_ user: [UInt8]) async throws {
-        let _: Answer<Reply> = try await client.send(
-            .post, "projects/\(escaped(project))/restore", body: ["ban": .string(base64URL(user))])
+    func ban(_ user: [UInt8]) async throws { _ = try await post(["ban": .string(base64URL(user))]) }
+
+    private func post(_ body: JSONValue, within seconds: Int64 = 30) async throws -> JSONValue {
+        try await client.send(
+            .post, "projects/\(escaped(project))/restore", body: body, within: seconds, expecting: "result")
     }
 
     /// Repeats a step while the node says that it has done nothing, for longer than a killed run's parcel or lock lasts.
@@ -66,9 +58,7 @@ final class RemoteDestination: RestoreTransport {
         let patience = Patience(seconds: 90)
         while true {
             do {
-                let answer: Answer<Reply> = try await client.send(
-                    .post, "projects/\(escaped(project))/restore", body: body, within: 120)
-                return bytes(ofBase64URL: answer.content.result) ?? []
+                return bytes(ofBase64URL: try await post(body, within: 120)[cell: "result"]) ?? []
             } catch let failure as Failure where failure.problemCode == "unavailable" && !patience.isOver {
                 progress.show("Waiting: \(failure)")
                 try await Task.sleep(for: .milliseconds(250))

@@ -38,24 +38,19 @@ struct RestorePart: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let report = try await options.run { client -> RestoreUpload.Report in
-            let node = RemoteDestination(client, project: into ?? project)
+        let node = RemoteDestination(try options.client(), project: into ?? project)
+        let report: RestoreUpload.Report
+        do {
             defer { node.progress.end() }
-            do {
-                var upload = try await node.makeUpload(from: project, replaces: replace, isDry: dryRun)
-                try await explained { try await withBackup { try await restore(from: $0, to: node, &upload) } }
-                return upload.report
-            } catch let obstacle as RestoreUpload.Obstacle {
-                throw obstacle.failure
-            } catch {
-                throw error as? Failure ?? Failure(.refused, "\(error)")
-            }
+            var upload = try await node.makeUpload(from: project, replaces: replace, isDry: dryRun)
+            try await explained { try await withBackup { try await restore(from: $0, to: node, &upload) } }
+            report = upload.report
+        } catch let obstacle as RestoreUpload.Obstacle {
+            throw obstacle.failure
+        } catch {
+            throw error as? Failure ?? Failure(.refused, "\(error)")
         }
-        if options.json {
-            try Output.json(report.json)
-        } else {
-            Output.say("\(dryRun ? "Would restore" : "Restored") \(report.summary).")
-        }
+        try options.show(report.json, text: "\(dryRun ? "Would restore" : "Restored") \(report.summary).")
         if report.skippedCount == 0 || skipExisting { return }
         let examples = Output.printable(report.skippedExamples.joined(separator: ", "))
         let advice =

@@ -16,10 +16,10 @@ struct BoardDifference {
     ///   - old: as the node writes it, with all members
     ///   - new: the same
     init(from old: JSONValue, to new: JSONValue) {
-        columns(old[field: "columns"].elements, new[field: "columns"].elements)
+        columns(old[list: "columns"], new[list: "columns"])
         compare("tie", old[field: "tie"], new[field: "tie"], isPossible: false)
         compare("dimensions", old[field: "dimensions"], new[field: "dimensions"], isPossible: false)
-        windows(old[field: "windows"].elements, new[field: "windows"].elements)
+        windows(old[list: "windows"], new[list: "windows"])
         for name in ["idle_days", "seasons_kept"] {
             compare(
                 "expire.\(name)", old[field: "expire"][field: name], new[field: "expire"][field: name], isPossible: true
@@ -49,20 +49,20 @@ struct BoardDifference {
         }
         for (old, new) in zip(old, new) {
             for field in ["type", "order", "operator", "decimals"] {
-                compare("\(old[field: "name"].cell).\(field)", old[field: field], new[field: field], isPossible: false)
+                compare("\(old[cell: "name"]).\(field)", old[field: field], new[field: field], isPossible: false)
             }
             for field in ["min", "max", "format", "unit"] {
-                compare("\(old[field: "name"].cell).\(field)", old[field: field], new[field: field], isPossible: true)
+                compare("\(old[cell: "name"]).\(field)", old[field: field], new[field: field], isPossible: true)
             }
         }
     }
 
     private mutating func windows(_ old: [JSONValue], _ new: [JSONValue]) {
         for window in old where !new.contains(where: { $0[field: "name"] == window[field: "name"] }) {
-            lines.append(Line(text: "window \(window[field: "name"].cell): removed", isPossible: true))
+            lines.append(Line(text: "window \(window[cell: "name"]): removed", isPossible: true))
         }
         for window in new {
-            let name = "window \(window[field: "name"].cell)"
+            let name = "window \(window[cell: "name"])"
             guard let before = old.first(where: { $0[field: "name"] == window[field: "name"] }) else {
                 lines.append(Line(text: "\(name): new", isPossible: true))
                 continue
@@ -79,8 +79,4 @@ struct BoardDifference {
             compare(name, before.without(free), window.without(free), isPossible: false)
         }
     }
-}
-
-extension JSONValue {
-    fileprivate func without(_ names: [String]) -> JSONValue { names.reduce(self) { $0.setting($1, to: nil) } }
 }

@@ -43,30 +43,3 @@ struct BoardFile {
         ["leaderboards": .array(boards.map { $0.definition.setting("rules", to: $0.rules?.document) })]
     }
 }
-
-/// A leaderboard as the node describes it.
-struct BoardDescription: Decodable, Sendable {
-    struct Warning: Decodable, Sendable {
-        var message: String
-    }
-
-    var id: String
-    var version: Int64
-    var warnings: [Warning]?
-
-    /// Sets of the Redis protocol have no definition.
-    var isPlainSet: Bool { version == 0 }
-}
-
-struct BoardPage: Decodable, Sendable {
-    var leaderboards: [Answer<BoardDescription>]
-    var next: String?
-}
-
-extension Answer<BoardDescription> {
-    /// Without what only the node decides.
-    var definition: JSONValue {
-        ["version", "entry_count", "created_at", "updated_at", "position", "warnings"]
-            .reduce(document) { $0.setting($1, to: nil) }
-    }
-}

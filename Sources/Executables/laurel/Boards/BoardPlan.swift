@@ -8,7 +8,7 @@ struct BoardPlan {
         var definition: JSONValue
         var id: String
         /// Nil if the leaderboard is new.
-        var current: Answer<BoardDescription>?
+        var current: JSONValue?
         /// Nil unless the review rules change.
         var rules: (old: [ReviewRule], new: [ReviewRule])?
 
@@ -32,12 +32,13 @@ struct BoardPlan {
 
     init(_ path: String, _ client: AdminClient) async throws {
         let file = try BoardFile(JSONFile.read(path), from: path == "-" ? "Standard input" : path)
-        let current = Dictionary(uniqueKeysWithValues: try await client.boards().map { ($0.content.id, $0) })
+        let current = Dictionary(uniqueKeysWithValues: try await client.boards().map { ($0[cell: "id"], $0) })
         for board in file.boards {
             do {
-                let wanted = try await client.described(board.definition)
-                for warning in wanted.content.warnings ?? [] {
-                    Output.complain(Output.printable("warning: \(board.id): \(warning.message)"))
+                let wanted = try await client.send(
+                    .post, "leaderboards", query: [("dry_run", "true")], body: board.definition, expecting: "version")
+                for warning in wanted[list: "warnings"] {
+                    Output.complain(Output.printable("warning: \(board.id): \(warning[cell: "message"])"))
                 }
                 var step = Step(definition: wanted.definition, id: board.id, current: current[board.id])
                 if let new = board.rules {
@@ -71,10 +72,14 @@ struct BoardPlan {
         // The node may refuse to move an event, so those steps come before anything else changes.
         for step in steps.filter(\.movesEvent) + steps.filter({ !$0.movesEvent }) {
             do {
-                if step.current == nil { try await client.create(step.definition) }
+                if step.current == nil {
+                    try await client.send(.post, "leaderboards", body: step.definition, expecting: "version")
+                }
                 if let current = step.current, step.changesDefinition {
                     let patch = step.definition.patch(replacing: current.definition)
-                    try await client.change(step.id, patch, version: current.content.version)
+                    try await client.send(
+                        .patch, "leaderboards/\(escaped(step.id))", body: patch, version: current[number: "version"],
+                        expecting: "version")
                 }
                 if let rules = step.rules { try await client.setReviewRules(rules.new, of: step.id) }
             } catch let failure as Failure {
@@ -85,6 +90,11 @@ struct BoardPlan {
 }
 
 extension JSONValue {
+    /// A leaderboard's description without what only the node decides.
+    fileprivate var definition: JSONValue {
+        without(["version", "entry_count", "created_at", "updated_at", "position", "warnings"])
+    }
+
     /// The merge patch that turns `old` into this value. It has null for each member that is gone.
     fileprivate func patch(replacing old: JSONValue) -> JSONValue {
         guard case .object = self else { return self }
@@ -94,20 +104,17 @@ extension JSONValue {
 
 extension AdminClient {
     /// All leaderboards with a definition.
-    func boards() async throws -> [Answer<BoardDescription>] {
-        var boards: [Answer<BoardDescription>] = []
-        var cursor: String?
-        repeat {
-            let page: Answer<BoardPage> = try await send(.get, Self.boards, query: [("cursor", cursor)])
-            boards += page.content.leaderboards.filter { !$0.content.isPlainSet }
-            cursor = page.content.next
-        } while cursor != nil
-        return boards
+    func boards() async throws -> [JSONValue] {
+        let all = try await allPages(of: "leaderboards") { cursor, _ in
+            try await send(.get, "leaderboards", query: [("cursor", cursor)], expecting: "leaderboards")
+        }
+        // Sets of the Redis protocol have no definition.
+        return all[list: "leaderboards"].filter { $0[number: "version"] != 0 }
     }
 
     /// All definitions, with review rules where there are any.
     func boardFile() async throws -> BoardFile {
-        var file = BoardFile(try await boards().map { .init(id: $0.content.id, definition: $0.definition) })
+        var file = BoardFile(try await boards().map { .init(id: $0[cell: "id"], definition: $0.definition) })
         do {
             for index in file.boards.indices {
                 let rules = try await reviewRules(of: file.boards[index].id)
@@ -119,21 +126,4 @@ extension AdminClient {
         }
         return file
     }
-
-    /// The leaderboard that a definition would make.
-    func described(_ definition: JSONValue) async throws -> Answer<BoardDescription> {
-        try await send(.post, Self.boards, query: [("dry_run", "true")], body: definition)
-    }
-
-    func create(_ definition: JSONValue) async throws {
-        let _: Answer<BoardDescription> = try await send(.post, Self.boards, body: definition)
-    }
-
-    /// - Parameter version: the one that was compared
-    func change(_ id: String, _ patch: JSONValue, version: Int64) async throws {
-        let _: Answer<BoardDescription> = try await send(
-            .patch, "\(Self.boards)/\(escaped(id))", body: patch, version: version)
-    }
-
-    private static let boards = "leaderboards"
 }

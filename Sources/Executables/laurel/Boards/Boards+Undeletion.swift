@@ -2,27 +2,19 @@ import ArgumentParser
 import Formats
 
 extension Boards {
-    struct Deleted: AsyncParsableCommand {
+    struct Deleted: AsyncParsableCommand, OutputOptions {
         static let configuration = CommandConfiguration(
             abstract: "List the deleted leaderboards that can be brought back, the latest first.")
         @Flag(help: "Print JSON instead of a table.") var json = false
         @OptionGroup var options: ProjectOptions
 
         func run() async throws {
-            var (page, boards) = (JSONValue.null, [JSONValue]())
-            repeat {
-                let cursor: String? = if case .string(let next) = page[field: "next"] { next } else { nil }
-                let answer: Answer<JSONValue> = try await options.run { client in
-                    try await patiently {
-                        try await client.send(.get, "deleted-leaderboards", query: [("cursor", cursor)])
-                    }
-                }
-                page = answer.document
-                boards += page[field: "leaderboards"].elements
-            } while page[field: "next"] != .null
-            if json { return try Output.json(page.setting("leaderboards", to: .array(boards))) }
-            let names = ["id", "entry_count", "deleted_at", "expires_at"]
-            Output.say(Table(columns: names.map(Column.init(member:)), items: boards).text)
+            let client = try options.client()
+            let all = try await allPages(of: "leaderboards") { cursor, _ in
+                try await patiently { try await client.send(.get, "deleted-leaderboards", query: [("cursor", cursor)]) }
+            }
+            try show(
+                all, text: Table(["id", "entry_count", "deleted_at", "expires_at"], all[list: "leaderboards"]).text)
         }
     }
 

@@ -29,15 +29,13 @@ extension [ReviewRule] {
 
 extension AdminClient {
     func reviewRules(of id: String) async throws -> [ReviewRule] {
-        let answer: Answer<JSONValue> = try await send(.get, "leaderboards/\(escaped(id))/rules")
-        return try [ReviewRule](answer.document[field: "rules"], at: "\(id): rules")
+        try await [ReviewRule](send(.get, "leaderboards/\(escaped(id))/rules")[field: "rules"], at: "\(id): rules")
     }
 
     func setReviewRules(_ rules: [ReviewRule], of id: String) async throws {
-        let body: JSONValue = ["rules": rules.document]
-        let answer: Answer<JSONValue> = try await send(.put, "leaderboards/\(escaped(id))/rules", body: body)
-        for warning in answer.document[field: "warnings"].elements {
-            Output.complain(Output.printable("warning: \(id): \(warning[field: "message"].cell)"))
+        let answer = try await send(.put, "leaderboards/\(escaped(id))/rules", body: ["rules": rules.document])
+        for warning in answer[list: "warnings"] {
+            Output.complain(Output.printable("warning: \(id): \(warning[cell: "message"])"))
         }
     }
 }

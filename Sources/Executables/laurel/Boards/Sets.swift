@@ -13,7 +13,7 @@ struct Sets: AsyncParsableCommand {
 
         func run() async throws {
             let answer = try await Sets.send(.get, options)
-            if json { try Output.json(answer) } else { Sets.show(answer[field: "adoptions"].elements) }
+            if json { try Output.json(answer) } else { Sets.show(answer[list: "adoptions"]) }
         }
     }
 
@@ -31,7 +31,7 @@ struct Sets: AsyncParsableCommand {
 
         func run() async throws {
             let file = try rules.map(JSONFile.read)
-            let all = try await Sets.send(.get, options)[field: "adoptions"].elements
+            let all = try await Sets.send(.get, options)[list: "adoptions"]
             let old = all.first { $0[field: "pattern"] == .string(pattern) }
             var body: JSONValue = old ?? ["order": .string("desc"), "rules": .array([])]
             if let order { body = body.setting("order", to: .string(order)) }
@@ -53,16 +53,12 @@ struct Sets: AsyncParsableCommand {
         _ method: Method, pattern: String? = nil, body: JSONValue? = nil, _ options: ProjectOptions
     ) async throws -> JSONValue {
         let path = "adoptions" + (pattern.map { "/" + escaped($0) } ?? "")
-        let answer: Answer<JSONValue> = try await options.run { client in
-            try await patiently { try await client.send(method, path, body: body) }
-        }
-        return answer.document
+        let client = try options.client()
+        return try await patiently { try await client.send(method, path, body: body) }
     }
 
     private static func show(_ adoptions: [JSONValue]) {
-        let rows = adoptions.map { adoption in
-            adoption.setting("rules", to: .array(adoption[field: "rules"].elements.map { $0[field: "rule"] }))
-        }
-        Output.say(Table(columns: ["pattern", "order", "rules"].map(Column.init(member:)), items: rows).text)
+        let rules = Column("rules") { $0[list: "rules"].map { $0[field: "rule"] } }
+        Output.say(Table(["pattern", "order", rules], adoptions).text)
     }
 }

@@ -3,7 +3,7 @@ import Leaderboards
 
 extension AdminClient {
     func describe(_ id: String) async throws -> DescribedBoard {
-        try await patiently { try await send(.get, "leaderboards/\(escaped(id))").content }
+        try await patiently { try await send(.get, "leaderboards/\(escaped(id))", as: DescribedBoard.self) }
     }
 
     /// Those of the leaderboards that exist.

@@ -40,10 +40,13 @@ struct AdminClient {
     ///   - version: the only version of the record that may be changed; nil for any
     ///   - requestKey: the idempotency key
     ///   - seconds: how long to wait for the response to begin
-    func send<Content>(
+    ///   - field: rejects a document of another kind, which would be printed as a record without values
+    @discardableResult
+    func send<Content: Decodable>(
         _ method: Method, _ path: String, query: [(String, String?)] = [], body: JSONValue? = nil,
-        version: Int64? = nil, requestKey: String? = nil, within seconds: Int64 = 30
-    ) async throws -> Answer<Content> {
+        version: Int64? = nil, requestKey: String? = nil, within seconds: Int64 = 30, expecting field: String? = nil,
+        as type: Content.Type = JSONValue.self
+    ) async throws -> Content {
         var request = request(method, root + path + Self.text(of: query), within: seconds)
         if let version { request.headers.append(("If-Match", "\"\(version)\"")) }
         if let requestKey {
@@ -57,20 +60,14 @@ struct AdminClient {
             request.body = Array(try JSONEncoder().encode(body))
         }
         let (status, bytes) = try await answer(to: request)
-        do {
-            return try JSONDecoder.adminAPI.decode(Answer<Content>.self, from: bytes)
-        } catch {
-            guard (try? JSONDecoder().decode(JSONValue.self, from: bytes)) != nil else {
-                throw failure(status: status, bytes)
-            }
-            throw unreadable("\(error)")
+        guard let document = try? JSONDecoder().decode(JSONValue.self, from: bytes) else {
+            throw failure(status: status, bytes)
         }
-    }
-
-    /// Rejects a document of another kind, which would be printed as a record without values.
-    func checked(_ answer: Answer<JSONValue>, has field: String) throws -> Answer<JSONValue> {
-        guard answer.document[field] != nil else { throw unreadable("it has no \(field).") }
-        return answer
+        if let field, document[field] == nil { throw unreadable("it has no \(field).") }
+        if let document = document as? Content { return document }
+        let decoder = JSONDecoder()
+        decoder.keyDecodingStrategy = .convertFromSnakeCase
+        do { return try decoder.decode(type, from: bytes) } catch { throw unreadable("\(error)") }
     }
 
     private func unreadable(_ reason: String) -> Failure {
@@ -126,7 +123,7 @@ struct AdminClient {
 
     /// The error that a response describes.
     func failure(status: Int, _ bytes: Data) -> Failure {
-        guard let problem = try? JSONDecoder.adminAPI.decode(Problem.self, from: bytes) else {
+        guard let problem = try? JSONDecoder().decode(JSONValue.self, from: bytes), problem.kind == .object else {
             return Failure(
                 .unavailable,
                 "\(address) isn't an \(root == "/admin/v1/" ? "admin " : "")API of Laurel: its response has the status \(status) and no JSON."
@@ -135,21 +132,7 @@ struct AdminClient {
         return Failure(status: status, problem)
     }
 
-    /// All items of a list, read page by page, at most `countMax`.
-    func list<Item>(
-        _ path: String, query: [(String, String?)] = [], countMax: Int = .max
-    ) async throws -> [Answer<Item>] {
-        var items: [Answer<Item>] = []
-        var cursor: String?
-        repeat {
-            let limit = String(min(1000, countMax - items.count))
-            let page: Answer<Page<Item>> = try await send(
-                .get, path, query: query + [("limit", limit), ("cursor", cursor)])
-            items += page.content.items
-            cursor = page.content.next
-        } while cursor != nil && items.count < countMax
-        return items
-    }
+    func nodes() async throws -> [JSONValue] { try await send(.get, "nodes", expecting: "items")[list: "items"] }
 
     static func text(of query: [(String, String?)]) -> String {
         let pairs = query.compactMap { name, value in value.map { "\(name)=\(escaped($0))" } }
@@ -196,7 +179,8 @@ func escaped(_ text: String) -> String {
 func escaped(_ number: some BinaryInteger) -> String { String(number) }
 
 extension Failure {
-    init(status: Int, _ problem: Problem) {
+    /// - Parameter problem: an error as the APIs describe it (RFC 9457)
+    init(status: Int, _ problem: JSONValue) {
         switch status {
         case 404: code = .notFound
         case 409, 412: code = .conflict
@@ -204,10 +188,10 @@ extension Failure {
         default: code = .refused
         }
         isLimited = status == 429
-        problemCode = problem.code
-        let fields = problem.errors ?? []
-        var lines = ["\((fields.isEmpty ? problem.detail : problem.title).cell) (\(problem.code.cell))"]
-        lines += fields.map { "  \($0.field.map { $0.isEmpty ? "" : "\($0): " } ?? "")\($0.message.cell)" }
+        problemCode = problem[text: "code"]
+        let fields = problem[list: "errors"]
+        var lines = ["\(problem[cell: fields.isEmpty ? "detail" : "title"]) (\(problem[cell: "code"]))"]
+        lines += fields.map { "  \($0[text: "field"].map { $0.isEmpty ? "" : "\($0): " } ?? "")\($0[cell: "message"])" }
         description = lines.map(Output.printable).joined(separator: "\n")
     }
 }

@@ -14,6 +14,16 @@ extension JSONValue {
     /// Null if there is no such member.
     subscript(field name: String) -> JSONValue { self[name] ?? .null }
 
+    // Only the node declares its documents. Commands read members by name, and treat a missing one as null.
+    subscript(text name: String) -> String? { if case .string(let text)? = self[name] { text } else { nil } }
+    subscript(number name: String) -> Int64? { if case .integer(let number)? = self[name] { number } else { nil } }
+    subscript(flag name: String) -> Bool { self[name] == .boolean(true) }
+    subscript(list name: String) -> [JSONValue] { self[name]?.elements ?? [] }
+    subscript(texts name: String) -> [String] { self[list: name].map(\.cell) }
+    subscript(cell name: String) -> String { self[name].cell }
+
+    func without(_ names: [String]) -> JSONValue { names.reduce(self) { $0.setting($1, to: nil) } }
+
     /// Empty unless it is an array.
     var elements: [JSONValue] { if case .array(let elements) = self { elements } else { [] } }
 

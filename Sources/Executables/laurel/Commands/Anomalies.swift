@@ -5,7 +5,7 @@ struct Anomalies: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Unusual behaviour of keys, projects and leaderboards.", subcommands: [List.self])
 
-    private static let columns: [JSONColumn] = ["at", "project", "key", "leaderboard", "kind", "explanation"]
+    private static let columns: [Column] = ["at", "project", "key", "leaderboard", "kind", "explanation"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List anomalies, the newest first.")

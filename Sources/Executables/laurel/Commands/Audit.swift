@@ -4,7 +4,7 @@ import Formats
 struct Audit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(abstract: "Who changed what.", subcommands: [List.self])
 
-    private static let columns: [JSONColumn] = ["at", "actor", "action", "target", "tenant", "detail"]
+    private static let columns: [Column] = ["at", "actor", "action", "target", "tenant", "detail"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List changes, the newest first.")

@@ -11,8 +11,7 @@ struct Boards: AsyncParsableCommand {
         @OptionGroup var options: ProjectOptions
 
         func run() async throws {
-            let file = try await options.run { try await $0.boardFile() }
-            try Output.json(file.json)
+            try await Output.json(options.client().boardFile().json)
         }
     }
 
@@ -25,7 +24,7 @@ struct Boards: AsyncParsableCommand {
         @OptionGroup var options: ProjectOptions
 
         func run() async throws {
-            let plan = try await options.run { try await BoardPlan(file, $0) }
+            let plan = try await BoardPlan(file, options.client())
             Output.say(plan.text)
             if check, !plan.isEmpty { throw Failure(.unsound, "The leaderboards differ from \(file).") }
         }
@@ -39,17 +38,16 @@ struct Boards: AsyncParsableCommand {
         @OptionGroup var options: ProjectOptions
 
         func run() async throws {
-            try await options.run { client in
-                let plan = try await BoardPlan(file, client)
-                guard plan.isPossible else {
-                    throw Failure(
-                        .refused,
-                        "\(plan.text)\nNothing was changed, since existing scores don't allow the lines with !. laurel replays can rank them again by other rules."
-                    )
-                }
-                try await plan.carryOut(client)
-                Output.say(plan.text)
+            let client = try options.client()
+            let plan = try await BoardPlan(file, client)
+            guard plan.isPossible else {
+                throw Failure(
+                    .refused,
+                    "\(plan.text)\nNothing was changed, since existing scores don't allow the lines with !. laurel replays can rank them again by other rules."
+                )
             }
+            try await plan.carryOut(client)
+            Output.say(plan.text)
         }
     }
 }

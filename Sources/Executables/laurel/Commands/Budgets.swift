@@ -13,9 +13,7 @@ struct Budgets: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(await $0.send(.get, "tenants/\(escaped(tenant))/budgets"), columns: columns)
-            }
+            try await options.send(.get, "tenants/\(escaped(tenant))/budgets", showItems: columns)
         }
     }
 
@@ -28,10 +26,7 @@ struct Budgets: AsyncParsableCommand {
 
         func run() async throws {
             let body = JSONValue.members(("budgets", .array(budgets == ["none"] ? [] : try budgets.map(budget))))
-            try await options.run {
-                try options.show(
-                    await $0.send(.put, "tenants/\(escaped(tenant))/budgets", body: body), columns: columns)
-            }
+            try await options.send(.put, "tenants/\(escaped(tenant))/budgets", body: body, showItems: columns)
         }
 
         private func budget(_ text: String) throws -> JSONValue {

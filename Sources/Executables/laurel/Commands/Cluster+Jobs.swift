@@ -10,7 +10,7 @@ extension Cluster {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            let columns: [JSONColumn] = ["jobs", "project", "tenant", "shard", "node", "node_name"]
+            let columns: [Column] = ["jobs", "project", "tenant", "shard", "node", "node_name"]
             try await options.list("cluster/jobs", query: [("tenant", tenant)], show: columns)
         }
     }

@@ -14,87 +14,67 @@ struct Cluster: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                while true {
-                    let status: Answer<ClusterStatus> = try await client.send(.get, "cluster")
-                    if watch { Output.clear() }
-                    if options.json {
-                        try Output.json(status.document)
-                    } else {
-                        Output.say(Cluster.text(of: status.content))
-                    }
-                    if watch {
-                        try await Task.sleep(for: .seconds(1))
-                        continue
-                    }
-                    guard status.content.healthy else {
-                        throw Failure(.unsound, "Cluster \(status.content.cluster) needs attention.")
-                    }
-                    return
+            let client = try options.client()
+            while true {
+                let status = try await client.send(.get, "cluster", expecting: "healthy")
+                if watch { Output.clear() }
+                try options.show(status, text: Cluster.text(of: status))
+                if watch {
+                    try await Task.sleep(for: .seconds(1))
+                    continue
                 }
+                if status[flag: "healthy"] { return }
+                throw Failure(.unsound, "Cluster \(status[cell: "cluster"]) needs attention.")
             }
         }
     }
 
-    /// - Parameter ordersKnown: nil from older nodes, which answer only if they know the orders
-    static func warn(unless ordersKnown: Bool?) {
-        guard ordersKnown == false else { return }
+    /// Only documents about nodes and shards have this member.
+    static func warnOfUnknownOrders(in document: JSONValue) {
+        guard document["orders_known"] == .boolean(false) else { return }
         Output.complain("The control database can't be read: drains, removals, pins and other orders aren't shown.")
     }
 
-    private static func text(of status: ClusterStatus) -> String {
-        let concerns = status.problems + (status.warnings ?? []).map { "warning: \($0)" }
-        var head = "Cluster \(status.cluster): \(concerns.isEmpty ? "all is well" : "look at this")"
+    private static func text(of status: JSONValue) -> String {
+        let concerns = status[texts: "problems"] + status[texts: "warnings"].map { "warning: \($0)" }
+        var head = "Cluster \(status[cell: "cluster"]): \(concerns.isEmpty ? "all is well" : "look at this")"
         for problem in concerns { head += "\n  \(Output.printable(problem))" }
-        var parts = [
-            head, Table(columns: Nodes.columns, items: status.nodes).text, "Shards: \(text(ofShards: status.shards))",
-            Table(columns: logColumns, items: status.logs).text,
-        ]
-        if !status.consumers.isEmpty {
-            parts.append(Table(columns: Log.Consumers.columns, items: status.consumers).text)
-        }
-        if !status.quarantines.isEmpty {
-            parts.append("Quarantined\n" + Table(columns: quarantineColumns, items: status.quarantines).text)
-        }
-        if let division = status.division { parts.append(division.text) }
         // The table of nodes has their numbers.
-        let names = NodeNames(status.nodes)
-        let moves: [JSONValue] = status.moves.map { names.named($0) }
-        if !moves.isEmpty { parts.append("Under way\n" + text(of: moves)) }
+        let names = NodeNames(status[list: "nodes"])
         // Accepted losses are kept forever and need no attention.
-        let orders: [Order] = status.orders.filter { $0.kind != "loss" }.map { names.named($0) }
-        if !orders.isEmpty { parts.append("Ordered\n" + Table(columns: orderColumns, items: orders).text) }
-        return parts.joined(separator: "\n\n")
+        let orders = status[list: "orders"].filter { $0[text: "kind"] != "loss" }.map(names.named)
+        let parts: [String?] = [
+            head, Table(Nodes.columns, status[list: "nodes"]).text,
+            "Shards: \(text(ofShards: status[field: "shards"]))", Table(logColumns, status[list: "logs"]).text,
+            Table(Log.Consumers.columns, status[list: "consumers"]).section(),
+            Table(["shard", "reason"], status[list: "quarantines"]).section("Quarantined"),
+            status[field: "division"] == .null ? nil : Shards.Divide.text(of: status[field: "division"]),
+            text(ofMoves: status[list: "moves"].map(names.named)),
+            Table(["kind", "shard", "node", "state", "by", "at", "reason"], orders).section("Ordered"),
+        ]
+        return parts.compactMap(\.self).joined(separator: "\n\n")
     }
 
     /// A new node starts a hundred moves, which would push the verdict off the screen.
-    private static func text(of moves: [JSONValue]) -> String {
+    private static func text(ofMoves moves: [JSONValue]) -> String? {
         let shown = Output.isTerminal ? Array(moves.prefix(8)) : moves
-        let table = Table(columns: moveColumns, items: shown).text
-        return shown.count == moves.count ? table : "\(table)\nand \(moves.count - shown.count) more"
+        let rest = shown.count == moves.count ? "" : "\nand \(moves.count - shown.count) more"
+        return Table(["shard", "from", "to", "state"], shown).section("Under way").map { $0 + rest }
     }
 
-    private static func text(ofShards counts: [String: Int64]) -> String {
+    private static func text(ofShards counts: JSONValue) -> String {
         let states = ["owned", "preparing", "moving", "unowned", "quarantined", "failed"]
-        let all = states.compactMap { state in
-            counts[state].flatMap { $0 == 0 ? nil : "\($0) \(state)" }
-        }
+        let all = states.filter { counts[number: $0] ?? 0 > 0 }.map { "\(counts[cell: $0]) \($0)" }
         return all.isEmpty ? "none" : all.joined(separator: ", ")
     }
 
-    private static let logColumns: [Column<LogGroup>] = [
-        Column("log", \.name), Column("leader", \.leader), Column("records", \.records),
+    private static let logColumns: [Column] = [
+        Column("log", "name"), "leader", "records",
         Column("used") { log in
-            guard let used = log.bytes else { return "-" }
-            guard let most = log.bytesMax, most > 0 else { return "\(used) B" }
+            guard let used = log[number: "bytes"] else { return "-" }
+            guard let most = log[number: "bytes_max"], most > 0 else { return "\(used) B" }
             return "\(used) of \(most) B (\(used * 100 / most) %)"
         },
-        Column("replicas") { "\($0.replicasCurrent) of \($0.replicas) current" }, Column("problem", \.problem),
-    ]
-    private static let quarantineColumns: [JSONColumn] = ["shard", "reason"]
-    private static let moveColumns: [JSONColumn] = ["shard", "from", "to", "state"]
-    private static let orderColumns: [Column<Order>] = [
-        Column("kind", \.kind), Column("shard", \.shard), Column("node", \.node), Column("state", \.state),
-        Column("by", \.by), Column("at", \.at), Column("reason", \.reason),
+        Column("replicas") { "\($0[cell: "replicas_current"]) of \($0[cell: "replicas"]) current" }, "problem",
     ]
 }

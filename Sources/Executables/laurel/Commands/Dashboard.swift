@@ -8,9 +8,8 @@ struct Dashboard: AsyncParsableCommand {
     @OptionGroup var options: AdminOptions
 
     func run() async throws {
-        try await options.run { client in
-            let link = client.address + (try await client.signInPath())
-            try options.json ? Output.json(["url": .string(link)]) : Output.say(link)
-        }
+        let client = try options.client()
+        let link = client.address + (try await client.signInPath())
+        try options.show(["url": .string(link)], text: link)
     }
 }

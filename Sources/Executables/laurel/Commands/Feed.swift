@@ -24,37 +24,30 @@ struct Feed: AsyncParsableCommand {
         func run() async throws {
             let types = type.values?.joined(separator: ",")
             let start = since ?? Date.now.formatted(.iso8601)
-            try await options.run { client in
-                var cursor: String?
-                while true {
-                    let page: Answer<EventPage> = try await client.send(
-                        .get, "projects/\(escaped(project))/events",
-                        query: [
-                            ("cursor", cursor), ("since", start), ("type", types), ("leaderboard", leaderboard),
-                            ("user", user), ("limit", "1000"),
-                        ])
-                    for event in page.content.items { Output.say(try line(of: event)) }
-                    try Output.check()
-                    cursor = page.content.next
-                    if page.content.more { continue }
-                    if once { return }
-                    try await Task.sleep(for: .milliseconds(500))
-                }
+            let client = try options.client()
+            var cursor: String?
+            while true {
+                let page = try await client.send(
+                    .get, "projects/\(escaped(project))/events",
+                    query: [
+                        ("cursor", cursor), ("since", start), ("type", types), ("leaderboard", leaderboard),
+                        ("user", user), ("limit", "1000"),
+                    ], expecting: "next")
+                for event in page[list: "items"] { Output.say(try line(of: event)) }
+                try Output.check()
+                cursor = page[text: "next"]
+                if page[flag: "more"] { continue }
+                if once { return }
+                try await Task.sleep(for: .milliseconds(500))
             }
         }
 
-        private func line(of event: Answer<Event>) throws -> String {
-            let encoder = JSONEncoder()
-            encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-            func text(_ value: JSONValue) throws -> String {
-                String(decoding: try encoder.encode(value), as: UTF8.self)
-            }
-            if options.json { return try text(event.document) }
-            var data = event.content.data
+        private func line(of event: JSONValue) throws -> String {
+            if options.json { return try jsonText(event) }
+            var data = event[field: "data"].fields
             let about = ["leaderboard", "user"].compactMap { data.removeValue(forKey: $0)?.cell }
             let words =
-                [event.content.timestamp, event.content.type] + about
-                + (data.isEmpty ? [] : [try text(JSONValue(fields: data))])
+                [event[cell: "timestamp"], event[cell: "type"]] + about + (data.isEmpty ? [] : [try jsonText(data)])
             return Output.printable(words.joined(separator: "  "))
         }
     }
@@ -74,35 +67,19 @@ struct Feed: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                if let project {
-                    let status: Answer<JSONValue> = try await client.send(.get, "projects/\(escaped(project))/feed")
-                    if options.json { return try Output.json(status.document) }
-                    let fields: [JSONColumn] = ["lag_seconds", "near_limit", "backpressure", "scores_paused"]
-                    Output.say(Table.lines(of: status.document, fields))
-                    guard case .array(let gaps)? = status.document["gaps"] else {
-                        return Output.complain("Gaps are unknown, because the history can't be read.")
-                    }
-                    return show(gaps)
-                }
-                let status: Answer<FeedStatus> = try await client.send(.get, "feed")
-                if options.json { return try Output.json(status.document) }
-                let fields: [Column<FeedStatus>] = [
-                    Column("waiting_bytes", \.waitingBytes), Column("held_bytes_max", \.heldBytesMax),
-                    Column("waiting_records", \.waitingRecords),
-                    Column("problem", \.problem),
-                ]
-                Output.say(Table.lines(of: status.content, fields))
-                show(status.content.gaps)
+            let path = project.map { "projects/\(escaped($0))/feed" } ?? "feed"
+            let status = try await options.client().send(.get, path, expecting: "gaps")
+            let fields: [Column] =
+                project == nil
+                ? ["waiting_bytes", "held_bytes_max", "waiting_records", "problem"]
+                : ["lag_seconds", "near_limit", "backpressure", "scores_paused"]
+            try options.show(status, as: fields)
+            if options.json { return }
+            guard case .array(let gaps)? = status["gaps"] else {
+                return Output.complain("Gaps are unknown, because the history can't be read.")
             }
-        }
-
-        private func show(_ gaps: [JSONValue]) {
-            guard !gaps.isEmpty else { return }
-            let columns: [JSONColumn] = [
-                "shard", "first_record", "last_record", "reason", "at", "project", "from", "to",
-            ]
-            Output.say(Table(columns: columns, items: gaps).text)
+            let columns = Column.all("shard first_record last_record reason at project from to")
+            if !gaps.isEmpty { Output.say(Table(columns, gaps).text) }
         }
     }
 }

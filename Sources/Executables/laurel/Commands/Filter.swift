@@ -13,24 +13,15 @@ struct Filter: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let filter: Answer<RequestFilter> = try await $0.send(.get, "projects/\(escaped(project))/filter")
-                let rules = filter.content.rules.filter {
-                    !met || $0["reported"] != .integer(0) || $0["refused"] != .integer(0)
-                }
-                if options.json {
-                    return try Output.json(
-                        filter.document.setting("rules", to: .array(rules)))
-                }
-                Output.say(Table.lines(of: filter.content, Filter.fields))
-                Output.say("")
-                Output.say(Table(columns: Filter.columns, items: rules).text)
+            let filter = try await options.client().send(
+                .get, "projects/\(escaped(project))/filter", expecting: "rules")
+            let rules = filter[list: "rules"].filter {
+                !met || $0[number: "reported"] != 0 || $0[number: "refused"] != 0
             }
+            let text = Table.lines(of: filter, ["project", "mode", "threshold"]) + "\n\n" + Table(columns, rules).text
+            try options.show(filter.setting("rules", to: .array(rules)), text: text)
         }
     }
 
-    private static let fields: [Column<RequestFilter>] = [
-        Column("project", \.project), Column("mode", \.mode), Column("threshold", \.threshold),
-    ]
-    private static let columns: [JSONColumn] = ["id", "score", "enabled", "reported", "refused", "title"]
+    private static let columns: [Column] = ["id", "score", "enabled", "reported", "refused", "title"]
 }

@@ -7,8 +7,8 @@ struct Invitations: AsyncParsableCommand {
         discussion: "Laurel mails the link if SMTP is configured. Otherwise it is printed once, for you to pass on.",
         subcommands: [List.self, Member.self, Customer.self, Revoke.self])
 
-    static let columns: [JSONColumn] = ["id", "email", "role", "tenant", "studio", "plan", "expires_at"]
-    static let freshFields: [JSONColumn] = columns + ["mailed", "url"]
+    static let columns: [Column] = ["id", "email", "role", "tenant", "studio", "plan", "expires_at"]
+    static let freshFields: [Column] = columns + ["mailed", "url"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List pending invitations.")

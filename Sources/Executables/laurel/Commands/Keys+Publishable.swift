@@ -17,29 +17,22 @@ extension Keys {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                try await allowOrigins(client)
-                let body: JSONValue = ["name": .string(name), "scopes": .strings(["publishable"])]
-                let fresh: Answer<Created> = try await client.send(
-                    .post, "projects/\(escaped(project))/keys", body: body)
-                if options.json { try Output.json(fresh.document) } else { Output.say(fresh.content.key) }
-            }
-        }
-
-        private struct Created: Decodable, Sendable {
-            var key: String
+            let client = try options.client()
+            try await allowOrigins(client)
+            let body: JSONValue = ["name": .string(name), "scopes": .strings(["publishable"])]
+            let fresh = try await client.send(.post, "projects/\(escaped(project))/keys", body: body, expecting: "key")
+            try options.show(fresh, text: fresh[cell: "key"])
         }
 
         private func allowOrigins(_ client: AdminClient) async throws {
             if origins.isEmpty { return }
             let path = "projects/\(escaped(project))/settings"
-            let present: Answer<ProjectSettings> = try await client.send(.get, path)
-            var allowed = present.content.settings["cors_origins"]?.elements ?? []
+            let present = try await client.send(.get, path, expecting: "version")
+            var allowed = present[field: "settings"][list: "cors_origins"]
             for origin in origins.map(JSONValue.string) where !allowed.contains(origin) { allowed.append(origin) }
             if allowed.contains(.string("*")) { allowed = [.string("*")] }
             let patch: JSONValue = ["cors_origins": .array(allowed)]
-            let _: Answer<ProjectSettings> = try await client.send(
-                .patch, path, body: patch, version: present.content.version)
+            try await client.send(.patch, path, body: patch, version: present[number: "version"], expecting: "version")
         }
     }
 }

@@ -6,8 +6,8 @@ struct Keys: AsyncParsableCommand {
         abstract: "Keys of a project: list, create, show, change, rotate, revoke.",
         subcommands: [List.self, Create.self, Publishable.self, Show.self, Change.self, Rotate.self, Revoke.self])
 
-    static let columns: [JSONColumn] = ["id", "name", "hint", "status", "scopes", "expires_at", "last_used_at"]
-    static let fields: [JSONColumn] = [
+    static let columns: [Column] = ["id", "name", "hint", "status", "scopes", "expires_at", "last_used_at"]
+    static let fields: [Column] = [
         "id", "project", "name", "hint", "status", "scopes",
         Column("leaderboards") { $0[field: "leaderboards"].cell(ifNull: "all") },
         Column("rate") { $0[field: "rate"].rateCell }, "created_at", "expires_at", "revoked_at", "replaced_by",
@@ -36,9 +36,7 @@ struct Keys: AsyncParsableCommand {
 
         func run() async throws {
             let body = grant.body.setting("name", to: .string(name))
-            try await fresh.make(options) {
-                try await $0.send(.post, "projects/\(escaped(project))/keys", body: body)
-            }
+            try await fresh.send(.post, "projects/\(escaped(project))/keys", body: body, options)
         }
     }
 
@@ -79,11 +77,8 @@ struct Keys: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await fresh.make(options) {
-                try await $0.send(
-                    .post, "keys/\(escaped(key))/rotate",
-                    body: .members(("overlap_seconds", overlap.map(JSONValue.integer))), version: change.ifVersion)
-            }
+            let body = JSONValue.members(("overlap_seconds", overlap.map(JSONValue.integer)))
+            try await fresh.send(.post, "keys/\(escaped(key))/rotate", body: body, version: change.ifVersion, options)
         }
     }
 
@@ -120,11 +115,9 @@ struct GrantOptions: ParsableArguments {
 }
 
 /// What to do with a new key, which is shown only once.
-struct FreshKeyOptions: ParsableArguments {
+struct FreshKeyOptions: SecretOptions {
     @Option(help: "Write the key to this new file, readable only by its owner, instead of printing it.")
     var keyFile: String?
 
-    func make(_ options: AdminOptions, _ send: (AdminClient) async throws -> Answer<JSONValue>) async throws {
-        try await options.make("key", file: keyFile, fields: Keys.fields, send)
-    }
+    var secret: Secret { ("key", keyFile, Keys.fields) }
 }

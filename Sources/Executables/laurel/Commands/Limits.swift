@@ -12,7 +12,7 @@ struct Limits: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { try await Limits.show(project, $0, options) }
+            try await Limits.show(project, options.client(), options)
         }
     }
 
@@ -32,40 +32,20 @@ struct Limits: AsyncParsableCommand {
                 ("rate", rate?.value), ("key_rate", keyRate?.value), ("user_rate", userRate?.value),
                 ("address_rate", addressRate?.value))
             guard body != [:] else { throw Failure.nothingToChange }
-            try await options.run {
-                let _: Answer<ProjectSettings> = try await $0.send(
-                    .patch, "projects/\(escaped(project))/settings", body: body, version: change.ifVersion)
-                try await Limits.show(project, $0, options)
-            }
+            let client = try options.client()
+            try await client.send(
+                .patch, "projects/\(escaped(project))/settings", body: body, version: change.ifVersion)
+            try await Limits.show(project, client, options)
         }
     }
 
     private static func show(_ project: String, _ client: AdminClient, _ options: AdminOptions) async throws {
-        let limits: Answer<ProjectLimits> = try await client.send(.get, "projects/\(escaped(project))/limits")
-        if options.json { return try Output.json(limits.document) }
-        Output.say(Table(columns: columns, items: rows(limits.content)).text)
-    }
-
-    private struct Row {
-        var limit: String
-        var owner: String
-        var value: String
-        var used: String
-    }
-
-    private static let columns: [Column<Row>] = [
-        Column("limit", \.limit), Column("of", \.owner), Column("value", \.value), Column("used", \.used),
-    ]
-
-    private static func rows(_ limits: ProjectLimits) -> [Row] {
-        let plan = "plan \(limits.plan)"
-        let quotas = Plans.limits.map {
-            Row(
-                limit: $0, owner: plan, value: limits.quota[field: $0].cell(ifNull: "unlimited"),
-                used: limits.use[$0].cell)
-        }
-        let own = rates.map { Row(limit: $0, owner: "project", value: limits.rates[field: $0].rateCell, used: "-") }
-        return quotas + [Row(limit: "rate", owner: plan, value: limits.quota[field: "rate"].rateCell, used: "-")] + own
+        let limits = try await client.send(.get, "projects/\(escaped(project))/limits", expecting: "quota")
+        let (plan, quota, use) = ("plan \(limits[cell: "plan"])", limits[field: "quota"], limits[field: "use"])
+        var rows = Plans.limits.map { [$0, plan, quota[field: $0].cell(ifNull: "unlimited"), use[cell: $0]] }
+        rows.append(["rate", plan, quota[field: "rate"].rateCell, "-"])
+        rows += rates.map { [$0, "project", limits[field: "rates"][field: $0].rateCell, "-"] }
+        try options.show(limits, text: Table(titles: ["limit", "of", "value", "used"], rows: rows).text)
     }
 
     /// The project settings that are rate limits.

@@ -17,28 +17,16 @@ struct Log: AsyncParsableCommand {
 
         func run() async throws {
             guard limit > 0 else { throw Failure(.usage, "--limit takes a number of at least 1.") }
-            try await options.run { client in
-                let (records, problems) = try await read(client)
-                if options.json {
-                    try Output.json(
-                        [
-                            "items": .array(records.map(\.document)),
-                            "problems": .strings(problems),
-                        ])
-                } else {
-                    let names = await naming.nodeNames(from: client, options)
-                    Output.say(Table(columns: Log.columns, items: records.map { names.named($0.content) }).text)
-                }
-                guard problems.isEmpty else {
-                    throw Failure(.unsound, problems.map(Output.printable).joined(separator: "\n"))
-                }
-            }
+            let client = try options.client()
+            let (records, problems) = try await read(client)
+            let names = await naming.nodeNames(from: client, options)
+            let table = Table(columns, records.map(names.named))
+            try options.show(["items": .array(records), "problems": .strings(problems)], text: table.text)
+            guard problems.isEmpty else { throw Failure(problems: problems) }
         }
 
-        private func read(
-            _ client: AdminClient
-        ) async throws -> (records: [Answer<LogInspection.Record>], problems: [String]) {
-            var records: [Answer<LogInspection.Record>] = []
+        private func read(_ client: AdminClient) async throws -> (records: [JSONValue], problems: [String]) {
+            var records: [JSONValue] = []
             var problems: [String] = []
             var position = from
             var progress = Progress()
@@ -46,22 +34,19 @@ struct Log: AsyncParsableCommand {
             while true {
                 // Each page begins with the last record of the one before, so that the next record is checked against it.
                 let wanted = min(1000, limit - records.count + (records.isEmpty ? 0 : 1))
-                let page: Answer<LogInspection> = try await client.send(
-                    .get, "shards/\(escaped(shard))/log",
-                    query: [("position", position.map(String.init)), ("limit", String(wanted))])
-                let last = records.last?.content.position
-                records += page.content.items.filter { $0.content.position != last }
-                problems += page.content.problems.filter { !problems.contains($0) }
-                guard let next = page.content.next, records.count < limit else { return (records, problems) }
+                let query = [("position", position.map(String.init)), ("limit", String(wanted))]
+                let page = try await client.send(
+                    .get, "shards/\(escaped(shard))/log", query: query, expecting: "problems")
+                let last = records.last?[number: "position"]
+                records += page[list: "items"].filter { $0[number: "position"] != last }
+                problems += page[texts: "problems"].filter { !problems.contains($0) }
+                guard let next = page[number: "next"], records.count < limit else { return (records, problems) }
                 progress.show("\(records.count) records of shard \(shard) read")
-                let end = records.last?.content.position
+                let end = records.last?[number: "position"]
                 position = end == last ? next : end
             }
         }
     }
 
-    private static let columns: [Column<LogInspection.Record>] = [
-        Column("number", \.number), Column("position", \.position), Column("epoch", \.epoch), Column("kind", \.kind),
-        Column("node", \.node), Column("incarnation", \.incarnation), Column("bytes", \.bytes), Column("hash", \.hash),
-    ]
+    private static let columns = Column.all("number position epoch kind node incarnation bytes hash")
 }

@@ -7,9 +7,9 @@ extension Log {
             abstract: "Consumers for which a cluster's log keeps its records.",
             subcommands: [List.self, Remove.self], defaultSubcommand: List.self)
 
-        static let columns: [JSONColumn] = [
-            Column("consumer") { $0["name"] }, "log",
-            Column("shards") { $0[field: "shards"].elements.isEmpty ? "all" : $0["shards"].cell }, "unacknowledged",
+        static let columns: [Column] = [
+            Column("consumer", "name"), "log",
+            Column("shards") { $0[list: "shards"].isEmpty ? "all" : $0["shards"].cell }, "unacknowledged",
             "oldest", "holds_cut",
         ]
 
@@ -21,14 +21,11 @@ extension Log {
             @OptionGroup var options: AdminOptions
 
             func run() async throws {
-                try await options.run { client in
-                    let answer: Answer<ConsumerList> = try await client.send(.get, "log/consumers")
-                    try options.show(answer.content.items, as: Consumers.columns)
-                    guard let first = answer.content.unanswered.first else { return }
-                    throw Failure(
-                        .unavailable,
-                        "The consumers of \(first.log) can't be listed: \(Output.printable(first.problem))")
-                }
+                let answer = try await options.client().send(.get, "log/consumers", expecting: "unanswered")
+                try options.show(answer[list: "items"], as: Consumers.columns)
+                guard let first = answer[list: "unanswered"].first else { return }
+                let problem = Output.printable(first[cell: "problem"])
+                throw Failure(.unavailable, "The consumers of \(first[cell: "log"]) can't be listed: \(problem)")
             }
         }
 
@@ -47,15 +44,12 @@ extension Log {
                         "Consumer \(consumer) will miss the records that it hasn't acknowledged: --dry-run shows how many."
                     )
                 }
-                try await options.run { client in
-                    let body = JSONValue.members(
-                        ("consumer", .string(consumer)), ("log", log.map(JSONValue.string)),
-                        ("dry_run", dryRun ? .boolean(true) : nil))
-                    let answer: Answer<RemovedConsumer> = try await client.send(
-                        .post, "log/consumers/remove", body: body, within: 60)
-                    if options.json { return try Output.json(answer.document) }
-                    Output.say(Table(columns: Consumers.columns, items: answer.content.consumers).text)
-                }
+                let body = JSONValue.members(
+                    ("consumer", .string(consumer)), ("log", log.map(JSONValue.string)),
+                    ("dry_run", dryRun ? .boolean(true) : nil))
+                let answer = try await options.client().send(
+                    .post, "log/consumers/remove", body: body, within: 60, expecting: "consumers")
+                try options.show(answer, text: Table(Consumers.columns, answer[list: "consumers"]).text)
             }
         }
     }

@@ -7,8 +7,8 @@ struct MemberTokens: AsyncParsableCommand {
         commandName: "token", abstract: "Tokens of members: list, create, show, rotate, revoke.",
         subcommands: [List.self, Create.self, Show.self, Rotate.self, Revoke.self])
 
-    static let columns: [JSONColumn] = ["id", "name", "hint", "status", "created_at", "expires_at", "created_by"]
-    static let fields: [JSONColumn] = [
+    static let columns: [Column] = ["id", "name", "hint", "status", "created_at", "expires_at", "created_by"]
+    static let fields: [Column] = [
         "id", "member", "name", "hint", "status", "created_at", "expires_at", "revoked_at", "replaced_by", "created_by",
         "sponsors", "version",
     ]
@@ -35,9 +35,7 @@ struct MemberTokens: AsyncParsableCommand {
 
         func run() async throws {
             let body = JSONValue.members(("name", .string(name)), ("expires_at", expires.map(JSONValue.string)))
-            try await fresh.make(options) {
-                try await $0.send(.post, "members/\(escaped(member))/tokens", body: body)
-            }
+            try await fresh.send(.post, "members/\(escaped(member))/tokens", body: body, options)
         }
     }
 
@@ -62,11 +60,8 @@ struct MemberTokens: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await fresh.make(options) {
-                try await $0.send(
-                    .post, "tokens/\(escaped(id))/rotate",
-                    body: .members(("overlap_seconds", overlap.map(JSONValue.integer))), version: change.ifVersion)
-            }
+            let body = JSONValue.members(("overlap_seconds", overlap.map(JSONValue.integer)))
+            try await fresh.send(.post, "tokens/\(escaped(id))/rotate", body: body, version: change.ifVersion, options)
         }
     }
 
@@ -83,11 +78,9 @@ struct MemberTokens: AsyncParsableCommand {
 }
 
 /// What to do with a new token, which is shown only once.
-struct FreshTokenOptions: ParsableArguments {
+struct FreshTokenOptions: SecretOptions {
     @Option(help: "Write the token to this new file, readable only by its owner, instead of printing it.")
     var tokenFile: String?
 
-    func make(_ options: AdminOptions, _ send: (AdminClient) async throws -> Answer<JSONValue>) async throws {
-        try await options.make("token", file: tokenFile, fields: MemberTokens.fields, send)
-    }
+    var secret: Secret { ("token", tokenFile, MemberTokens.fields) }
 }

@@ -9,8 +9,8 @@ struct Members: AsyncParsableCommand {
             SignOut.self, Recover.self,
         ])
 
-    static let columns: [JSONColumn] = ["id", "email", "role", "status", "created_at"]
-    static let fields: [JSONColumn] = ["id", "tenant", "email", "role", "status", "created_at", "version"]
+    static let columns: [Column] = ["id", "email", "role", "status", "created_at"]
+    static let fields: [Column] = ["id", "tenant", "email", "role", "status", "created_at", "version"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List the members of a tenant.")

@@ -6,17 +6,16 @@ struct Nodes: AsyncParsableCommand {
         abstract: "The nodes of a cluster: list, drain, resume, remove.",
         subcommands: [List.self, Drain.self, Resume.self, Remove.self])
 
-    static let columns: [Column<Node>] = [
-        Column("id", \.id), Column("name", \.name), Column("address", \.address),
-        Column("zone") { $0.zone.isEmpty ? "-" : $0.zone }, Column("weight", \.weight), Column("state", state),
-        Column("version") { $0.version.isEmpty ? "-" : $0.version }, Column("owned", \.owned),
-        Column("followed", \.followed), Column("quarantined", \.quarantined),
-        Column("load") { $0.load.map { "\(Double($0) / 1000)" } }, Column("pool", \.pool), Column("problem", \.problem),
+    static let columns: [Column] = [
+        "id", "name", "address", Column("zone") { $0[text: "zone"] == "" ? nil : $0["zone"] }, "weight",
+        Column("state", state), Column("version") { $0[text: "version"] == "" ? nil : $0["version"] }, "owned",
+        "followed", "quarantined", Column("load") { $0[number: "load"].map { "\(Double($0) / 1000)" } }, "pool",
+        "problem",
     ]
 
     /// Including orders.
-    @Sendable private static func state(_ node: Node) -> String {
-        ([node.state] + (node.drained ? ["drained"] : []) + (node.removed ? ["removed"] : [])).joined(separator: ", ")
+    @Sendable private static func state(_ node: JSONValue) -> String {
+        ([node[cell: "state"]] + ["drained", "removed"].filter { node[flag: $0] }).joined(separator: ", ")
     }
 
     struct List: AsyncParsableCommand {
@@ -24,13 +23,7 @@ struct Nodes: AsyncParsableCommand {
             abstract: "List all nodes, and how many shards each owns and follows.")
         @OptionGroup var options: AdminOptions
 
-        func run() async throws {
-            try await options.run {
-                let nodes: Answer<Page<Node>> = try await $0.send(.get, "nodes")
-                Cluster.warn(unless: nodes.content.ordersKnown)
-                try options.show(nodes.content.items, as: Nodes.columns)
-            }
-        }
+        func run() async throws { try await options.list("nodes", query: nil, show: columns) }
     }
 
     struct Drain: AsyncParsableCommand {
@@ -45,28 +38,27 @@ struct Nodes: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                let answer: Answer<OrderResult> = try await client.send(
-                    .post, "nodes/\(escaped(node))/drain", body: order.body)
-                // Another node may get the name in the meantime, so the id is used from here on.
-                let id = answer.content.orders.first?.content.node ?? node
-                await warnIfLastOfPool(id, client)
-                if !order.dryRun, !waiting.noWait { try await wait(client, for: id) }
-                let names = await naming.nodeNames(from: client, options)
-                try options.show(moves: answer, names: names)
-            }
+            let client = try options.client()
+            let answer = try await client.send(
+                .post, "nodes/\(escaped(node))/drain", body: order.body, expecting: "moves")
+            // Another node may get the name in the meantime, so the id is used from here on.
+            let id = answer[list: "orders"].first?[text: "node"] ?? node
+            await warnIfLastOfPool(id, client)
+            if !order.dryRun, !waiting.noWait { try await wait(client, for: id) }
+            let names = await naming.nodeNames(from: client, options)
+            try options.show(moves: answer, names: names)
         }
 
         /// The order stands even if the nodes can't be listed.
         private func warnIfLastOfPool(_ id: String, _ client: AdminClient) async {
-            guard let answer: Answer<Page<Node>> = try? await client.send(.get, "nodes") else {
+            guard let nodes = try? await client.nodes() else {
                 return Progress.say("Warning: the nodes can't be listed, so node \(node) may be the last of its pool.")
             }
-            let nodes = answer.content.items.map(\.content)
-            guard let found = nodes.first(where: { $0.id == id || $0.name == id }), found.weight > 0 else { return }
-            let hasSubstitute = nodes.contains {
-                $0.id != found.id && $0.pool == found.pool && $0.weight > 0 && !$0.drained && !$0.removed
-                    && !["dead", "left"].contains($0.state)
+            let found = nodes.first { $0[text: "id"] == id || $0[text: "name"] == id }
+            guard let found, found[number: "weight"] != 0 else { return }
+            let hasSubstitute = nodes.filter { $0 != found && $0["pool"] == found["pool"] }.contains {
+                $0[number: "weight"] != 0 && !$0[flag: "drained"] && !$0[flag: "removed"]
+                    && !["dead", "left"].contains($0[cell: "state"])
             }
             if hasSubstitute { return }
             Progress.say("Warning: node \(node) is the last of its pool, so its shards go to another pool's nodes.")
@@ -77,12 +69,11 @@ struct Nodes: AsyncParsableCommand {
             var progress = Progress()
             defer { progress.end() }
             while true {
-                let nodes: Answer<Page<Node>> = try await client.send(.get, "nodes")
-                guard let found = nodes.content.items.map(\.content).first(where: { $0.id == id }) else { return }
-                progress.show("node \(node): \(found.owned.cell) shards owned, \(found.followed.cell) followed")
-                if found.owned == 0, found.followed == 0 { return }
+                guard let found = try await client.nodes().first(where: { $0[text: "id"] == id }) else { return }
+                progress.show("node \(node): \(found[cell: "owned"]) shards owned, \(found[cell: "followed"]) followed")
+                if found[number: "owned"] == 0, found[number: "followed"] == 0 { return }
                 // A node that is gone can't report that it is done.
-                if found.owned == nil, ["dead", "left"].contains(found.state) { return }
+                if found[number: "owned"] == nil, ["dead", "left"].contains(found[cell: "state"]) { return }
                 try await patience.wait(for: "Draining node \(node)")
             }
         }
@@ -114,8 +105,7 @@ struct Nodes: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            let body = JSONValue.members(
-                ("force", force ? .boolean(true) : nil), ("dry_run", order.dryRun ? .boolean(true) : nil))
+            let body = order.body.setting("force", to: force ? .boolean(true) : nil)
             try await options.send(.post, "nodes/\(escaped(node))/remove", body: body, showMoves: naming)
         }
     }

@@ -6,18 +6,13 @@ struct Offers: AsyncParsableCommand {
         abstract: "Plans that owners can choose: list, set, withdraw.",
         subcommands: [List.self, Set.self, Withdraw.self])
 
-    private static let columns: [JSONColumn] = ["plan", "name", "base", "currency", "stripe_prices"]
+    private static let columns: [Column] = ["plan", "name", "base", "currency", "stripe_prices"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List the plans that owners can choose.")
         @OptionGroup var options: AdminOptions
 
-        func run() async throws {
-            try await options.run {
-                let offers: Answer<Page<JSONValue>> = try await $0.send(.get, "offers")
-                try options.show(offers.content.items, as: columns)
-            }
-        }
+        func run() async throws { try await options.list("offers", query: nil, show: columns) }
     }
 
     struct Set: AsyncParsableCommand {

@@ -9,6 +9,6 @@ struct OwnToken: ParsableCommand {
 
     func run() throws {
         let token = try options.bearerToken()
-        try options.json ? Output.json(["token": .string(token)]) : Output.say(token)
+        try options.show(["token": .string(token)], text: token)
     }
 }

@@ -11,22 +11,17 @@ struct Plans: AsyncParsableCommand {
         "requests_per_month", "leaderboards", "entries", "stored_bytes", "streams", "projects", "keys",
     ]
     private static let limitColumns = limits.map { name in
-        JSONColumn(name) { $0[field: "quota"][field: name].cell(ifNull: "unlimited") }
+        Column(name) { $0[field: "quota"][field: name].cell(ifNull: "unlimited") }
     }
-    private static let rate = JSONColumn("rate") { $0[field: "quota"][field: "rate"].rateCell }
-    static let columns: [JSONColumn] = ["id", "name"] + limitColumns + [rate]
-    static let fields: [JSONColumn] = columns + [JSONColumn("soft") { $0[field: "quota"]["soft"] }, "version"]
+    private static let rate = Column("rate") { $0[field: "quota"][field: "rate"].rateCell }
+    static let columns: [Column] = ["id", "name"] + limitColumns + [rate]
+    static let fields: [Column] = columns + [Column("soft") { $0[field: "quota"]["soft"] }, "version"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List all plans.")
         @OptionGroup var options: AdminOptions
 
-        func run() async throws {
-            try await options.run {
-                let plans: Answer<Page<JSONValue>> = try await $0.send(.get, "plans")
-                try options.show(plans.content.items, as: Plans.columns)
-            }
-        }
+        func run() async throws { try await options.list("plans", query: nil, show: columns) }
     }
 
     struct Create: AsyncParsableCommand {

@@ -13,11 +13,7 @@ struct Prices: AsyncParsableCommand {
         @Argument(help: "The id of the plan.") var plan: String
         @OptionGroup var options: AdminOptions
 
-        func run() async throws {
-            try await options.run {
-                try options.show(await $0.send(.get, "plans/\(escaped(plan))/prices"), columns: columns)
-            }
-        }
+        func run() async throws { try await options.send(.get, "plans/\(escaped(plan))/prices", showItems: columns) }
     }
 
     struct Preview: AsyncParsableCommand {
@@ -29,11 +25,8 @@ struct Prices: AsyncParsableCommand {
 
         func run() async throws {
             let body = try JSONFile.read(file).setting("month", to: month.map(JSONValue.string))
-            try await options.run {
-                try options.show(
-                    await $0.send(.post, "plans/\(escaped(plan))/prices/preview", body: body),
-                    columns: "tenant total currency new_total new_currency")
-            }
+            let columns = "tenant total currency new_total new_currency"
+            try await options.send(.post, "plans/\(escaped(plan))/prices/preview", body: body, showItems: columns)
         }
     }
 
@@ -49,11 +42,9 @@ struct Prices: AsyncParsableCommand {
 
         func run() async throws {
             let body = try JSONFile.read(file)
-            try await options.run {
-                let version: Answer<[String: JSONValue]> = try await $0.send(
-                    .put, "plans/\(escaped(plan))/prices", body: body)
-                try options.show(Answer(Rows(items: [version.content]), document: version.document), columns: columns)
-            }
+            let version = try await options.client().send(
+                .put, "plans/\(escaped(plan))/prices", body: body, expecting: "plan")
+            try options.show(version, text: Table(Column.all(columns), [version]).text)
         }
     }
 }

@@ -9,8 +9,8 @@ struct Projects: AsyncParsableCommand {
             List.self, Create.self, Show.self, Rename.self, Delete.self, Deleted.self, Undelete.self, Purge.self,
         ])
 
-    static let columns: [JSONColumn] = ["id", "tenant", "name", "environment", "status", "created_at"]
-    static let fields: [JSONColumn] = columns + ["version"]
+    static let columns: [Column] = ["id", "tenant", "name", "environment", "status", "created_at"]
+    static let fields: [Column] = columns + ["version"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List the projects of a tenant, or of all.")

@@ -12,24 +12,15 @@ struct Refusals: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let report: Answer<Report> = try await $0.send(.get, "projects/\(escaped(project))/refusals")
-                if options.json { return try Output.json(report.document) }
-                Output.say(Table(columns: Refusals.columns, items: report.content.refusals).text)
-                if !report.content.unattributed.isEmpty {
-                    Output.say("\nRequests that named no project:")
-                    Output.say(Table(columns: Refusals.columns, items: report.content.unattributed).text)
-                }
-                if !report.content.complete { Output.remark("A node didn't respond, so some may be missing.\n") }
-            }
+            let client = try options.client()
+            let report = try await client.send(.get, "projects/\(escaped(project))/refusals", expecting: "refusals")
+            if options.json { return try Output.json(report) }
+            Output.say(Table(columns, report[list: "refusals"]).text)
+            let others = Table(columns, report[list: "unattributed"]).section("\nRequests that named no project:")
+            if let others { Output.say(others) }
+            if !report[flag: "complete"] { Output.remark("A node didn't respond, so some may be missing.\n") }
         }
     }
 
-    private struct Report: Decodable, Sendable {
-        var refusals: [JSONValue]
-        var unattributed: [JSONValue]
-        var complete: Bool
-    }
-
-    private static let columns: [JSONColumn] = ["last_at", "count", "kind", "detail"]
+    private static let columns: [Column] = ["last_at", "count", "kind", "detail"]
 }

@@ -11,24 +11,21 @@ extension Regions {
         @OptionGroup var waiting: WaitOptions
         @OptionGroup var options: AdminOptions
 
-        private struct State: Decodable { var done: Bool }
-
-        private func send(_ client: AdminClient) async throws -> Answer<State> {
+        private func send(_ client: AdminClient) async throws -> JSONValue {
             let body = JSONValue.members(("project", .string(project)), ("leaderboard", .string(leaderboard)))
-            return try await client.send(.post, "regions/\(escaped(to))/leaderboards", body: body)
+            return try await client.send(.post, "regions/\(escaped(to))/leaderboards", body: body, expecting: "done")
         }
 
         func run() async throws {
-            try await options.run { client in
-                let patience = Patience(seconds: waiting.timeout)
-                var answer = try await send(client)
-                while !answer.content.done, !waiting.noWait {
-                    try await patience.wait(for: "Moving \(leaderboard)")
-                    answer = try await send(client)
-                }
-                if options.json { return try Output.json(answer.document) }
-                Output.say("\(leaderboard) is \(answer.content.done ? "at home in" : "on its way to") region \(to).")
+            let client = try options.client()
+            let patience = Patience(seconds: waiting.timeout)
+            var answer = try await send(client)
+            while !answer[flag: "done"], !waiting.noWait {
+                try await patience.wait(for: "Moving \(leaderboard)")
+                answer = try await send(client)
             }
+            let state = answer[flag: "done"] ? "at home in" : "on its way to"
+            try options.show(answer, text: "\(leaderboard) is \(state) region \(to).")
         }
     }
 }

@@ -26,40 +26,38 @@ extension Regions {
             if !dryRun {
                 try confirmation.check("This seals the log of the old region: --dry-run shows the next step.")
             }
-            try await options.run { client in
-                let answer = dryRun ? try await send(client) : try await promote(client)
-                if options.json { return try Output.json(answer.document) }
-                if dryRun { Output.say("Next: \(Self.text(answer.content, isAhead: true))") }
-                Output.say(Table(columns: Self.columns, items: answer.content.logs).text)
-                if !dryRun {
-                    Output.say(
-                        "\nStart nodes of region \(region) on these NATS servers, and give all regions the next epoch: docs/cluster/regions.md"
-                    )
-                }
+            let client = try options.client()
+            let answer = dryRun ? try await send(client) : try await promote(client)
+            if options.json { return try Output.json(answer) }
+            if dryRun { Output.say("Next: \(Self.text(answer, isAhead: true))") }
+            Output.say(Table(Self.columns, answer[list: "logs"]).text)
+            if !dryRun {
+                Output.say(
+                    "\nStart nodes of region \(region) on these NATS servers, and give all regions the next epoch: docs/cluster/regions.md"
+                )
             }
         }
 
-        private func send(_ client: AdminClient) async throws -> Answer<RegionPromotion> {
+        private func send(_ client: AdminClient) async throws -> JSONValue {
             let body = JSONValue.members(
                 ("accept_loss", acceptLoss ? .boolean(true) : nil), ("dry_run", dryRun ? .boolean(true) : nil))
-            return try await client.send(.post, "regions/\(escaped(region))/promote", body: body, within: 120)
+            return try await client.send(
+                .post, "regions/\(escaped(region))/promote", body: body, within: 120, expecting: "step")
         }
 
         /// Returns the last step. Only an earlier one has the last record of each shard, which is added.
-        private func promote(_ client: AdminClient) async throws -> Answer<RegionPromotion> {
+        private func promote(_ client: AdminClient) async throws -> JSONValue {
             let patience = Patience(seconds: timeout)
             var progress = Progress()
             defer { progress.end() }
-            var shards: [JSONValue]?
+            var shards: [JSONValue] = []
             while true {
-                var answer = try await send(client)
-                if !answer.content.shards.isEmpty { shards = answer.content.shards }
-                let text = Self.text(answer.content, isAhead: false)
+                let answer = try await send(client)
+                if !answer[list: "shards"].isEmpty { shards = answer[list: "shards"] }
+                let text = Self.text(answer, isAhead: false)
                 progress.show(text)
-                switch answer.content.step {
-                case "done":
-                    if let shards { answer.document = answer.document.setting("shards", to: .array(shards)) }
-                    return answer
+                switch answer[cell: "step"] {
+                case "done": return answer.setting("shards", to: .array(shards))
                 case "cut", "catch_up":
                     guard !patience.isOver else {
                         throw Failure(.unavailable, "\(text): this takes longer than --timeout. Run the command again.")
@@ -71,9 +69,9 @@ extension Regions {
         }
 
         /// - Parameter isAhead: whether the step isn't done yet
-        private static func text(_ answer: RegionPromotion, isAhead: Bool) -> String {
-            let streams = answer.streams.joined(separator: ", ")
-            switch answer.step {
+        private static func text(_ answer: JSONValue, isAhead: Bool) -> String {
+            let streams = answer[texts: "streams"].joined(separator: ", ")
+            switch answer[cell: "step"] {
             case "seal":
                 return isAhead ? "seal the origins of \(streams)" : "fenced: the origins of \(streams) are sealed"
             case "catch_up": return "waiting until \(streams) are complete"
@@ -88,13 +86,12 @@ extension Regions {
             }
         }
 
-        private static let columns: [Column<RegionPromotion.Log>] = [
-            Column("log", \.name), Column("mirror", \.mirror), Column("last", \.last),
-            Column("origin_last", \.originLast), Column("origin_sealed", \.originSealed), Column("fenced", \.fenced),
+        private static let columns: [Column] = [
+            Column("log", "name"), "mirror", "last", "origin_last", "origin_sealed", "fenced",
             Column("lost") { log in
-                guard log.notedLast != nil else { return "-" }
-                guard let window = log.lossWindowMs else { return "not known" }
-                return window == 0 ? "nothing" : "the last \(milliseconds(window))"
+                guard log[number: "noted_last"] != nil else { return "-" }
+                let window = log[field: "loss_window_ms"]
+                return window == .null ? "not known" : window == .integer(0) ? "nothing" : "the last \(window.cell) ms"
             },
         ]
     }

@@ -12,11 +12,7 @@ struct Settings: AsyncParsableCommand {
         @Argument(help: "The id of the project.") var project: String
         @OptionGroup var options: AdminOptions
 
-        func run() async throws {
-            try await options.run {
-                try Settings.show(await $0.send(.get, "projects/\(escaped(project))/settings"), options)
-            }
-        }
+        func run() async throws { try await send(.get, "projects/\(escaped(project))/settings", options) }
     }
 
     struct Set: AsyncParsableCommand {
@@ -35,23 +31,19 @@ struct Settings: AsyncParsableCommand {
 
         func run() async throws {
             let patch = try Settings.patch(changes, file: file)
-            try await options.run {
-                try Settings.show(
-                    await $0.send(
-                        .patch, "projects/\(escaped(project))/settings", body: patch, version: change.ifVersion),
-                    options)
-            }
+            try await send(
+                .patch, "projects/\(escaped(project))/settings", body: patch, version: change.ifVersion, options)
         }
     }
 
-    private static func show(_ answer: Answer<ProjectSettings>, _ options: AdminOptions) throws {
-        if options.json { return try Output.json(answer.document) }
-        var columns = answer.content.settings.sorted { $0.key < $1.key }.map { name, value in
-            Column<ProjectSettings>(name) { _ in Limits.rates.contains(name) ? value.rateCell : value.cell }
+    private static func send(
+        _ method: Method, _ path: String, body: JSONValue? = nil, version: Int64? = nil, _ options: AdminOptions
+    ) async throws {
+        let answer = try await options.client().send(method, path, body: body, version: version, expecting: "settings")
+        let columns = answer[field: "settings"].fields.sorted { $0.key < $1.key }.map { name, value in
+            Column(name) { _ in Limits.rates.contains(name) ? value.rateCell : value.cell }
         }
-        columns.append(Column("set and not shown", \.hidden))
-        columns.append(Column("version", \.version))
-        Output.say(Table.lines(of: answer.content, columns))
+        try options.show(answer, as: columns + [Column("set and not shown", "hidden"), "version"])
     }
 
     /// Settings whose values must not be among the arguments of a process.

@@ -14,35 +14,27 @@ extension Shards {
 
         func run() async throws {
             if !dryRun { try confirmation.check("Shards can't be joined again, except by restoring a backup.") }
-            try await options.run { client in
-                let body = JSONValue.members(("to", .integer(Int64(to))), ("dry_run", dryRun ? .boolean(true) : nil))
-                let patience = Patience(seconds: waiting.timeout)
-                var progress = Progress()
-                defer { progress.end() }
-                var answer: Answer<ShardDivision> = try await client.send(.post, "shards/divide", body: body)
-                while !answer.content.done, !dryRun, !waiting.noWait {
-                    progress.show(answer.content.text)
-                    try await patience.wait(for: "Dividing the shards")
-                    answer = try await client.send(.post, "shards/divide", body: body)
-                }
-                progress.end()
-                if options.json { return try Output.json(answer.document) }
-                Output.say(
-                    dryRun && !answer.content.done
-                        ? "\(answer.content.from) shards can be divided into \(to)." : answer.content.text)
+            let client = try options.client()
+            let body = JSONValue.members(("to", .integer(Int64(to))), ("dry_run", dryRun ? .boolean(true) : nil))
+            let patience = Patience(seconds: waiting.timeout)
+            var progress = Progress()
+            defer { progress.end() }
+            var answer = try await client.send(.post, "shards/divide", body: body, expecting: "done")
+            while !answer[flag: "done"], !dryRun, !waiting.noWait {
+                progress.show(Self.text(of: answer))
+                try await patience.wait(for: "Dividing the shards")
+                answer = try await client.send(.post, "shards/divide", body: body, expecting: "done")
             }
+            progress.end()
+            let plan = "\(answer[cell: "from"]) shards can be divided into \(to)."
+            try options.show(answer, text: dryRun && !answer[flag: "done"] ? plan : Self.text(of: answer))
         }
-    }
-}
 
-struct ShardDivision: Decodable, Sendable {
-    var from: Int
-    var to: Int
-    var divided: Int
-    var done: Bool
-
-    var text: String {
-        if from == to, !done { return "A tenant is moving to its own shards: \(divided) of \(from) are done." }
-        return done ? "The cluster has \(to) shards." : "On the way to \(to) shards: \(divided) of \(from) are divided."
+        static func text(of division: JSONValue) -> String {
+            let (from, to, divided) = (division[cell: "from"], division[cell: "to"], division[cell: "divided"])
+            if division[flag: "done"] { return "The cluster has \(to) shards." }
+            if from == to { return "A tenant is moving to its own shards: \(divided) of \(from) are done." }
+            return "On the way to \(to) shards: \(divided) of \(from) are divided."
+        }
     }
 }

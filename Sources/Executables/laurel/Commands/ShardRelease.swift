@@ -30,67 +30,57 @@ extension Shards {
                 try confirmation.check(
                     "This gives up the records that the log of shard \(shard) has lost: --dry-run shows which.")
             }
-            try await options.run { client in
-                let names = await naming.nodeNames(from: client, options)
-                let found = try await send(("dry_run", .boolean(true)), to: client)
-                guard !dryRun, found.content.problems.isEmpty else {
-                    try show(found, names)
-                    guard found.content.problems.isEmpty else {
-                        throw Failure(.conflict, "Shard \(shard) can't continue from what its log has.")
-                    }
-                    return
-                }
-                // The node refuses if the log has changed since, so exactly what was found is given up.
-                let last = found.content.lastRecord.map(JSONValue.integer) ?? .null
-                try show(try await send(("last_record", last), to: client), names)
+            let client = try options.client()
+            let names = await naming.nodeNames(from: client, options)
+            let found = try await send(("dry_run", .boolean(true)), to: client)
+            guard found[list: "problems"].isEmpty else {
+                try show(found, names)
+                throw Failure(.conflict, "Shard \(shard) can't continue from what its log has.")
             }
+            if dryRun { return try show(found, names) }
+            // The node refuses if the log has changed since, so exactly what was found is given up.
+            try show(try await send(("last_record", found[field: "last_record"]), to: client), names)
         }
 
         private func release() async throws {
-            try await options.run {
-                let answer: Answer<OrderResult> = try await $0.send(.post, "shards/\(escaped(shard))/release")
-                if options.json { return try Output.json(answer.document) }
-                guard let order = answer.content.orders.first else {
-                    return Output.say("There is no such order; the nodes look at shard \(shard) again.")
-                }
-                try options.show(order, as: Shards.orders)
-            }
+            let answer = try await options.client().send(.post, "shards/\(escaped(shard))/release", expecting: "orders")
+            let order = answer[list: "orders"].first.map { Table.lines(of: $0, Shards.orders) }
+            try options.show(answer, text: order ?? "There is no such order; the nodes look at shard \(shard) again.")
         }
 
-        private func send(_ member: (String, JSONValue?), to client: AdminClient) async throws -> Answer<ShardLoss> {
+        private func send(_ member: (String, JSONValue?), to client: AdminClient) async throws -> JSONValue {
             // The node reads the log from the newest checkpoint to its end, which takes time.
             try await client.send(
                 .post, "shards/\(escaped(shard))/release",
                 body: .members(
                     ("accept_loss", .boolean(true)), ("from_checkpoint", fromCheckpoint ? .boolean(true) : nil), member),
-                within: 300)
+                within: 300, expecting: "problems")
         }
 
-        private func show(_ answer: Answer<ShardLoss>, _ names: NodeNames) throws {
-            if options.json { return try Output.json(answer.document) }
-            Output.say(Table.lines(of: answer.content, Self.fields))
-            if !answer.content.ahead.isEmpty {
-                Output.say("\nMore than the log has was seen by\n")
-                Output.say(Table(columns: Self.witnesses, items: answer.content.ahead.map { names.named($0) }).text)
-            }
-            for problem in answer.content.problems { Output.say("\n" + Output.printable(problem)) }
+        private func show(_ loss: JSONValue, _ names: NodeNames) throws {
+            let witnesses = Table(Self.witnesses, loss[list: "ahead"].map(names.named))
+            var parts = [Table.lines(of: loss, Self.fields)]
+            if !witnesses.rows.isEmpty { parts += ["More than the log has was seen by", witnesses.text] }
+            parts += loss[texts: "problems"].map(Output.printable)
+            try options.show(loss, text: parts.joined(separator: "\n\n"))
         }
 
-        private static let fields: [Column<ShardLoss>] = [
-            Column("shard", \.shard), Column("last_record", \.lastRecord), Column("last_epoch", \.lastEpoch),
+        private static let fields: [Column] = [
+            "shard", "last_record", "last_epoch",
             Column("lost") { loss in
-                guard let first = loss.lostFrom else { return "nothing is known to be missing" }
-                return first == loss.lostTo ? "record \(first)" : "records \(first) to \(loss.lostTo.cell)"
+                guard let first = loss[number: "lost_from"] else { return "nothing is known to be missing" }
+                return first == loss[number: "lost_to"]
+                    ? "record \(first)" : "records \(first) to \(loss[cell: "lost_to"])"
             },
             Column("made_from") { loss in
-                switch loss.madeFrom {
+                switch loss[number: "made_from"] {
                 case nil: "-"
                 case 0: "the log alone"
                 case let number?: "a checkpoint of record \(number)"
                 }
             },
-            Column("done", \.done),
+            "done",
         ]
-        private static let witnesses: [JSONColumn] = ["seen_in", "node", "generation", "number", "epoch"]
+        private static let witnesses: [Column] = ["seen_in", "node", "generation", "number", "epoch"]
     }
 }

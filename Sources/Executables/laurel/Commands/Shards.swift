@@ -9,10 +9,10 @@ struct Shards: AsyncParsableCommand {
             Release.self,
         ])
 
-    private static let columns: [Column<Shard>] = [
-        Column("shard", \.shard), Column("state", \.state), Column("owner", \.owner), Column("epoch", \.epoch),
-        Column("number", \.number), Column("checkpoint", \.checkpoint), Column("followers", \.followers),
-        Column("pinned_to", \.pinnedTo), Column("reason", \.reason),
+    private static let columns: [Column] = [
+        "shard", "state", "owner", "epoch", "number", "checkpoint",
+        Column("followers") { $0[list: "followers"].map { "\($0[cell: "node"])(-\($0[cell: "lag"]))" } }, "pinned_to",
+        "reason",
     ]
 
     struct List: AsyncParsableCommand {
@@ -23,14 +23,11 @@ struct Shards: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                let shards: Answer<Page<Shard>> = try await client.send(.get, "shards")
-                Cluster.warn(unless: shards.content.ordersKnown)
-                if options.json { return try options.show(shards.content.items, as: Shards.columns) }
-                let names = await naming.nodeNames(from: client, options)
-                let named: [Shard] = shards.content.items.map { names.named($0.content) }
-                Output.say(Table(columns: Shards.columns, items: named).text)
-            }
+            let client = try options.client()
+            let shards = try await client.send(.get, "shards", expecting: "items")
+            Cluster.warnOfUnknownOrders(in: shards)
+            let names = await naming.nodeNames(from: client, options)
+            try options.show(shards[list: "items"].map(names.named), as: columns)
         }
     }
 
@@ -41,25 +38,16 @@ struct Shards: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                let found: Answer<Shard> = try await client.send(.get, "shards/\(escaped(shard))")
-                Cluster.warn(unless: found.content.ordersKnown)
-                if options.json { return try Output.json(found.document) }
-                let names = await naming.nodeNames(from: client, options)
-                let named: Shard = names.named(found.content)
-                let views: [JSONValue] = (found.content.views ?? []).map { names.named($0) }
-                Output.say(Table.lines(of: named, Shards.fields))
-                Output.say("")
-                Output.say(Table(columns: Shards.views, items: views).text)
-            }
+            let client = try options.client()
+            let found = try await client.send(.get, "shards/\(escaped(shard))", expecting: "state")
+            Cluster.warnOfUnknownOrders(in: found)
+            let names = await naming.nodeNames(from: client, options)
+            let head = Table.lines(of: names.named(found), columns + ["target", "leaderboards", "memory_bytes"])
+            try options.show(found, text: head + "\n\n" + Table(views, found[list: "views"].map(names.named)).text)
         }
     }
 
-    private static let fields =
-        columns + [
-            Column("target", \.target), Column("leaderboards", \.leaderboards), Column("memory_bytes", \.memoryBytes),
-        ]
-    private static let views: [JSONColumn] = [
+    private static let views: [Column] = [
         "node", "role", "behind", "epoch", "number", "position", "hash", "checkpoint", "leaderboards", "memory_bytes",
         "problem", "quarantine",
     ]
@@ -75,33 +63,27 @@ struct Shards: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                let answer = try await send(client)
-                let names = await naming.nodeNames(from: client, options)
-                if order.dryRun { return try options.show(moves: answer, names: names) }
-                let patience = Patience(seconds: waiting.timeout)
-                var progress = Progress()
-                defer { progress.end() }
-                let id = answer.content.orders.first?.content.node ?? to
-                while !waiting.noWait {
-                    let found: Answer<Shard> = try await client.send(.get, "shards/\(escaped(shard))")
-                    let isMoved = found.content.owner == id
-                    let owner = names.title(found.content.owner.cell)
-                    progress.show(
-                        !isMoved && found.content.state == "preparing"
-                            ? "shard \(shard): node \(to) follows it first"
-                            : "shard \(shard): owned by node \(owner), record \(found.content.number.cell)")
-                    if isMoved { break }
-                    try await patience.wait(for: "Moving shard \(shard)")
-                }
-                progress.end()
-                try options.show(moves: answer, names: names)
+            let client = try options.client()
+            let body = order.body.setting("to", to: .string(to))
+            let answer = try await client.send(.post, "shards/\(escaped(shard))/move", body: body, expecting: "moves")
+            let names = await naming.nodeNames(from: client, options)
+            if order.dryRun { return try options.show(moves: answer, names: names) }
+            let patience = Patience(seconds: waiting.timeout)
+            var progress = Progress()
+            defer { progress.end() }
+            let id = answer[list: "orders"].first?[text: "node"] ?? to
+            while !waiting.noWait {
+                let found = try await client.send(.get, "shards/\(escaped(shard))", expecting: "state")
+                let (isMoved, owner) = (found[text: "owner"] == id, names.named(found)[cell: "owner"])
+                progress.show(
+                    !isMoved && found[text: "state"] == "preparing"
+                        ? "shard \(shard): node \(to) follows it first"
+                        : "shard \(shard): owned by node \(owner), record \(found[cell: "number"])")
+                if isMoved { break }
+                try await patience.wait(for: "Moving shard \(shard)")
             }
-        }
-
-        private func send(_ client: AdminClient) async throws -> Answer<OrderResult> {
-            let body = JSONValue.members(("to", .string(to)), ("dry_run", order.dryRun ? .boolean(true) : nil))
-            return try await client.send(.post, "shards/\(escaped(shard))/move", body: body)
+            progress.end()
+            try options.show(moves: answer, names: names)
         }
     }
 
@@ -139,16 +121,11 @@ struct Shards: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let answer: Answer<OrderResult> = try await $0.send(
-                    .post, "shards/\(escaped(shard))/quarantine", body: .members(("reason", .string(reason))))
-                if let order = answer.content.orders.first { try options.show(order, as: Shards.orders) }
-            }
+            let answer = try await options.client().send(
+                .post, "shards/\(escaped(shard))/quarantine", body: ["reason": .string(reason)], expecting: "orders")
+            if let order = answer[list: "orders"].first { try options.show(order, as: Shards.orders) }
         }
     }
 
-    static let orders: [Column<Order>] = [
-        Column("kind", \.kind), Column("shard", \.shard), Column("state", \.state), Column("reason", \.reason),
-        Column("by", \.by), Column("at", \.at),
-    ]
+    static let orders: [Column] = ["kind", "shard", "state", "reason", "by", "at"]
 }

@@ -40,21 +40,14 @@ struct Statements: AsyncParsableCommand {
         @OptionGroup var place: Place
         @OptionGroup var options: AdminOptions
 
-        private struct Statement: Decodable {
-            var state, currency, base, total: String
-            var lines: [[String: JSONValue]]
-        }
-
         func run() async throws {
-            try await options.run {
-                let answer: Answer<Statement> = try await $0.send(
-                    .get, "tenants/\(escaped(place.tenant))/statements/\(escaped(place.month))")
-                if options.json { return try Output.json(answer.document) }
-                let statement = answer.content
-                let base: [String: JSONValue] = ["meter": .string("base"), "amount": .string(statement.base)]
-                Output.say(Table("meter quantity included amount", [base] + statement.lines).text)
-                Output.say("Total: \(statement.total) \(statement.currency) (\(statement.state))")
-            }
+            let statement = try await options.client().send(
+                .get, "tenants/\(escaped(place.tenant))/statements/\(escaped(place.month))", expecting: "total")
+            let base: JSONValue = ["meter": .string("base"), "amount": statement[field: "base"]]
+            let lines = Table(["meter", "quantity", "included", "amount"], [base] + statement[list: "lines"])
+            let total =
+                "Total: \(statement[cell: "total"]) \(statement[cell: "currency"]) (\(statement[cell: "state"]))"
+            try options.show(statement, text: lines.text + "\n" + total)
         }
     }
 
@@ -72,7 +65,7 @@ struct Statements: AsyncParsableCommand {
         func run() async throws {
             let path = "tenants/\(escaped(place.tenant))/statements/\(escaped(place.month))"
             let query = [("format", format), ("customer", customer), ("from", from), ("to", to)]
-            try await options.run { Output.write(try await $0.whole(path, query: query)) }
+            Output.write(try await options.client().whole(path, query: query))
         }
     }
 
@@ -82,18 +75,12 @@ struct Statements: AsyncParsableCommand {
         @OptionGroup var place: Place
         @OptionGroup var options: AdminOptions
 
-        private struct Verdict: Decodable { var same: Bool }
-
         func run() async throws {
-            try await options.run {
-                let verdict: Answer<Verdict> = try await $0.send(
-                    .post, "tenants/\(escaped(place.tenant))/statements/\(escaped(place.month))/verify")
-                try options.show(verdict, as: [Column("same", \.same)])
-                guard verdict.content.same else {
-                    throw Failure(
-                        .unsound, "The days or prices in the database aren't those of the statement any more.")
-                }
-            }
+            let verdict = try await options.client().send(
+                .post, "tenants/\(escaped(place.tenant))/statements/\(escaped(place.month))/verify", expecting: "same")
+            try options.show(verdict, as: ["same"])
+            if verdict[flag: "same"] { return }
+            throw Failure(.unsound, "The days or prices in the database aren't those of the statement any more.")
         }
     }
 }

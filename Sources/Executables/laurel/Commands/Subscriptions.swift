@@ -6,7 +6,7 @@ struct Subscriptions: AsyncParsableCommand {
         abstract: "A tenant's plan and payment: show, change, portal.",
         subcommands: [Show.self, Change.self, Portal.self])
 
-    private static let fields: [JSONColumn] = [
+    private static let fields: [Column] = [
         "plan", "status", "stripe_customer", "next_plan", "changes_at", "reason",
     ]
 

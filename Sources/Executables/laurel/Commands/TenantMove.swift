@@ -13,30 +13,28 @@ extension Tenants {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                let body = JSONValue.members(("pool", .string(pool)), ("dry_run", dryRun ? .boolean(true) : nil))
-                let patience = Patience(seconds: waiting.timeout)
-                var progress = Progress()
-                defer { progress.end() }
-                func order() async throws -> Answer<TenantPool> {
-                    try await client.send(.put, "tenants/\(escaped(tenant))/pool", body: body)
-                }
-                var answer = try await order()
-                while !answer.content.done, !dryRun, !waiting.noWait {
-                    progress.show(answer.content.text)
-                    try await patience.wait(for: "Moving the tenant")
-                    // A project that was created at the moment of the order needs another one.
-                    let isComplete = answer.content.sharedProjects.isEmpty
-                    answer = try await isComplete ? client.send(.get, "tenants/\(escaped(tenant))/pool") : order()
-                    guard answer.content.pool == pool else {
-                        throw Failure(.conflict, "Another order has moved the tenant to \(answer.content.nodes).")
-                    }
-                }
-                progress.end()
-                if options.json { return try Output.json(answer.document) }
-                let isPlan = dryRun && !answer.content.done
-                Output.say(isPlan ? "Tenant \(tenant) can move to \(answer.content.nodes)." : answer.content.text)
+            let client = try options.client()
+            let body = JSONValue.members(("pool", .string(pool)), ("dry_run", dryRun ? .boolean(true) : nil))
+            let patience = Patience(seconds: waiting.timeout)
+            var progress = Progress()
+            defer { progress.end() }
+            func order() async throws -> JSONValue {
+                try await client.send(.put, "tenants/\(escaped(tenant))/pool", body: body, expecting: "pool")
             }
+            var answer = try await order()
+            while !answer[flag: "done"], !dryRun, !waiting.noWait {
+                progress.show(text(of: answer))
+                try await patience.wait(for: "Moving the tenant")
+                // A project that was created at the moment of the order needs another one.
+                let isComplete = answer[list: "shared_projects"].isEmpty
+                answer = try await isComplete ? client.send(.get, "tenants/\(escaped(tenant))/pool") : order()
+                guard answer[text: "pool"] == pool else {
+                    throw Failure(.conflict, "Another order has moved the tenant to \(nodes(of: answer)).")
+                }
+            }
+            progress.end()
+            let plan = "Tenant \(tenant) can move to \(nodes(of: answer))."
+            try options.show(answer, text: dryRun && !answer[flag: "done"] ? plan : text(of: answer))
         }
     }
 
@@ -46,28 +44,20 @@ extension Tenants {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                let answer: Answer<TenantPool> = try await client.send(.get, "tenants/\(escaped(tenant))/pool")
-                if options.json { return try Output.json(answer.document) }
-                Output.say(answer.content.text)
-            }
+            let answer = try await options.client().send(.get, "tenants/\(escaped(tenant))/pool", expecting: "pool")
+            try options.show(answer, text: text(of: answer))
         }
     }
 }
 
-private struct TenantPool: Decodable, Sendable {
-    var tenant: String
-    var pool: String
-    var shards: [Int]
-    var arrived: Int
-    var sharedProjects: [String]
-    var done: Bool
+private func nodes(of placement: JSONValue) -> String {
+    placement[text: "pool"] == "none" ? "the shared nodes" : "pool \(placement[cell: "pool"])"
+}
 
-    var nodes: String { pool == "none" ? "the shared nodes" : "pool \(pool)" }
-
-    var text: String {
-        if done { return "Tenant \(tenant) is on \(nodes)." }
-        let rest = sharedProjects.isEmpty ? "" : " Still in shared shards: \(sharedProjects.joined(separator: ", "))."
-        return "Tenant \(tenant) has \(arrived) of its \(shards.count) shards on \(nodes).\(rest)"
-    }
+private func text(of placement: JSONValue) -> String {
+    let (tenant, shared) = (placement[cell: "tenant"], placement[texts: "shared_projects"])
+    if placement[flag: "done"] { return "Tenant \(tenant) is on \(nodes(of: placement))." }
+    let arrived = "\(placement[cell: "arrived"]) of its \(placement[list: "shards"].count) shards"
+    let rest = shared.isEmpty ? "" : " Still in shared shards: \(shared.joined(separator: ", "))."
+    return "Tenant \(tenant) has \(arrived) on \(nodes(of: placement)).\(rest)"
 }

@@ -10,8 +10,8 @@ struct Tenants: AsyncParsableCommand {
             SetPlan.self, AllowScripts.self, DenyScripts.self, Move.self, Pool.self,
         ])
 
-    static let columns: [JSONColumn] = ["id", "name", "plan", "status", "created_at"]
-    static let fields: [JSONColumn] = columns + ["version", "scripts"]
+    static let columns: [Column] = ["id", "name", "plan", "status", "created_at"]
+    static let fields: [Column] = columns + ["version", "scripts"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List all tenants.")

@@ -1,3 +1,4 @@
+import Formats
 import ArgumentParser
 
 struct Usage: AsyncParsableCommand {
@@ -37,29 +38,15 @@ struct Usage: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let usage: Answer<ProjectUsage> = try await $0.send(
-                    .get, "projects/\(escaped(project))/usage", query: [("from", from), ("to", to)])
-                if options.json { return try Output.json(usage.document) }
-                let rows =
-                    usage.content.days.flatMap { Usage.rows($0.day, $0.metrics) }
-                    + Usage.rows("total", usage.content.total) + Usage.rows("now", usage.content.now)
-                Output.say(Table(columns: Usage.columns, items: rows).text)
-            }
+            let usage = try await options.client().send(
+                .get, "projects/\(escaped(project))/usage", query: [("from", from), ("to", to)], expecting: "days")
+            var rows = usage[list: "days"].flatMap { Usage.rows($0[cell: "day"], $0[field: "metrics"]) }
+            rows += ["total", "now"].flatMap { Usage.rows($0, usage[field: $0]) }
+            try options.show(usage, text: Table(titles: ["day", "metric", "value"], rows: rows).text)
         }
     }
 
-    private struct Row {
-        var day: String
-        var metric: String
-        var value: Int64
-    }
-
-    private static let columns: [Column<Row>] = [
-        Column("day", \.day), Column("metric", \.metric), Column("value", \.value),
-    ]
-
-    private static func rows(_ day: String, _ metrics: [String: Int64]) -> [Row] {
-        metrics.sorted { $0.key < $1.key }.map { Row(day: day, metric: $0.key, value: $0.value) }
+    private static func rows(_ day: String, _ metrics: JSONValue) -> [[String]] {
+        metrics.fields.keys.sorted().map { [day, $0, metrics[cell: $0]] }
     }
 }

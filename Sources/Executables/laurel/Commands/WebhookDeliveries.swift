@@ -3,11 +3,11 @@ import Formats
 
 // What an endpoint got, and what is sent once more.
 extension Webhooks {
-    private static let lastOutcome = JSONColumn("last") { delivery -> String in
+    private static let lastOutcome = Column("last") { delivery -> String in
         let last = delivery[field: "last"]
         return last["status"].cell + (last[field: "problem"] == .null ? "" : " \(last["problem"].cell)")
     }
-    static let deliveryColumns: [JSONColumn] = [
+    static let deliveryColumns: [Column] = [
         "event", "type", "leaderboard", "state", "queued_at", "attempts", lastOutcome, "next_attempt",
     ]
 
@@ -38,19 +38,15 @@ extension Webhooks {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            let types = type.values.map(JSONValue.strings)
-            try await options.run {
-                let answer: Answer<EndpointReplay> = try await $0.send(
-                    .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/replay",
-                    body: .members(
-                        ("from", from.map(JSONValue.string)), ("to", to.map(JSONValue.string)), ("types", types),
-                        ("only_failed", .boolean(failed)), ("dry_run", .boolean(dryRun))), within: 600)
-                if options.json { return try Output.json(answer.document) }
-                let count = answer.content.events
-                Output.say(
-                    "\(count) event\(count == 1 ? "" : "s") \(answer.content.done ? "will be sent." : "would be sent.")"
-                )
-            }
+            let body = JSONValue.members(
+                ("from", from.map(JSONValue.string)), ("to", to.map(JSONValue.string)),
+                ("types", type.values.map(JSONValue.strings)), ("only_failed", .boolean(failed)),
+                ("dry_run", .boolean(dryRun)))
+            let answer = try await options.client().send(
+                .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/replay", body: body,
+                within: 600, expecting: "events")
+            let events = answer[number: "events"] == 1 ? "1 event" : "\(answer[cell: "events"]) events"
+            try options.show(answer, text: "\(events) \(answer[flag: "done"] ? "will" : "would") be sent.")
         }
     }
 
@@ -76,16 +72,12 @@ extension Webhooks {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let answer: Answer<JSONValue> = try await $0.send(
-                    .get,
-                    "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/deliveries/\(escaped(event))"
-                )
-                if options.json { return try Output.json(answer.document) }
-                Output.say(Table.lines(of: answer.content, Webhooks.deliveryColumns))
-                let columns: [JSONColumn] = ["at", "status", "milliseconds", "problem", "answer"]
-                Output.say("\n" + Table(columns: columns, items: answer.content[field: "tried"].elements).text)
-            }
+            let delivery = try await options.client().send(
+                .get,
+                "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/deliveries/\(escaped(event))"
+            )
+            let attempts = Table(["at", "status", "milliseconds", "problem", "answer"], delivery[list: "tried"])
+            try options.show(delivery, text: Table.lines(of: delivery, deliveryColumns) + "\n\n" + attempts.text)
         }
     }
 
@@ -102,9 +94,4 @@ extension Webhooks {
                 show: deliveryColumns)
         }
     }
-}
-
-private struct EndpointReplay: Decodable, Sendable {
-    var events: Int
-    var done: Bool
 }

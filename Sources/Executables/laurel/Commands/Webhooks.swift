@@ -9,16 +9,16 @@ struct Webhooks: AsyncParsableCommand {
             Test.self, Replay.self, Deliveries.self, ShowDelivery.self, Retry.self,
         ])
 
-    private static let types = JSONColumn("types") { endpoint in
-        let types: String = endpoint[field: "types"].elements.isEmpty ? "all" : endpoint["types"].cell
+    private static let types = Column("types") { endpoint in
+        let types: String = endpoint[list: "types"].isEmpty ? "all" : endpoint["types"].cell
         return endpoint["format"] == nil ? types : "\(types) (\(endpoint["format"].cell))"
     }
-    private static let lastWeek = JSONColumn("last_week") { endpoint in
+    private static let lastWeek = Column("last_week") { endpoint in
         ["delivered", "waiting", "failed"].map { "\(endpoint[field: "last_week"][$0].cell) \($0)" }.joined(
             separator: ", ")
     }
-    static let columns: [JSONColumn] = ["id", "url", types, "status", lastWeek]
-    static let fields: [JSONColumn] = [
+    static let columns: [Column] = ["id", "url", types, "status", lastWeek]
+    static let fields: [Column] = [
         "id", "project", "url", types, Column("leaderboards") { $0[field: "leaderboards"].cell(ifNull: "all") },
         "ordered", "status", "paused_at", "pause_reason", "failing_since", "old_secret_until", lastWeek, "created_at",
     ]
@@ -29,10 +29,7 @@ struct Webhooks: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let page: Answer<Page<JSONValue>> = try await $0.send(.get, "projects/\(escaped(project))/endpoints")
-                try options.show(page.content.items, as: Webhooks.columns)
-            }
+            try await options.list("projects/\(escaped(project))/endpoints", query: nil, show: columns)
         }
     }
 
@@ -48,9 +45,7 @@ struct Webhooks: AsyncParsableCommand {
 
         func run() async throws {
             let body = choice.body.setting("url", to: .string(url))
-            try await fresh.make(options) {
-                try await $0.send(.post, "projects/\(escaped(project))/endpoints", body: body)
-            }
+            try await fresh.send(.post, "projects/\(escaped(project))/endpoints", body: body, options)
         }
     }
 
@@ -92,11 +87,9 @@ struct Webhooks: AsyncParsableCommand {
 
         func run() async throws {
             try confirmation.check("The endpoint is gone, with what it has yet to get.")
-            try await options.run {
-                let answer: Answer<JSONValue> = try await $0.send(
-                    .delete, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))")
-                if options.json { try Output.json(answer.document) } else { Output.say("Deleted.") }
-            }
+            let answer = try await options.client().send(
+                .delete, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))")
+            try options.show(answer, text: "Deleted.")
         }
     }
 
@@ -109,11 +102,9 @@ struct Webhooks: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await fresh.make(options) {
-                try await $0.send(
-                    .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/rotate",
-                    body: .members(("overlap_seconds", overlap.map(JSONValue.integer))))
-            }
+            try await fresh.send(
+                .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/rotate",
+                body: .members(("overlap_seconds", overlap.map(JSONValue.integer))), options)
         }
     }
 
@@ -176,11 +167,9 @@ struct EventChoice: ParsableArguments {
 }
 
 /// What to do with a new secret, which is shown only once.
-struct FreshSecretOptions: ParsableArguments {
+struct FreshSecretOptions: SecretOptions {
     @Option(help: "Write the secret to this new file, readable only by its owner, instead of printing it.")
     var secretFile: String?
 
-    func make(_ options: AdminOptions, _ send: (AdminClient) async throws -> Answer<JSONValue>) async throws {
-        try await options.make("secret", file: secretFile, fields: Webhooks.fields, send)
-    }
+    var secret: Secret { ("secret", secretFile, Webhooks.fields) }
 }

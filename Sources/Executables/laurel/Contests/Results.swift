@@ -19,25 +19,19 @@ struct Results: AsyncParsableCommand {
         }
 
         func run() async throws {
-            var (page, places, hiddenClaims) = (JSONValue.null, [JSONValue](), [JSONValue]())
-            repeat {
-                let cursor: String? = if case .string(let next) = page[field: "next"] { next } else { nil }
-                let count = String(min(limit - places.count, 1000))
+            let page = try await allPages(of: "places", "hidden_claims", countMax: limit) { cursor, count in
                 let query = [("window", window), ("season", season), ("user", user), ("cursor", cursor)]
-                page = try await patiently { try await board.ask(.get, "result", query + [("limit", count)]) }
-                places += page[field: "places"].elements
-                hiddenClaims += page[field: "hidden_claims"].elements
-            } while page[field: "next"] != .null && places.count < limit
-            page = page.setting("hidden_claims", to: .array(hiddenClaims))
-            if board.json { return try Output.json(page.setting("places", to: .array(places))) }
+                return try await patiently { try await board.ask(.get, "result", query + [("limit", count)]) }
+            }
+            if board.json { return try Output.json(page) }
             try board.show(page, "season", "state", "closed_at", "settled_at", "settled_by", "open_reviews", "players")
-            let rows = places.map { $0.setting("claimed", to: $0[field: "claimed"][field: "reward"]) }
+            let rows = page[list: "places"].map { $0.setting("claimed", to: $0[field: "claimed"][field: "reward"]) }
             let optional = ["cohort", "league", "next_league", "reward", "claimed"]
             let names =
                 ["rank", "user", "score"] + optional.filter { name in rows.contains { $0[field: name] != .null } }
-            Output.say("\n" + Table(columns: names.map(Column.init(member:)), items: rows).text)
+            Output.say("\n" + Table(names.map(Column.init(stringLiteral:)), rows).text)
             if page[field: "next"] != .null { Output.remark("There are more places: raise --limit.\n") }
-            for claim in hiddenClaims {
+            for claim in page[list: "hidden_claims"] {
                 let text = "\(claim[field: "user"]) has claimed \(claim[field: "reward"]), and is hidden now."
                 Output.remark(Output.printable(text) + "\n")
             }
@@ -69,7 +63,7 @@ struct Results: AsyncParsableCommand {
 extension JSONValue {
     /// A sentence with the held seasons of a result's window, if there are any.
     fileprivate var heldSeasons: String? {
-        let ids = self[field: "held_seasons"].elements.map(\.description)
+        let ids = self[list: "held_seasons"].map(\.description)
         return ids.isEmpty ? nil : "Claims are held for \(ids.joined(separator: ", "))."
     }
 }

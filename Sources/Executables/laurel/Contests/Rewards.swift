@@ -13,18 +13,12 @@ struct Rewards: AsyncParsableCommand {
         @Option(help: "Only this user.") var user: String?
 
         func run() async throws {
-            var (page, winners) = (JSONValue.null, [JSONValue]())
-            repeat {
-                let cursor: String? = if case .string(let next) = page[field: "next"] { next } else { nil }
+            let all = try await allPages(of: "winners") { cursor, limit in
                 let query = [("window", window), ("season", season), ("user", user), ("cursor", cursor)]
-                page = try await patiently { try await board.ask(.get, "rewards", query + [("limit", "1000")]) }
-                winners += page[field: "winners"].elements
-            } while page[field: "next"] != .null
-            let all = page.setting("winners", to: .array(winners))
-            try board.show("winners", of: all, "rank", "user", "reward", "claimed_at", "prize")
-            if page[field: "final"] != .boolean(true) {
-                Output.remark("The season isn't final: its winners can change.\n")
+                return try await patiently { try await board.ask(.get, "rewards", query + [("limit", limit)]) }
             }
+            try board.show("winners", of: all, "rank", "user", "reward", "claimed_at", "prize")
+            if !all[flag: "final"] { Output.remark("The season isn't final: its winners can change.\n") }
         }
     }
 

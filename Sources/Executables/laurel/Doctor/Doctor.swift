@@ -22,11 +22,8 @@ struct Doctor: AsyncParsableCommand {
         let all = await examine()
         let findings = Finding.Check.allCases.flatMap { check in all.filter { $0.check == check } }
         let count = findings.count { $0.level == .problem }
-        if options.json {
-            try Output.json(["healthy": .boolean(count == 0), "items": .array(findings.map(\.json))])
-        } else {
-            for finding in findings { Output.say(finding.text) }
-        }
+        let report: JSONValue = ["healthy": .boolean(count == 0), "items": .array(findings.map(\.json))]
+        try options.show(report, text: findings.map(\.text).joined(separator: "\n"))
         guard count == 0 else { throw Failure(.unsound, count == 1 ? "Found a problem." : "Found \(count) problems.") }
     }
 

@@ -1,3 +1,4 @@
+import Formats
 import AsyncIO
 import CurlClients
 import Foundation
@@ -13,7 +14,7 @@ struct MachineChecks {
     private static let clockOffsetSecondsMax = 2.0
     private static let renewalDays = 14
 
-    func run(peers: [Node]) async -> [Finding] {
+    func run(peers: [JSONValue]) async -> [Finding] {
         let cluster = settings.cluster
         let paths = [settings.tlsCertificate, cluster.certificate, cluster.authority, cluster.logCertificate]
         var findings = await ports() + [disk()]
@@ -22,7 +23,7 @@ struct MachineChecks {
         for path in Set(keys.compactMap(\.self)).sorted() {
             do { _ = try TextFile.read(path) } catch { findings.append(Self.unreadable(error)) }
         }
-        findings += await peers.filter { $0.name != settings.nodeName }.concurrentMap { await clock(of: $0) }
+        findings += await peers.filter { $0[text: "name"] != settings.nodeName }.concurrentMap { await clock(of: $0) }
         return findings
     }
 
@@ -87,10 +88,10 @@ struct MachineChecks {
     }
 
     /// Uses the `Date` header, which nodes of every version send.
-    private func clock(of node: Node) async -> Finding {
-        let name = node.name ?? node.id
+    private func clock(of node: JSONValue) async -> Finding {
+        let name = node[text: "name"] ?? node[cell: "id"]
         let sent = Date()
-        guard let host = AdminAddress(node.address)?.host,
+        guard let host = AdminAddress(node[cell: "address"])?.host,
             let text = try? await probe(host).header("Date"),
             let date = Self.date(text)
         else {

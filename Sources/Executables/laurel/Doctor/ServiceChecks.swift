@@ -1,3 +1,4 @@
+import Formats
 import Foundation
 import HostProcess
 import NodeSettings
@@ -8,7 +9,7 @@ struct ServiceChecks {
     private let settings: NodeSettings.Settings?
     private(set) var findings: [Finding] = []
     /// The cluster's live nodes. Empty for a standalone node, and if the admin API doesn't respond.
-    private(set) var nodes: [Node] = []
+    private(set) var nodes: [JSONValue] = []
 
     init(options: AdminOptions, settings: NodeSettings.Settings?) {
         self.options = options
@@ -25,9 +26,11 @@ struct ServiceChecks {
             return findings.append(.warning(.node, "\(skipped): the admin API is off.", "Set admin to 127.0.0.1:8081."))
         }
         do {
-            if let status = try await clusterStatus() { check(status) }
-            let backup: Answer<BackupReport> = try await options.run { try await $0.send(.get, "backup/status") }
-            findings.append(Self.check(backup.content))
+            let client = try options.client()
+            do {
+                check(try await client.send(.get, "cluster", expecting: "healthy"))
+            } catch let failure as Failure where failure.problemCode == "not_clustered" {}
+            findings.append(Self.check(try await client.send(.get, "backup/status", expecting: "state")))
         } catch {
             findings.append(
                 .problem(
@@ -35,20 +38,11 @@ struct ServiceChecks {
         }
     }
 
-    private func clusterStatus() async throws -> ClusterStatus? {
-        do {
-            let status: Answer<ClusterStatus> = try await options.run { try await $0.send(.get, "cluster") }
-            return status.content
-        } catch let failure as Failure where failure.problemCode == "not_clustered" {
-            return nil
-        }
-    }
-
-    private mutating func check(_ status: ClusterStatus) {
-        nodes = status.nodes.filter { $0.state == "alive" && !$0.removed }
-        findings += status.problems.map { .problem(.cluster, $0, advice(for: $0)) }
-        if status.healthy {
-            findings.append(.ok(.cluster, "\(status.cluster) is healthy. Live nodes: \(nodes.count)."))
+    private mutating func check(_ status: JSONValue) {
+        nodes = status[list: "nodes"].filter { $0[text: "state"] == "alive" && !$0[flag: "removed"] }
+        findings += status[texts: "problems"].map { .problem(.cluster, $0, advice(for: $0)) }
+        if status[flag: "healthy"] {
+            findings.append(.ok(.cluster, "\(status[cell: "cluster"]) is healthy. Live nodes: \(nodes.count)."))
         }
         // A node that gossip has never reached isn't reported as dead.
         if nodes.count < max(2, settings?.cluster.seeds.count ?? 0) {
@@ -57,13 +51,13 @@ struct ServiceChecks {
                     .cluster, "This node sees only \(Self.names(of: nodes)).",
                     "Start the other nodes, give them the same cluster-keys, and \(firewallAdvice)."))
         }
-        findings += (status.warnings ?? []).map { warning in
+        findings += status[texts: "warnings"].map { warning in
             .warning(
                 .cluster, warning.prefix(1).uppercased() + warning.dropFirst() + ".",
                 "Add or resume nodes, so that there are two shared nodes, and two in each pool that has tenants.")
         }
-        let versions = Dictionary(grouping: nodes, by: \.version).map { "\($0.key) on \(Self.names(of: $0.value))" }
-        let message = versions.sorted().joined(separator: "\n")
+        let versions = Dictionary(grouping: nodes) { $0[cell: "version"] }
+        let message = versions.map { "\($0.key) on \(Self.names(of: $0.value))" }.sorted().joined(separator: "\n")
         findings.append(
             versions.count > 1
                 ? .warning(.versions, message, "Finish the upgrade: new features stay off until all nodes have it.")
@@ -87,22 +81,22 @@ struct ServiceChecks {
         return "If this lasts more than a few seconds, laurel shards show SHARD gives the reason."
     }
 
-    private static func names(of nodes: [Node]) -> String {
-        nodes.map { $0.name ?? $0.id }.sorted().joined(separator: ", ")
+    private static func names(of nodes: [JSONValue]) -> String {
+        nodes.map { $0[text: "name"] ?? $0[cell: "id"] }.sorted().joined(separator: ", ")
     }
 
-    private static func check(_ backup: BackupReport) -> Finding {
-        switch backup.state {
+    private static func check(_ backup: JSONValue) -> Finding {
+        let (state, problems) = (backup[cell: "state"], backup[texts: "problems"])
+        return switch state {
         case "off": .warning(.backup, "There is no continuous backup.", "Set backup, for example to s3://bucket/path.")
-        case "ok": .ok(.backup, "\(backup.location ?? "The backup") is current.")
+        case "ok": .ok(.backup, "\(backup[text: "location"] ?? "The backup") is current.")
         case "missing":
             .problem(
                 .backup, "The backup has no base yet.",
                 "If it is new, run doctor again in a minute. Otherwise, laurel backup status has the details.")
         default:
             .problem(
-                .backup,
-                backup.problems.isEmpty ? "The backup is \(backup.state)." : backup.problems.joined(separator: "\n"),
+                .backup, problems.isEmpty ? "The backup is \(state)." : problems.joined(separator: "\n"),
                 "Check the databases, the location and its credentials. laurel backup status has the details.")
         }
     }

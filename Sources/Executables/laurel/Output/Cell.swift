@@ -9,18 +9,6 @@ extension String: Cell {
     var cell: String { self }
 }
 
-extension Int: Cell {
-    var cell: String { String(self) }
-}
-
-extension Int64: Cell {
-    var cell: String { String(self) }
-}
-
-extension Bool: Cell {
-    var cell: String { self ? "yes" : "no" }
-}
-
 extension Optional: Cell where Wrapped: Cell {
     var cell: String { self?.cell ?? "-" }
 }
@@ -33,8 +21,8 @@ extension JSONValue: Cell {
     var cell: String {
         switch self {
         case .null: "-"
-        case .boolean(let boolean): boolean.cell
-        case .integer(let number): number.cell
+        case .boolean(let boolean): boolean ? "yes" : "no"
+        case .integer(let number): String(number)
         case .decimal(let number): String(number)
         case .string(let string): string
         case .array(let elements): elements.cell
@@ -48,9 +36,4 @@ extension JSONValue: Cell {
     var rateCell: String {
         self == .null ? cell : "\(self["requests"].cell)/\(self["seconds"].cell)s:\(self["burst"].cell)"
     }
-}
-
-/// A duration in milliseconds, without a fraction if it has none.
-func milliseconds(_ number: Double?) -> String {
-    number.map { "\(Int64(exactly: $0).map { String($0) } ?? String($0)) ms" } ?? "-"
 }

@@ -1,3 +1,4 @@
+import ArgumentParser
 import Formats
 import Foundation
 import HostProcess
@@ -35,27 +36,32 @@ struct KeyFile {
     }
 }
 
-extension AdminOptions {
-    /// Creates a record that contains a secret, and prints it. The secret is printed too, or written to a file.
-    ///
-    /// - Parameter name: the member of the document that has the secret
-    func make(
-        _ name: String, file path: String?,
-        fields: [JSONColumn], _ send: (AdminClient) async throws -> Answer<JSONValue>
-    ) async throws {
-        let file = try path.map { try KeyFile($0) }
-        var answer: Answer<JSONValue>
+/// Options of commands that create a record with a secret.
+protocol SecretOptions: ParsableArguments {
+    /// The member of the record that has it, the file for it, and the record's other fields.
+    typealias Secret = (name: String, file: String?, fields: [Column])
+
+    var secret: Secret { get }
+}
+
+extension SecretOptions {
+    /// Creates the record and prints it. The secret is printed too, or written to the file.
+    func send(_ method: Method, _ path: String, body: JSONValue, version: Int64? = nil, _ options: AdminOptions)
+        async throws
+    {
+        let (name, file) = (secret.name, try secret.file.map { try KeyFile($0) })
+        let record: JSONValue
         do {
-            answer = try await run { try await $0.checked(send($0), has: name) }
+            record = try await options.client().send(method, path, body: body, version: version, expecting: name)
         } catch {
             file?.abandon()
             throw error
         }
         guard let file else {
-            return try show(answer, as: fields + [Column(name) { "\($0[name].cell)  (shown this once)" }])
+            return try options.show(
+                record, as: secret.fields + [Column(name) { "\($0[cell: name])  (shown this once)" }])
         }
-        try file.write(answer.content[name].cell)
-        answer.document = answer.document.setting(name, to: nil)
-        try show(answer, as: fields)
+        try file.write(record[cell: name])
+        try options.show(record.without([name]), as: secret.fields)
     }
 }

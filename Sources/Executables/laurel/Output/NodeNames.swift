@@ -4,57 +4,17 @@ import Formats
 struct NodeNames: Sendable {
     private var names: [String: String] = [:]
 
-    init(_ nodes: [Node]) {
-        var counts: [String: Int] = [:]
-        for node in nodes { counts[node.name ?? "", default: 0] += 1 }
-        for node in nodes {
-            guard let name = node.name, !name.isEmpty, counts[name] == 1 else { continue }
-            names[node.id] = name
-        }
-    }
-
-    func title(_ id: String) -> String { names[id] ?? id }
-
-    func named(_ shard: Shard) -> Shard {
-        var copy = shard
-        copy.owner = shard.owner.map(title)
-        copy.pinnedTo = shard.pinnedTo.map(title)
-        copy.target = shard.target.map(title)
-        copy.followers = shard.followers.map { Shard.Follower(node: title($0.node), lag: $0.lag) }
-        return copy
+    init(_ nodes: [JSONValue]) {
+        let namesakes = Dictionary(grouping: nodes) { $0[text: "name"] ?? "" }
+        for (name, nodes) in namesakes where !name.isEmpty && nodes.count == 1 { names[nodes[0][cell: "id"]] = name }
     }
 
     func named(_ record: JSONValue) -> JSONValue {
-        ["node", "from", "to"].reduce(record) { record, field in
-            guard case .string(let id) = record[field: field] else { return record }
-            return record.setting(field, to: .string(title(id)))
+        var fields = record.fields
+        for field in ["node", "from", "to", "owner", "pinned_to", "target"] {
+            if let id = record[text: field], let name = names[id] { fields[field] = .string(name) }
         }
-    }
-
-    func named(_ order: Order) -> Order {
-        var copy = order
-        copy.node = order.node.map(title)
-        return copy
-    }
-
-    func named(_ checkpoint: Answer<StoredCheckpoint>) -> Answer<StoredCheckpoint> {
-        var copy = checkpoint
-        copy.content.node = title(checkpoint.content.node)
-        return copy
-    }
-
-    func named(_ record: LogInspection.Record) -> LogInspection.Record {
-        var copy = record
-        copy.node = title(record.node)
-        return copy
-    }
-
-    func named(_ comparison: ShardComparison) -> ShardComparison {
-        var copy = comparison
-        copy.owner = comparison.owner.map(title)
-        copy.followers = comparison.followers?.map {
-            ShardComparison.Follower(node: title($0.node), finding: $0.finding, differences: $0.differences)
-        }
-        return copy
+        if case .array(let followers)? = record["followers"] { fields["followers"] = .array(followers.map(named)) }
+        return JSONValue(fields: fields)
     }
 }

@@ -42,11 +42,7 @@ enum Output {
     /// Writes to standard error. Errors are ignored.
     static func remark(_ text: String) { _ = writeAll(Array(text.utf8), to: STDERR_FILENO) }
 
-    static func json(_ value: JSONValue) throws {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-        say(String(decoding: try encoder.encode(value), as: UTF8.self))
-    }
+    static func json(_ value: JSONValue) throws { say(try jsonText(value, .prettyPrinted)) }
 
     /// The text without control characters, which could move a terminal's cursor or change its colours.
     static func printable(_ text: String) -> String {
@@ -59,16 +55,29 @@ enum Output {
     }
 }
 
-extension AdminOptions {
+func jsonText(_ value: some Encodable, _ format: JSONEncoder.OutputFormatting = []) throws -> String {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [format, .sortedKeys, .withoutEscapingSlashes]
+    return String(decoding: try encoder.encode(value), as: UTF8.self)
+}
+
+/// Arguments with `--json`, which prints the document as it was received, including fields that only newer nodes have.
+protocol OutputOptions {
+    var json: Bool { get }
+}
+
+extension OutputOptions {
+    func show(_ document: JSONValue, text: @autoclosure () -> String) throws {
+        if json { try Output.json(document) } else { Output.say(text()) }
+    }
+
     /// Prints a list as a table or as JSON.
-    func show<Item>(_ items: [Answer<Item>], as columns: [Column<Item>]) throws {
-        if json { return try Output.json(["items": .array(items.map(\.document))]) }
-        Output.say(Table(columns: columns, items: items.map(\.content)).text)
+    func show(_ items: [JSONValue], as columns: [Column]) throws {
+        try show(["items": .array(items)], text: Table(columns, items).text)
     }
 
     /// Prints one record as lines or as JSON.
-    func show<Record>(_ record: Answer<Record>, as fields: [Column<Record>]) throws {
-        if json { return try Output.json(record.document) }
-        Output.say(Table.lines(of: record.content, fields))
+    func show(_ record: JSONValue, as fields: [Column]) throws {
+        try show(record, text: Table.lines(of: record, fields))
     }
 }

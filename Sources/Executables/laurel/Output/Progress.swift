@@ -10,19 +10,17 @@ struct Progress {
         guard text != last else { return }
         let padding = String(repeating: " ", count: max(0, last.count - text.count))
         last = text
-        write(isTerminal ? "\r" + text + padding : text + "\n")
+        Output.remark(isTerminal ? "\r" + text + padding : text + "\n")
     }
 
     /// Ends the line.
     mutating func end() {
-        if isTerminal, !last.isEmpty { write("\n") }
+        if isTerminal, !last.isEmpty { Output.remark("\n") }
         last = ""
     }
 
     /// Prints a line that stays.
     @Sendable static func say(_ line: String) { Output.remark(line + "\n") }
-
-    private func write(_ text: String) { Output.remark(text) }
 }
 
 /// Polls until a timeout.

@@ -6,7 +6,7 @@ struct Attachments: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Ghosts and proofs of entries: submit, get.", subcommands: [Submit.self, Get.self])
 
-    struct Submit: AsyncParsableCommand {
+    struct Submit: AsyncParsableCommand, OutputOptions {
         static let configuration = CommandConfiguration(abstract: "Submit one score with an attachment.")
         @Argument(help: "A JSON file with the score; - is standard input.") var score: String
         @Argument(help: "The file to attach, up to 1 MiB.") var attachment: String
@@ -22,12 +22,8 @@ struct Attachments: AsyncParsableCommand {
             }
             let text = try content().base64EncodedString()
             let body = JSONValue.object(members + [JSONValue.Member("attachment", .string(text))])
-            let answer: Answer<JSONValue> = try await project.run { client in
-                try await client.send(.post, "scores/update", body: body, requestKey: idempotencyKey)
-            }
-            if json { return try Output.json(answer.document) }
-            let columns = ["leaderboard", "user", "accepted", "score", "rank"].map(Column.init(member:))
-            Output.say(Table(columns: columns, items: [answer.document]).text)
+            let answer = try await project.client().send(.post, "scores/update", body: body, requestKey: idempotencyKey)
+            try show(answer, text: Table(["leaderboard", "user", "accepted", "score", "rank"], [answer]).text)
         }
 
         private func content() throws -> Data {
@@ -59,7 +55,7 @@ struct Attachments: AsyncParsableCommand {
             if isatty(STDOUT_FILENO) == 1 { throw Failure(.usage, "An attachment is binary. Redirect it to a file.") }
             let query = AdminClient.text(of: [("window", window), ("season", season), ("dimension", dimension)])
             let path = "leaderboards/\(escaped(id))/entries/\(escaped(user))/attachment" + query
-            try await project.run { try await $0.download(path, to: Output.write) }
+            try await project.client().download(path, to: Output.write)
         }
     }
 }

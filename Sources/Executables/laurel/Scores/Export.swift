@@ -19,41 +19,40 @@ struct Export: AsyncParsableCommand {
     @OptionGroup var project: ProjectOptions
 
     func run() async throws {
-        try await project.run { client in
-            let board = try await client.describe(leaderboard)
-            if board.isPlainSet, order == nil {
-                Output.complain("This sorted set is ranked from its least score. --order desc begins with the highest.")
-            }
-            if dimension == nil, let name = board.runDimensions.first {
-                Output.complain(
-                    "Each value of \(name) has its own entries. Export them with --dimension \(name):VALUE.")
-            }
-            let headers = [("Laurel-Names", "required"), ("Laurel-Export", UUID().uuidString)]
-            var export = RankingExport(format, columnCount: board.columns.count, withNames: names)
-            var cursor: String?
-            repeat {
-                let query = [
-                    ("window", window), ("season", season), ("dimension", dimension), ("limit", "1000"),
-                    ("metadata", "true"), ("order", order?.rawValue), ("cursor", cursor),
-                ]
-                let page = try export.take(
-                    await patiently(throughOutages: true) {
-                        try await client.whole(
-                            "leaderboards/\(escaped(leaderboard))/top", query: query, headers: headers)
-                    })
-                Output.write(Array(page.text.utf8))
-                cursor = page.next
-            } while cursor != nil
-            if export.hasOmittedNames { Output.complain("Some players have names. Add --names to export them.") }
-            if export.isLive {
-                Output.complain("The node is too old to export a single moment or dimension values.")
-            }
-            if export.hasMoved {
-                throw Failure(
-                    .unsound,
-                    "The ranking changed while it was read, and entries may be missing. Export an ended season, or try again."
-                )
-            }
+        let client = try project.client()
+        let board = try await client.describe(leaderboard)
+        if board.isPlainSet, order == nil {
+            Output.complain("This sorted set is ranked from its least score. --order desc begins with the highest.")
+        }
+        if dimension == nil, let name = board.runDimensions.first {
+            Output.complain(
+                "Each value of \(name) has its own entries. Export them with --dimension \(name):VALUE.")
+        }
+        let headers = [("Laurel-Names", "required"), ("Laurel-Export", UUID().uuidString)]
+        var export = RankingExport(format, columnCount: board.columns.count, withNames: names)
+        var cursor: String?
+        repeat {
+            let query = [
+                ("window", window), ("season", season), ("dimension", dimension), ("limit", "1000"),
+                ("metadata", "true"), ("order", order?.rawValue), ("cursor", cursor),
+            ]
+            let page = try export.take(
+                await patiently(throughOutages: true) {
+                    try await client.whole(
+                        "leaderboards/\(escaped(leaderboard))/top", query: query, headers: headers)
+                })
+            Output.write(Array(page.text.utf8))
+            cursor = page.next
+        } while cursor != nil
+        if export.hasOmittedNames { Output.complain("Some players have names. Add --names to export them.") }
+        if export.isLive {
+            Output.complain("The node is too old to export a single moment or dimension values.")
+        }
+        if export.hasMoved {
+            throw Failure(
+                .unsound,
+                "The ranking changed while it was read, and entries may be missing. Export an ended season, or try again."
+            )
         }
     }
 }

@@ -66,13 +66,13 @@ struct Import: AsyncParsableCommand {
         try report.showBadRows(areSkipped: skipBadRows || refused != nil)
         let toleratedCount = skipBadRows ? prepared.ledger[.refused] : 0
         if !dryRun, prepared.rowCount > 0 {
-            try await project.run { try await sendScores(prepared, $0) }
+            try await sendScores(prepared, project.client())
             report.showOutcomes()
         }
         try refusedFile?.write(prepared, from: rows, leaderboard: usualBoard)
         if prepared.rowCount == 0 { throw Failure(.refused, "There are no scores to import.") }
         if !dryRun, prepared.names.partCount > 0 {
-            try await project.run { try await ImportSender(prepared: prepared, client: $0).sendNames() }
+            try await ImportSender(prepared: prepared, client: project.client()).sendNames()
             try report.showNames()
         }
         guard prepared.ledger[.refused] > toleratedCount else { return }
@@ -93,7 +93,7 @@ struct Import: AsyncParsableCommand {
     private func prepare() async throws -> (any ScoreSource, PreparedImport) {
         var options = try importOptions()
         // A key that is limited to the rows' leaderboards can't read one that is named after the file.
-        let usual = try? await project.run { try await $0.describe(existing: [usualBoard]) }
+        let usual = try? await project.client().describe(existing: [usualBoard])
         var targets = usual ?? [:]
         options.boards = targets.mapValues(\.shape)
         let password = ProcessInfo.processInfo.environment["REDISCLI_AUTH"]
@@ -117,9 +117,7 @@ struct Import: AsyncParsableCommand {
     }
 
     private func existingBoards(_ ids: [String]) async throws -> [String: DescribedBoard] {
-        do { return try await project.run { try await $0.describe(existing: ids) } } catch let failure as Failure
-            where dryRun
-        {
+        do { return try await project.client().describe(existing: ids) } catch let failure as Failure where dryRun {
             Output.say("Reading as for a new leaderboard: \(failure)")
             return [:]
         }

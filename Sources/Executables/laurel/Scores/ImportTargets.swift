@@ -78,7 +78,7 @@ struct ImportTargets {
             "dimensions": .strings(prepared.boards.count == 1 ? prepared.reader.dimensions : found.dimensions.sorted()),
         ]
         let board: DescribedBoard = try await patiently {
-            try await client.send(.post, "leaderboards", body: definition).content
+            try await client.send(.post, "leaderboards", body: definition, as: DescribedBoard.self)
         }
         let leader = !lowestLeads ? "highest" : found.durations.contains(0) ? "shortest time" : "lowest"
         Output.say("Created \(id): each user's \(rule) score counts, and the \(leader) leads.")

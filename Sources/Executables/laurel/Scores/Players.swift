@@ -16,7 +16,7 @@ struct Players: AsyncParsableCommand {
         @OptionGroup var project: ProjectOptions
 
         func run() async throws {
-            try await project.run { try await $0.download("users/\(escaped(user))/export", to: Output.write) }
+            try await project.client().download("users/\(escaped(user))/export", to: Output.write)
         }
     }
 
@@ -26,25 +26,20 @@ struct Players: AsyncParsableCommand {
         @OptionGroup var confirmation: Confirmation
         @OptionGroup var project: ProjectOptions
 
-        private struct Step: Decodable {
-            let leaderboards: Int
-            let next: String?
-        }
-
         func run() async throws {
             try confirmation.check("This erases all scores and events of \(Output.printable(user)).")
-            try await project.run { client in
-                var (count, cursor) = (0, String?.none)
-                repeat {
-                    let step: Answer<Step> = try await patiently {
-                        try await client.send(
-                            .delete, "users/\(escaped(user))", query: [("cursor", cursor)], within: 300)
-                    }
-                    count += step.content.leaderboards
-                    cursor = step.content.next
-                } while cursor != nil
-                Output.say("Erased the player from \(count) \(count == 1 ? "leaderboard" : "leaderboards").")
-            }
+            let client = try project.client()
+            var (count, cursor) = (Int64(0), String?.none)
+            repeat {
+                let step = try await patiently {
+                    try await client.send(
+                        .delete, "users/\(escaped(user))", query: [("cursor", cursor)], within: 300,
+                        expecting: "leaderboards")
+                }
+                count += step[number: "leaderboards"] ?? 0
+                cursor = step[text: "next"]
+            } while cursor != nil
+            Output.say("Erased the player from \(count) \(count == 1 ? "leaderboard" : "leaderboards").")
         }
     }
 }

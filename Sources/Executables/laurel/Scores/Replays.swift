@@ -27,15 +27,10 @@ struct Replays: AsyncParsableCommand {
             if !without.isEmpty { body = body.setting("without_users", to: .strings(without)) }
             if let until { body = body.setting("until", to: .string(until)) }
             if closedResults { body = body.setting("closed_results", to: .boolean(true)) }
-            try await options.run { client in
-                let started: Answer<ReplayDescription> = try await client.send(.post, Replays.path(id), body: body)
-                let replay = try await waiting.wait(for: "ready", of: started.content, client)
-                Output.say(replay.text)
-                replay.showWarnings()
-                for sentence in replay.missing { Output.remark(sentence + "\n") }
-                let current: Answer<JSONValue> = try await client.send(.get, "leaderboards/\(escaped(id))")
-                reportChanges(from: current.document, to: started.document[field: "rules"])
-            }
+            let client = try options.client()
+            let started = try await client.send(.post, Replays.path(id), body: body, expecting: "id")
+            Replays.show(try await waiting.wait(for: "ready", of: started, client))
+            reportChanges(from: try await client.send(.get, "leaderboards/\(escaped(id))"), to: started[field: "rules"])
         }
 
         /// An outdated file can change prizes without moving anybody.
@@ -54,12 +49,10 @@ struct Replays: AsyncParsableCommand {
         @OptionGroup var options: ProjectOptions
 
         func run() async throws {
-            try await options.run { client in
-                let replay = try await client.replay(of: id)
-                Output.say("State: \(replay.state)\n\(replay.text)")
-                replay.showWarnings()
-                for sentence in replay.missing + [replay.problem].compactMap(\.self) { Output.remark(sentence + "\n") }
-            }
+            let replay = try await options.client().replay(of: id)
+            Output.say("State: \(replay[cell: "state"])")
+            Replays.show(replay)
+            if let problem = replay[text: "problem"] { Progress.say(problem) }
         }
     }
 
@@ -97,140 +90,78 @@ struct Replays: AsyncParsableCommand {
         @OptionGroup var options: ProjectOptions
 
         func run() async throws {
-            try await options.run { client in
-                let replay = try await client.replay(of: id)
-                let _: Answer<JSONValue> = try await client.send(.delete, Replays.path(id, replay.id))
-            }
+            let client = try options.client()
+            try await client.send(.delete, Replays.path(of: client.replay(of: id)))
         }
     }
 
-    fileprivate static func path(_ id: String, _ replay: String? = nil) -> String {
-        "leaderboards/\(escaped(id))/replays" + (replay.map { "/\($0)" } ?? "")
+    fileprivate static func path(_ id: String) -> String { "leaderboards/\(escaped(id))/replays" }
+
+    fileprivate static func path(of replay: JSONValue) -> String {
+        "\(path(replay[cell: "leaderboard"]))/\(replay[cell: "id"])"
+    }
+
+    private static func show(_ replay: JSONValue) {
+        let comparison = replay[field: "comparison"]
+        Output.say(
+            comparison == .null ? "\(replay[cell: "scores"]) scores are ranked again so far." : text(of: comparison))
+        for sentence in replay[texts: "rule_warnings"] { Output.complain("warning: \(Output.printable(sentence))") }
+        for sentence in replay[texts: "missing"] { Progress.say(sentence) }
+    }
+
+    /// Who moves, and which rankings change.
+    private static func text(of comparison: JSONValue) -> String {
+        let (player, rankings) = (Column("player", "user"), comparison[list: "rankings"])
+        let name = Column("ranking") {
+            $0[text: "window"] == nil ? "all-time" : "\($0[cell: "window"]) \($0[text: "season"] ?? "")"
+        }
+        let state = Column("state") { $0[flag: "result"] ? "final result" : $0[flag: "closed"] ? "closed" : "open" }
+        let changes = [name, state, "moved", Column("players", "total"), Column("new_players", "new_total")]
+        let moves = [player, Column("place", "rank"), Column("new_place", "new_rank")]
+        var parts: [String?] = [
+            "\(comparison[cell: "moved"]) of \(comparison[cell: "compared"]) players change places.",
+            Table(moves, comparison[list: "moves"]).section(),
+            Table(changes, rankings.filter { !$0[flag: "same"] }).section("These rankings change:"),
+        ]
+        for ranking in rankings {
+            let winners = Table([player, "reward", "new_reward", "claimed"], ranking[list: "reward_changes"])
+            parts.append(winners.section("Winners of \(name.text(ranking)) change:"))
+        }
+        return parts.compactMap(\.self).joined(separator: "\n")
     }
 }
 
 struct ReplayWaiting: ParsableArguments {
     @Option(help: "How many seconds to wait. The replay continues in any case.") var timeout = 600
 
-    func wait(
-        for state: String, of replay: ReplayDescription, _ client: AdminClient
-    ) async throws -> ReplayDescription {
+    func wait(for state: String, of replay: JSONValue, _ client: AdminClient) async throws -> JSONValue {
         let patience = Patience(seconds: timeout)
         var progress = Progress()
         defer { progress.end() }
         while true {
-            let path = Replays.path(replay.leaderboard, replay.id)
-            let current: Answer<ReplayDescription> = try await client.send(.get, path)
-            if current.content.state == state { return current.content }
-            if let problem = current.content.problem { throw Failure(.refused, problem) }
-            if current.content.state == "filling" { progress.show("\(current.content.scores) scores") }
+            let current = try await client.send(.get, Replays.path(of: replay), expecting: "state")
+            if current[text: "state"] == state { return current }
+            if let problem = current[text: "problem"] { throw Failure(.refused, problem) }
+            if current[text: "state"] == "filling" { progress.show("\(current[cell: "scores"]) scores") }
             try await patience.wait(for: "The replay")
         }
     }
 
     fileprivate func exchange(_ verb: String, until state: String, _ id: String, _ options: ProjectOptions) async throws
     {
-        try await options.run { client in
-            let replay = try await client.replay(of: id)
-            let _: Answer<ReplayDescription> = try await client.send(
-                .post, "\(Replays.path(id, replay.id))/\(verb)")
-            _ = try await wait(for: state, of: replay, client)
-        }
+        let client = try options.client()
+        let replay = try await client.replay(of: id)
+        try await client.send(.post, "\(Replays.path(of: replay))/\(verb)", expecting: "state")
+        _ = try await wait(for: state, of: replay, client)
     }
 }
-
-/// A replay as the HTTP API describes it.
-struct ReplayDescription: Decodable, Sendable {
-    struct Comparison: Decodable, Sendable {
-        var compared: Int
-        var moved: Int
-        var moves: [Move]
-        /// Older nodes don't send it.
-        var rankings: [Ranking]?
-    }
-
-    struct Ranking: Decodable, Sendable {
-        var window: String?
-        var season: String?
-        var closed: Bool
-        var result: Bool
-        var same: Bool
-        var moved: Int
-        var total: Int
-        var newTotal: Int
-        var rewardChanges: [RewardChange]?
-
-        var name: String { window.map { "\($0) \(season ?? "")" } ?? "all-time" }
-        var state: String { result ? "final result" : closed ? "closed" : "open" }
-    }
-
-    struct RewardChange: Decodable, Sendable {
-        var user: String
-        var reward: String?
-        var newReward: String?
-        var claimed: Bool
-
-        var claim: String { claimed ? "yes" : "no" }
-    }
-
-    struct Move: Decodable, Sendable {
-        var user: String
-        var rank: Int
-        var newRank: Int?
-    }
-
-    var id: String
-    var leaderboard: String
-    var state: String
-    var problem: String?
-    var scores: Int
-    var missing: [String]
-    var comparison: Comparison?
-    var ruleWarnings: [String]?
-
-    func showWarnings() {
-        for sentence in ruleWarnings ?? [] { Output.complain("warning: \(Output.printable(sentence))") }
-    }
-
-    /// Who moves, and which rankings change.
-    var text: String {
-        guard let comparison else { return "\(scores) scores are ranked again so far." }
-        var parts = ["\(comparison.moved) of \(comparison.compared) players change places."]
-        if !comparison.moves.isEmpty {
-            let columns: [Column<Move>] = [
-                Column("player", \.user), Column("place", \.rank), Column("new_place", \.newRank),
-            ]
-            parts.append(Table(columns: columns, items: comparison.moves).text)
-        }
-        if let changed = comparison.rankings?.filter({ !$0.same }), !changed.isEmpty {
-            let columns: [Column<Ranking>] = [
-                Column("ranking", \.name), Column("state", \.state), Column("moved", \.moved),
-                Column("players", \.total), Column("new_players", \.newTotal),
-            ]
-            parts += ["These rankings change:", Table(columns: columns, items: changed).text]
-        }
-        for ranking in comparison.rankings ?? [] {
-            guard let changes = ranking.rewardChanges, !changes.isEmpty else { continue }
-            let columns: [Column<RewardChange>] = [
-                Column("player", \.user), Column("reward", \.reward), Column("new_reward", \.newReward),
-                Column("claimed", \.claim),
-            ]
-            parts += ["Winners of \(ranking.name) change:", Table(columns: columns, items: changes).text]
-        }
-        return parts.joined(separator: "\n")
-    }
-}
-
-private struct ReplayList: Decodable, Sendable { var replays: [ReplayDescription] }
 
 extension AdminClient {
-    fileprivate func replay(of id: String) async throws -> ReplayDescription {
-        let list: Answer<ReplayList> = try await send(.get, Replays.path(id))
-        guard let replay = list.content.replays.first else {
+    fileprivate func replay(of id: String) async throws -> JSONValue {
+        guard let replay = try await send(.get, Replays.path(id), expecting: "replays")[list: "replays"].first else {
             throw Failure(
                 .notFound, "Nothing of \(Output.printable(id)) is ranked again. laurel replays start does it.")
         }
-        let whole: Answer<ReplayDescription> = try await send(.get, Replays.path(id, replay.id))
-        return whole.content
+        return try await send(.get, Replays.path(of: replay), expecting: "state")
     }
 }

@@ -48,14 +48,10 @@ struct Strikes: AsyncParsableCommand {
         func send(_ method: Method) async throws {
             let query = [("user", user), ("force", String(force)), ("dry_run", String(dryRun))]
             let result = try await board.ask(method, "strikes/\(escaped(score))", query)
-            let rows = result[field: "rankings"].elements.map {
-                $0.setting("before", to: $0[field: "before"].anyScore).setting("after", to: $0[field: "after"].anyScore)
-            }
-            let shown = board.json ? result : result.setting("rankings", to: .array(rows))
-            try board.show("rankings", of: shown, "window", "season", "dimension", "before", "after")
-            for case .string(let message) in result[field: "warnings"].elements.map({ $0[field: "message"] }) {
-                Output.remark("Warning: \(message)\n")
-            }
+            let scores = ["before", "after"].map { name in Column(name) { $0[name]?["score"] ?? $0[name]?["scores"] } }
+            try board.show(
+                result, text: Table(["window", "season", "dimension"] + scores, result[list: "rankings"]).text)
+            for warning in result[list: "warnings"] { Progress.say("Warning: \(warning[cell: "message"])") }
             if dryRun || result[field: "changed"] == .boolean(false) { Output.remark("Nothing was changed.\n") }
         }
     }
@@ -63,19 +59,9 @@ struct Strikes: AsyncParsableCommand {
 
 extension BoardOptions {
     fileprivate func showScores(_ list: String, at path: String, user: String? = nil) async throws {
-        var (page, scores) = (JSONValue.null, [JSONValue]())
-        repeat {
-            let cursor: String? = if case .string(let next) = page[field: "next"] { next } else { nil }
-            page = try await patiently {
-                try await ask(.get, path, [("user", user), ("cursor", cursor), ("limit", "1000")])
-            }
-            scores += page[field: list].elements.map { json ? $0 : $0.setting("score", to: $0.anyScore) }
-        } while page[field: "next"] != .null
-        try show(list, of: page.setting(list, to: .array(scores)), "id", "user", "score", "reached_at", "struck_at")
+        let all = try await allPages(of: list) { cursor, limit in
+            try await patiently { try await ask(.get, path, [("user", user), ("cursor", cursor), ("limit", limit)]) }
+        }
+        try show(list, of: all, "id", "user", "score", "reached_at", "struck_at")
     }
-}
-
-extension JSONValue {
-    /// The score of one column or of several.
-    fileprivate var anyScore: JSONValue { self["score"] ?? self[field: "scores"] }
 }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Formats
 
-struct Submit: AsyncParsableCommand {
+struct Submit: AsyncParsableCommand, OutputOptions {
     static let configuration = CommandConfiguration(
         abstract: "Enter the scores in a file: all of them, or none.",
         discussion: "The file has up to 100 scores as the HTTP API takes them: one, a list, or {\"updates\":[…]}.")
@@ -16,11 +16,8 @@ struct Submit: AsyncParsableCommand {
         if body[field: "updates"] == .null {
             body = ["updates": .array(body.elements.isEmpty ? [body] : body.elements)]
         }
-        let answer: Answer<JSONValue> = try await project.run { client in
-            try await client.send(.post, "scores/atomic", body: body, requestKey: idempotencyKey)
-        }
-        if json { return try Output.json(answer.document) }
-        let columns = ["leaderboard", "user", "accepted", "score", "rank", "previous_rank"].map(Column.init(member:))
-        Output.say(Table(columns: columns, items: answer.document[field: "results"].elements).text)
+        let answer = try await project.client().send(.post, "scores/atomic", body: body, requestKey: idempotencyKey)
+        let columns: [Column] = ["leaderboard", "user", "accepted", "score", "rank", "previous_rank"]
+        try show(answer, text: Table(columns, answer[list: "results"]).text)
     }
 }

@@ -69,11 +69,10 @@ extension Cluster {
         }
 
         private func report(_ plan: ClusterPlan, isNew: Bool) throws {
-            let columns: [Column<ClusterPlan.Host>] = [
-                Column("host", \.address), Column("node", \.node), Column("nats", \.nats), Column("zone", \.zone),
-                Column("pool") { $0.settings["cluster-pool"] },
-            ]
-            Output.say(Table(columns: columns, items: plan.hosts).text)
+            let rows = plan.hosts.map {
+                [$0.address, $0.node, $0.nats.cell, $0.zone, $0.settings["cluster-pool"].cell]
+            }
+            Output.say(Table(titles: ["host", "node", "nats", "zone", "pool"], rows: rows).text)
             Output.say("\n\(directory) has the cluster's secrets. Keep a private copy: a restore needs them.")
             if plan.settings["tls-certificate"] == nil {
                 Output.say("Clients connect without TLS. Put a proxy in front, or set tls-certificate.")

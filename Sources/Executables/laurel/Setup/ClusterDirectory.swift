@@ -59,9 +59,7 @@ struct ClusterDirectory {
         umask(0o077)
         do {
             let authority = try authority()
-            let encoder = JSONEncoder()
-            encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-            try write(String(decoding: encoder.encode(plan), as: UTF8.self), to: "cluster.json")
+            try write(jsonText(plan, .prettyPrinted), to: "cluster.json")
             for (host, var files) in zip(plan.hosts, configurations) {
                 let folder = "hosts/\(host.address)"
                 try manager.createDirectory(atPath: "\(path)/\(folder)", withIntermediateDirectories: true)

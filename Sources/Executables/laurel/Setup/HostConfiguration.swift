@@ -126,9 +126,5 @@ struct HostConfiguration {
     }
 
     /// YAML and NATS both read JSON's strings.
-    private static func quoted(_ text: String) throws -> String {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = .withoutEscapingSlashes
-        return String(decoding: try encoder.encode(text), as: UTF8.self)
-    }
+    private static func quoted(_ text: String) throws -> String { try jsonText(text) }
 }

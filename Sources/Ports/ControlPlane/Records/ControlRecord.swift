@@ -28,15 +28,17 @@ extension ControlRecord {
         package var description: String { "\(kind.rawValue) \(id)" }
     }
 
-    package var identity: Identity {
+    package var identity: Identity { Identity(content.kind, content.value.idText) }
+
+    private var content: (kind: Kind, value: any Versioned) {
         switch self {
-        case .tenant(let tenant): Identity(.tenant, tenant.id.text)
-        case .project(let project): Identity(.project, project.id.text)
-        case .member(let member): Identity(.member, member.id.text)
-        case .key(let key): Identity(.key, key.id.text)
-        case .plan(let plan): Identity(.plan, plan.id.text)
-        case .token(let token): Identity(.token, token.id.text)
-        case .order(let order): Identity(.order, order.id.text)
+        case .tenant(let tenant): (.tenant, tenant)
+        case .project(let project): (.project, project)
+        case .member(let member): (.member, member)
+        case .key(let key): (.key, key)
+        case .plan(let plan): (.plan, plan)
+        case .token(let token): (.token, token)
+        case .order(let order): (.order, order)
         }
     }
 
@@ -53,45 +55,29 @@ extension ControlRecord {
     }
 
     package var version: Int64 {
-        get {
-            switch self {
-            case .tenant(let tenant): tenant.version
-            case .project(let project): project.version
-            case .member(let member): member.version
-            case .key(let key): key.version
-            case .plan(let plan): plan.version
-            case .token(let token): token.version
-            case .order(let order): order.version
-            }
-        }
+        get { content.value.version }
         set {
-            self = with(version: newValue)
-        }
-    }
-
-    private func with(version: Int64) -> ControlRecord {
-        switch self {
-        case .tenant(var tenant):
-            tenant.version = version
-            return .tenant(tenant)
-        case .project(var project):
-            project.version = version
-            return .project(project)
-        case .member(var member):
-            member.version = version
-            return .member(member)
-        case .key(var key):
-            key.version = version
-            return .key(key)
-        case .plan(var plan):
-            plan.version = version
-            return .plan(plan)
-        case .token(var token):
-            token.version = version
-            return .token(token)
-        case .order(var order):
-            order.version = version
-            return .order(order)
+            var value = content.value
+            value.version = newValue
+            self = value.controlRecord
         }
     }
 }
+
+/// A record with a version, against lost updates: only a caller who has seen its last version may replace it.
+package protocol Versioned: Equatable, Sendable {
+    associatedtype ID: CustomStringConvertible
+    var id: ID { get }
+    var version: Int64 { get set }
+    var controlRecord: ControlRecord { get }
+}
+
+extension Versioned { package var idText: String { id.description } }
+
+extension Tenant: Versioned { package var controlRecord: ControlRecord { .tenant(self) } }
+extension Project: Versioned { package var controlRecord: ControlRecord { .project(self) } }
+extension Member: Versioned { package var controlRecord: ControlRecord { .member(self) } }
+extension KeyRecord: Versioned { package var controlRecord: ControlRecord { .key(self) } }
+extension Plan: Versioned { package var controlRecord: ControlRecord { .plan(self) } }
+extension TokenRecord: Versioned { package var controlRecord: ControlRecord { .token(self) } }
+extension ClusterOrder: Versioned { package var controlRecord: ControlRecord { .order(self) } }

@@ -92,9 +92,7 @@ extension Accounts {
 
     @discardableResult
     func commit(_ writes: [AccountWrite], _ note: AuditNote? = nil) async throws -> Int64 {
-        do { return try await hooks.store.apply(writes, note, at: now) } catch {
-            throw AdminProblem(error, whileChanging: true)
-        }
+        try await administration.changing { try await hooks.store.apply(writes, note, at: now) }
     }
 
     /// The audit entry for something that a person does to their own account.
@@ -139,8 +137,13 @@ extension AdminProblem {
         Self(.tenantSuspended, "This studio is suspended. The service's operator can tell you why.")
     }
 
+    init(field: String, code: Findings.Code = .value, _ message: String) {
+        self.init(fields: [DefinitionProblem(field: field, code: code.rawValue, message: message)])
+    }
+
+    /// For a form, whose message doesn't name the field.
     init(invalid field: String, _ message: String) {
-        self.init(fields: [DefinitionProblem(field: field, code: Findings.Code.value.rawValue, message: message)])
+        self.init(field: field, message)
         detail = message
     }
 }

@@ -61,9 +61,7 @@ extension Administration {
         try call.administrator.check(.manage, in: id)
         let note = note(
             call, "tenant.budgets", id.text, tenant: id, detail: JSONValue.array(budgets.map(\.json)).description)
-        do throws(ControlError) { try await billing.setBudgets(budgets, of: id.text, note, at: clock()) } catch {
-            throw AdminProblem(error, whileChanging: true)
-        }
+        try await changing { try await billing.setBudgets(budgets, of: id.text, note, at: clock()) }
     }
 
     /// Throws if a project plays on beyond a limit.
@@ -99,15 +97,11 @@ extension Administration {
         if let last = versions.last, last.prices == prices, last.from <= from { return last }
         guard from >= earliest else {
             let message = "Prices don't change in a month that has begun. The earliest is \(earliest)."
-            throw AdminProblem(fields: [
-                DefinitionProblem(field: "from", code: Findings.Code.range.rawValue, message: message)
-            ])
+            throw AdminProblem(field: "from", code: .range, message)
         }
         let version = PriceVersion(plan: id.text, number: versions.count + 1, from: from, prices)
         let note = note(call, "plan.prices", id.text, detail: "version \(version.number) from \(from)")
-        do throws(ControlError) { try await billing.add(version, note, at: clock()) } catch {
-            throw AdminProblem(error, whileChanging: true)
-        }
+        try await changing { try await billing.add(version, note, at: clock()) }
         return version
     }
 

@@ -12,8 +12,7 @@ extension Administration {
         to id: EndpointID, of project: ProjectID, _ state: Delivery.State?,
         after place: (queuedAt: Timestamp, event: String)?, limit: Int, _ call: AdminCall
     ) async throws -> [Delivery] {
-        _ = try await self.project(project, call).endpoint(id)
-        var query = DeliveryQuery(EndpointKey(project: project.text, id: id.text))
+        var query = DeliveryQuery(try await existingEndpoint(id, of: project, .look, call).key)
         (query.state, query.after, query.limit) = (state, place, limit)
         return try await asking { [query] in try await $0.deliveries(query) }
     }
@@ -21,8 +20,7 @@ extension Administration {
     package func delivery(
         of event: String, to id: EndpointID, of project: ProjectID, _ call: AdminCall
     ) async throws -> (delivery: Delivery, attempts: [DeliveryAttempt]) {
-        _ = try await self.project(project, call).endpoint(id)
-        let key = EndpointKey(project: project.text, id: id.text)
+        let key = try await existingEndpoint(id, of: project, .look, call).key
         return try await asking { store in
             var query = DeliveryQuery(key)
             query.event = event
@@ -49,9 +47,7 @@ extension Administration {
     package func testEndpoint(
         _ id: EndpointID, of project: ProjectID, leaderboard: String?, _ call: AdminCall
     ) async throws -> Delivery {
-        let owner = try await self.project(project, call)
-        try call.administrator.check(.configure, in: owner.tenant)
-        _ = try owner.endpoint(id)
+        let key = try await existingEndpoint(id, of: project, .configure, call).key
         guard let event = try await webhooks().preview(project.text, leaderboard) else {
             throw AdminProblem(
                 .notPossible,
@@ -59,8 +55,7 @@ extension Administration {
         }
         var delivery = Delivery(
             of: "evt_test_\(newID() as EndpointID)".replacing("end_", with: ""), event.type.name,
-            about: EventDocument.text(of: Array(event.leaderboard.utf8)),
-            to: EndpointKey(project: project.text, id: id.text), at: nil, queuedAt: clock())
+            about: EventDocument.text(of: Array(event.leaderboard.utf8)), to: key, at: nil, queuedAt: clock())
         delivery.details = "\"test\":true,\(EventMessage.data(of: event))"
         try await changeStanding(of: id, in: project, "endpoint.test", call) { [delivery] store, _ in
             try await store.restart([delivery])
@@ -87,10 +82,7 @@ extension Administration {
     package func replay(
         _ replay: EndpointReplay, to id: EndpointID, of project: ProjectID, _ call: AdminCall
     ) async throws -> Int {
-        let owner = try await self.project(project, call)
-        try call.administrator.check(.configure, in: owner.tenant)
-        let endpoint = try owner.endpoint(id)
-        let key = EndpointKey(project: project.text, id: id.text)
+        let (owner, endpoint, key) = try await existingEndpoint(id, of: project, .configure, call)
         let count = try await asking { store in
             replay.onlyFailed
                 ? try await restartFailed(replay, key, in: store)

@@ -30,10 +30,8 @@ extension Administration {
     func audit(_ call: AdminCall, _ action: String, _ target: String, tenant: TenantID? = nil, detail: String)
         async throws
     {
-        do { try await store.commit([], note(call, action, target, tenant: tenant, detail: detail), at: clock()) } catch
-        {
-            throw AdminProblem(error, whileChanging: true)
-        }
+        let note = note(call, action, target, tenant: tenant, detail: detail)
+        _ = try await changing { try await store.commit([], note, at: clock()) }
     }
 }
 

@@ -51,11 +51,18 @@ extension Administration {
     }
 
     package func endpoint(_ id: EndpointID, of project: ProjectID, _ call: AdminCall) async throws -> EndpointReport {
-        let project = try await self.project(project, call)
-        let endpoint = try project.endpoint(id)
+        let (project, endpoint, _) = try await existingEndpoint(id, of: project, .look, call)
         return try await asking { store in
             try await report(on: endpoint, of: project, try await store.standings(in: project.id.text), in: store)
         }
+    }
+
+    func existingEndpoint(
+        _ id: EndpointID, of project: ProjectID, _ right: Right, _ call: AdminCall
+    ) async throws -> (project: Project, endpoint: WebhookEndpoint, key: EndpointKey) {
+        let owner = try await self.project(project, call)
+        try call.administrator.check(right, in: owner.tenant)
+        return (owner, try owner.endpoint(id), EndpointKey(project: project.text, id: id.text))
     }
 
     private func report(
@@ -76,7 +83,7 @@ extension Administration {
         _ new: EndpointEdit, in id: ProjectID, _ call: AdminCall
     ) async throws -> (report: EndpointReport, secret: String) {
         let hooks = try webhooks()
-        if let problem = hooks.rules.problem(withURL: new.url ?? "") { throw AdminProblem(url: problem) }
+        if let problem = hooks.rules.problem(withURL: new.url ?? "") { throw AdminProblem(field: "url", problem) }
         let secret = WebhookSecret(random: random(WebhookSecret.byteCount))
         let endpoint = try new.applied(
             to: WebhookEndpoint(id: newID(), url: "", secret: secret.text, createdAt: clock()))
@@ -89,7 +96,7 @@ extension Administration {
         _ id: EndpointID, of project: ProjectID, _ edit: EndpointEdit, _ call: AdminCall
     ) async throws -> EndpointReport {
         if let url = edit.url, let problem = try webhooks().rules.problem(withURL: url) {
-            throw AdminProblem(url: problem)
+            throw AdminProblem(field: "url", problem)
         }
         _ = try await changeProject(project, .configure, call) { try $0.changing(id, by: edit) }
         return try await endpoint(id, of: project, call)
@@ -135,10 +142,8 @@ extension Administration {
         of id: EndpointID, in project: ProjectID, _ action: String, _ call: AdminCall,
         _ body: (any WebhookHooks.Store, EndpointKey) async throws -> Void
     ) async throws {
-        let project = try await self.project(project, call)
-        try call.administrator.check(.configure, in: project.tenant)
-        _ = try project.endpoint(id)
-        try await asking { try await body($0, EndpointKey(project: project.id.text, id: id.text)) }
+        let (project, _, key) = try await existingEndpoint(id, of: project, .configure, call)
+        try await asking { try await body($0, key) }
         try await note(action, "\(project.id)/\(id)", in: project.tenant, call)
     }
 
@@ -156,11 +161,5 @@ extension Administration {
         do { return try await body(try webhooks().store) } catch let error as FeedError {
             throw AdminProblem(.unavailable, "The history can't be used now: \(error.reason)", retryAfter: 1)
         }
-    }
-}
-
-extension AdminProblem {
-    fileprivate init(url problem: String) {
-        self.init(fields: [DefinitionProblem(field: "url", code: Findings.Code.value.rawValue, message: problem)])
     }
 }

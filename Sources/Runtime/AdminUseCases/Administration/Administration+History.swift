@@ -20,11 +20,10 @@ package struct HistoryHooks: Sendable {
 extension Administration {
     /// What happened in a project, the oldest first.
     package func events(of id: ProjectID, _ query: EventQuery, _ call: AdminCall) async throws -> EventPage {
-        try await reading {
-            try call.administrator.check(.look, in: try await existingProject(id, call).tenant)
-        }
-        return try await reading(history().history) { history throws(FeedError) in
-            try await history.events(query)
+        _ = try await project(id, call)
+        let history = try history().history
+        do throws(FeedError) { return try await history.events(query) } catch {
+            throw AdminProblem(.unavailable, "The history can't be read: \(error.reason)")
         }
     }
 
@@ -52,13 +51,5 @@ extension Administration {
 
     static var noHistory: AdminProblem {
         AdminProblem(.notPossible, "This node keeps no history. The setting history turns it on.")
-    }
-
-    private func reading<Value>(
-        _ history: any EventHistory, _ body: (any EventHistory) async throws(FeedError) -> Value
-    ) async throws -> Value {
-        do throws(FeedError) { return try await body(history) } catch {
-            throw AdminProblem(.unavailable, "The history can't be read: \(error.reason)")
-        }
     }
 }

@@ -50,12 +50,11 @@ extension Administration {
         try await reading {
             try call.administrator.check(.look, in: try await existingProject(project, call).tenant)
             let now = clock()
-            let page = try await store.keys(of: project, after: id, limit: limit)
-            let keys = page.filter { withEnded || $0.isValid(at: now) }
-            let uses = try await store.lastUse(of: keys.map(\.id))
-            return AdminPage(
-                items: keys.map { UsedKey(record: $0, lastUsedAt: uses[$0.id]) },
-                next: page.count < limit ? nil : page.last?.id.text)
+            let page = AdminPage(try await store.keys(of: project, after: id, limit: limit), limit: limit) {
+                withEnded || $0.isValid(at: now)
+            }
+            let uses = try await store.lastUse(of: page.items.map(\.id))
+            return AdminPage(items: page.items.map { UsedKey(record: $0, lastUsedAt: uses[$0.id]) }, next: page.next)
         }
     }
 
@@ -107,9 +106,7 @@ extension Administration {
     }
 
     func allKeys(of project: ProjectID) async throws -> [KeyRecord] {
-        try await all(\.id.text) { after, limit in
-            try await store.keys(of: project, after: after.map(KeyID.init(unchecked:)), limit: limit)
-        }
+        try await all(\.id) { try await store.keys(of: project, after: $0, limit: $1) }
     }
 }
 

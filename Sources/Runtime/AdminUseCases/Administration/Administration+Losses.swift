@@ -53,10 +53,6 @@ extension Administration {
             order.version == 0 ? ControlWrite.insert(.order(order)) : .replace(.order(order))
         }
         let note = note(call, decision.action, decision.target, detail: decision.detail)
-        do {
-            try await store.commit(writes, note, at: now)
-        } catch {
-            throw AdminProblem(error, whileChanging: true)
-        }
+        _ = try await changing { try await store.commit(writes, note, at: now) }
     }
 }

@@ -20,14 +20,9 @@ extension Administration {
     package func members(
         of tenant: TenantID, withRemoved: Bool = false, after id: MemberID? = nil, limit: Int, _ call: AdminCall
     ) async throws -> AdminPage<Member> {
-        try call.administrator.check(.look, in: tenant)
-        return try await reading {
-            _ = try await existingTenant(tenant, call)
-            let members = try await store.members(of: tenant, after: id, limit: limit)
-            return AdminPage(
-                items: members.filter { withRemoved || !$0.isRemoved },
-                next: members.count < limit ? nil : members.last?.id.text)
-        }
+        _ = try await self.tenant(tenant, call)
+        let members = try await reading { try await store.members(of: tenant, after: id, limit: limit) }
+        return AdminPage(members, limit: limit) { withRemoved || !$0.isRemoved }
     }
 
     package func member(_ id: MemberID, _ call: AdminCall) async throws -> Member {
@@ -69,8 +64,6 @@ extension Administration {
     }
 
     func allMembers(of tenant: TenantID) async throws -> [Member] {
-        try await all(\.id.text) { after, limit in
-            try await store.members(of: tenant, after: after.map(MemberID.init(unchecked:)), limit: limit)
-        }
+        try await all(\.id) { try await store.members(of: tenant, after: $0, limit: $1) }
     }
 }

@@ -58,7 +58,7 @@ extension Administration {
     /// Records the start or the end of a partial restore.
     package func noteRestore(of id: ProjectID, detail: String, _ call: AdminCall) async throws {
         let project = try await restorableProject(id, call)
-        try await commitEntry(note(call, "project.restore", id.text, tenant: project.tenant, detail: detail))
+        try await audit(call, "project.restore", id.text, tenant: project.tenant, detail: detail)
     }
 
     /// Carries a ban of a purged project over to the one that gets its data.
@@ -90,8 +90,7 @@ extension Administration {
                 throw AdminProblem(restoring: error)
             }
             if let key = reply.restored {
-                try await commitEntry(
-                    note(call, "leaderboard.restore", "\(id.text)/\(key.id)", tenant: project.tenant, detail: ""))
+                try await audit(call, "leaderboard.restore", "\(id.text)/\(key.id)", tenant: project.tenant, detail: "")
             }
             return reply.bytes
         }
@@ -112,12 +111,6 @@ extension Administration {
     private func partialRestoreHooks() throws -> PartialRestoreHooks {
         guard let node = hooks.partialRestore else { throw AdminProblem(.notFound, "This node has no leaderboards.") }
         return node
-    }
-
-    private func commitEntry(_ note: AuditNote) async throws {
-        do { _ = try await store.commit([], note, at: clock()) } catch {
-            throw AdminProblem(error, whileChanging: true)
-        }
     }
 }
 

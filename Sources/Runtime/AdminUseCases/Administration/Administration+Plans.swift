@@ -38,14 +38,10 @@ extension Administration {
     package func audit(
         of tenant: TenantID?, before: Int64? = nil, limit: Int, _ call: AdminCall
     ) async throws -> AdminPage<AuditEntry> {
-        let tenant = try call.administrator.scope(tenant)
+        let tenant = try await scope(tenant, call)
         await hooks.auditWriter?.flush()
-        return try await reading {
-            if let tenant { _ = try await existingTenant(tenant, call) }
-            let entries = try await store.audit(of: tenant, before: before, limit: limit)
-            return AdminPage(
-                items: entries, next: entries.count < limit ? nil : entries.last.map { String($0.revision) })
-        }
+        let entries = try await reading { try await store.audit(of: tenant, before: before, limit: limit) }
+        return AdminPage(items: entries, next: entries.count < limit ? nil : entries.last.map { String($0.revision) })
     }
 
     /// Adds a line about a change that was made elsewhere.

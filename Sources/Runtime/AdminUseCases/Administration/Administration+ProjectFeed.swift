@@ -20,8 +20,7 @@ package struct ProjectFeed: Sendable {
 
 extension Administration {
     package func feed(of id: ProjectID, _ call: AdminCall) async throws -> ProjectFeed {
-        let project = try await reading { try await existingProject(id, call) }
-        try call.administrator.check(.look, in: project.tenant)
+        let project = try await project(id, call)
         guard let hooks = hooks.history else { throw Self.noHistory }
         let lag = await hooks.lag()
         let standing = project.settings.history == .nothing ? nil : lag?[id.text]

@@ -36,14 +36,9 @@ extension Administration {
     package func projects(
         of tenant: TenantID?, withDeleted: Bool = false, after id: ProjectID? = nil, limit: Int, _ call: AdminCall
     ) async throws -> AdminPage<Project> {
-        let tenant = try call.administrator.scope(tenant)
-        return try await reading {
-            if let tenant { _ = try await existingTenant(tenant, call) }
-            let projects = try await store.projects(of: tenant, after: id, limit: limit)
-            return AdminPage(
-                items: projects.filter { withDeleted || !$0.isDeleted },
-                next: projects.count < limit ? nil : projects.last?.id.text)
-        }
+        let tenant = try await scope(tenant, call)
+        let projects = try await reading { try await store.projects(of: tenant, after: id, limit: limit) }
+        return AdminPage(projects, limit: limit) { withDeleted || !$0.isDeleted }
     }
 
     package func project(_ id: ProjectID, _ call: AdminCall) async throws -> Project {
@@ -79,11 +74,7 @@ extension Administration {
         for other in try await allProjects(of: nil) where other.id != project.id && !other.isDeleted {
             for slug in other.settings.publicBoards.map(\.slug) {
                 guard let index = wanted.firstIndex(of: slug) else { continue }
-                throw AdminProblem(fields: [
-                    DefinitionProblem(
-                        field: "public_boards[\(index)].slug", code: Findings.Code.value.rawValue,
-                        message: "Another project has the address /b/\(slug).")
-                ])
+                throw AdminProblem(field: "public_boards[\(index)].slug", "Another project has the address /b/\(slug).")
             }
         }
     }
@@ -91,8 +82,7 @@ extension Administration {
     /// The limits of a project: its plan and its rates, and how much of them it uses.
     package func limits(of id: ProjectID, _ call: AdminCall) async throws -> ProjectLimits {
         try await reading {
-            let project = try await existingProject(id, call)
-            try call.administrator.check(.look, in: project.tenant)
+            let project = try await project(id, call)
             let plan = try await existingPlan(try await existingTenant(project.tenant, call).plan)
             let now = clock()
             var use = try await currentUse(of: id)
@@ -104,11 +94,7 @@ extension Administration {
 
     /// The settings of a project's request filter, and what it has found.
     package func filter(of id: ProjectID, _ call: AdminCall) async throws -> FilterReport {
-        try await reading {
-            let project = try await existingProject(id, call)
-            try call.administrator.check(.look, in: project.tenant)
-            return FilterReport(project: project, counts: await hooks.filtered(id))
-        }
+        try await FilterReport(project: project(id, call), counts: hooks.filtered(id))
     }
 
     func changeProject(

@@ -17,12 +17,8 @@ extension Administration {
         withDeleted: Bool = false, after id: TenantID? = nil, limit: Int, _ call: AdminCall
     ) async throws -> AdminPage<Tenant> {
         try call.administrator.check(.operate, in: nil)
-        return try await reading {
-            let tenants = try await store.tenants(after: id, limit: limit)
-            return AdminPage(
-                items: tenants.filter { withDeleted || $0.status != .deleted },
-                next: tenants.count < limit ? nil : tenants.last?.id.text)
-        }
+        let tenants = try await reading { try await store.tenants(after: id, limit: limit) }
+        return AdminPage(tenants, limit: limit) { withDeleted || $0.status != .deleted }
     }
 
     package func tenant(_ id: TenantID, _ call: AdminCall) async throws -> Tenant {
@@ -31,26 +27,29 @@ extension Administration {
     }
 
     package func renameTenant(_ id: TenantID, to name: String, _ call: AdminCall) async throws -> Tenant {
-        try await changeTenant(id, .own, call) { tenant in try tenant.renamed(name) }
+        try await changeTenant(id, .own, call) { tenant in
+            try tenant.edited("tenant.rename", detail: "name '\(tenant.name)' → '\(name)'") { $0.name = name }
+        }
     }
 
     package func setPlan(of id: TenantID, to plan: PlanID, _ call: AdminCall) async throws -> Tenant {
         try await changeTenant(id, .operate, call) { tenant in
             _ = try await existingPlan(plan)
-            return try tenant.withPlan(plan)
+            return try tenant.edited("tenant.set_plan", detail: "plan \(tenant.plan) → \(plan)") { $0.plan = plan }
         }
     }
 
     package func setScripts(of id: TenantID, allowed: Bool, _ call: AdminCall) async throws -> Tenant {
-        try await changeTenant(id, .operate, call) { tenant in try tenant.withScripts(allowed: allowed) }
+        let action = allowed ? "tenant.allow_scripts" : "tenant.deny_scripts"
+        return try await changeTenant(id, .operate, call) { try $0.edited(action) { $0.allowsScripts = allowed } }
     }
 
     package func suspendTenant(_ id: TenantID, _ call: AdminCall) async throws -> Tenant {
-        try await changeTenant(id, .operate, call) { tenant in try tenant.suspended() }
+        try await changeTenant(id, .operate, call) { try $0.edited("tenant.suspend") { $0.status = .suspended } }
     }
 
     package func resumeTenant(_ id: TenantID, _ call: AdminCall) async throws -> Tenant {
-        try await changeTenant(id, .operate, call) { tenant in try tenant.resumed() }
+        try await changeTenant(id, .operate, call) { try $0.edited("tenant.resume") { $0.status = .active } }
     }
 
     package func deleteTenant(_ id: TenantID, _ call: AdminCall) async throws -> Tenant {
@@ -72,8 +71,6 @@ extension Administration {
 
     /// - Parameter tenant: nil for those of all
     func allProjects(of tenant: TenantID?) async throws -> [Project] {
-        try await all(\.id.text) { after, limit in
-            try await store.projects(of: tenant, after: after.map(ProjectID.init(unchecked:)), limit: limit)
-        }
+        try await all(\.id) { try await store.projects(of: tenant, after: $0, limit: $1) }
     }
 }

@@ -26,7 +26,6 @@ extension Administration {
         let material = newMaterial()
         let record = try await carryOut(call) { now in
             let (token, member) = try await existingToken(id, call)
-            try call.administrator.checkTokens(of: member)
             try token.check(call.version)
             return try token.rotated(
                 to: material, overlapSeconds: overlapSeconds, of: member, call, at: now)
@@ -37,7 +36,6 @@ extension Administration {
     package func revokeToken(_ id: TokenID, _ call: AdminCall) async throws -> TokenRecord {
         try await carryOut(call) { now in
             let (token, member) = try await existingToken(id, call)
-            try call.administrator.checkTokens(of: member)
             try token.check(call.version)
             return try token.revoked(of: member, by: call.administrator, at: now)
         }
@@ -55,18 +53,12 @@ extension Administration {
                 page.append(try await checkingSponsors(of: token, heldBy: holder))
             }
             let now = clock()
-            return AdminPage(
-                items: page.filter { withEnded || $0.isValid(at: now) },
-                next: page.count < limit ? nil : page.last?.id.text)
+            return AdminPage(page, limit: limit) { withEnded || $0.isValid(at: now) }
         }
     }
 
     package func token(_ id: TokenID, _ call: AdminCall) async throws -> TokenRecord {
-        try await reading {
-            let (token, member) = try await existingToken(id, call)
-            try call.administrator.checkTokens(of: member)
-            return token
-        }
+        try await reading { try await existingToken(id, call).0 }
     }
 
     /// Tells which tokens a change of a member would end, among those that the caller may see.
@@ -127,16 +119,16 @@ extension Administration {
     }
 
     func allTokens(of member: MemberID) async throws -> [TokenRecord] {
-        try await all(\.id.text) { after, limit in
-            try await store.tokens(of: member, after: after.map(TokenID.init(unchecked:)), limit: limit)
-        }
+        try await all(\.id) { try await store.tokens(of: member, after: $0, limit: $1) }
     }
 
+    /// Throws unless the caller may read, rotate and revoke it.
     private func existingToken(_ id: TokenID, _ call: AdminCall) async throws -> (TokenRecord, Member) {
         guard let token = try await store.token(id), let member = try await store.member(token.member),
             call.administrator.sees(member.tenant)
         else { throw AdminProblem(.unknownToken, "There is no token \(id).") }
         let checked = try await checkingSponsors(of: token, heldBy: member)
+        try call.administrator.checkTokens(of: member)
         return (checked, member)
     }
 

@@ -91,9 +91,7 @@ extension Administration {
                 throw AdminProblem(.notPossible, "Delete project \(id) before you purge it.")
             }
             if try await auditEntry(of: project.version)?.note.action == "project.purge" { return .none(project) }
-            let purged = project.purged
-            return Change(
-                "project.purge", purged, of: project.tenant, writes: [.replace(.project(purged))], detail: "started")
+            return Change("project.purge", project.purged, of: project.tenant, detail: "started")
         }
     }
 

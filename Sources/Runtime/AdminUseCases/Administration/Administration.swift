@@ -96,6 +96,11 @@ package struct AdminPage<Item: Sendable>: Sendable {
         self.items = items
         self.next = next
     }
+
+    /// - Parameter records: as the store has returned them for `limit`
+    init(_ records: [Item], limit: Int, keeping isListed: (Item) -> Bool) where Item: Versioned {
+        self.init(items: records.filter(isListed), next: records.count < limit ? nil : records.last?.idText)
+    }
 }
 
 extension Administration {
@@ -111,7 +116,8 @@ extension Administration {
             try await placeProjects(insertedBy: change.writes)
             do {
                 var record = change.record
-                record.version = try await store.commit(change.writes, note(call, change), at: now)
+                let note = note(call, change.action, change.target, tenant: change.tenant, detail: change.detail)
+                record.version = try await store.commit(change.writes, note, at: now)
                 await hooks.didChange()
                 return record
             } catch ControlError.conflict where attempt < Self.attemptCountMax {
@@ -131,8 +137,17 @@ extension Administration {
         }
     }
 
-    private func note<Record>(_ call: AdminCall, _ change: Change<Record>) -> AuditNote {
-        note(call, change.action, change.target, tenant: change.tenant, detail: change.detail)
+    /// The same for a write, which may have been made although it failed.
+    func changing<Value>(_ body: () async throws -> Value) async throws -> Value {
+        do { return try await body() } catch let error as ControlError {
+            throw AdminProblem(error, whileChanging: true)
+        }
+    }
+
+    /// The existing tenant whose records a list has. Nil for all.
+    func scope(_ wanted: TenantID?, _ call: AdminCall) async throws -> TenantID? {
+        guard let id = try call.administrator.scope(wanted) else { return nil }
+        return try await reading { try await existingTenant(id, call).id }
     }
 
     /// The line in the audit log about an operation of the caller.
@@ -147,7 +162,7 @@ extension Administration {
     func newID<ID: RecordID>() -> ID { ID(random: random(10)) }
 
     /// Reads a whole list, page by page.
-    func all<Item>(_ id: (Item) -> String, _ part: (String?, Int) async throws -> [Item]) async throws -> [Item] {
+    func all<Item, ID>(_ id: (Item) -> ID, _ part: (ID?, Int) async throws -> [Item]) async throws -> [Item] {
         var items: [Item] = []
         while true {
             let more = try await part(items.last.map(id), Self.pageCount)

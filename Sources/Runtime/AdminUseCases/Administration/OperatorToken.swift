@@ -12,16 +12,14 @@ package struct OperatorToken: Sendable {
         guard text.hasPrefix(Self.prefix),
             APIKey(APIKey.prefix(of: .live) + text.dropFirst(Self.prefix.count)) != nil
         else { return nil }
-        self.init(unchecked: text)
+        self.text = text
     }
 
     /// - Parameter random: `APIKey.seedByteCount` bytes from a secure generator
     package init(random: [UInt8]) {
         let key = APIKey(random: random, environment: .live)
-        self.init(unchecked: Self.prefix + key.text.dropFirst(APIKey.prefix(of: .live).count))
+        text = Self.prefix + key.text.dropFirst(APIKey.prefix(of: .live).count)
     }
-
-    private init(unchecked text: String) { self.text = text }
 
     func matches(_ sent: String) -> Bool { MAC.secret(text, matches: sent) }
 }

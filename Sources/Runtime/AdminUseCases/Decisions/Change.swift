@@ -14,14 +14,13 @@ struct Change<Record: Versioned> {
     /// The record after the change, except for its version.
     var record: Record
 
-    init(
-        _ action: String, _ record: Record, of tenant: TenantID?, writes: [ControlWrite], detail: String = ""
-    ) {
-        self.writes = writes
+    /// - Parameter writes: nil to replace only the record
+    init(_ action: String, _ record: Record, of tenant: TenantID?, writes: [ControlWrite]? = nil, detail: String = "") {
+        self.writes = writes ?? [.replace(record.controlRecord)]
         self.action = action
         target = record.idText
         self.tenant = tenant
-        self.detail = Change.bounded(detail)
+        self.detail = detail.count <= 1000 ? detail : detail.prefix(999) + "…"
         self.record = record
     }
 
@@ -29,26 +28,18 @@ struct Change<Record: Versioned> {
     static func none(_ record: Record) -> Change {
         Change("", record, of: nil, writes: [])
     }
-
-    private static func bounded(_ detail: String) -> String {
-        detail.count <= 1000 ? detail : detail.prefix(999) + "…"
-    }
 }
-
-/// A record with a version, against lost updates: only a caller who has seen its last version may replace it.
-package protocol Versioned: Sendable {
-    var version: Int64 { get set }
-    var idText: String { get }
-}
-
-extension Tenant: Versioned { package var idText: String { id.text } }
-extension Project: Versioned { package var idText: String { id.text } }
-extension Member: Versioned { package var idText: String { id.text } }
-extension KeyRecord: Versioned { package var idText: String { id.text } }
-extension TokenRecord: Versioned { package var idText: String { id.text } }
-extension Plan: Versioned { package var idText: String { id.text } }
 
 extension Versioned {
+    /// No change if `edit` leaves the record as it is.
+    func changed(_ action: String, of tenant: TenantID, detail: String = "", _ edit: (inout Self) -> Void) -> Change<
+        Self
+    > {
+        var record = self
+        edit(&record)
+        return record == self ? .none(self) : Change(action, record, of: tenant, detail: detail)
+    }
+
     /// Throws if the caller has seen another version.
     func check(_ version: Int64?) throws(AdminProblem) {
         guard let version, version != self.version else { return }

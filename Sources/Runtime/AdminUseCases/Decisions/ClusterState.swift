@@ -101,8 +101,6 @@ package struct ShardState: Sendable {
     /// Why it is quarantined; nil if it isn't.
     package var quarantine: String?
 
-    init(id: ShardID) { self.id = id }
-
     /// The owner. If two nodes claim to be, the one with the newer epoch.
     package var owner: (node: UInt64, sight: ShardSight)? {
         views.filter { $0.sight.role == .owner }.max { $0.sight.epoch < $1.sight.epoch }

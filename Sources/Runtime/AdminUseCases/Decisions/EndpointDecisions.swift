@@ -37,12 +37,6 @@ package struct EndpointEdit: Sendable {
     }
 }
 
-extension AdminProblem {
-    fileprivate init(field: String, _ message: String) {
-        self.init(fields: [DefinitionProblem(field: field, code: Findings.Code.value.rawValue, message: message)])
-    }
-}
-
 extension Project {
     func endpoint(_ id: EndpointID) throws(AdminProblem) -> WebhookEndpoint {
         guard let endpoint = settings.endpoints.first(where: { $0.id == id }) else {
@@ -60,12 +54,9 @@ extension Project {
     }
 
     func changing(_ id: EndpointID, by edit: EndpointEdit) throws(AdminProblem) -> Change<Project> {
-        let endpoint = try endpoint(id)
-        let changed = try edit.applied(to: endpoint)
-        guard changed != endpoint else { return .none(self) }
-        return change("endpoint.change", id, "\(endpoint.summary) → \(changed.summary)") { endpoints in
-            endpoints[endpoints.firstIndex { $0.id == id }!] = changed
-        }
+        let old = try endpoint(id)
+        let new = try edit.applied(to: old)
+        return change("endpoint.change", id, "\(old.summary) → \(new.summary)") { $0.replace([old], with: [new]) }
     }
 
     /// Messages are signed with the old secret, too, for `overlapSeconds` more.
@@ -75,8 +66,7 @@ extension Project {
         var endpoint = try endpoint(id)
         (endpoint.lastSecret, endpoint.secret) = (endpoint.secret, secret.text)
         endpoint.lastSecretEnd = now.advanced(by: .seconds(overlapSeconds))
-        return change("endpoint.rotate", id, "the old secret until \(endpoint.lastSecretEnd!)") {
-            [endpoint] endpoints in
+        return change("endpoint.rotate", id, "the old secret until \(endpoint.lastSecretEnd!)") { endpoints in
             endpoints[endpoints.firstIndex { $0.id == id }!] = endpoint
         }
     }
@@ -89,10 +79,7 @@ extension Project {
     private func change(
         _ action: String, _ id: EndpointID, _ detail: String, _ body: (inout [WebhookEndpoint]) -> Void
     ) -> Change<Project> {
-        var project = self
-        body(&project.settings.endpoints)
-        var change = Change(
-            action, project, of: tenant, writes: [.replace(.project(project))], detail: detail)
+        var change = changed(action, of: tenant, detail: detail) { body(&$0.settings.endpoints) }
         change.target = "\(self.id)/\(id)"
         return change
     }

@@ -62,23 +62,18 @@ extension KeyRecord {
     func edited(_ edit: KeyEdit, in project: Project, at now: Timestamp) throws(AdminProblem) -> Change<KeyRecord> {
         try project.checkNotDeleted()
         try checkValid(at: now)
-        try checkNotReplaced()
         var record = self
         if let name = edit.name { record.name = name }
         if let grant = edit.grant { record.grant = grant }
         guard record.grant.scopes.contains(.publishable) == grant.scopes.contains(.publishable) else {
-            let message = "A key can't change between publishable and secret. Create another."
-            throw AdminProblem(fields: [DefinitionProblem(field: "scopes", code: "invalid_value", message: message)])
+            throw AdminProblem(field: "scopes", "A key can't change between publishable and secret. Create another.")
         }
         if let rate = edit.rate { record.rate = rate }
         if let expiresAt = edit.expiresAt {
             try checkFuture(expiresAt, after: now)
             record.expiresAt = expiresAt
         }
-        guard record != self else { return .none(self) }
-        return Change(
-            "key.change", record, of: project.tenant, writes: [.replace(.key(record))],
-            detail: "\(summary) → \(record.summary)")
+        return changed("key.change", of: project.tenant, detail: "\(summary) → \(record.summary)") { $0 = record }
     }
 
     /// Makes a new key with the same name and rights. This one stays valid for `overlapSeconds`.
@@ -90,7 +85,6 @@ extension KeyRecord {
     ) throws(AdminProblem) -> Change<KeyRecord> {
         try project.checkNotDeleted()
         try checkValid(at: now)
-        try checkNotReplaced()
         let record = KeyRecord(
             id: material.id, project: self.project, name: name, digest: material.digest, hint: material.key.hint,
             grant: grant, rate: rate, createdAt: now, expiresAt: successorExpiry(at: now))
@@ -104,18 +98,12 @@ extension KeyRecord {
 
     /// Revokes the key, immediately and permanently.
     func revoked(in project: Project, at now: Timestamp) -> Change<KeyRecord> {
-        guard revokedAt == nil else { return .none(self) }
-        var record = self
-        record.revokedAt = now
-        return Change("key.revoke", record, of: project.tenant, writes: [.replace(.key(record))], detail: "'\(name)'")
+        changed("key.revoke", of: project.tenant, detail: "'\(name)'") { $0.revokedAt = revokedAt ?? now }
     }
 
     private func checkValid(at now: Timestamp) throws(AdminProblem) {
         if let revokedAt { throw AdminProblem(.keyEnded, "Key \(id) was revoked at \(revokedAt).") }
         if !isValid(at: now) { throw AdminProblem(.keyEnded, "Key \(id) expired at \(expiresAt!).") }
-    }
-
-    private func checkNotReplaced() throws(AdminProblem) {
         if let replacedBy { throw AdminProblem(.keyEnded, "Key \(id) was already replaced by \(replacedBy).") }
     }
 

@@ -22,7 +22,7 @@ extension Member {
             guard known.isRemoved else { throw AdminProblem(.exists, "\(email) is already member \(known.id).") }
             known.isRemoved = false
             known.role = role
-            return Change("member.add", known, of: tenant.id, writes: [.replace(.member(known))], detail: detail)
+            return Change("member.add", known, of: tenant.id, detail: detail)
         }
         let member = Member(id: id, tenant: tenant.id, email: email, role: role, createdAt: now)
         return Change("member.add", member, of: tenant.id, writes: [.insert(.member(member))], detail: detail)

@@ -15,13 +15,7 @@ package struct NodeReference: Hashable, Sendable {
 
     /// Nil if no node can have such a name.
     package init?(_ text: String) {
-        let isName = text.utf8.allSatisfy { byte in
-            switch byte {
-            case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"): true
-            case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "_"), UInt8(ascii: "."): true
-            default: false
-            }
-        }
+        let isName = text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_.".contains($0)) }
         guard isName, 1...64 ~= text.utf8.count else { return nil }
         self.init(text: text)
     }

@@ -22,7 +22,6 @@ extension Plan {
         var details: [String] = []
         if plan.name != self.name { details.append("name '\(self.name)' → '\(plan.name)'") }
         if plan.quota != quota { details.append("\(quota.json) → \(plan.quota.json)") }
-        return Change(
-            "plan.change", plan, of: nil, writes: [.replace(.plan(plan))], detail: details.joined(separator: ", "))
+        return Change("plan.change", plan, of: nil, detail: details.joined(separator: ", "))
     }
 }

@@ -40,20 +40,10 @@ extension Project {
 
     func renamed(_ name: String) throws(AdminProblem) -> Change<Project> {
         try checkNotDeleted()
-        guard name != self.name else { return .none(self) }
-        var project = self
-        project.name = name
-        return Change(
-            "project.rename", project, of: tenant, writes: [.replace(.project(project))],
-            detail: "name '\(self.name)' → '\(name)'")
+        return changed("project.rename", of: tenant, detail: "name '\(self.name)' → '\(name)'") { $0.name = name }
     }
 
-    func deleted() -> Change<Project> {
-        guard !isDeleted else { return .none(self) }
-        var project = self
-        project.isDeleted = true
-        return Change("project.delete", project, of: tenant, writes: [.replace(.project(project))])
-    }
+    func deleted() -> Change<Project> { changed("project.delete", of: tenant) { $0.isDeleted = true } }
 
     /// Applies a merge patch to the settings. Throws all errors of the result together.
     func configured(by patch: JSONValue, quota: Quota, loginRanges: [AddressRange], at now: Timestamp) throws -> Change<
@@ -70,12 +60,8 @@ extension Project {
         settings.historyChangedAt =
             settings.history == self.settings.history ? self.settings.historyChangedAt : now.milliseconds
         try findings.check()
-        guard settings != self.settings else { return .none(self) }
-        var project = self
-        project.settings = settings
-        return Change(
-            "project.configure", project, of: tenant, writes: [.replace(.project(project))],
-            detail: settings.differences(from: self.settings))
+        let detail = settings.differences(from: self.settings)
+        return changed("project.configure", of: tenant, detail: detail) { $0.settings = settings }
     }
 
     func checkNotDeleted() throws(AdminProblem) {

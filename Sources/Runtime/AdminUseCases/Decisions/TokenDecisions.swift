@@ -80,11 +80,8 @@ extension TokenRecord {
         of member: Member, by administrator: Administrator, at now: Timestamp
     ) throws(AdminProblem) -> Change<TokenRecord> {
         try administrator.checkTokens(of: member)
-        guard revokedAt == nil else { return .none(self) }
-        let record = ended(at: now)
-        return Change(
-            "token.revoke", record, of: member.tenant, writes: [.replace(.token(record))],
-            detail: "'\(name)' of \(member.email)")
+        let detail = "'\(name)' of \(member.email)"
+        return changed("token.revoke", of: member.tenant, detail: detail) { $0.revokedAt = revokedAt ?? now }
     }
 
     /// The same token, revoked.
@@ -133,10 +130,5 @@ extension Member {
 
 /// Throws unless the expiry is in the future.
 func checkFuture(_ expiry: Timestamp?, after now: Timestamp) throws(AdminProblem) {
-    guard let expiry, expiry <= now else { return }
-    throw AdminProblem(
-        fields: [
-            DefinitionProblem(
-                field: "expires_at", code: Findings.Code.value.rawValue, message: "It must be in the future.")
-        ])
+    if let expiry, expiry <= now { throw AdminProblem(field: "expires_at", "It must be in the future.") }
 }

@@ -78,6 +78,6 @@ extension [PlayerTokenSettings.VerificationKey] {
 }
 
 /// Omits null members, which a merge patch can't set.
-private func settingsObject(_ members: KeyValuePairs<String, JSONValue>) -> JSONValue {
-    .object(members.filter { $0.value != .null }.map { JSONValue.Member($0.key, $0.value) })
+func settingsObject(_ members: KeyValuePairs<String, JSONValue?>) -> JSONValue {
+    .object(members.map { JSONValue.Member($0.key, $0.value ?? .null) }.filter { $0.value != .null })
 }

@@ -54,43 +54,28 @@ struct PlayerTokenReader {
         let material = reader.text("material", byteCount: 1...4096, required: true)
         reader.end()
         guard let algorithm, let material else { return nil }
-        switch algorithm {
-        case .hs256:
-            guard let secret = Data(base64Encoded: material), secret.count >= Self.secretByteCountMin else {
-                findings.add(
-                    reader.field("material"), .value,
-                    "For HS256 it must be a secret of at least \(Self.secretByteCountMin) bytes in base64.")
-                return nil
+        let (isValid, rule) =
+            switch algorithm {
+            case .hs256:
+                (
+                    (Data(base64Encoded: material)?.count ?? 0) >= Self.secretByteCountMin,
+                    "a secret of at least \(Self.secretByteCountMin) bytes in base64"
+                )
+            case .es256: (P256PublicKey(pem: material) != nil, "a public key of the curve P-256 in PEM")
+            case .rs256: (RSAPublicKey(pem: material) != nil, "an RSA public key of 2048 to 4096 bits in PEM")
             }
-        case .es256:
-            guard P256PublicKey(pem: material) != nil else {
-                findings.add(
-                    reader.field("material"), .value, "For ES256 it must be a public key of the curve P-256 in PEM.")
-                return nil
-            }
-        case .rs256:
-            guard RSAPublicKey(pem: material) != nil else {
-                findings.add(
-                    reader.field("material"), .value,
-                    "For RS256 it must be an RSA public key of 2048 to 4096 bits in PEM.")
-                return nil
-            }
-        }
-        return .init(id: id, algorithm: algorithm, material: material)
+        if isValid { return .init(id: id, algorithm: algorithm, material: material) }
+        findings.add(reader.field("material"), .value, "For \(algorithm.rawValue) it must be \(rule).")
+        return nil
     }
 
     /// On the internet only over TLS: anyone who can change the answer could make tokens for any player.
     func url(_ reader: ObjectReader, _ name: String, required: Bool = false) -> String? {
         guard let text = reader.text(name, byteCount: 1...2000, required: required) else { return nil }
-        if isKeySetURL(text) { return text }
+        if let host = KeySetURL(text, privateRanges: privateRanges)?.host, Origin.isHost(host[...]) { return text }
         findings.add(
             reader.field(name), .value,
             "It must have the form https://host/path, with port 443 or 8443, and no user name or fragment.")
         return nil
-    }
-
-    private func isKeySetURL(_ text: String) -> Bool {
-        guard let address = KeySetURL(text, privateRanges: privateRanges) else { return false }
-        return Origin.isHost(address.host[...])
     }
 }

@@ -20,36 +20,22 @@ extension ProjectSettings {
     }
 
     private func document(withSecrets: Bool) -> JSONValue {
-        var members: [JSONValue.Member] = []
-        func add(_ name: String, _ value: JSONValue?) {
-            if let value { members.append(JSONValue.Member(name, value)) }
-        }
-        add("rate", rate?.json)
-        add("key_rate", keyRate?.json)
-        add("user_rate", userRate?.json)
-        add("address_rate", addressRate?.json)
-        add("cors_origins", .strings(corsOrigins))
-        add("allowed_addresses", .strings(allowedAddresses))
-        add("denied_addresses", .strings(deniedAddresses))
-        add(
-            "filter",
-            [
+        settingsObject([
+            "rate": rate?.json, "key_rate": keyRate?.json, "user_rate": userRate?.json,
+            "address_rate": addressRate?.json, "cors_origins": .strings(corsOrigins),
+            "allowed_addresses": .strings(allowedAddresses), "denied_addresses": .strings(deniedAddresses),
+            "filter": [
                 "mode": .string(filter.mode.rawValue), "threshold": .integer(filter.threshold),
                 "disabled_rules": .strings(filter.disabledRules),
-            ])
-        add("player_tokens", playerTokens?.document(withSecrets: withSecrets))
-        if let issuers { add("issuers", .array(issuers.map { $0.document(withSecrets: withSecrets) })) }
-        add("steam", steam?.document(withSecrets: withSecrets))
-        add("sessions", sessions?.json)
-        add("names", names?.json)
-        add("authoritative_leaderboards", .strings(authoritativeLeaderboards))
-        add("history", .string(history.rawValue))
-        add("history_backpressure", hasHistoryBackpressure.map(JSONValue.boolean))
-        add("time_zone", timeZone.map(JSONValue.string))
-        add("stop_at_limits", stopsAtLimits.map(JSONValue.boolean))
-        add("public_boards", .array(publicBoards.map(\.json)))
-        if withSecrets { add("submit_secret", submitSecret.map(JSONValue.string)) }
-        return .object(members)
+            ],
+            "player_tokens": playerTokens?.document(withSecrets: withSecrets),
+            "issuers": issuers.map { JSONValue.array($0.map { $0.document(withSecrets: withSecrets) }) },
+            "steam": steam?.document(withSecrets: withSecrets), "sessions": sessions?.json, "names": names?.json,
+            "authoritative_leaderboards": .strings(authoritativeLeaderboards), "history": .string(history.rawValue),
+            "history_backpressure": hasHistoryBackpressure.map(JSONValue.boolean), "time_zone": .optional(timeZone),
+            "stop_at_limits": stopsAtLimits.map(JSONValue.boolean), "public_boards": .array(publicBoards.map(\.json)),
+            "submit_secret": withSecrets ? .optional(submitSecret) : nil,
+        ])
     }
 
     /// Adds known secrets to the keys that a patch names without them, so that a client can send back what it was

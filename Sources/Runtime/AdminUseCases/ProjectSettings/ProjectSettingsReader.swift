@@ -22,8 +22,7 @@ struct ProjectSettingsReader {
     func settings(_ document: JSONValue, patch: JSONValue) -> ProjectSettings {
         var settings = ProjectSettings()
         let reader = ObjectReader(document, findings)
-        if case .object = patch {
-        } else {
+        guard case .object = patch else {
             findings.add("", .type, "Expected an object, not \(patch.kind).")
             return settings
         }

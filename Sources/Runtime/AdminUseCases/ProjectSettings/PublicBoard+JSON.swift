@@ -7,14 +7,11 @@ extension PublicBoard {
     static let countMax = 100
 
     package var json: JSONValue {
-        var members = [JSONValue.Member("slug", .string(slug)), JSONValue.Member("leaderboard", .string(leaderboard))]
-        for (name, text) in [
-            ("title", title), ("window", window), ("dimension", dimension), ("colour", colour), ("accent", accent),
-        ] {
-            if let text { members.append(JSONValue.Member(name, .string(text))) }
-        }
-        members.append(JSONValue.Member("rows", .integer(Int64(rows))))
-        return .object(members)
+        settingsObject([
+            "slug": .string(slug), "leaderboard": .string(leaderboard), "title": .optional(title),
+            "window": .optional(window), "dimension": .optional(dimension), "colour": .optional(colour),
+            "accent": .optional(accent), "rows": .integer(rows),
+        ])
     }
 
     static func read(_ reader: ObjectReader, _ name: String) -> [PublicBoard] {

@@ -24,9 +24,7 @@ extension Administration {
     /// Turns errors of the payment provider and the database into problem documents.
     func paying<Value>(_ body: () async throws -> Value) async throws -> Value {
         do {
-            return try await body()
-        } catch let error as ControlError {
-            throw AdminProblem(error, whileChanging: true)
+            return try await changing(body)
         } catch let error as PaymentError {
             switch error {
             case .unavailable(let reason): throw AdminProblem(.paymentUnavailable, reason, retryAfter: 5)

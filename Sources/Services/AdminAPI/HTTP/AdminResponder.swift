@@ -114,7 +114,7 @@ final class AdminResponder: Sendable {
         let exchange = try await Exchange(
             request, route: route, path: path, call: call, administration: administration,
             bodyByteCountMax: configuration.bodyByteCountMax)
-        return try await route.answer(exchange).response
+        return try await route.answer(exchange).answer.response
     }
 
     private func page(for request: Request, _ context: AdminContext) async throws -> Response {

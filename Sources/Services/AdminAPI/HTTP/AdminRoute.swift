@@ -1,3 +1,4 @@
+import ControlPlane
 import AdminUseCases
 import Formats
 import HTTPServing
@@ -12,11 +13,11 @@ struct AdminRoute: Sendable {
     /// The path, with `{name}` for variable parts.
     let template: String
     var parameters: [AdminParameter] = []
-    let answer: @Sendable (Exchange) async throws -> AdminAnswer
+    let answer: @Sendable (Exchange) async throws -> any AdminResult
 
     init(
         _ method: HTTPRequest.Method, _ path: String, _ parameters: [AdminParameter] = [],
-        _ answer: @escaping @Sendable (Exchange) async throws -> AdminAnswer
+        _ answer: @escaping @Sendable (Exchange) async throws -> any AdminResult
     ) {
         self.method = method
         template = "/admin/v1/" + path
@@ -56,8 +57,22 @@ enum AdminParameter: String, Sendable, CaseIterable {
     case position, shard
 }
 
+/// What a route returns.
+protocol AdminResult {
+    var answer: AdminAnswer { get }
+}
+
+/// A value whose `json` is the only declaration of its fields. `laurel` reads them by name.
+protocol AdminDocument: AdminResult {
+    var json: JSONValue { get }
+}
+
+extension AdminDocument { var answer: AdminAnswer { AdminAnswer(json) } }
+extension AdminDocument where Self: Versioned { var answer: AdminAnswer { AdminAnswer(json, version: version) } }
+extension AdminPage: AdminResult where Item: AdminDocument { var answer: AdminAnswer { .page(self, \.json) } }
+
 /// The answer of a route.
-struct AdminAnswer: Sendable {
+struct AdminAnswer: AdminResult, Sendable {
     var status: HTTPResponse.Status = .ok
     var json: JSONValue
     var headers: HTTPFields = [:]
@@ -65,6 +80,8 @@ struct AdminAnswer: Sendable {
     var stream: ResponseBody?
 
     init(_ json: JSONValue) { self.json = json }
+
+    var answer: AdminAnswer { self }
 
     /// An answer of any length, sent in parts.
     init(stream: @escaping @Sendable (_ send: ([UInt8]) async throws -> Void) async throws -> Void) {

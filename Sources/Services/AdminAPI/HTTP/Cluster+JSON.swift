@@ -15,6 +15,7 @@ extension JSONValue {
     static func node(_ number: UInt64?) -> JSONValue { .optional(number.map { String($0) }) }
     static func number(_ number: UInt64) -> JSONValue { .integer(Int64(clamping: number)) }
     static func number(_ number: UInt64?) -> JSONValue { .optional(number.map { Int64(clamping: $0) }) }
+    static func shard(_ id: ShardID) -> JSONValue { .integer(Int(id.number)) }
 }
 
 extension ClusterState {
@@ -52,25 +53,16 @@ extension NodeSight {
 }
 
 extension ShardState {
-    var json: JSONValue { .object(members) }
-
-    private var members: [JSONValue.Member] {
-        let owner = owner
+    var json: JSONValue {
+        let followers: [JSONValue] = followers.map {
+            ["node": .node($0.node), "number": .number($0.sight.number), "lag": .number(lag(of: $0.sight))]
+        }
+        let sight = owner?.sight
         return [
-            .init("shard", .integer(Int(id.number))), .init("state", .string(condition.rawValue)),
-            .init("owner", .node(owner?.node)), .init("epoch", .number(owner?.sight.epoch)),
-            .init("number", .number(owner?.sight.number)), .init("checkpoint", .number(owner?.sight.checkpoint)),
-            .init(
-                "followers",
-                .array(
-                    followers.map {
-                        [
-                            "node": .node($0.node), "number": .number($0.sight.number),
-                            "lag": .number(lag(of: $0.sight)),
-                        ]
-                    })),
-            .init("pinned_to", .node(pin?.node)), .init("target", .node(target)),
-            .init("reason", .optional(quarantine ?? owner?.sight.problem)),
+            "shard": .shard(id), "state": .string(condition.rawValue), "owner": .node(owner?.node),
+            "epoch": .number(sight?.epoch), "number": .number(sight?.number), "checkpoint": .number(sight?.checkpoint),
+            "followers": .array(followers), "pinned_to": .node(pin?.node), "target": .node(target),
+            "reason": .optional(quarantine ?? sight?.problem),
         ]
     }
 
@@ -85,14 +77,12 @@ extension ShardState {
             }
             return sight.json(of: number)
         }
-        return .object(
-            members + [
-                .init("leaderboards", owner.map { .integer($0.sight.leaderboardCount) } ?? .null),
-                .init("memory_bytes", owner.map { .integer($0.sight.memoryBytes) } ?? .null),
-                .init("orders", .array(state.orders.filter { $0.shard == id }.map(\.json))),
-                .init("orders_known", .boolean(state.knowsOrders)),
-                .init("views", .array(views)),
-            ])
+        return json.appending([
+            "leaderboards": owner.map { .integer($0.sight.leaderboardCount) } ?? .null,
+            "memory_bytes": owner.map { .integer($0.sight.memoryBytes) } ?? .null,
+            "orders": .array(state.orders.filter { $0.shard == id }.map(\.json)),
+            "orders_known": .boolean(state.knowsOrders), "views": .array(views),
+        ])
     }
 }
 
@@ -118,22 +108,16 @@ extension ClusterOrder {
     }
 }
 
-extension Administration.Ordered {
+extension Administration.Ordered: AdminDocument {
     var json: JSONValue {
-        [
-            "done": .boolean(isDone), "orders": .array(orders.map(\.json)),
-            "moves": .array(moves.map(\.json)),
-        ]
+        let moves: [JSONValue] = moves.map {
+            ["shard": .shard($0.shard), "from": .node($0.from?.number), "to": .node($0.to.number)]
+        }
+        return ["done": .boolean(isDone), "orders": .array(orders.map(\.json)), "moves": .array(moves)]
     }
 }
 
-extension PlacementPlan.Move {
-    var json: JSONValue {
-        ["shard": .integer(Int(shard.number)), "from": .node(from?.number), "to": .node(to.number)]
-    }
-}
-
-extension ShardComparison {
+extension ShardComparison: AdminDocument {
     var json: JSONValue {
         [
             "shard": .integer(shard), "owner": .node(owner), "number": .number(number), "hash": .string("\(hash)"),
@@ -155,7 +139,7 @@ extension ShardComparison {
 extension LogInspection {
     func json(of shard: ShardID) -> JSONValue {
         [
-            "shard": .integer(Int(shard.number)), "items": .array(lines.map(\.json)),
+            "shard": .shard(shard), "items": .array(lines.map(\.json)),
             "problems": .strings(problems), "next": .optional(next.map { Int64(clamping: $0.value) }),
         ]
     }
@@ -192,7 +176,7 @@ extension CheckpointSight {
         case .damaged(let reason): problem = reason
         }
         return [
-            "node": .node(node), "shard": .integer(Int(shard.number)), "generation": .number(generation),
+            "node": .node(node), "shard": .shard(shard), "generation": .number(generation),
             "number": .number(number), "position": .number(position.value), "epoch": .number(epoch),
             "hash": .string("\(hash)"), "leaderboards": .integer(leaderboardCount), "entries": .integer(entryCount),
             "bytes": .integer(byteCount), "content": .optional(content), "problem": .optional(problem),
@@ -211,29 +195,27 @@ extension LogCondition {
     }
 }
 
-extension ClusterStatus {
+extension ClusterStatus: AdminDocument {
     var json: JSONValue {
         var counts: [JSONValue.Member] = []
         for condition in [ShardState.Condition.owned, .preparing, .moving, .unowned, .quarantined, .failed] {
             counts.append(.init(condition.rawValue, .integer(shards.count { $0.condition == condition })))
         }
         let moving = shards.filter { $0.condition == .moving || $0.condition == .preparing }
+        let quarantines: [JSONValue] = shards.filter { $0.quarantine != nil }.map {
+            ["shard": .shard($0.id), "reason": .optional($0.quarantine)]
+        }
         let problems = problems
         return [
             "cluster": .string(state.cluster), "healthy": .boolean(problems.isEmpty), "problems": .strings(problems),
             "warnings": .strings(warnings),
             "nodes": .array(state.listed.map { $0.json(in: state) }), "shards": .object(counts),
             "logs": .array(logGroups.map(\.json)), "consumers": .array(consumers.map(\.json)),
-            "quarantines": .array(
-                shards.filter { $0.quarantine != nil }.map {
-                    [
-                        "shard": .integer(Int($0.id.number)), "reason": .optional($0.quarantine),
-                    ]
-                }),
+            "quarantines": .array(quarantines),
             "moves": .array(
                 moving.map {
                     [
-                        "shard": .integer(Int($0.id.number)), "from": .node($0.owner?.node),
+                        "shard": .shard($0.id), "from": .node($0.owner?.node),
                         "to": .node($0.condition == .moving ? $0.target : $0.pin?.node),
                         "state": .string($0.condition.rawValue),
                     ]
@@ -243,7 +225,7 @@ extension ClusterStatus {
     }
 }
 
-extension ShardLayout {
+extension ShardLayout: AdminDocument {
     var json: JSONValue {
         [
             "from": .integer(from), "to": .integer(to),

@@ -1,3 +1,4 @@
+import AdminUseCases
 import Formats
 import UseCases
 
@@ -7,12 +8,12 @@ extension Exchange {
     private static let dayCountMax = 400
 
     /// The days that `from`, `to` and `days` name.
-    func days(until today: Int, usualCount: Int = 30) throws -> ClosedRange<Int> {
+    func days(until today: Int? = nil, usualCount: Int = 30) throws -> ClosedRange<Int> {
         let (from, count) = (try day(.from), try integer(.days, in: 1...Self.dayCountMax))
         guard from == nil || count == nil else {
             throw AdminProblem(.invalidParameter, at: "days", "Give from or days, not both.")
         }
-        let last = try day(.to) ?? today
+        let last = try day(.to) ?? today ?? administration.today
         let first = from ?? last - (count ?? usualCount) + 1
         guard first <= last, last - first < Self.dayCountMax else {
             throw AdminProblem(.invalidParameter, at: "from", "The range must have 1 to \(Self.dayCountMax) days.")
@@ -22,12 +23,8 @@ extension Exchange {
 
     /// The first of `words` if the parameter is missing.
     func word(_ parameter: AdminParameter, of words: [String]) throws -> String {
-        let word = query[parameter.rawValue] ?? words[0]
-        guard words.contains(word) else {
-            throw AdminProblem(
-                .invalidParameter, at: parameter.rawValue, "One of \(words.joined(separator: ", ")) is allowed.")
-        }
-        return word
+        try value(parameter, "One of \(words.joined(separator: ", ")) is allowed.") { words.contains($0) ? $0 : nil }
+            ?? words[0]
     }
 
     /// CSV if `format` says so. Otherwise the object `head`, with the rows as its `items`.

@@ -77,19 +77,16 @@ extension Exchange {
     /// The id in the path.
     func id<ID: RecordID>(_ name: String) throws -> ID {
         // Some clients encode the ~ of a project for Redis.
-        guard let text = path[name], let id = ID(text.replacing(/%7[Ee]/, with: "~")) else {
-            throw AdminProblem(.invalidPath, "An id has 1 to 64 of the characters a-z 0-9 _ and -.")
+        try segment(name, "An id has 1 to 64 of the characters a-z 0-9 _ and -.") {
+            ID($0.replacing(/%7[Ee]/, with: "~"))
         }
-        return id
     }
 
     /// The number in the path.
     func number(_ name: String, below bound: Int) throws -> Int {
-        guard let text = path[name], let number = ClientNumber.integer(text, in: 0...bound - 1), String(number) == text
-        else {
-            throw AdminProblem(.invalidPath, "Expected a number from 0 to \(bound - 1).")
+        try segment(name, "Expected a number from 0 to \(bound - 1).") { text in
+            ClientNumber.integer(text, in: 0...bound - 1).flatMap { String($0) == text ? $0 : nil }
         }
-        return number
     }
 
     /// Reads the body's fields. Throws all errors together, including unknown fields.
@@ -109,14 +106,21 @@ extension Exchange {
 
     var limit: Int { get throws { try integer(.limit, in: 1...1000) ?? 100 } }
 
-    var withAll: Bool {
-        get throws {
-            switch query[AdminParameter.all.rawValue] {
-            case nil, "false": false
-            case "true": true
-            default: throw AdminProblem(.invalidParameter, at: "all", "It must be true or false.")
-            }
-        }
+    var withAll: Bool { get throws { try value(.all, "It must be true or false.") { Bool($0) } ?? false } }
+
+    /// Nil if the parameter is missing.
+    ///
+    /// - Parameter rule: the error message if `parse` returns nil
+    func value<Value>(_ parameter: AdminParameter, _ rule: String, _ parse: (String) -> Value?) throws -> Value? {
+        guard let text = query[parameter.rawValue] else { return nil }
+        guard let value = parse(text) else { throw AdminProblem(.invalidParameter, at: parameter.rawValue, rule) }
+        return value
+    }
+
+    /// The same for a variable part of the path.
+    func segment<Value>(_ name: String, _ rule: String, _ parse: (String) -> Value?) throws -> Value {
+        guard let value = path[name].flatMap(parse) else { throw AdminProblem(.invalidPath, rule) }
+        return value
     }
 
     /// Where the page begins, which `read` makes of the cursor.
@@ -132,15 +136,7 @@ extension Exchange {
     /// The id after which the page begins.
     func after<ID: RecordID>() throws -> ID? { try cursor { ID($0) } }
 
-    var tenant: TenantID? {
-        get throws {
-            guard let text = query[AdminParameter.tenant.rawValue] else { return nil }
-            guard let id = TenantID(text) else {
-                throw AdminProblem(.invalidParameter, at: "tenant", "Expected the id of a tenant.")
-            }
-            return id
-        }
-    }
+    var tenant: TenantID? { get throws { try value(.tenant, "Expected the id of a tenant.") { TenantID($0) } } }
 
     var revision: Int64? {
         get throws {
@@ -149,19 +145,14 @@ extension Exchange {
     }
 
     func day(_ parameter: AdminParameter) throws -> Int? {
-        guard let text = query[parameter.rawValue] else { return nil }
-        guard text.utf8.count == 10, let time = Timestamp(rfc3339: text + "T00:00:00Z") else {
-            throw AdminProblem(.invalidParameter, at: parameter.rawValue, "A day is written as 2026-11-23.")
-        }
-        return CivilTime(time).date.dayNumber
+        try value(parameter, "A day is written as 2026-11-23.") {
+            $0.utf8.count == 10 ? Timestamp(rfc3339: $0 + "T00:00:00Z") : nil
+        }.map { CivilTime($0).date.dayNumber }
     }
 
     func integer(_ parameter: AdminParameter, in range: ClosedRange<Int>) throws -> Int? {
-        guard let text = query[parameter.rawValue] else { return nil }
-        guard let number = ClientNumber.integer(text, in: range) else {
-            throw AdminProblem(
-                .invalidParameter, at: parameter.rawValue, "\(range.lowerBound) to \(range.upperBound) is allowed.")
+        try value(parameter, "\(range.lowerBound) to \(range.upperBound) is allowed.") {
+            ClientNumber.integer($0, in: range)
         }
-        return number
     }
 }

@@ -6,10 +6,10 @@ import NodeCalls
 import StoragePorts
 import UseCases
 
-extension Administration.LossAnswer {
+extension Administration.LossAnswer: AdminDocument {
     var json: JSONValue {
         [
-            "shard": .integer(Int(survey.shard.number)), "done": .boolean(isDone),
+            "shard": .shard(survey.shard), "done": .boolean(isDone),
             "last_record": .number(survey.end?.number), "last_epoch": .number(survey.end?.epoch),
             "made_from": .number(survey.basis), "lost_from": .number(survey.lost?.lowerBound),
             "lost_to": .number(survey.lost?.upperBound), "ahead": .array(survey.ahead.map(\.json)),

@@ -9,9 +9,21 @@ import UseCases
 
 extension JSONValue {
     static func time(_ time: Timestamp?) -> JSONValue { .optional(time?.description) }
+
+    /// The members of two objects. Unlike a merge patch, it keeps those that are null.
+    func appending(_ other: JSONValue) -> JSONValue {
+        guard case .object(let first) = self, case .object(let second) = other else { return self }
+        return .object(first + second)
+    }
+
+    /// A record with a secret that is shown this once, after its id.
+    func revealing(_ name: String, _ secret: String) -> JSONValue {
+        guard case .object(let members) = self else { return self }
+        return .object([members[0], Member(name, .string(secret))] + members.dropFirst())
+    }
 }
 
-extension Tenant {
+extension Tenant: AdminDocument {
     var json: JSONValue {
         [
             "id": .string(id.text), "name": .string(name), "plan": .string(plan.text),
@@ -21,7 +33,7 @@ extension Tenant {
     }
 }
 
-extension Project {
+extension Project: AdminDocument {
     var json: JSONValue {
         [
             "id": .string(id.text), "tenant": .string(tenant.text), "name": .string(name),
@@ -39,7 +51,7 @@ extension Project {
     }
 }
 
-extension Member {
+extension Member: AdminDocument {
     var json: JSONValue {
         [
             "id": .string(id.text), "tenant": .string(tenant.text), "email": .string(email),
@@ -73,7 +85,7 @@ extension TokenRecord {
     }
 }
 
-extension Plan {
+extension Plan: AdminDocument {
     var json: JSONValue {
         [
             "id": .string(id.text), "name": .string(name), "quota": quota.json, "version": .integer(version),
@@ -81,7 +93,7 @@ extension Plan {
     }
 }
 
-extension AuditEntry {
+extension AuditEntry: AdminDocument {
     var json: JSONValue {
         [
             "revision": .integer(revision), "at": .time(at), "actor": .string(note.actor),

@@ -3,18 +3,18 @@ import Formats
 import Tenancy
 import UseCases
 
-extension RefusalReport {
+extension RefusalReport: AdminDocument {
     var json: JSONValue {
-        ["refusals": Self.list(refusals), "unattributed": Self.list(unattributed), "complete": .boolean(isComplete)]
+        [
+            "refusals": .array(refusals.map(json)), "unattributed": .array(unattributed.map(json)),
+            "complete": .boolean(isComplete),
+        ]
     }
 
-    private static func list(_ refusals: [AccessRefusal]) -> JSONValue {
-        .array(
-            refusals.map { refusal -> JSONValue in
-                [
-                    "kind": .string(refusal.kind.rawValue), "detail": .string(refusal.text),
-                    "count": .integer(refusal.count), "last_at": .time(refusal.lastAt),
-                ]
-            })
+    private func json(of refusal: AccessRefusal) -> JSONValue {
+        [
+            "kind": .string(refusal.kind.rawValue), "detail": .string(refusal.text),
+            "count": .integer(refusal.count), "last_at": .time(refusal.lastAt),
+        ]
     }
 }

@@ -9,71 +9,46 @@ import UseCases
 
 // Regions as operators see them.
 
-extension RegionsState {
+extension RegionsState: AdminDocument {
     var json: JSONValue {
         let problems = problems
+        let moved: [JSONValue] = sight.moves.map {
+            home($0.key.project, $0.key.id).appending(["home": .string($0.to), "done": .boolean($0.home == $0.to)])
+        }
+        let rules = sight.map.rules.map { home($0.project, $0.leaderboard).appending(["home": .string($0.home)]) }
         return [
             "region": .string(sight.me), "epoch": .number(sight.map.epoch), "healthy": .boolean(problems.isEmpty),
             "problems": .strings(problems), "refused": .optional(sight.refusal),
-            "homes": [
-                "default": .string(sight.map.defaultHome),
-                "moved": .array(
-                    sight.moves.map { move in
-                        [
-                            "project": .string(move.key.project), "leaderboard": .string(move.key.id),
-                            "home": .string(move.to), "done": .boolean(move.home == move.to),
-                        ]
-                    }),
-                "rules": .array(
-                    sight.map.rules.map { rule in
-                        [
-                            "project": .string(rule.project.description),
-                            "leaderboard": .string(rule.leaderboard.description), "home": .string(rule.home),
-                        ]
-                    }),
-            ],
+            "homes": ["default": .string(sight.map.defaultHome), "moved": .array(moved), "rules": .array(rules)],
             "items": .array(regions.map(\.json)), "next": .null,
         ]
     }
 }
 
-extension RegionState {
-    var json: JSONValue { .object(members) }
+private func home<Name: CustomStringConvertible>(_ project: Name, _ leaderboard: Name) -> JSONValue {
+    ["project": .string(project.description), "leaderboard": .string(leaderboard.description)]
+}
 
-    private var members: [JSONValue.Member] {
-        [
-            .init("name", .string(region.name)), .init("cluster", .string(region.cluster)),
-            .init("state", .string(condition.rawValue)),
-            .init("gateway", .optional(chosen?.address.description)),
-            .init("latency_ms", .milliseconds(chosen?.latency)), .init("epoch", .number(epoch)),
-            .init("gateways", .array(isHere ? region.gateways.map(\.unmeasuredJSON) : gateways.map(\.json))),
-            .init("log_domain", .optional(region.logDomain)), .init("mirror", mirror?.json ?? .null),
+extension RegionState {
+    var json: JSONValue {
+        // The gateways of the node's own region aren't measured.
+        let gateways = isHere ? region.gateways.map { GatewaySight($0) } : gateways
+        return [
+            "name": .string(region.name), "cluster": .string(region.cluster), "state": .string(condition.rawValue),
+            "gateway": .optional(chosen?.address.description), "latency_ms": .milliseconds(chosen?.latency),
+            "epoch": .number(epoch), "gateways": .array(gateways.map(\.json)),
+            "log_domain": .optional(region.logDomain), "mirror": mirror?.json ?? .null,
         ]
     }
 
     /// Including its leaderboards, and where the logs of its mirror end.
     func fullJSON(_ state: RegionsState) -> JSONValue {
-        let rules = state.sight.map.rules.filter { $0.home == region.name }
-        return .object(
-            members + [
-                .init("default_home", .boolean(state.sight.map.defaultHome == region.name)),
-                .init(
-                    "rules",
-                    .array(
-                        rules.map { rule in
-                            [
-                                "project": .string(rule.project.description),
-                                "leaderboard": .string(rule.leaderboard.description),
-                            ]
-                        })),
-                .init("logs", .array((mirror?.logs ?? []).map(\.json))),
-            ])
+        let rules = state.sight.map.rules.filter { $0.home == region.name }.map { home($0.project, $0.leaderboard) }
+        return json.appending([
+            "default_home": .boolean(state.sight.map.defaultHome == region.name), "rules": .array(rules),
+            "logs": .array((mirror?.logs ?? []).map(\.json)),
+        ])
     }
-}
-
-extension GatewayAddress {
-    /// The gateways of the node's own region aren't measured.
-    fileprivate var unmeasuredJSON: JSONValue { GatewaySight(self).json }
 }
 
 extension GatewaySight {
@@ -105,7 +80,7 @@ extension MirrorLogSight {
     }
 }
 
-extension PromotionProgress {
+extension PromotionProgress: AdminDocument {
     var json: JSONValue {
         let (word, names) = step.words
         return [
@@ -114,7 +89,7 @@ extension PromotionProgress {
             "shards": .array(
                 tails.sorted { $0.key.number < $1.key.number }.map { shard, tail in
                     [
-                        "shard": .integer(Int(shard.number)), "number": .number(tail.number),
+                        "shard": .shard(shard), "number": .number(tail.number),
                         "epoch": .number(tail.epoch), "position": .number(tail.position.value),
                         "hash": .string("\(tail.hash)"),
                     ]

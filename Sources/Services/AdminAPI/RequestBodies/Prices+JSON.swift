@@ -47,7 +47,7 @@ extension Prices {
     }
 }
 
-extension PriceVersion {
+extension PriceVersion: AdminDocument {
     var json: JSONValue {
         let meters = prices.meters.map { price in
             let tiers: [JSONValue] = price.tiers.map {

@@ -14,9 +14,8 @@ extension AdminRoute {
             let (email, role) = try exchange.read { body in
                 (body.email("email"), body.choice("role", of: Member.Role.self, required: true))
             }
-            return .invited(
-                try await exchange.accounts.invite(
-                    email ?? "", as: role ?? .viewer, to: exchange.id("tenant"), exchange.call))
+            return try await exchange.accounts.invite(
+                email ?? "", as: role ?? .viewer, to: exchange.id("tenant"), exchange.call)
         },
         AdminRoute(.get, "invitations", [.limit, .cursor]) { exchange in
             try await exchange.page(exchange.accounts.invitations(of: nil, exchange.call), \.invitationJSON)
@@ -25,9 +24,8 @@ extension AdminRoute {
             let (email, studio, plan) = try exchange.read { body in
                 (body.email("email"), body.name("studio", required: true), body.id("plan") ?? Plan.free.id)
             }
-            return .invited(
-                try await exchange.accounts.inviteCustomer(email ?? "", studio: studio ?? "", plan: plan, exchange.call)
-            )
+            return try await exchange.accounts.inviteCustomer(
+                email ?? "", studio: studio ?? "", plan: plan, exchange.call)
         },
         AdminRoute(.delete, "invitations/{invitation}") { exchange in
             try exchange.readNothing()
@@ -81,11 +79,11 @@ extension Exchange {
     }
 }
 
-extension AdminAnswer {
+extension IssuedLink: AdminResult {
     /// The only response that contains the link.
-    fileprivate static func invited(_ link: IssuedLink) -> AdminAnswer {
-        let delivery: JSONValue = ["mailed": .boolean(link.url == nil), "url": .optional(link.url)]
-        var answer = AdminAnswer(link.ticket.invitationJSON.merged(with: delivery))
+    var answer: AdminAnswer {
+        var answer = AdminAnswer(
+            ticket.invitationJSON.merged(with: ["mailed": .boolean(url == nil), "url": .optional(url)]))
         answer.status = .created
         return answer
     }

@@ -11,23 +11,19 @@ extension AdminRoute {
     static let anomalies: [AdminRoute] = [
         AdminRoute(.get, "projects/{project}/anomalies", [.limit]) { exchange in
             let project: ProjectID = try exchange.id("project")
-            return list(
-                try await exchange.administration.anomalies(of: project, limit: exchange.limit, exchange.call))
+            return AdminPage(
+                items: try await exchange.administration.anomalies(of: project, limit: exchange.limit, exchange.call))
         },
         AdminRoute(.get, "anomalies", [.limit, .tenant]) { exchange in
-            list(
-                try await exchange.administration.anomalies(
+            AdminPage(
+                items: try await exchange.administration.anomalies(
                     of: exchange.tenant, limit: exchange.limit, exchange.call))
         },
     ]
-
-    private static func list(_ reports: [FoundAnomaly]) -> AdminAnswer {
-        .page(AdminPage(items: reports, next: nil), \.json)
-    }
 }
 
-extension FoundAnomaly {
-    fileprivate var json: JSONValue {
+extension FoundAnomaly: AdminDocument {
+    var json: JSONValue {
         [
             "at": .time(time), "tenant": .string(tenant.text), "project": .string(project.text),
             "key": .optional(key?.text), "leaderboard": .optional(leaderboard), "kind": .string(anomaly.kind.rawValue),

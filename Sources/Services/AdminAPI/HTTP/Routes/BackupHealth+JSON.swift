@@ -4,7 +4,7 @@ import Leaderboards
 import StoragePorts
 import UseCases
 
-extension BackupHealth {
+extension BackupHealth: AdminDocument {
     var json: JSONValue {
         func moment(_ milliseconds: Int64?) -> JSONValue { .time(milliseconds.map { Timestamp(milliseconds: $0) }) }
         let age: Int64? = ageSeconds.map { Int64($0) }

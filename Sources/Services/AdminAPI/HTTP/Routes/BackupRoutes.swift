@@ -25,7 +25,7 @@ extension AdminRoute {
             return AdminAnswer(json)
         },
         AdminRoute(.get, "backup/status") { exchange in
-            AdminAnswer(try exchange.administration.backupHealth(exchange.call).json)
+            try exchange.administration.backupHealth(exchange.call)
         },
         AdminRoute(.get, "backup/shards/{shard}") { exchange in
             let backup = try exchange.administration.backup(exchange.call)

@@ -10,9 +10,7 @@ import UseCases
 extension AdminRoute {
     static let meters: [AdminRoute] = [
         AdminRoute(.get, "projects/{project}/meters", [.from, .to, .days, .format]) { exchange in
-            let (project, range) = (
-                try exchange.id("project") as ProjectID, try exchange.days(until: exchange.administration.today)
-            )
+            let (project, range) = (try exchange.id("project") as ProjectID, try exchange.days())
             let days = Dictionary(
                 grouping: try await exchange.administration.meterDays(of: project, in: range, exchange.call), by: \.day)
             let rows = range.map { day in
@@ -22,9 +20,7 @@ extension AdminRoute {
                 Sheet(["day"] + Meter.allCases.map(\.rawValue), rows: rows), ["project": .string(project.text)])
         },
         AdminRoute(.get, "projects/{project}/meters/keys", [.from, .to, .days, .format]) { exchange in
-            let (project, range) = (
-                try exchange.id("project") as ProjectID, try exchange.days(until: exchange.administration.today)
-            )
+            let (project, range) = (try exchange.id("project") as ProjectID, try exchange.days())
             let rows: [[JSONValue]] = try await exchange.administration.keyDays(of: project, in: range, exchange.call)
                 .map {
                     [.day($0.day.day), .string($0.day.key), .optional($0.name), .integer($0.day.requests)]
@@ -36,15 +32,13 @@ extension AdminRoute {
 
     static let prices: [AdminRoute] = [
         AdminRoute(.get, "plans/{plan}/prices") { exchange in
-            let versions = try await exchange.administration.prices(of: exchange.id("plan"), exchange.call)
-            return .page(AdminPage(items: versions, next: nil), \.json)
+            AdminPage(items: try await exchange.administration.prices(of: exchange.id("plan"), exchange.call))
         },
         AdminRoute(.put, "plans/{plan}/prices") { exchange in
             // Reading throws unless there are prices.
             let (prices, from) = try exchange.read { (Prices.read($0), $0.month("from")) }
-            return AdminAnswer(
-                try await exchange.administration.setPrices(prices!, from: from, of: exchange.id("plan"), exchange.call)
-                    .json)
+            return try await exchange.administration.setPrices(
+                prices!, from: from, of: exchange.id("plan"), exchange.call)
         },
         AdminRoute(.post, "plans/{plan}/prices/preview") { exchange in
             // With `from`, so that one document serves both routes.
@@ -91,10 +85,7 @@ extension Exchange {
         get throws {
             if path["month"] == "current" { return administration.thisMonth }
             if path["month"] == "last" { return administration.thisMonth.previous }
-            guard let month = path["month"].flatMap({ Month($0) }) else {
-                throw AdminProblem(.invalidPath, "A month is written as 2026-11, current or last.")
-            }
-            return month
+            return try segment("month", "A month is written as 2026-11, current or last.") { Month($0) }
         }
     }
 

@@ -13,27 +13,24 @@ extension AdminRoute {
 
     static let webhooks: [AdminRoute] = [
         AdminRoute(.get, "projects/{project}/endpoints") { exchange in
-            let reports = try await exchange.administration.endpoints(of: exchange.id("project"), exchange.call)
-            return AdminAnswer(["items": .array(reports.map(\.json)), "next": .null])
+            AdminPage(items: try await exchange.administration.endpoints(of: exchange.id("project"), exchange.call))
         },
         AdminRoute(.post, "projects/{project}/endpoints") { exchange in
             let project: ProjectID = try exchange.id("project")
             let new = try exchange.read { $0.endpoint(isNew: true) }
             let (report, secret) = try await exchange.administration.createEndpoint(new, in: project, exchange.call)
-            return .created(
-                report.json(with: secret), version: report.project.version,
+            return AdminAnswer.created(
+                report.json.revealing("secret", secret), version: report.project.version,
                 at: "projects/\(project)/endpoints/\(report.endpoint.id)")
         },
         AdminRoute(.get, endpoint) { exchange in
-            AdminAnswer(
-                try await exchange.administration.endpoint(
-                    exchange.id("endpoint"), of: exchange.id("project"), exchange.call))
+            try await exchange.administration.endpoint(
+                exchange.id("endpoint"), of: exchange.id("project"), exchange.call)
         },
         AdminRoute(.patch, endpoint) { exchange in
             let edit = try exchange.read { $0.endpoint(isNew: false) }
-            return AdminAnswer(
-                try await exchange.administration.editEndpoint(
-                    exchange.id("endpoint"), of: exchange.id("project"), edit, exchange.call))
+            return try await exchange.administration.editEndpoint(
+                exchange.id("endpoint"), of: exchange.id("project"), edit, exchange.call)
         },
         AdminRoute(.delete, endpoint) { exchange in
             try exchange.readNothing()
@@ -45,26 +42,22 @@ extension AdminRoute {
             let (report, secret) = try await exchange.administration.rotateEndpoint(
                 exchange.id("endpoint"), of: exchange.id("project"), overlapSeconds: exchange.overlapSeconds,
                 exchange.call)
-            return AdminAnswer(report.json(with: secret), version: report.project.version)
+            return AdminAnswer(report.json.revealing("secret", secret), version: report.project.version)
         },
         AdminRoute(.post, endpoint + "/pause") { exchange in
             try exchange.readNothing()
-            return AdminAnswer(
-                try await exchange.administration.pauseEndpoint(
-                    exchange.id("endpoint"), of: exchange.id("project"), exchange.call))
+            return try await exchange.administration.pauseEndpoint(
+                exchange.id("endpoint"), of: exchange.id("project"), exchange.call)
         },
         AdminRoute(.post, endpoint + "/resume") { exchange in
             let skips = try exchange.read { $0.flag("skip_waiting") }
-            return AdminAnswer(
-                try await exchange.administration.resumeEndpoint(
-                    exchange.id("endpoint"), of: exchange.id("project"), skipsWaiting: skips, exchange.call))
+            return try await exchange.administration.resumeEndpoint(
+                exchange.id("endpoint"), of: exchange.id("project"), skipsWaiting: skips, exchange.call)
         },
         AdminRoute(.post, endpoint + "/test") { exchange in
             let leaderboard = try exchange.read { $0.text("leaderboard", byteCount: 1...128) }
-            return AdminAnswer(
-                try await exchange.administration.testEndpoint(
-                    exchange.id("endpoint"), of: exchange.id("project"), leaderboard: leaderboard, exchange.call
-                ).json)
+            return try await exchange.administration.testEndpoint(
+                exchange.id("endpoint"), of: exchange.id("project"), leaderboard: leaderboard, exchange.call)
         },
         AdminRoute(.post, endpoint + "/replay") { exchange in
             let wanted = try exchange.read { $0.replay }
@@ -78,21 +71,17 @@ extension AdminRoute {
                 to: exchange.id("endpoint"), of: exchange.id("project"), exchange.deliveryState,
                 after: exchange.cursor(deliveryPlace), limit: limit, exchange.call)
             let next = found.count < limit ? nil : found.last.map { "\($0.queuedAt.milliseconds)-\($0.event)" }
-            return AdminAnswer(["items": .array(found.map(\.json)), "next": .optional(next)])
+            return AdminPage(items: found, next: next)
         },
         AdminRoute(.get, endpoint + "/deliveries/{event}") { exchange in
             let (delivery, attempts) = try await exchange.administration.delivery(
                 of: exchange.event, to: exchange.id("endpoint"), of: exchange.id("project"), exchange.call)
-            guard case .object(let members) = delivery.json else { return AdminAnswer(delivery.json) }
-            return AdminAnswer(
-                .object(members + [JSONValue.Member("tried", .array(attempts.map(\.json)))]))
+            return AdminAnswer(delivery.json.appending(["tried": .array(attempts.map(\.json))]))
         },
         AdminRoute(.post, endpoint + "/deliveries/{event}/retry") { exchange in
             try exchange.readNothing()
-            return AdminAnswer(
-                try await exchange.administration.retryDelivery(
-                    of: exchange.event, to: exchange.id("endpoint"), of: exchange.id("project"), exchange.call
-                ).json)
+            return try await exchange.administration.retryDelivery(
+                of: exchange.event, to: exchange.id("endpoint"), of: exchange.id("project"), exchange.call)
         },
     ]
 }
@@ -104,29 +93,20 @@ private func deliveryPlace(_ text: String) -> (queuedAt: Timestamp, event: Strin
     return (Timestamp(milliseconds: Int64(at)), parts[1])
 }
 
-extension AdminAnswer {
-    fileprivate init(_ report: EndpointReport) { self.init(report.json, version: report.project.version) }
-}
-
 extension Exchange {
     /// The id of an event in the path.
     fileprivate var event: String {
         get throws {
-            guard let text = path["event"], text.hasPrefix("evt_"), text.utf8.count <= 200 else {
-                throw AdminProblem(.invalidPath, "The id of an event begins with evt_.")
+            try segment("event", "The id of an event begins with evt_.") {
+                $0.hasPrefix("evt_") && $0.utf8.count <= 200 ? $0 : nil
             }
-            return text
         }
     }
 
     fileprivate var deliveryState: Delivery.State? {
         get throws {
-            guard let text = query[AdminParameter.state.rawValue] else { return nil }
-            guard let state = Delivery.State(rawValue: text) else {
-                let words = Delivery.State.allCases.map(\.rawValue).joined(separator: ", ")
-                throw AdminProblem(.invalidParameter, at: "state", "One of \(words) is allowed.")
-            }
-            return state
+            let words = Delivery.State.allCases.map(\.rawValue).joined(separator: ", ")
+            return try value(.state, "One of \(words) is allowed.", Delivery.State.init)
         }
     }
 }
@@ -151,10 +131,7 @@ extension ObjectReader {
         if isNew || has("url") { edit.url = text("url", byteCount: 1...2000, required: true) ?? "" }
         edit.format = choice("format", of: WebhookEndpoint.Format.self)
         edit.types = types
-        if has("leaderboards") {
-            edit.leaderboards = .some(
-                texts("leaderboards", countMax: KeyGrant.leaderboardCountMax, LeaderboardPattern.problem))
-        }
+        if has("leaderboards") { edit.leaderboards = .some(patterns("leaderboards")) }
         edit.isOrdered = has("ordered") ? flag("ordered") : nil
         edit.topCount = integer("top", in: 1...1000).map { Int($0) }
         return edit
@@ -170,37 +147,28 @@ extension ObjectReader {
     }
 }
 
-extension EndpointReport {
-    fileprivate var json: JSONValue { json(with: nil) }
+extension EndpointReport: AdminDocument {
+    var answer: AdminAnswer { AdminAnswer(json, version: project.version) }
 
-    /// - Parameter secret: only where it is new
-    fileprivate func json(with secret: String?) -> JSONValue {
-        var members = [JSONValue.Member("id", .string(endpoint.id.text))]
-        if let secret { members.append(JSONValue.Member("secret", .string(secret))) }
-        func add(_ name: String, _ value: JSONValue) { members.append(JSONValue.Member(name, value)) }
-        add("project", .string(project.id.text))
-        add("url", .string(endpoint.shownURL))
-        if endpoint.format != .standard { add("format", .string(endpoint.format.rawValue)) }
-        add("types", .strings(endpoint.types))
-        add("leaderboards", endpoint.leaderboards.map(JSONValue.strings) ?? .null)
-        add("ordered", .boolean(endpoint.isOrdered))
-        add("top", .integer(endpoint.topCount))
-        add("status", .string(standing.pause == nil ? "active" : "paused"))
-        add("paused_at", .time(standing.pause?.at))
-        add("pause_reason", .optional(standing.pause?.reason.rawValue))
-        add("failing_since", .time(standing.failingSince))
-        add("old_secret_until", .time(endpoint.lastSecretEnd))
-        add("created_at", .time(endpoint.createdAt))
-        add(
-            "last_week",
-            .object(Delivery.State.allCases.map { .init($0.rawValue, .integer(counts[$0] ?? 0)) }))
-        add("version", .integer(project.version))
-        return .object(members)
+    var json: JSONValue {
+        var head: JSONValue = [
+            "id": .string(endpoint.id.text), "project": .string(project.id.text), "url": .string(endpoint.shownURL),
+        ]
+        if endpoint.format != .standard { head = head.appending(["format": .string(endpoint.format.rawValue)]) }
+        let week = Delivery.State.allCases.map { JSONValue.Member($0.rawValue, .integer(counts[$0] ?? 0)) }
+        return head.appending([
+            "types": .strings(endpoint.types), "leaderboards": endpoint.leaderboards.map(JSONValue.strings) ?? .null,
+            "ordered": .boolean(endpoint.isOrdered), "top": .integer(endpoint.topCount),
+            "status": .string(standing.pause == nil ? "active" : "paused"), "paused_at": .time(standing.pause?.at),
+            "pause_reason": .optional(standing.pause?.reason.rawValue), "failing_since": .time(standing.failingSince),
+            "old_secret_until": .time(endpoint.lastSecretEnd), "created_at": .time(endpoint.createdAt),
+            "last_week": .object(week), "version": .integer(project.version),
+        ])
     }
 }
 
-extension Delivery {
-    fileprivate var json: JSONValue {
+extension Delivery: AdminDocument {
+    var json: JSONValue {
         [
             "event": .string(event), "type": .string(type),
             "leaderboard": leaderboard.isEmpty ? .null : .string(leaderboard), "state": .string(state.rawValue),
@@ -221,7 +189,6 @@ extension DeliveryAttempt.Result {
 
 extension DeliveryAttempt {
     fileprivate var json: JSONValue {
-        guard case .object(let members) = result.json else { return .null }
-        return .object([.init("at", .time(at))] + members + [.init("answer", .string(answer))])
+        (["at": .time(at)] as JSONValue).appending(result.json).appending(["answer": .string(answer)])
     }
 }

@@ -22,7 +22,7 @@ extension AdminRoute {
             ])
         },
         AdminRoute(.get, "projects/{project}/feed") { exchange in
-            AdminAnswer(try await exchange.administration.feed(of: exchange.id("project"), exchange.call).json)
+            try await exchange.administration.feed(of: exchange.id("project"), exchange.call)
         },
         AdminRoute(.get, "feed") { exchange in
             let (status, gaps) = try await exchange.administration.historyStatus(exchange.call)
@@ -41,16 +41,8 @@ extension Exchange {
         var wanted = EventQuery(project: project.text)
         wanted.limit = try limit
         if let place = try cursor({ EventPlace($0) }) { wanted.after = place }
-        if let text = query[AdminParameter.since.rawValue] {
-            guard let time = Timestamp(rfc3339: text) else {
-                throw AdminProblem(.invalidParameter, at: "since", "It must be a time such as 2026-12-24T18:00:00Z.")
-            }
-            wanted.since = time
-        }
-        if let names = query[AdminParameter.type.rawValue] {
-            guard let types = EventQuery.types(named: names) else {
-                throw AdminProblem(.invalidParameter, at: "type", EventQuery.typesMessage)
-            }
+        wanted.since = try value(.since, "It must be a time such as 2026-12-24T18:00:00Z.") { Timestamp(rfc3339: $0) }
+        if let types = try value(.type, EventQuery.typesMessage, { EventQuery.types(named: $0) }) {
             wanted.types = types
         }
         wanted.leaderboard = query[AdminParameter.leaderboard.rawValue]
@@ -67,8 +59,8 @@ extension EventDocument {
     }
 }
 
-extension ProjectFeed {
-    fileprivate var json: JSONValue {
+extension ProjectFeed: AdminDocument {
+    var json: JSONValue {
         [
             "lag_seconds": .integer(lagSeconds), "near_limit": .boolean(isNearLimit),
             "backpressure": .boolean(hasBackpressure), "scores_paused": .boolean(areScoresPaused),
@@ -80,15 +72,12 @@ extension ProjectFeed {
 extension ShardGap {
     fileprivate var json: JSONValue {
         let fields: JSONValue = [
-            "shard": .integer(Int(shard.number)), "first_record": .number(gap.records.lowerBound),
+            "shard": .shard(shard), "first_record": .number(gap.records.lowerBound),
             "last_record": .number(gap.records.upperBound), "reason": .string(gap.reason.rawValue), "at": .time(at),
         ]
-        guard case .object(var members) = fields else { return fields }
-        if let project = gap.project { members.append(JSONValue.Member("project", .string(project))) }
-        if let period = gap.period {
-            members.append(JSONValue.Member("from", .time(period.lowerBound)))
-            members.append(JSONValue.Member("to", .time(period.upperBound)))
-        }
-        return .object(members)
+        return fields.merged(with: [
+            "project": .optional(gap.project), "from": .time(gap.period?.lowerBound),
+            "to": .time(gap.period?.upperBound),
+        ])
     }
 }

@@ -9,15 +9,14 @@ import UseCases
 extension AdminRoute {
     static let jobs: [AdminRoute] = [
         AdminRoute(.get, "cluster/jobs", [.limit, .cursor, .tenant]) { exchange in
-            .page(
-                try await exchange.administration.jobs(
-                    of: exchange.tenant, after: exchange.after(), limit: exchange.limit, exchange.call), \.json)
+            try await exchange.administration.jobs(
+                of: exchange.tenant, after: exchange.after(), limit: exchange.limit, exchange.call)
         }
     ]
 }
 
-extension JobAssignment {
-    fileprivate var json: JSONValue {
+extension JobAssignment: AdminDocument {
+    var json: JSONValue {
         let name: String? = node.flatMap { $0.name.isEmpty ? nil : $0.name }
         let kind = project != nil ? "project" : tenant != nil ? "tenant" : "coordinator"
         return [

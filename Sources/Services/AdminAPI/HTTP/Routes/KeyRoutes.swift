@@ -9,7 +9,7 @@ extension AdminRoute {
     static let keys: [AdminRoute] = [
         AdminRoute(.get, "projects/{project}/keys", [.limit, .cursor, .all]) { exchange in
             let now = exchange.administration.clock()
-            return .page(
+            return AdminAnswer.page(
                 try await exchange.administration.keys(
                     of: exchange.id("project"), withEnded: exchange.withAll, after: exchange.after(),
                     limit: exchange.limit, exchange.call)
@@ -23,7 +23,7 @@ extension AdminRoute {
                         scopes: body.scopes("scopes") ?? [.read, .write], leaderboards: body.patterns("leaderboards")),
                     rate: Rate.read(body, "rate"), expiresAt: body.time("expires_at"))
             }
-            return .fresh(
+            return AdminAnswer.fresh(
                 try await exchange.administration.createKey(new, in: exchange.id("project"), exchange.call), exchange)
         },
         AdminRoute(.get, "keys/{key}") { exchange in
@@ -38,7 +38,7 @@ extension AdminRoute {
             return AdminAnswer(key, lastUsedAt: old.lastUsedAt, exchange)
         },
         AdminRoute(.post, "keys/{key}/rotate") { exchange in
-            .fresh(
+            AdminAnswer.fresh(
                 try await exchange.administration.rotateKey(
                     exchange.id("key"), overlapSeconds: exchange.overlapSeconds, exchange.call), exchange)
         },
@@ -67,10 +67,8 @@ extension AdminAnswer {
 
     /// The only answer that contains the key itself.
     fileprivate static func fresh(_ fresh: FreshKey, _ exchange: Exchange) -> AdminAnswer {
-        var json = fresh.record.json(lastUsedAt: nil, at: exchange.administration.clock())
-        if case .object(let members) = json {
-            json = .object([members[0], JSONValue.Member("key", .string(fresh.key.text))] + members.dropFirst())
-        }
+        let json = fresh.record.json(lastUsedAt: nil, at: exchange.administration.clock()).revealing(
+            "key", fresh.key.text)
         return .created(json, version: fresh.record.version, at: "keys/\(fresh.record.id)")
     }
 }
@@ -90,7 +88,7 @@ extension ObjectReader {
     }
 
     /// Ids of leaderboards, whose last character may be `*`.
-    fileprivate func patterns(_ name: String) -> [String]? {
+    func patterns(_ name: String) -> [String]? {
         texts(name, countMax: KeyGrant.leaderboardCountMax, LeaderboardPattern.problem)
     }
 

@@ -7,11 +7,9 @@ import UseCases
 extension AdminRoute {
     static let members: [AdminRoute] = [
         AdminRoute(.get, "tenants/{tenant}/members", [.limit, .cursor, .all]) { exchange in
-            .page(
-                try await exchange.administration.members(
-                    of: exchange.id("tenant"), withRemoved: exchange.withAll, after: exchange.after(),
-                    limit: exchange.limit, exchange.call),
-                \.json)
+            try await exchange.administration.members(
+                of: exchange.id("tenant"), withRemoved: exchange.withAll, after: exchange.after(),
+                limit: exchange.limit, exchange.call)
         },
         AdminRoute(.post, "tenants/{tenant}/members") { exchange in
             let (email, role) = try exchange.read { body in
@@ -19,27 +17,21 @@ extension AdminRoute {
             }
             let member = try await exchange.administration.addMember(
                 email ?? "", as: role ?? .viewer, to: exchange.id("tenant"), exchange.call)
-            return .created(member.json, version: member.version, at: "members/\(member.id)")
+            return AdminAnswer.created(member.json, version: member.version, at: "members/\(member.id)")
         },
         AdminRoute(.get, "members/{member}") { exchange in
-            AdminAnswer(try await exchange.administration.member(exchange.id("member"), exchange.call))
+            try await exchange.administration.member(exchange.id("member"), exchange.call)
         },
         AdminRoute(.patch, "members/{member}") { exchange in
             let role = try exchange.read { $0.choice("role", of: Member.Role.self, required: true) }
-            return AdminAnswer(
-                try await exchange.administration.setRole(
-                    of: exchange.id("member"), to: role ?? .viewer, exchange.call))
+            return try await exchange.administration.setRole(
+                of: exchange.id("member"), to: role ?? .viewer, exchange.call)
         },
         AdminRoute(.delete, "members/{member}") { exchange in
             try exchange.readNothing()
-            return AdminAnswer(
-                try await exchange.administration.removeMember(exchange.id("member"), exchange.call))
+            return try await exchange.administration.removeMember(exchange.id("member"), exchange.call)
         },
     ]
-}
-
-extension AdminAnswer {
-    fileprivate init(_ member: Member) { self.init(member.json, version: member.version) }
 }
 
 extension ObjectReader {

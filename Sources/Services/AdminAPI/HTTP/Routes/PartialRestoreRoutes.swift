@@ -32,8 +32,8 @@ extension AdminRoute {
     ]
 }
 
-extension RestoreDestination {
-    fileprivate var json: JSONValue {
+extension RestoreDestination: AdminDocument {
+    var json: JSONValue {
         let list = erasures.sorted { $0.key < $1.key }.map { erasure -> JSONValue in
             ["digest": .string(erasure.key), "milliseconds": .integer(erasure.value.milliseconds)]
         }

@@ -7,19 +7,18 @@ import UseCases
 extension AdminRoute {
     static let pools: [AdminRoute] = [
         AdminRoute(.get, "tenants/{tenant}/pool") { exchange in
-            AdminAnswer(try await exchange.administration.placement(of: exchange.id("tenant"), exchange.call).json)
+            try await exchange.administration.placement(of: exchange.id("tenant"), exchange.call)
         },
         AdminRoute(.put, "tenants/{tenant}/pool") { exchange in
             let (pool, dryRun) = try exchange.read { ($0.name("pool", required: true) ?? "", $0.flag("dry_run")) }
-            let placement = try await exchange.administration.move(
+            return try await exchange.administration.move(
                 exchange.id("tenant"), toPool: pool == "none" ? "" : pool, dryRun: dryRun, exchange.call)
-            return AdminAnswer(placement.json)
         },
     ]
 }
 
-extension TenantPlacement {
-    fileprivate var json: JSONValue {
+extension TenantPlacement: AdminDocument {
+    var json: JSONValue {
         [
             "tenant": .string(tenant.text), "pool": .string(pool.isEmpty ? "none" : pool),
             "shards": .array(shards.map { .integer($0) }), "arrived": .integer(arrivedCount),

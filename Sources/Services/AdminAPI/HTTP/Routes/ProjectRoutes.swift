@@ -7,11 +7,9 @@ import UseCases
 extension AdminRoute {
     static let projects: [AdminRoute] = [
         AdminRoute(.get, "projects", [.limit, .cursor, .all, .tenant]) { exchange in
-            .page(
-                try await exchange.administration.projects(
-                    of: exchange.tenant, withDeleted: exchange.withAll, after: exchange.after(),
-                    limit: exchange.limit, exchange.call),
-                \.json)
+            try await exchange.administration.projects(
+                of: exchange.tenant, withDeleted: exchange.withAll, after: exchange.after(), limit: exchange.limit,
+                exchange.call)
         },
         AdminRoute(.post, "tenants/{tenant}/projects") { exchange in
             let new = try exchange.read { body in
@@ -21,20 +19,18 @@ extension AdminRoute {
             }
             let project = try await exchange.administration.createProject(
                 new, in: exchange.id("tenant"), exchange.call)
-            return .created(project.json, version: project.version, at: "projects/\(project.id)")
+            return AdminAnswer.created(project.json, version: project.version, at: "projects/\(project.id)")
         },
         AdminRoute(.get, "projects/{project}") { exchange in
-            AdminAnswer(try await exchange.administration.project(exchange.id("project"), exchange.call))
+            try await exchange.administration.project(exchange.id("project"), exchange.call)
         },
         AdminRoute(.patch, "projects/{project}") { exchange in
             let name = try exchange.read { $0.name("name", required: true) ?? "" }
-            return AdminAnswer(
-                try await exchange.administration.renameProject(exchange.id("project"), to: name, exchange.call))
+            return try await exchange.administration.renameProject(exchange.id("project"), to: name, exchange.call)
         },
         AdminRoute(.delete, "projects/{project}") { exchange in
             try exchange.readNothing()
-            return AdminAnswer(
-                try await exchange.administration.deleteProject(exchange.id("project"), exchange.call))
+            return try await exchange.administration.deleteProject(exchange.id("project"), exchange.call)
         },
         AdminRoute(.get, "projects/{project}/settings") { exchange in
             let project = try await exchange.administration.project(exchange.id("project"), exchange.call)
@@ -50,16 +46,11 @@ extension AdminRoute {
             return AdminAnswer(limits.json, version: limits.project.version)
         },
         AdminRoute(.get, "projects/{project}/refusals") { exchange in
-            let report = try await exchange.administration.refusals(of: exchange.id("project"), exchange.call)
-            return AdminAnswer(report.json)
+            try await exchange.administration.refusals(of: exchange.id("project"), exchange.call)
         },
         AdminRoute(.get, "projects/{project}/filter") { exchange in
             let report = try await exchange.administration.filter(of: exchange.id("project"), exchange.call)
             return AdminAnswer(report.json, version: report.project.version)
         },
     ]
-}
-
-extension AdminAnswer {
-    fileprivate init(_ project: Project) { self.init(project.json, version: project.version) }
 }

@@ -9,7 +9,7 @@ extension AdminRoute {
     /// The records of usage and of changes.
     static let records: [AdminRoute] = [
         AdminRoute(.get, "projects/{project}/usage", [.from, .to]) { exchange in
-            let days = try exchange.days(until: exchange.administration.today)
+            let days = try exchange.days()
             let project: ProjectID = try exchange.id("project")
             let usage = try await exchange.administration.usage(of: project, days: days, exchange.call)
             let byDay = Dictionary(grouping: usage.rows, by: \.day)
@@ -23,10 +23,8 @@ extension AdminRoute {
             ])
         },
         AdminRoute(.get, "audit", [.limit, .cursor, .tenant]) { exchange in
-            .page(
-                try await exchange.administration.audit(
-                    of: exchange.tenant, before: exchange.revision, limit: exchange.limit, exchange.call),
-                \.json)
+            try await exchange.administration.audit(
+                of: exchange.tenant, before: exchange.revision, limit: exchange.limit, exchange.call)
         },
     ]
 

@@ -7,7 +7,7 @@ import UseCases
 extension AdminRoute {
     static let regions: [AdminRoute] = [
         AdminRoute(.get, "regions") { exchange in
-            AdminAnswer(try await exchange.administration.regionsState(exchange.call).json)
+            try await exchange.administration.regionsState(exchange.call)
         },
         AdminRoute(.get, "regions/{region}") { exchange in
             let name = exchange.path["region"] ?? ""
@@ -26,10 +26,8 @@ extension AdminRoute {
         AdminRoute(.post, "regions/{region}/promote") { exchange in
             let name = exchange.path["region"] ?? ""
             let (acceptsLoss, dryRun) = try exchange.read { ($0.flag("accept_loss"), $0.flag("dry_run")) }
-            return AdminAnswer(
-                try await exchange.administration.promote(
-                    name, acceptsLoss: acceptsLoss, dryRun: dryRun, exchange.call
-                ).json)
+            return try await exchange.administration.promote(
+                name, acceptsLoss: acceptsLoss, dryRun: dryRun, exchange.call)
         },
     ]
 }

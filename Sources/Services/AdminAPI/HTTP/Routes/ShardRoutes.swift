@@ -15,15 +15,13 @@ extension AdminRoute {
         },
         AdminRoute(.post, "shards/rebalance") { exchange in
             let dryRun = try exchange.read { $0.flag("dry_run") }
-            return AdminAnswer(
-                try await exchange.administration.order(exchange.call, dryRun: dryRun) { $0.rebalance($1) }.json)
+            return try await exchange.administration.order(exchange.call, dryRun: dryRun) { $0.rebalance($1) }
         },
         AdminRoute(.post, "shards/divide") { exchange in
             let (count, dryRun) = try exchange.read {
                 ($0.integer("to", in: 1...Int64(ShardLayout.shardCountMax), required: true) ?? 0, $0.flag("dry_run"))
             }
-            return AdminAnswer(
-                try await exchange.administration.divide(into: Int(count), dryRun: dryRun, exchange.call).json)
+            return try await exchange.administration.divide(into: Int(count), dryRun: dryRun, exchange.call)
         },
         AdminRoute(.get, "shards/{shard}") { exchange in
             let shard = try exchange.shard
@@ -33,35 +31,28 @@ extension AdminRoute {
         AdminRoute(.post, "shards/{shard}/move") { exchange in
             let shard = try exchange.shard
             let (target, dryRun) = try exchange.read { ($0.node("to"), $0.flag("dry_run")) }
-            return AdminAnswer(
-                try await exchange.administration.order(exchange.call, dryRun: dryRun) {
-                    try $0.move(shard, to: $0.number(of: target), $1)
-                }.json)
+            return try await exchange.administration.order(exchange.call, dryRun: dryRun) {
+                try $0.move(shard, to: $0.number(of: target), $1)
+            }
         },
         AdminRoute(.post, "shards/{shard}/unpin") { exchange in
             let (shard, dryRun) = (try exchange.shard, try exchange.read { $0.flag("dry_run") })
-            return AdminAnswer(
-                try await exchange.administration.order(exchange.call, dryRun: dryRun) { $0.unpin(shard, $1) }.json)
+            return try await exchange.administration.order(exchange.call, dryRun: dryRun) { $0.unpin(shard, $1) }
         },
         AdminRoute(.post, "shards/{shard}/quarantine") { exchange in
             let shard = try exchange.shard
             let reason = try exchange.read { $0.name("reason", required: true) ?? "" }
-            return AdminAnswer(
-                try await exchange.administration.order(exchange.call) { $0.quarantine(shard, reason: reason, $1) }
-                    .json)
+            return try await exchange.administration.order(exchange.call) { $0.quarantine(shard, reason: reason, $1) }
         },
         AdminRoute(.post, "shards/{shard}/release") { exchange in
             let request = try exchange.read { ReleaseRequest($0) }
             let shard = try exchange.shard
             switch request {
             case .whole:
-                return AdminAnswer(
-                    try await exchange.administration.order(exchange.call) { $0.release(shard, $1) }.json)
+                return try await exchange.administration.order(exchange.call) { $0.release(shard, $1) }
             case .acceptingLoss(let number, let fromCheckpoint):
-                return AdminAnswer(
-                    try await exchange.administration.acceptLoss(
-                        of: shard, endingAt: number, fromCheckpoint: fromCheckpoint, exchange.call
-                    ).json)
+                return try await exchange.administration.acceptLoss(
+                    of: shard, endingAt: number, fromCheckpoint: fromCheckpoint, exchange.call)
             }
         },
         AdminRoute(.post, "shards/{shard}/verify") { exchange in
@@ -70,9 +61,7 @@ extension AdminRoute {
             // Throws outside of a cluster, where there are no followers to compare with.
             _ = try await exchange.administration.visibleState(ofShards: [Int(shard.number)], exchange.call)
             let inspection = try exchange.administration.inspection(exchange.call)
-            do throws(ServiceError) {
-                return AdminAnswer(try await inspection.compare(shard: Int(shard.number)).json)
-            } catch {
+            do throws(ServiceError) { return try await inspection.compare(shard: Int(shard.number)) } catch {
                 throw AdminProblem(error)
             }
         },
@@ -93,14 +82,17 @@ extension AdminRoute {
         },
         AdminRoute(.get, "checkpoints", [.shard]) { exchange in
             let inspection = try exchange.administration.inspection(exchange.call)
-            let shards = try exchange.queriedShard.map { [Int($0.number)] } ?? []
-            return .checkpoints(await inspection.checkpoints(of: shards, verifying: false))
+            let shard = try exchange.integer(.shard, in: 0...65_535).map {
+                try exchange.administration.shard($0, exchange.call)
+            }
+            let shards = shard.map { [Int($0.number)] } ?? []
+            return AdminAnswer.checkpoints(await inspection.checkpoints(of: shards, verifying: false))
         },
         AdminRoute(.post, "shards/{shard}/checkpoints/verify") { exchange in
             try exchange.readNothing()
             let shard = try exchange.shard
             let inspection = try exchange.administration.inspection(exchange.call)
-            return .checkpoints(await inspection.checkpoints(of: [Int(shard.number)], verifying: true))
+            return AdminAnswer.checkpoints(await inspection.checkpoints(of: [Int(shard.number)], verifying: true))
         },
     ]
 }
@@ -109,27 +101,18 @@ extension Exchange {
     /// The shard in the path.
     var shard: ShardID {
         get throws {
-            guard let number = ClientNumber.integer(path["shard"], in: 0...65_535) else {
-                throw AdminProblem(.invalidPath, "Expected the number of a shard.")
+            let number = try segment("shard", "Expected the number of a shard.") {
+                ClientNumber.integer($0, in: 0...65_535)
             }
-            return try administration.shard(number, call)
-        }
-    }
-
-    var queriedShard: ShardID? {
-        get throws {
-            guard let number = try integer(.shard, in: 0...65_535) else { return nil }
             return try administration.shard(number, call)
         }
     }
 
     var position: LogPosition? {
         get throws {
-            guard let text = query[AdminParameter.position.rawValue] else { return nil }
-            guard let position = ClientNumber.opaque(text, as: UInt64.self) else {
-                throw AdminProblem(.invalidParameter, at: "position", "Expected a position of the log.")
+            try value(.position, "Expected a position of the log.") { ClientNumber.opaque($0, as: UInt64.self) }.map {
+                LogPosition($0)
             }
-            return LogPosition(position)
         }
     }
 }

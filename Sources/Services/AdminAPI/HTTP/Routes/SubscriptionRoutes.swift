@@ -8,7 +8,7 @@ import UseCases
 extension AdminRoute {
     static let subscriptions: [AdminRoute] = [
         AdminRoute(.get, "offers") { exchange in
-            .page(AdminPage(items: try await exchange.administration.offeredPlans()), \.json)
+            AdminPage(items: try await exchange.administration.offeredPlans())
         },
         AdminRoute(.put, "plans/{plan}/offer") { exchange in
             let prices = try exchange.read { body in
@@ -16,14 +16,12 @@ extension AdminRoute {
                     $0.wholeMatch(of: /[A-Za-z0-9_-]+/) == nil ? "Expected the ID of a Stripe price." : nil
                 }
             }
-            let offered = try await exchange.administration.offerPlan(
+            return try await exchange.administration.offerPlan(
                 exchange.id("plan"), stripePrices: prices ?? [], exchange.call)
-            return AdminAnswer(offered.json)
         },
         AdminRoute(.delete, "plans/{plan}/offer") { exchange in
             try exchange.readNothing()
-            return AdminAnswer(
-                try await exchange.administration.withdrawOffer(of: exchange.id("plan"), exchange.call).json)
+            return try await exchange.administration.withdrawOffer(of: exchange.id("plan"), exchange.call)
         },
         AdminRoute(.get, "tenants/{tenant}/subscription") { try await $0.subscription(checkoutURL: nil) },
         AdminRoute(.put, "tenants/{tenant}/subscription") { exchange in
@@ -52,8 +50,8 @@ extension Exchange {
     }
 }
 
-extension OfferedPlan {
-    fileprivate var json: JSONValue {
+extension OfferedPlan: AdminDocument {
+    var json: JSONValue {
         [
             "plan": .string(plan.id.text), "name": .string(plan.name), "offered": .boolean(!offer.isWithdrawn),
             "base": .optional(prices?.base.rawValue), "currency": .optional(prices?.currency.rawValue),

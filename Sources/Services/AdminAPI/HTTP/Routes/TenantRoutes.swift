@@ -7,10 +7,8 @@ import UseCases
 extension AdminRoute {
     static let tenants: [AdminRoute] = [
         AdminRoute(.get, "tenants", [.limit, .cursor, .all]) { exchange in
-            .page(
-                try await exchange.administration.tenants(
-                    withDeleted: exchange.withAll, after: exchange.after(), limit: exchange.limit, exchange.call),
-                \.json)
+            try await exchange.administration.tenants(
+                withDeleted: exchange.withAll, after: exchange.after(), limit: exchange.limit, exchange.call)
         },
         AdminRoute(.post, "tenants") { exchange in
             let new = try exchange.read { body in
@@ -19,47 +17,37 @@ extension AdminRoute {
                     plan: body.id("plan") ?? Plan.free.id)
             }
             let tenant = try await exchange.administration.createTenant(new, exchange.call)
-            return .created(tenant.json, version: tenant.version, at: "tenants/\(tenant.id)")
+            return AdminAnswer.created(tenant.json, version: tenant.version, at: "tenants/\(tenant.id)")
         },
         AdminRoute(.get, "tenants/{tenant}") { exchange in
-            AdminAnswer(try await exchange.administration.tenant(exchange.id("tenant"), exchange.call))
+            try await exchange.administration.tenant(exchange.id("tenant"), exchange.call)
         },
         AdminRoute(.patch, "tenants/{tenant}") { exchange in
             let name = try exchange.read { $0.name("name", required: true) ?? "" }
-            return AdminAnswer(
-                try await exchange.administration.renameTenant(exchange.id("tenant"), to: name, exchange.call))
+            return try await exchange.administration.renameTenant(exchange.id("tenant"), to: name, exchange.call)
         },
         AdminRoute(.put, "tenants/{tenant}/plan") { exchange in
             let plan: PlanID = try exchange.read { $0.id("plan", required: true) ?? Plan.free.id }
-            return AdminAnswer(
-                try await exchange.administration.setPlan(of: exchange.id("tenant"), to: plan, exchange.call))
+            return try await exchange.administration.setPlan(of: exchange.id("tenant"), to: plan, exchange.call)
         },
         AdminRoute(.put, "tenants/{tenant}/scripts") { exchange in
             let allowed = try exchange.read { $0.flag("allowed", required: true) }
-            return AdminAnswer(
-                try await exchange.administration.setScripts(of: exchange.id("tenant"), allowed: allowed, exchange.call)
-            )
+            return try await exchange.administration.setScripts(
+                of: exchange.id("tenant"), allowed: allowed, exchange.call)
         },
         AdminRoute(.post, "tenants/{tenant}/suspend") { exchange in
             try exchange.readNothing()
-            return AdminAnswer(
-                try await exchange.administration.suspendTenant(exchange.id("tenant"), exchange.call))
+            return try await exchange.administration.suspendTenant(exchange.id("tenant"), exchange.call)
         },
         AdminRoute(.post, "tenants/{tenant}/resume") { exchange in
             try exchange.readNothing()
-            return AdminAnswer(
-                try await exchange.administration.resumeTenant(exchange.id("tenant"), exchange.call))
+            return try await exchange.administration.resumeTenant(exchange.id("tenant"), exchange.call)
         },
         AdminRoute(.delete, "tenants/{tenant}") { exchange in
             try exchange.readNothing()
-            return AdminAnswer(
-                try await exchange.administration.deleteTenant(exchange.id("tenant"), exchange.call))
+            return try await exchange.administration.deleteTenant(exchange.id("tenant"), exchange.call)
         },
     ]
-}
-
-extension AdminAnswer {
-    fileprivate init(_ tenant: Tenant) { self.init(tenant.json, version: tenant.version) }
 }
 
 extension ObjectReader {

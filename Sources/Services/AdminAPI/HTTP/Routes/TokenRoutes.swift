@@ -8,7 +8,7 @@ extension AdminRoute {
     static let tokens: [AdminRoute] = [
         AdminRoute(.get, "members/{member}/tokens", [.limit, .cursor, .all]) { exchange in
             let now = exchange.administration.clock()
-            return .page(
+            return AdminAnswer.page(
                 try await exchange.administration.tokens(
                     of: exchange.id("member"), withEnded: exchange.withAll, after: exchange.after(),
                     limit: exchange.limit, exchange.call)
@@ -18,14 +18,14 @@ extension AdminRoute {
             let new = try exchange.read { body in
                 NewToken(name: body.name("name", required: true) ?? "", expiresAt: body.time("expires_at"))
             }
-            return .fresh(
+            return AdminAnswer.fresh(
                 try await exchange.administration.createToken(new, for: exchange.id("member"), exchange.call), exchange)
         },
         AdminRoute(.get, "tokens/{token}") { exchange in
             AdminAnswer(try await exchange.administration.token(exchange.id("token"), exchange.call), exchange)
         },
         AdminRoute(.post, "tokens/{token}/rotate") { exchange in
-            .fresh(
+            AdminAnswer.fresh(
                 try await exchange.administration.rotateToken(
                     exchange.id("token"), overlapSeconds: exchange.overlapSeconds, exchange.call), exchange)
         },
@@ -44,10 +44,7 @@ extension AdminAnswer {
 
     /// The only answer that contains the token itself.
     fileprivate static func fresh(_ fresh: FreshToken, _ exchange: Exchange) -> AdminAnswer {
-        var json = fresh.record.json(at: exchange.administration.clock())
-        if case .object(let members) = json {
-            json = .object([members[0], JSONValue.Member("token", .string(fresh.token.text))] + members.dropFirst())
-        }
+        let json = fresh.record.json(at: exchange.administration.clock()).revealing("token", fresh.token.text)
         return .created(json, version: fresh.record.version, at: "tokens/\(fresh.record.id)")
     }
 }

@@ -9,7 +9,7 @@ extension AdminRoute {
         AdminRoute(.get, "deleted-projects", [.limit, .cursor, .tenant]) { exchange in
             let page = try await exchange.administration.deletedProjects(
                 of: exchange.tenant, after: exchange.after(), limit: exchange.limit, exchange.call)
-            return .page(page) { deleted in
+            return AdminAnswer.page(page) { deleted in
                 deleted.project.json.merged(with: [
                     "deleted_at": .time(deleted.deletedAt), "expires_at": .time(deleted.expiresAt),
                 ])
@@ -23,8 +23,7 @@ extension AdminRoute {
         },
         AdminRoute(.post, "projects/{project}/purge") { exchange in
             try exchange.readNothing()
-            let project = try await exchange.administration.purgeProject(exchange.id("project"), exchange.call)
-            return AdminAnswer(project.json, version: project.version)
+            return try await exchange.administration.purgeProject(exchange.id("project"), exchange.call)
         },
         AdminRoute(.post, "tenants/{tenant}/undelete") { exchange in
             try exchange.readNothing()

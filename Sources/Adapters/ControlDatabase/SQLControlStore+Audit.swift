@@ -19,10 +19,7 @@ extension SQLControlStore: AuditStore {
     }
 
     package func auditEntries(during period: ClosedRange<Timestamp>) async throws(ControlError) -> [AuditEntry] {
-        let values = [period.lowerBound, period.upperBound].map { SQLValue.integer($0.milliseconds) }
-        return try await read { (connection) throws(SQLError) in
-            try connection.run(AuditEntry.period, values).map { row throws(SQLError) in try AuditEntry(row: row) }
-        }
+        try await select(AuditEntry.period, [period.lowerBound, period.upperBound].map { .integer($0.milliseconds) })
     }
 
     package func redact(player: String, in project: ProjectID, of tenant: TenantID, until time: Timestamp)
@@ -34,10 +31,7 @@ extension SQLControlStore: AuditStore {
             AND substr(target, 1, length($4)) = $4 AND substr(target, length(target) - length($1) + 1) = $1
             AND at <= $5
             """
-        let values =
-            ["/\(player)", "/\(AuditNote.erasedPlayer)", tenant.text, "\(project)/"].map(SQLValue.text) + [
-                SQLValue.integer(time.milliseconds)
-            ]
-        try await write { (connection) throws(SQLError) in _ = try connection.run(statement, values) }
+        let texts = ["/\(player)", "/\(AuditNote.erasedPlayer)", tenant.text, "\(project)/"]
+        try await execute(statement, texts.map(SQLValue.text) + [.integer(time.milliseconds)])
     }
 }

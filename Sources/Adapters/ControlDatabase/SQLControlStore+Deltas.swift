@@ -13,7 +13,7 @@ extension SQLControlStore: ControlDeltaSource {
         -> ControlDelta
     {
         try await read { (connection) throws(SQLError) in
-            let revision = try connection.onlyInteger("SELECT value FROM revision_counter WHERE id = 1")
+            let revision = try connection.newestRevision()
             let before = cursor ?? ControlCursor(revision: revision, stamp: nil, scannedAt: now)
             var delta = ControlDelta(cursor: before)
             let stamp = try connection.stamp(of: before.revision)

@@ -4,37 +4,24 @@ import SQLDatabases
 
 extension SQLControlStore {
     package func audit(of tenant: TenantID?, before: Int64?, limit: Int) async throws(ControlError) -> [AuditEntry] {
-        try await translated { () throws(SQLError) in
-            try await database.read { (connection) throws(SQLError) in
-                let end: [SQLValue] = [.integer(before ?? .max), .count(limit)]
-                let rows =
-                    if let tenant {
-                        try connection.run(AuditEntry.pageOfTenant, [.text(tenant.text)] + end)
-                    } else {
-                        try connection.run(AuditEntry.page, end)
-                    }
-                var entries: [AuditEntry] = []
-                for row in rows { entries.append(try AuditEntry(row: row)) }
-                return entries
-            }
-        }
+        let end: [SQLValue] = [.integer(before ?? .max), .count(limit)]
+        guard let tenant else { return try await select(AuditEntry.page, end) }
+        return try await select(AuditEntry.pageOfTenant, [.text(tenant.text)] + end)
     }
 
     package func changes(after revision: Int64, limit: Int) async throws(ControlError) -> ControlChanges {
-        try await translated { () throws(SQLError) in
-            try await database.read { (connection) throws(SQLError) in
-                let newest = try connection.newestRevision()
-                var changes = ControlChanges(records: [], revision: revision, hasMore: false)
-                guard revision <= newest else { return changes }
-                changes.previousStamp = try connection.stamp(of: revision)
-                changes.stamp = changes.previousStamp
-                guard revision < newest else { return changes }
-                let last = try connection.lastRevision(after: revision, limit: limit) ?? newest
-                changes.records = try connection.records(after: revision, to: last)
-                (changes.revision, changes.hasMore) = (last, last < newest)
-                changes.stamp = try connection.stamp(of: last)
-                return changes
-            }
+        try await read { (connection) throws(SQLError) in
+            let newest = try connection.newestRevision()
+            var changes = ControlChanges(records: [], revision: revision, hasMore: false)
+            guard revision <= newest else { return changes }
+            changes.previousStamp = try connection.stamp(of: revision)
+            changes.stamp = changes.previousStamp
+            guard revision < newest else { return changes }
+            let last = try connection.lastRevision(after: revision, limit: limit) ?? newest
+            changes.records = try connection.records(after: revision, to: last)
+            (changes.revision, changes.hasMore) = (last, last < newest)
+            changes.stamp = try connection.stamp(of: last)
+            return changes
         }
     }
 }
@@ -44,16 +31,10 @@ extension SQLConnection {
     func stamp(of revision: Int64) throws(SQLError) -> CommitStamp {
         let statement = "SELECT at, action, request_id FROM audit_log WHERE revision = $1"
         guard var row = try run(statement, .integer(revision)).first else { return .start }
-        return CommitStamp(
-            at: Timestamp(milliseconds: try row.integer()), action: try row.text(), requestID: try row.text())
+        return try CommitStamp(at: row.time(), action: row.text(), requestID: row.text())
     }
 
-    fileprivate func newestRevision() throws(SQLError) -> Int64 {
-        guard var row = try run("SELECT value FROM revision_counter WHERE id = 1").first else {
-            throw .failed("the control database has no revision counter")
-        }
-        return try row.integer()
-    }
+    func newestRevision() throws(SQLError) -> Int64 { try revision("SELECT value FROM revision_counter WHERE id = 1") }
 
     /// The revision of change number `limit`. Nil if there are no more changes than that.
     fileprivate func lastRevision(after revision: Int64, limit: Int) throws(SQLError) -> Int64? {

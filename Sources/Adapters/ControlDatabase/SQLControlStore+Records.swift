@@ -9,34 +9,32 @@ extension SQLControlStore {
     package func plan(_ id: PlanID) async throws(ControlError) -> Plan? { try await one(id.text) }
 
     package func tenants(after id: TenantID?, limit: Int) async throws(ControlError) -> [Tenant] {
-        try await list(Tenant.table.page, .text(id?.text ?? ""), .count(limit))
+        try await select(Tenant.table.page, [.text(id?.text ?? ""), .count(limit)])
     }
 
     package func projects(
         of tenant: TenantID?, after id: ProjectID?, limit: Int
     ) async throws(ControlError) -> [Project] {
-        guard let tenant else {
-            return try await list(Project.table.page, .text(id?.text ?? ""), .count(limit))
-        }
-        return try await list(Self.projectsOfTenant, .text(tenant.text), .text(id?.text ?? ""), .count(limit))
+        guard let tenant else { return try await select(Project.table.page, [.text(id?.text ?? ""), .count(limit)]) }
+        return try await select(Self.projectsOfTenant, [.text(tenant.text), .text(id?.text ?? ""), .count(limit)])
     }
 
     package func members(of tenant: TenantID, after id: MemberID?, limit: Int) async throws(ControlError) -> [Member] {
-        try await list(Self.membersOfTenant, .text(tenant.text), .text(id?.text ?? ""), .count(limit))
+        try await select(Self.membersOfTenant, [.text(tenant.text), .text(id?.text ?? ""), .count(limit)])
     }
 
     package func keys(of project: ProjectID, after id: KeyID?, limit: Int) async throws(ControlError) -> [KeyRecord] {
-        try await list(Self.keysOfProject, .text(project.text), .text(id?.text ?? ""), .count(limit))
+        try await select(Self.keysOfProject, [.text(project.text), .text(id?.text ?? ""), .count(limit)])
     }
 
     package func plans() async throws(ControlError) -> [Plan] {
-        try await list(Plan.table.page, .text(""), .integer(.max))
+        try await select(Plan.table.page, [.text(""), .integer(.max)])
     }
 
     package func order(_ id: OrderID) async throws(ControlError) -> ClusterOrder? { try await one(id.text) }
 
     package func orders(of cluster: String) async throws(ControlError) -> [ClusterOrder] {
-        try await list(ClusterOrder.ofCluster, .text(cluster), .text(ClusterOrder.State.lifted.rawValue))
+        try await select(ClusterOrder.ofCluster, [.text(cluster), .text(ClusterOrder.State.lifted.rawValue)])
     }
 
     private static let projectsOfTenant = Project.table.page(ofOwner: "tenant")
@@ -44,17 +42,6 @@ extension SQLControlStore {
     private static let keysOfProject = KeyRecord.table.page(ofOwner: "project")
 
     private func one<Record: StoredRecord>(_ id: String) async throws(ControlError) -> Record? {
-        let records: [Record] = try await list(Record.table.one, .text(id))
-        return records.first
-    }
-
-    private func list<Record: StoredRecord>(
-        _ statement: String, _ values: SQLValue...
-    ) async throws(ControlError) -> [Record] {
-        try await translated { () throws(SQLError) in
-            try await database.read { (connection) throws(SQLError) in
-                try Record.rows(try connection.run(statement, values))
-            }
-        }
+        try await (select(Record.table.one, [.text(id)]) as [Record]).first
     }
 }

@@ -4,30 +4,24 @@ import SQLDatabases
 
 extension SQLControlStore: RetentionStore {
     package func deletedProjects() async throws(ControlError) -> [ProjectID: AuditEntry] {
-        let changes = try await lastChanges(in: "projects", where: "deleted <> 0")
-        return Dictionary(uniqueKeysWithValues: changes.map { (ProjectID(unchecked: $0), $1) })
+        try await lastChanges(in: "projects", where: "deleted <> 0")
     }
 
     package func deletedTenants() async throws(ControlError) -> [TenantID: AuditEntry] {
-        let changes = try await lastChanges(in: "tenants", where: "status = 'deleted'")
-        return Dictionary(uniqueKeysWithValues: changes.map { (TenantID(unchecked: $0), $1) })
+        try await lastChanges(in: "tenants", where: "status = 'deleted'")
     }
 
-    private func lastChanges(in table: String, where condition: String) async throws(ControlError)
-        -> [String: AuditEntry]
+    private func lastChanges<ID: RecordID>(in table: String, where condition: String) async throws(ControlError)
+        -> [ID: AuditEntry]
     {
         let statement = """
             SELECT id, audit_log.revision, at, actor, action, target, audit_log.tenant, request_id, detail
             FROM \(table) JOIN audit_log ON audit_log.revision = \(table).revision WHERE \(condition)
             """
-        return try await read { (connection) throws(SQLError) in
-            var changes: [String: AuditEntry] = [:]
-            for var row in try connection.run(statement) {
-                let id = try row.text()
-                changes[id] = try AuditEntry(row: row)
-            }
-            return changes
+        let changes = try await select(statement, []) { row throws(SQLError) in
+            try (row.id() as ID, AuditEntry(row: row))
         }
+        return Dictionary(uniqueKeysWithValues: changes)
     }
 
     package func redactPlayers(
@@ -44,12 +38,7 @@ extension SQLControlStore: RetentionStore {
                     [.text(String(target[..<$0]) + AuditNote.erasedPlayer), .integer(entry.revision)]
                 }
             }
-            if changes.isEmpty { continue }
-            try await write { (connection) throws(SQLError) in
-                for values in changes {
-                    try connection.run("UPDATE audit_log SET target = $1 WHERE revision = $2", values)
-                }
-            }
+            try await execute("UPDATE audit_log SET target = $1 WHERE revision = $2", each: changes)
         }
     }
 
@@ -59,16 +48,12 @@ extension SQLControlStore: RetentionStore {
             WHERE tenant = $1 AND revision > $2 AND \(Self.namesPlayer) AND substr(target, 1, length($3)) = $3
             ORDER BY revision LIMIT 1000
             """
-        let values: [SQLValue] = [.text(project.tenant.text), .integer(revision), .text("\(project.id)/")]
-        return try await read { (connection) throws(SQLError) in
-            try connection.run(statement, values).map { row throws(SQLError) in try AuditEntry(row: row) }
-        }
+        return try await select(statement, [.text(project.tenant.text), .integer(revision), .text("\(project.id)/")])
     }
 
     package func purge(_ tenant: Tenant, _ note: AuditNote, at now: Timestamp) async throws(ControlError) {
         let id = SQLValue.text(tenant.id.text)
-        try await write { (connection) throws(SQLError) in
-            let revision = try connection.nextRevision()
+        try await commit(note, at: now) { (connection, revision) throws(SQLError) in
             let changed = try connection.run(
                 "UPDATE tenants SET revision = $1 WHERE id = $2 AND revision = $3 RETURNING id", .integer(revision), id,
                 .integer(tenant.version))
@@ -80,7 +65,6 @@ extension SQLControlStore: RetentionStore {
             try connection.run(
                 "UPDATE audit_log SET detail = '' WHERE tenant = $1"
                     + " AND (action LIKE 'member.%' OR action LIKE 'token.%')", id)
-            try connection.run(AuditEntry.insert, AuditEntry(revision: revision, at: now, note: note).values)
         }
     }
 }

@@ -50,9 +50,7 @@ extension SQLConnection {
     /// Takes the missing origins from the audit log. It needs no revision, since a restored backup is traced alike.
     fileprivate func traceTokens() throws(SQLError) {
         var untraced: Set<TokenID> = []
-        for var row in try run("SELECT id FROM member_tokens WHERE sponsors IS NULL") {
-            untraced.insert(TokenID(unchecked: try row.text()))
-        }
+        for var row in try run("SELECT id FROM member_tokens WHERE sponsors IS NULL") { untraced.insert(try row.id()) }
         var tokens: [TokenID: TokenRecord] = [:]
         for token in try TokenRecord.rows(try run(TokenRecord.table.select)) { tokens[token.id] = token }
         for var row in try run(

@@ -81,14 +81,11 @@ extension SQLControlStore {
         _ note: AuditNote, at now: Timestamp,
         _ change: @escaping @Sendable (any SQLConnection, _ revision: Int64) throws(SQLError) -> Void
     ) async throws(ControlError) -> Int64 {
-        try await translated { () throws(SQLError) in
-            try await database.write { (connection) throws(SQLError) in
-                let revision = try connection.nextRevision()
-                try change(connection, revision)
-                try connection.run(
-                    AuditEntry.insert, AuditEntry(revision: revision, at: now, note: note).values)
-                return revision
-            }
+        try await write { (connection) throws(SQLError) in
+            let revision = try connection.nextRevision()
+            try change(connection, revision)
+            try connection.run(AuditEntry.insert, AuditEntry(revision: revision, at: now, note: note).values)
+            return revision
         }
     }
 
@@ -104,6 +101,30 @@ extension SQLControlStore {
         try await translated { () throws(SQLError) in try await database.write(body) }
     }
 
+    func select<Value: Sendable>(
+        _ statement: String, _ values: [SQLValue],
+        _ decode: @escaping @Sendable (inout SQLRow) throws(SQLError) -> Value
+    ) async throws(ControlError) -> [Value] {
+        try await read { (connection) throws(SQLError) in try connection.run(statement, values).decoded(decode) }
+    }
+
+    func select<Value: RowDecodable>(_ statement: String, _ values: [SQLValue]) async throws(ControlError) -> [Value] {
+        try await select(statement, values) { row throws(SQLError) in try Value(row: row) }
+    }
+
+    func execute(_ statement: String, _ values: [SQLValue]) async throws(ControlError) {
+        try await execute(statement, each: [values])
+    }
+
+    /// Writes at most 500 rows in a transaction, so that none holds a connection for long.
+    func execute(_ statement: String, each rows: [[SQLValue]]) async throws(ControlError) {
+        for start in stride(from: 0, to: rows.count, by: 500) {
+            try await write { (connection) throws(SQLError) in
+                for values in rows[start...].prefix(500) { try connection.run(statement, values) }
+            }
+        }
+    }
+
     func translated<Value>(_ body: () async throws(SQLError) -> Value) async throws(ControlError) -> Value {
         do throws(SQLError) { return try await body() } catch { throw error.forCallers }
     }
@@ -111,8 +132,11 @@ extension SQLControlStore {
 
 extension SQLConnection {
     func nextRevision() throws(SQLError) -> Int64 {
-        let rows = try run("UPDATE revision_counter SET value = value + 1 WHERE id = 1 RETURNING value")
-        guard var row = rows.first else { throw .failed("the control database has no revision counter") }
+        try revision("UPDATE revision_counter SET value = value + 1 WHERE id = 1 RETURNING value")
+    }
+
+    func revision(_ statement: String) throws(SQLError) -> Int64 {
+        guard var row = try run(statement).first else { throw .failed("the control database has no revision counter") }
         return try row.integer()
     }
 

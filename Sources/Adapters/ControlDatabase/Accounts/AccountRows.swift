@@ -19,9 +19,7 @@ extension UserAccount: StoredRecord {
     }
 
     init(from row: inout SQLRow) throws(SQLError) {
-        self.init(
-            id: AccountID(unchecked: try row.text()), email: try row.text(),
-            createdAt: Timestamp(milliseconds: try row.integer()))
+        try self.init(id: row.id(), email: row.text(), createdAt: row.time())
         isVerified = try row.flag()
         passwordHash = try row.optionalText()
         secondFactor = try row.optionalText()
@@ -31,7 +29,7 @@ extension UserAccount: StoredRecord {
     }
 }
 
-extension Ticket {
+extension Ticket: RowDecodable {
     static let columns = [
         "id", "kind", "digest", "email", "created_at", "expires_at", "used_at", "tenant", "role", "studio", "plan",
         "inviter", "mailed", "address", "user_agent", "sponsors",
@@ -48,16 +46,15 @@ extension Ticket {
 
     init(row: SQLRow) throws(SQLError) {
         var row = row
-        self.init(
-            id: TicketID(unchecked: try row.text()), kind: try StoredDocument.word(Kind.self, try row.text()),
-            digest: try row.text(), email: try row.text(), createdAt: Timestamp(milliseconds: try row.integer()),
-            expiresAt: Timestamp(milliseconds: try row.integer()))
-        usedAt = Timestamp(milliseconds: try row.integer())
-        tenant = try row.optionalText().map(TenantID.init(unchecked:))
+        try self.init(
+            id: row.id(), kind: row.word(), digest: row.text(), email: row.text(), createdAt: row.time(),
+            expiresAt: row.time())
+        usedAt = try row.time()
+        tenant = try row.optionalID()
         if let word = try row.optionalText() { role = try StoredDocument.word(Member.Role.self, word) }
         studio = try row.optionalText()
-        plan = try row.optionalText().map(PlanID.init(unchecked:))
-        inviter = try row.optionalText().map(MemberID.init(unchecked:))
+        plan = try row.optionalID()
+        inviter = try row.optionalID()
         isMailed = try row.flag()
         address = try row.text()
         userAgent = try row.text()

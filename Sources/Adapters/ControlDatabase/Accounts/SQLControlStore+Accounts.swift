@@ -10,9 +10,7 @@ extension SQLControlStore: AccountStore {
             case .member(let id): ("id = (SELECT account FROM account_members WHERE id = $1)", [.text(id.text)])
             case .identity(let issuer, let subject): ("issuer = $1 AND subject = $2", [.text(issuer), .text(subject)])
             }
-        return try await read { (connection) throws(SQLError) in
-            try UserAccount.rows(connection.run("\(UserAccount.table.select) WHERE \(condition)", values)).first
-        }
+        return try await (select("\(UserAccount.table.select) WHERE \(condition)", values) as [UserAccount]).first
     }
 
     package func members(linkedTo account: AccountID) async throws(ControlError) -> [Member] {
@@ -21,9 +19,7 @@ extension SQLControlStore: AccountStore {
             JOIN (SELECT id AS linked, revision AS since FROM account_members WHERE account = $1) AS links ON linked = id
             WHERE removed = 0 ORDER BY since DESC
             """
-        return try await read { (connection) throws(SQLError) in
-            try Member.rows(connection.run(statement, .text(account.text)))
-        }
+        return try await select(statement, [.text(account.text)])
     }
 
     package func tickets(_ query: TicketQuery, at now: Timestamp) async throws(ControlError) -> [Ticket] {
@@ -39,9 +35,7 @@ extension SQLControlStore: AccountStore {
             SELECT \(Ticket.columns.joined(separator: ", ")) FROM account_tickets
             WHERE expires_at > $1 AND \(condition) ORDER BY used_at DESC, id
             """
-        return try await read { (connection) throws(SQLError) in
-            try connection.run(statement, [.integer(now.milliseconds)] + values).map(Ticket.init(row:))
-        }
+        return try await select(statement, [.integer(now.milliseconds)] + values)
     }
 
     package func apply(_ writes: [AccountWrite], _ note: AuditNote?, at now: Timestamp) async throws(ControlError)
@@ -92,9 +86,7 @@ extension SQLConnection {
     /// Excludes other commits until the transaction ends, and returns the current revision.
     @discardableResult
     func lockRevision() throws(SQLError) -> Int64 {
-        let rows = try run("UPDATE revision_counter SET value = value WHERE id = 1 RETURNING value")
-        guard var row = rows.first else { throw .failed("the control database has no revision counter") }
-        return try row.integer()
+        try revision("UPDATE revision_counter SET value = value WHERE id = 1 RETURNING value")
     }
 
     fileprivate func retryTime(_ limits: [AttemptLimit], at now: Timestamp) throws(SQLError) -> Timestamp? {
@@ -102,7 +94,7 @@ extension SQLConnection {
         for limit in limits {
             let statement = "SELECT expires_at FROM account_attempts WHERE id = $1 AND attempts >= $2"
             for var row in try run(statement, .text(limit.key), .number(limit.count)) {
-                latest = max(latest, Timestamp(milliseconds: try row.integer()))
+                latest = max(latest, try row.time())
             }
         }
         return latest > now ? latest : nil

@@ -67,12 +67,7 @@ extension SQLControlStore: BillingStore {
             let rows = try connection.run(each: tenants.map { [.text($0)] }) {
                 "SELECT tenant, document FROM billing_budgets WHERE tenant IN (\($0)) AND document <> '[]'"
             }
-            var found: [String: [MonthlyBudget]] = [:]
-            for var row in rows {
-                let tenant = try row.text()
-                found[tenant] = try StoredDocument.value([MonthlyBudget].self, try row.text())
-            }
-            return found
+            return try rows.keyedByText { row throws(SQLError) in try row.document() }
         }
     }
 
@@ -89,9 +84,7 @@ extension SQLControlStore: BillingStore {
             let rows = try connection.run(each: ids.map { [.text($0)] }) {
                 "SELECT id FROM billing_warnings WHERE id IN (\($0))"
             }
-            var given: Set<String> = []
-            for var row in rows { given.insert(try row.text()) }
-            return given
+            return Set(try rows.decoded { row throws(SQLError) in try row.text() })
         }
     }
 
@@ -112,13 +105,5 @@ extension SQLConnection {
     func lastClosedMonth() throws(SQLError) -> Month? {
         var rows = try run("SELECT MAX(month) FROM billing_months")
         return try rows[0].optionalInteger().map { Month(rawValue: Int($0)) }
-    }
-}
-
-extension [SQLRow] {
-    func documents<Value: Decodable>() throws(SQLError) -> [Value] {
-        var values: [Value] = []
-        for var row in self { values.append(try StoredDocument.value(Value.self, try row.text())) }
-        return values
     }
 }

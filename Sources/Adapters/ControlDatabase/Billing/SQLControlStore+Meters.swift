@@ -56,16 +56,11 @@ extension SQLControlStore {
     }
 
     package func keyDays(of project: String, in days: ClosedRange<Int>) async throws(ControlError) -> [KeyDay] {
-        try await read { (connection) throws(SQLError) in
-            var found: [KeyDay] = []
-            for var row in try connection.run(
-                "SELECT day, api_key, requests FROM billing_key_days WHERE project = $1 AND day >= $2 AND day <= $3"
-                    + " ORDER BY day, api_key", .text(project), .number(days.lowerBound), .number(days.upperBound))
-            {
-                found.append(
-                    KeyDay(project: project, day: try row.number(), key: try row.text(), requests: try row.integer()))
-            }
-            return found
+        try await select(
+            "SELECT project, day, api_key, requests FROM billing_key_days WHERE project = $1 AND day >= $2 AND day <= $3"
+                + " ORDER BY day, api_key", [.text(project), .number(days.lowerBound), .number(days.upperBound)]
+        ) { row throws(SQLError) in
+            try KeyDay(project: row.text(), day: row.number(), key: row.text(), requests: row.integer())
         }
     }
 }
@@ -100,12 +95,7 @@ extension SQLConnection {
     }
 
     fileprivate func readingTimes() throws(SQLError) -> [String: Timestamp] {
-        var times: [String: Timestamp] = [:]
-        for var row in try run("SELECT source, read_at FROM billing_sources") {
-            let name = try row.text()
-            times[name] = Timestamp(milliseconds: try row.integer())
-        }
-        return times
+        try run("SELECT source, read_at FROM billing_sources").keyedByText { row throws(SQLError) in try row.time() }
     }
 
     fileprivate func sources(_ times: [String: Timestamp], for round: MeterRound) throws(SQLError) -> [String:
@@ -156,8 +146,7 @@ extension MeterDay {
 
     fileprivate init(row: SQLRow) throws(SQLError) {
         var row = row
-        self.init(
-            tenant: try row.text(), day: try row.number(), project: try row.text(), plan: try row.text(),
-            try Quantities(from: &row))
+        try self.init(
+            tenant: row.text(), day: row.number(), project: row.text(), plan: row.text(), Quantities(from: &row))
     }
 }

@@ -19,7 +19,7 @@ extension SQLControlStore: MailQueue {
     package func nextMailDue() async throws -> Timestamp? {
         try await read { (connection) throws(SQLError) in
             var row = try connection.run("SELECT MIN(due_at) FROM mail_outbox")[0]
-            return try row.optionalInteger().map(Timestamp.init(milliseconds:))
+            return try row.optionalTime()
         }
     }
 
@@ -33,18 +33,14 @@ extension SQLControlStore: MailQueue {
                 RETURNING id, sealed, queued_at, attempts
                 """, .integer(end.milliseconds), .integer(now.milliseconds))
             guard var row = rows.first else { return nil }
-            return try QueuedMail(
-                id: row.text(), sealed: row.bytes(), queuedAt: Timestamp(milliseconds: row.integer()),
-                attemptCount: row.number())
+            return try QueuedMail(id: row.text(), sealed: row.bytes(), queuedAt: row.time(), attemptCount: row.number())
         }
     }
 
     package func postponeMail(_ id: String, until due: Timestamp) async throws {
-        _ = try await write { (connection) throws(SQLError) in
-            try connection.run(
-                "UPDATE mail_outbox SET due_at = $1 WHERE id = $2 AND due_at IS NOT NULL", .integer(due.milliseconds),
-                .text(id))
-        }
+        try await execute(
+            "UPDATE mail_outbox SET due_at = $1 WHERE id = $2 AND due_at IS NOT NULL",
+            [.integer(due.milliseconds), .text(id)])
     }
 
     package func finishMail(_ id: String, forgettingBefore horizon: Timestamp) async throws {

@@ -3,7 +3,7 @@ internal import Leaderboards
 import SQLDatabases
 
 /// A line of the audit log.
-extension AuditEntry {
+extension AuditEntry: RowDecodable {
     private static let columns = "revision, at, actor, action, target, tenant, request_id, detail"
 
     static let insert = "INSERT INTO audit_log (\(columns)) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)"
@@ -24,17 +24,10 @@ extension AuditEntry {
 
     init(row: SQLRow) throws(SQLError) {
         var row = row
-        let revision = try row.integer()
-        let at = Timestamp(milliseconds: try row.integer())
-        let actor = try row.text()
-        let action = try row.text()
-        let target = try row.text()
-        let tenant = try row.optionalText().map(TenantID.init(unchecked:))
-        let requestID = try row.text()
-        self.init(
-            revision: revision, at: at,
+        try self.init(
+            revision: row.integer(), at: row.time(),
             note: AuditNote(
-                actor: actor, action: action, target: target, tenant: tenant, requestID: requestID,
-                detail: try row.text()))
+                actor: row.text(), action: row.text(), target: row.text(), tenant: row.optionalID(),
+                requestID: row.text(), detail: row.text()))
     }
 }

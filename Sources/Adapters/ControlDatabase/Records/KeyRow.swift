@@ -20,25 +20,12 @@ extension KeyRecord: StoredRecord {
     }
 
     init(from row: inout SQLRow) throws(SQLError) {
-        let id = KeyID(unchecked: try row.text())
-        let project = ProjectID(unchecked: try row.text())
-        let name = try row.text()
-        guard let digest = KeyDigest(hexadecimal: try row.text()) else {
-            throw .failed("the stored digest of key \(id) is invalid")
-        }
-        let hint = try row.text()
-        guard let scopes = UInt8(exactly: try row.integer()) else {
-            throw .failed("the stored scopes of key \(id) are invalid")
-        }
-        let leaderboards = try StoredDocument.optionalValue([String].self, try row.optionalText())
-        let rate = try StoredDocument.optionalValue(Rate.self, try row.optionalText())
-        let createdAt = Timestamp(milliseconds: try row.integer())
-        let expiresAt = try row.optionalInteger().map(Timestamp.init(milliseconds:))
-        let revokedAt = try row.optionalInteger().map(Timestamp.init(milliseconds:))
-        let replacedBy = try row.optionalText().map(KeyID.init(unchecked:))
-        self.init(
-            id: id, project: project, name: name, digest: digest, hint: hint,
-            grant: KeyGrant(scopes: Scopes(rawValue: scopes), leaderboards: leaderboards), rate: rate,
-            createdAt: createdAt, expiresAt: expiresAt, revokedAt: revokedAt, replacedBy: replacedBy)
+        let id: KeyID = try row.id()
+        try self.init(
+            id: id, project: row.id(), name: row.text(), digest: row.digest(of: "key \(id)"), hint: row.text(),
+            grant: KeyGrant(scopes: row.scopes(of: id), leaderboards: row.optionalDocument()),
+            rate: row.optionalDocument(),
+            createdAt: row.time(), expiresAt: row.optionalTime(), revokedAt: row.optionalTime(),
+            replacedBy: row.optionalID())
     }
 }

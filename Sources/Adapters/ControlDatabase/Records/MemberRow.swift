@@ -16,14 +16,10 @@ extension Member: StoredRecord {
     }
 
     init(from row: inout SQLRow) throws(SQLError) {
-        let id = MemberID(unchecked: try row.text())
-        let tenant = TenantID(unchecked: try row.text())
-        let email = try row.text()
-        _ = try row.text()
-        let role = try StoredDocument.word(Role.self, try row.text())
-        let isRemoved = try row.flag()
-        self.init(
-            id: id, tenant: tenant, email: email, role: role, isRemoved: isRemoved,
-            createdAt: Timestamp(milliseconds: try row.integer()))
+        let (id, tenant, email, _): (MemberID, TenantID, String, String) = try (
+            row.id(), row.id(), row.text(), row.text()
+        )
+        try self.init(
+            id: id, tenant: tenant, email: email, role: row.word(), isRemoved: row.flag(), createdAt: row.time())
     }
 }

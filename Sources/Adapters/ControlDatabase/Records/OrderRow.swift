@@ -20,13 +20,11 @@ extension ClusterOrder: StoredRecord {
     init(from row: inout SQLRow) throws(SQLError) {
         let id = try row.text()
         let cluster = try row.text()
-        let kind = try StoredDocument.word(Kind.self, try row.text())
+        let kind: Kind = try row.word()
         let shard = try row.optionalInteger().map { UInt16(exactly: $0).map(ShardID.init) }
         let node = try row.optionalText().map { UInt64($0) }
-        let state = try StoredDocument.word(State.self, try row.text())
+        let state: State = try row.word()
         let reason = try row.text()
-        let by = try row.text()
-        let at = Timestamp(milliseconds: try row.integer())
         let needsShard = kind == .pin || kind == .quarantine || kind == .loss
         let needsNode = kind == .pin || kind == .drain || kind == .removal
         guard node != .some(nil), shard != .some(nil), !needsShard || shard != nil, !needsNode || node != nil,
@@ -34,7 +32,8 @@ extension ClusterOrder: StoredRecord {
         else {
             throw .failed("the stored order \(id) is invalid")
         }
-        self.init(
-            kind, of: cluster, shard: shard ?? nil, node: node ?? nil, state: state, reason: reason, by: by, at: at)
+        try self.init(
+            kind, of: cluster, shard: shard ?? nil, node: node ?? nil, state: state, reason: reason, by: row.text(),
+            at: row.time())
     }
 }

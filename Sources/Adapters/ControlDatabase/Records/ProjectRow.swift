@@ -14,14 +14,8 @@ extension Project: StoredRecord {
     }
 
     init(from row: inout SQLRow) throws(SQLError) {
-        let id = ProjectID(unchecked: try row.text())
-        let tenant = TenantID(unchecked: try row.text())
-        let name = try row.text()
-        let environment = try StoredDocument.word(Environment.self, try row.text())
-        let settings = try StoredDocument.value(ProjectSettings.self, try row.text())
-        let isDeleted = try row.flag()
-        self.init(
-            id: id, tenant: tenant, name: name, environment: environment, settings: settings, isDeleted: isDeleted,
-            createdAt: Timestamp(milliseconds: try row.integer()))
+        try self.init(
+            id: row.id(), tenant: row.id(), name: row.text(), environment: row.word(), settings: row.document(),
+            isDeleted: row.flag(), createdAt: row.time())
     }
 }

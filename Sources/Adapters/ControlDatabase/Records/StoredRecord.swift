@@ -4,7 +4,7 @@ import SQLDatabases
 /// A record as a row: its table, columns and values, in the same order.
 ///
 /// Rows of old versions stay readable: the migration that adds a column gives it a value in every row.
-protocol StoredRecord: Sendable {
+protocol StoredRecord: RowDecodable {
     static var table: RecordTable { get }
 
     /// Without the revision.
@@ -22,18 +22,12 @@ extension StoredRecord {
         version = try row.integer()
     }
 
-    static func rows(_ rows: [SQLRow]) throws(SQLError) -> [Self] {
-        var records: [Self] = []
-        for row in rows { records.append(try Self(row: row)) }
-        return records
-    }
+    static func rows(_ rows: [SQLRow]) throws(SQLError) -> [Self] { try rows.map(Self.init(row:)) }
 }
 
 /// The statements of a table, built once, so that each connection prepares them only once.
 struct RecordTable: Sendable {
     let name: String
-    /// The id first. Without the revision, which is the last column.
-    let columns: [String]
     /// Parameters: the values, the revision. Returns a row, or none if the id exists.
     let insert: String
     /// Parameters: the values without the id, the revision, the id, the version to replace. Returns a row if that
@@ -41,9 +35,9 @@ struct RecordTable: Sendable {
     let replace: String
     let select: String
 
+    /// - Parameter columns: the id first. Without the revision, which is the last column.
     init(_ name: String, _ columns: [String]) {
         self.name = name
-        self.columns = columns
         let all = (columns + ["revision"]).joined(separator: ", ")
         let places = (1...columns.count + 1).map { "$\($0)" }.joined(separator: ", ")
         insert = "INSERT INTO \(name) (\(all)) VALUES (\(places)) ON CONFLICT (id) DO NOTHING RETURNING id"

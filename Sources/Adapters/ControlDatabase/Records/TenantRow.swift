@@ -13,12 +13,7 @@ extension Tenant: StoredRecord {
     }
 
     init(from row: inout SQLRow) throws(SQLError) {
-        let id = TenantID(unchecked: try row.text())
-        let name = try row.text()
-        let plan = PlanID(unchecked: try row.text())
-        let status = try StoredDocument.word(Status.self, try row.text())
-        self.init(
-            id: id, name: name, plan: plan, status: status, createdAt: Timestamp(milliseconds: try row.integer()))
+        try self.init(id: row.id(), name: row.text(), plan: row.id(), status: row.word(), createdAt: row.time())
         // Null in rows that an older version inserted.
         if let flag = try row.optionalInteger() { allowsScripts = flag != 0 }
     }

@@ -19,20 +19,11 @@ extension TokenRecord: StoredRecord {
     }
 
     init(from row: inout SQLRow) throws(SQLError) {
-        let id = TokenID(unchecked: try row.text())
-        let member = MemberID(unchecked: try row.text())
-        let name = try row.text()
-        guard let digest = KeyDigest(hexadecimal: try row.text()) else {
-            throw .failed("the stored digest of token \(id) is invalid")
-        }
-        let hint = try row.text()
-        let createdAt = Timestamp(milliseconds: try row.integer())
-        let expiresAt = try row.optionalInteger().map(Timestamp.init(milliseconds:))
-        let revokedAt = try row.optionalInteger().map(Timestamp.init(milliseconds:))
-        let replacedBy = try row.optionalText().map(TokenID.init(unchecked:))
-        self.init(
-            id: id, member: member, name: name, digest: digest, hint: hint, createdAt: createdAt, expiresAt: expiresAt,
-            revokedAt: revokedAt, replacedBy: replacedBy)
+        let id: TokenID = try row.id()
+        try self.init(
+            id: id, member: row.id(), name: row.text(), digest: row.digest(of: "token \(id)"), hint: row.text(),
+            createdAt: row.time(), expiresAt: row.optionalTime(), revokedAt: row.optionalTime(),
+            replacedBy: row.optionalID())
         creator = try row.optionalText()
         sponsors = try row.members()
     }

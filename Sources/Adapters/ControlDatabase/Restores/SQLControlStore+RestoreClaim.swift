@@ -26,13 +26,13 @@ extension SQLControlStore {
         try await translated { () throws(SQLError) in try await Self.claimMigrator.migrate(database) }
         return try await write { (connection) throws(SQLError) -> RestoreClaim in
             // Locks the row, so that candidates take turns.
-            var counter = try connection.run("UPDATE revision_counter SET value = value WHERE id = 1 RETURNING value")
+            let revision = try connection.lockRevision()
             if var row = try connection.run("SELECT holder, shards, finished_at FROM restore_claims").first {
                 let holder = try row.text()
                 guard let shards = try row.optionalInteger() else { return .held(by: holder) }
-                return .finished(shardCount: Int(shards), at: Timestamp(milliseconds: try row.integer()))
+                return .finished(shardCount: Int(shards), at: try row.time())
             }
-            guard !counter.isEmpty, try counter[0].integer() == 0 else { return .inUse }
+            guard revision == 0 else { return .inUse }
             guard let candidate else { return .open }
             try connection.run("INSERT INTO restore_claims (holder) VALUES ($1)", .text(candidate))
             return .held(by: candidate)
@@ -40,19 +40,15 @@ extension SQLControlStore {
     }
 
     package func finishRestore(by holder: String, shardCount: Int, at now: Timestamp) async throws(ControlError) {
-        try await write { (connection) throws(SQLError) in
-            _ = try connection.run(
-                "UPDATE restore_claims SET shards = $1, finished_at = $2 WHERE holder = $3", .number(shardCount),
-                .integer(now.milliseconds), .text(holder))
-        }
+        try await execute(
+            "UPDATE restore_claims SET shards = $1, finished_at = $2 WHERE holder = $3",
+            [.number(shardCount), .integer(now.milliseconds), .text(holder)])
     }
 
     /// Lets another node try, unless the dump has been loaded.
     package func abandonRestore(by holder: String) async throws(ControlError) {
-        try await write { (connection) throws(SQLError) in
-            _ = try connection.run(
-                "DELETE FROM restore_claims WHERE holder = $1 AND 0 IN (SELECT value FROM revision_counter)",
-                .text(holder))
-        }
+        try await execute(
+            "DELETE FROM restore_claims WHERE holder = $1 AND 0 IN (SELECT value FROM revision_counter)",
+            [.text(holder)])
     }
 }

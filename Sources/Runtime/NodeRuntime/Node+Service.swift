@@ -1,5 +1,5 @@
 import AsyncIO
-package import Leaderboards
+import Leaderboards
 package import NodeCalls
 package import ShardModel
 

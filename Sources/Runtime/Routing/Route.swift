@@ -52,7 +52,7 @@ struct Route: Sendable {
         if error.isFinal(isRepeatable: isRepeatable) { return .fail(error) }
         // Another owner would say the same: the caller must ask for something else.
         if error == .divided || error == .homeMoved { return .fail(error) }
-        // Waiting doesn't upgrade the owner.
+        // Waiting doesn't upgrade the owner, and the caller may have another call to fall back on.
         if error == .unknownOperation { return .fail(error) }
         switch error {
         case .moved(let owner):

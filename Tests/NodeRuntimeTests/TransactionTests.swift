@@ -1,9 +1,9 @@
 import Leaderboards
 import ShardEngine
-import NodeCalls
 import NodeRuntime
 import ShardModel
 import Testing
+@testable import NodeCalls
 
 @Suite("Atomic submissions", .timeLimit(.minutes(20)))
 struct TransactionTests {
@@ -13,12 +13,15 @@ struct TransactionTests {
     /// What `AtomicSubmission` sends for a point of ann on each.
     private func steps(_ transaction: Transaction) -> [TransactionStep] {
         let first = zip(keys, [TransactionStep.Kind.prepare, .prepare, .decide]).map { key, step in
-            var request = TransactionStep(key, transaction, step)
+            var request = TransactionStep(key: key, transaction: transaction, kind: step)
             request.batch = SubmissionBatch(["ann"], key)
             request.partners = (step == .decide ? keys[..<2] : keys[2...]).map(\.id)
             return request
         }
-        return first + zip(keys, [.commit, .commit, .release]).map { TransactionStep($0, transaction, $1) }
+        return first
+            + zip(keys, [.commit, .commit, .release]).map {
+                TransactionStep(key: $0, transaction: transaction, kind: $1)
+            }
     }
 
     private func tables(_ node: Node) async throws -> [String] {

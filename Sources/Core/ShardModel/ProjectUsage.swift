@@ -130,3 +130,8 @@ package struct PlanLimits: Hashable, Sendable {
         self.storedBytesMax = storedBytesMax
     }
 }
+
+extension ReportedUsage: FieldCoded {
+    package static let layout = Layout(Self.init, .text(\.project), .varint(\.reads), .varint(\.requests))
+        .checking("report") { max($0.reads, $0.requests) <= countMax }
+}

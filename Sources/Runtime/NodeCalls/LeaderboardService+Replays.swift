@@ -45,9 +45,9 @@ extension LeaderboardService {
     private func compare(_ ranking: DraftRanking?, of key: LeaderboardKey, rowCountMax: Int) async throws(ServiceError)
         -> DraftQuestion.Answer
     {
-        var answer = try await apply(DraftQuestion(key, ranking, from: 0)).value
+        var answer = try await apply(DraftQuestion(key: key, ranking: ranking, offset: 0)).value
         while let whole = answer.comparison, whole.count < min(whole.totalBefore, rowCountMax) {
-            let next = try await apply(DraftQuestion(key, ranking, from: whole.count)).value
+            let next = try await apply(DraftQuestion(key: key, ranking: ranking, offset: whole.count)).value
             guard let part = next.comparison else { return next }
             if part.count == 0 { break }
             answer.comparison?.add(part)

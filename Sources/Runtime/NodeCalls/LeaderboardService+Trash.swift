@@ -9,7 +9,7 @@ extension LeaderboardService {
         async throws(ServiceError) -> [DeletedLeaderboard]
     {
         let results = try await keysOfShards(of: project).concurrentResults { key throws(ServiceError) in
-            try await self.answer(TrashQuestion(key, after: cursor ?? "", limit: limit)).value
+            try await self.answer(TrashQuestion(key: key, cursor: cursor ?? "", limit: limit)).value
         }
         // During a division, several names lead to one shard.
         var found: Set<DeletedLeaderboard> = []
@@ -20,7 +20,7 @@ extension LeaderboardService {
     }
 
     package func absences(of key: LeaderboardKey) async throws(ServiceError) -> [Absence] {
-        try await answer(AbsencesQuestion(key)).value
+        try await answer(AbsencesQuestion(key: key)).value
     }
 
     /// Erases a player from a project's deleted leaderboards. Idempotent.
@@ -36,7 +36,7 @@ extension LeaderboardService {
         // Repeated if shards were divided meanwhile.
         while case let keys = try await keysOfShards(of: project), keys != covered {
             let results = await keys.concurrentResults { key throws(ServiceError) in
-                try await self.finish(TrashErasureRequest(key, user: user, walk))
+                try await self.finish(TrashErasureRequest(key: key, user: user, walk: walk))
             }
             for result in results { try result.get() }
             covered = keys

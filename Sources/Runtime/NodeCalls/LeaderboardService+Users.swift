@@ -49,7 +49,7 @@ extension LeaderboardService {
             var keys = LeaderboardKey.besideEach(of: shardCount, project: project, in: region)
             // No shard is divided further than the first.
             while !keys[0].liesTogether, shardService?.routing != nil,
-                case let count = Int(try await answer(ModulusQuestion(keys[0])).value.number), count > keys.count
+                case let count = Int(try await answer(ModulusQuestion(key: keys[0])).value.number), count > keys.count
             {
                 keys = LeaderboardKey.besideEach(of: count, project: project, in: region)
             }
@@ -62,10 +62,10 @@ extension LeaderboardService {
         async throws(ServiceError)
     {
         let results = await keys.dropFirst().concurrentResults { key throws(ServiceError) in
-            try await self.apply(UserRequest(key, user: user, change, isTold: false))
+            try await self.apply(UserRequest(key: key, user: user, change: change, isTold: false))
         }
         for result in results { _ = try result.get() }
-        _ = try await apply(UserRequest(keys[0], user: user, change, isTold: isTold))
+        _ = try await apply(UserRequest(key: keys[0], user: user, change: change, isTold: isTold))
     }
 }
 
@@ -133,7 +133,7 @@ extension LeaderboardService {
         async throws(ServiceError) -> Int
     {
         let answers = await keys.concurrentResults { key throws(ServiceError) in
-            try await self.apply(ErasureRequest(key, user: user, kind: kind)).value.value
+            try await self.apply(ErasureRequest(key: key, user: user, kind: kind)).value.value
         }
         var count = 0
         for answer in answers {

@@ -1,24 +1,13 @@
 package import ShardModel
 
-/// How much of a node's changes another node has seen:
-///
-///   u64     a random number of the process; varint version
-package struct HoldingsCursor: ByteCoded, Hashable {
+/// How much of a node's changes another node has seen. `process` is a random number.
+package struct HoldingsCursor: Hashable, FieldCoded {
     var process: UInt64 = 0
     var version: UInt64 = 0
 
     package static let start = HoldingsCursor()
 
-    package func write(to writer: inout ByteWriter) {
-        writer.write(process)
-        writer.writeVarint(version)
-    }
-}
-
-extension HoldingsCursor {
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(process: try reader.read(UInt64.self), version: try reader.readVarint())
-    }
+    package static let layout = Layout(Self.init, .fixed(\.process), .varint(\.version))
 }
 
 /// What has changed in the holdings of a node's own shards:

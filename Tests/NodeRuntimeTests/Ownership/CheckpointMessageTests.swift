@@ -1,10 +1,10 @@
 import ClusterTopology
 import Leaderboards
 import NodeCalls
-import NodeRuntime
 import ShardEngine
 import ShardModel
 import Testing
+@testable import NodeRuntime
 
 @Suite("Messages about checkpoints")
 struct CheckpointMessageTests {

@@ -2,13 +2,13 @@ import ClusterTopology
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
-import NodeRuntime
 import Routing
 import ShardEngine
 import ShardModel
 import StoragePorts
 import Synchronization
 import Testing
+@testable import NodeRuntime
 
 /// Mirrors that lack what their origin has given back, and get it from nodes there.
 @Suite("Mirrors of a log that was cut", .timeLimit(.minutes(20)))

@@ -1,14 +1,16 @@
 import Leaderboards
 import ShardEngine
-import NodeCalls
 import ShardModel
+@testable import NodeCalls
 
 extension ExampleMessage {
     static var contests: [ExampleMessage] {
         let (board, transaction) = (
             BoardSelector(window: "w"), Transaction(startedAt: Timestamp(seconds: 7), number: 9)
         )
-        var (tournament, step) = (TournamentRequest(key, user: [0x61]), TransactionStep(key, transaction, .prepare))
+        var (tournament, step) = (
+            TournamentRequest(key, user: [0x61]), TransactionStep(key: key, transaction: transaction, kind: .prepare)
+        )
         (tournament.joins, tournament.match, tournament.extraAttempts) = (true, [0x62], 2)
         (step.batch, step.partners) = (submission.batch, ["cup"])
         var (groups, rewards, over) = (GroupPage(), RewardPage(), page)
@@ -26,7 +28,8 @@ extension ExampleMessage {
             ExampleMessage("clock", ClockRequest(key, to: Timestamp(seconds: 7), advancedBy: 300)),
             ExampleMessage("rows by a test clock", over),
             ExampleMessage("receipt", ReceiptQuestion(key, requestKey: [0x61])),
-            ExampleMessage("transaction", step), ExampleMessage("decision", DecisionRequest(key, transaction)),
+            ExampleMessage("transaction", step),
+            ExampleMessage("decision", DecisionRequest(key: key, transaction: transaction)),
             ExampleMessage("objection", PeerAnswer<PeerNothing>(.failure(.refused(.objection(.olderNodes))))),
         ]
     }

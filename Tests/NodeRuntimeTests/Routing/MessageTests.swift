@@ -1,8 +1,8 @@
 import Leaderboards
-import NodeCalls
 import ShardModel
 import TestSupport
 import Testing
+@testable import NodeCalls
 
 /// One of each message, in bytes, and a way to read it and write it again.
 struct ExampleMessage: Sendable, CustomTestStringConvertible {
@@ -24,7 +24,7 @@ struct ExampleMessage: Sendable, CustomTestStringConvertible {
     static let all: [ExampleMessage] =
         [
             ExampleMessage("submission", submission), ExampleMessage("definition", definition),
-            ExampleMessage("removal", RemovalRequest(key, user: Array("ann".utf8))),
+            ExampleMessage("removal", RemovalRequest(key: key, user: Array("ann".utf8))),
             ExampleMessage("hiding", HidingRequest(key, user: Array("ann".utf8), isHidden: true)),
             ExampleMessage("season's end", SeasonEndRequest(key, window: "daily", season: "2026-10-26")),
             ExampleMessage("draft", DraftRequest(key, id: "r", .setAdopted(true))),
@@ -38,7 +38,7 @@ struct ExampleMessage: Sendable, CustomTestStringConvertible {
                         [ReplayedEvent(user: [0x61], order: 3, arrivedAt: Timestamp(seconds: 7))], isComplete: true))),
             ExampleMessage(
                 "drafted rules", DraftRequest(key, id: "r", .start(DraftPlan(rules: definition.definition)))),
-            ExampleMessage("draft's question", DraftQuestion(key, from: 3000)),
+            ExampleMessage("draft's question", DraftQuestion(key: key, offset: 3000)),
             ExampleMessage(
                 "comparison",
                 DraftComparison(
@@ -63,7 +63,8 @@ struct ExampleMessage: Sendable, CustomTestStringConvertible {
             ExampleMessage(
                 "distribution",
                 DistributionQuestion(
-                    key, BoardSelector(window: "weekly"), ReadOptions(relaxed: true), isFromOtherEnd: true)),
+                    key: key, board: BoardSelector(window: "weekly"), options: ReadOptions(relaxed: true),
+                    isFromOtherEnd: true)),
             ExampleMessage(
                 "marks",
                 ScoreDistribution(
@@ -119,10 +120,10 @@ struct ExampleMessage: Sendable, CustomTestStringConvertible {
 
     static var definition: UpdateRequest {
         UpdateRequest(
-            key,
-            LeaderboardDefinition(
+            key: key, replacedVersion: 4,
+            definition: LeaderboardDefinition(
                 columns: [Column(name: "time", type: .integer, order: .ascending, operator: .best)],
-                dimensions: ["country"]), replacing: 4)
+                dimensions: ["country"]))
     }
 
     static var outcome: SubmissionOutcome {
@@ -207,7 +208,7 @@ struct MessageTests {
         let update = ExampleMessage.definition
         #expect(
             CreationRequest(update.key, update.definition).encoded
-                == UpdateRequest(update.key, update.definition, replacing: 0).encoded)
+                == UpdateRequest(key: update.key, replacedVersion: 0, definition: update.definition).encoded)
     }
 
     @Test("Calls keep their names")

@@ -1,8 +1,8 @@
 package import Leaderboards
 
 /// A section of the ranking of groups, or one group with a section of its members.
-package struct GroupPage: Hashable, Sendable {
-    package struct Group: Hashable, Sendable {
+package struct GroupPage: Hashable, FieldCoded {
+    package struct Group: Hashable, FieldCoded {
         /// Equal scores share one: 1-1-3.
         package var rank: Int
         package var name: [UInt8]
@@ -15,6 +15,9 @@ package struct GroupPage: Hashable, Sendable {
             (self.rank, self.name, self.score) = (rank, name, score)
             (self.memberCount, self.countedCount) = (memberCount, countedCount)
         }
+
+        package static let layout = Layout(
+            Self.init, .count(\.rank), .bytes(\.name), .value(\.score), .count(\.memberCount), .count(\.countedCount))
     }
 
     package var dimension = ""
@@ -24,10 +27,13 @@ package struct GroupPage: Hashable, Sendable {
     package var members: [Entry] = []
 
     package init() {}
+
+    package static let layout = Layout(Self.init).then(
+        .text(\.dimension), .optionalText(\.season), .count(\.total), .value(\.groups), .value(\.members))
 }
 
 /// The group of a user.
-package struct GroupMembership: Hashable, Sendable {
+package struct GroupMembership: Hashable, FieldCoded {
     package var user: [UInt8]
     /// Nil for that of the first `GroupRule`.
     package var dimension: String?
@@ -42,56 +48,7 @@ package struct GroupMembership: Hashable, Sendable {
         self.dimension = dimension
         self.group = group
     }
-}
 
-extension GroupPage: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(dimension)
-        writer.writeOptional(season)
-        writer.writeCount(total)
-        groups.write(to: &writer)
-        members.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        dimension = try reader.readString()
-        season = try reader.readOptionalString()
-        total = try reader.readCount()
-        groups = try reader.readValue()
-        members = try reader.readValue()
-    }
-}
-
-extension GroupPage.Group: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(rank)
-        writer.writeRun(name)
-        score.write(to: &writer)
-        writer.writeCount(memberCount)
-        writer.writeCount(countedCount)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        rank = try reader.readCount()
-        name = try reader.readArray()
-        score = try reader.readValue()
-        memberCount = try reader.readCount()
-        countedCount = try reader.readCount()
-    }
-}
-
-extension GroupMembership: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(user)
-        writer.writeOptional(dimension)
-        writer.writeRun(group)
-        writer.writeOptional(at)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        user = try reader.readArray()
-        dimension = try reader.readOptionalString()
-        group = try reader.readArray()
-        at = try reader.readOptionalTime()
-    }
+    package static let layout = Layout(
+        Self.init, .bytes(\.user), .optionalText(\.dimension), .bytes(\.group), .optionalTime(\.at))
 }

@@ -1,14 +1,14 @@
 package import Leaderboards
 
 /// The result of a season: its state, the rules that apply to it, and some of its places.
-package struct SeasonResult: Hashable, Sendable {
+package struct SeasonResult: Hashable, FieldCoded {
     package enum State: UInt8, Sendable, ByteCodedCase {
         /// The places are a preview.
         case open
         case held, settled
     }
 
-    package struct Place: Hashable, Sendable {
+    package struct Place: Hashable, FieldCoded {
         package var user: [UInt8]
         /// In the cohort, if there is one.
         package var rank: Int
@@ -25,6 +25,10 @@ package struct SeasonResult: Hashable, Sendable {
         package init(user: [UInt8], rank: Int, score: Score) {
             (self.user, self.rank, self.score) = (user, rank, score)
         }
+
+        package static let layout = Layout(Self.init, .bytes(\.user), .count(\.rank), .value(\.score)).then(
+            .optionalCount(\.cohort), .optionalText(\.league), .optionalText(\.nextLeague), .optional(\.reward),
+            .optional(\.claim), .flag(\.isUpgradable))
     }
 
     /// Nil if the window has no such season, as before an event starts.
@@ -48,66 +52,11 @@ package struct SeasonResult: Hashable, Sendable {
     package var next: Int?
 
     package init() {}
-}
 
-extension SeasonResult: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeOptional(season)
-        state.write(to: &writer)
-        writer.writeOptional(closedAt)
-        writer.writeOptional(value: settlement)
-        writer.writeOptional(value: hold)
-        rewards.write(to: &writer)
-        writer.writeOptional(value: leagues)
-        writer.writeCount(playerCount)
-        writer.writeCount(openReviewCount)
-        writer.writeRuns(heldSeasons)
-        places.write(to: &writer)
-        hiddenClaims.write(to: &writer)
-        writer.writeOptional(count: next)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        season = try reader.readOptionalString()
-        state = try reader.readValue()
-        closedAt = try reader.readOptionalTime()
-        settlement = try reader.readOptionalValue()
-        hold = try reader.readOptionalValue()
-        rewards = try reader.readValue()
-        leagues = try reader.readOptionalValue()
-        playerCount = try reader.readCount()
-        openReviewCount = try reader.readCount()
-        heldSeasons = try reader.readStrings()
-        places = try reader.readValue()
-        hiddenClaims = try reader.readValue()
-        next = try reader.readOptionalCount()
-    }
-}
-
-extension SeasonResult.Place: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(user)
-        writer.writeCount(rank)
-        score.write(to: &writer)
-        writer.writeOptional(count: cohort)
-        writer.writeOptional(league)
-        writer.writeOptional(nextLeague)
-        writer.writeOptional(value: reward)
-        writer.writeOptional(value: claim)
-        writer.write(flag: isUpgradable)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        user = try reader.readArray()
-        rank = try reader.readCount()
-        score = try reader.readValue()
-        cohort = try reader.readOptionalCount()
-        league = try reader.readOptionalString()
-        nextLeague = try reader.readOptionalString()
-        reward = try reader.readOptionalValue()
-        claim = try reader.readOptionalValue()
-        isUpgradable = try reader.readFlag()
-    }
+    package static let layout = Layout(Self.init).then(
+        .optionalText(\.season), .value(\.state), .optionalTime(\.closedAt), .optional(\.settlement), .optional(\.hold),
+        .value(\.rewards), .optional(\.leagues), .count(\.playerCount), .count(\.openReviewCount),
+        .texts(\.heldSeasons), .value(\.places), .value(\.hiddenClaims), .optionalCount(\.next))
 }
 
 extension ClaimHold: ByteCodedCase {}

@@ -1,9 +1,7 @@
 package import Leaderboards
 
-// These values are stored as their properties in order, as `ByteWriter+Values.swift` writes them.
-
 /// When and why a season's rewards became payable.
-package struct Settlement: Hashable, Sendable {
+package struct Settlement: Hashable, FieldCoded {
     /// Stored, so never reuse a number.
     package enum Cause: UInt8, Sendable, ByteCodedCase {
         case closing, reviews, moderator
@@ -22,16 +20,22 @@ package struct Settlement: Hashable, Sendable {
     package var cause: Cause
 
     package init(at: Timestamp, cause: Cause) { (self.at, self.cause) = (at, cause) }
+
+    package static let layout = Layout(Self.init, .time(\.at), .value(\.cause))
 }
 
 /// A season and its top places at the moment of its settlement.
-package struct SettledSeason: Hashable, Sendable {
-    package struct Winner: Hashable, Sendable {
+package struct SettledSeason: Hashable, FieldCoded {
+    package struct Winner: Hashable, FieldCoded {
         package var user: [UInt8]
         package var rank: Int
         package var score: Score
         package var cohort: Int?
         package var reward: String?
+
+        package static let layout = Layout(
+            Self.init, .bytes(\.user), .count(\.rank), .value(\.score), .optionalCount(\.cohort),
+            .optionalText(\.reward))
     }
 
     package var window: String
@@ -40,6 +44,11 @@ package struct SettledSeason: Hashable, Sendable {
     package var playerCount: Int
     package var first: [Winner]
 
+    package static let layout = Layout(
+        Self.init, .text(\.window), .text(\.season), .value(\.settlement), .count(\.playerCount), .value(\.first))
+}
+
+extension SettledSeason {
     package init(
         window: String, season: String, _ settlement: Settlement, playerCount: Int, first: [SeasonResult.Place]
     ) {
@@ -51,69 +60,11 @@ package struct SettledSeason: Hashable, Sendable {
 }
 
 /// A claim that a moderator has replaced with a better one.
-package struct ClaimUpgrade: Hashable, Sendable {
+package struct ClaimUpgrade: Hashable, FieldCoded {
     package var claim: Claim
     package var replaced: Claim
 
     package init(_ claim: Claim, replacing replaced: Claim) { (self.claim, self.replaced) = (claim, replaced) }
-}
 
-extension Settlement: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.write(at.milliseconds)
-        cause.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        at = try reader.readTime()
-        cause = try reader.readValue()
-    }
-}
-
-extension SettledSeason: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(window)
-        writer.writeRun(season)
-        settlement.write(to: &writer)
-        writer.writeCount(playerCount)
-        first.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        window = try reader.readString()
-        season = try reader.readString()
-        settlement = try reader.readValue()
-        playerCount = try reader.readCount()
-        first = try reader.readValue()
-    }
-}
-
-extension SettledSeason.Winner: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(user)
-        writer.writeCount(rank)
-        score.write(to: &writer)
-        writer.writeOptional(count: cohort)
-        writer.writeOptional(reward)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        user = try reader.readArray()
-        rank = try reader.readCount()
-        score = try reader.readValue()
-        cohort = try reader.readOptionalCount()
-        reward = try reader.readOptionalString()
-    }
-}
-
-extension ClaimUpgrade: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        claim.write(to: &writer)
-        replaced.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        claim = try reader.readValue()
-        replaced = try reader.readValue()
-    }
+    package static let layout = Layout(Self.init, .value(\.claim), .value(\.replaced))
 }

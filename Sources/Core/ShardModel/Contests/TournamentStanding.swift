@@ -1,7 +1,7 @@
 package import Leaderboards
 
 /// The season of a tournament, and one user's standing in it.
-package struct TournamentStanding: Hashable, Sendable {
+package struct TournamentStanding: Hashable, FieldCoded {
     package var window: String
     package var season: String
     package var start: Timestamp
@@ -29,36 +29,9 @@ package struct TournamentStanding: Hashable, Sendable {
         (self.joinedAt, self.league, self.cohort) = (joinedAt, league, cohort)
         (self.usedAttempts, self.attemptsLeft) = (usedAttempts, attemptsLeft)
     }
-}
 
-extension TournamentStanding: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(window)
-        writer.writeRun(season)
-        writer.write(start.milliseconds)
-        writer.write(endOfJoining.milliseconds)
-        writer.write(endOfPlay.milliseconds)
-        writer.writeCount(playerCount)
-        writer.writeCount(cohortCount)
-        writer.writeOptional(joinedAt)
-        writer.writeOptional(league)
-        writer.writeOptional(count: cohort)
-        writer.writeCount(usedAttempts)
-        writer.writeOptional(count: attemptsLeft)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        window = try reader.readString()
-        season = try reader.readString()
-        start = try reader.readTime()
-        endOfJoining = try reader.readTime()
-        endOfPlay = try reader.readTime()
-        playerCount = try reader.readCount()
-        cohortCount = try reader.readCount()
-        joinedAt = try reader.readOptionalTime()
-        league = try reader.readOptionalString()
-        cohort = try reader.readOptionalCount()
-        usedAttempts = try reader.readCount()
-        attemptsLeft = try reader.readOptionalCount()
-    }
+    package static let layout = Layout(
+        Self.init, .text(\.window), .text(\.season), .time(\.start), .time(\.endOfJoining), .time(\.endOfPlay),
+        .count(\.playerCount), .count(\.cohortCount), .optionalTime(\.joinedAt), .optionalText(\.league),
+        .optionalCount(\.cohort), .count(\.usedAttempts), .optionalCount(\.attemptsLeft))
 }

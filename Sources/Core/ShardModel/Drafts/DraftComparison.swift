@@ -18,8 +18,8 @@ package struct DraftComparison: Hashable, Sendable {
         package var distance: Int { after.map { abs($0.number - before.number) } ?? .max }
     }
 
-    /// A player whose place in a closed season would earn another reward. Sent in the order of its properties.
-    package struct RewardChange: Hashable, ByteCoded {
+    /// A player whose place in a closed season would earn another reward.
+    package struct RewardChange: Hashable, FieldCoded {
         package var user: [UInt8]
         package var before: String?
         package var after: String?
@@ -29,19 +29,8 @@ package struct DraftComparison: Hashable, Sendable {
             (self.user, self.before, self.after, self.hasClaimed) = (user, before, after, hasClaimed)
         }
 
-        package func write(to writer: inout ByteWriter) {
-            writer.writeRun(user)
-            writer.writeOptional(before)
-            writer.writeOptional(after)
-            writer.write(flag: hasClaimed)
-        }
-
-        package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-            user = try reader.readArray()
-            before = try reader.readOptionalString()
-            after = try reader.readOptionalString()
-            hasClaimed = try reader.readFlag()
-        }
+        package static let layout = Layout(
+            Self.init, .bytes(\.user), .optionalText(\.before), .optionalText(\.after), .flag(\.hasClaimed))
     }
 
     /// How many rows were compared, and how many of their users change places.

@@ -1,7 +1,7 @@
 package import Leaderboards
 
 /// The change that a replay was asked to make.
-package struct DraftPlan: Hashable, Sendable {
+package struct DraftPlan: Hashable, FieldCoded {
     package static let userCountMax = 1000
 
     package var rules: LeaderboardDefinition
@@ -19,10 +19,14 @@ package struct DraftPlan: Hashable, Sendable {
     package var importedOrder: UInt64 = 0
 
     package init(rules: LeaderboardDefinition) { self.rules = rules }
+
+    package static let layout = Layout(Self.init, .value(\.rules)).then(
+        .optional(\.base), .list(\.users, of: .bytes(\.self)), .optionalTime(\.until), .texts(\.builds),
+        .flag(\.changesResults), .optionalTime(\.adoptedAt), .fixed(\.importedOrder))
 }
 
 /// The state of a leaderboard's draft, and what it needs next.
-package struct DraftStatus: Hashable, Sendable {
+package struct DraftStatus: Hashable, FieldCoded {
     /// The definition that an exchange would put into effect.
     package var rules: LeaderboardDefinition
     package var isAdopted = false
@@ -36,9 +40,13 @@ package struct DraftStatus: Hashable, Sendable {
     package var changedAt = Timestamp(milliseconds: 0)
 
     package init(rules: LeaderboardDefinition) { self.rules = rules }
+
+    package static let layout = Layout(Self.init, .value(\.rules)).then(
+        .flag(\.isAdopted), .flag(\.isReady), .optionalText(\.conflict), .flag(\.usesHistory), .value(\.counts),
+        .optional(\.wanted), .time(\.changedAt))
 }
 
-package struct DraftCounts: Hashable, Sendable {
+package struct DraftCounts: Hashable, FieldCoded {
     /// Scores that were read from the history, and those of them that the new rules refuse.
     package var scores = 0
     package var refused = 0
@@ -46,10 +54,12 @@ package struct DraftCounts: Hashable, Sendable {
     package var carried = 0
 
     package init() {}
+
+    package static let layout = Layout(Self.init).then(.count(\.scores), .count(\.refused), .count(\.carried))
 }
 
 /// A shard's request for the history of some players.
-package struct WantedScores: Hashable, Sendable {
+package struct WantedScores: Hashable, FieldCoded {
     /// The version of the definition whose event ends the request. The shard has the later scores.
     package var mark: UInt32
     package var markedAt: Timestamp
@@ -58,83 +68,6 @@ package struct WantedScores: Hashable, Sendable {
     package init(mark: UInt32, markedAt: Timestamp, users: [[UInt8]]) {
         (self.mark, self.markedAt, self.users) = (mark, markedAt, users)
     }
-}
 
-// Each layout is the type's properties in order.
-extension DraftPlan: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        rules.write(to: &writer)
-        writer.write(flag: base != nil)
-        base?.write(to: &writer)
-        writer.writeCount(users.count)
-        for user in users { writer.writeRun(user) }
-        writer.writeOptional(until)
-        writer.writeRuns(builds)
-        writer.write(flag: changesResults)
-        writer.writeOptional(adoptedAt)
-        writer.write(importedOrder)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        rules = try LeaderboardDefinition(from: &reader)
-        if try reader.readFlag() { base = try LeaderboardDefinition(from: &reader) }
-        for _ in try reader.readIndices() { users.append(try reader.readArray()) }
-        until = try reader.readOptionalTime()
-        builds = try reader.readStrings()
-        changesResults = try reader.readFlag()
-        adoptedAt = try reader.readOptionalTime()
-        importedOrder = try reader.read()
-    }
-}
-
-extension DraftStatus: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        rules.write(to: &writer)
-        writer.write(flag: isAdopted)
-        writer.write(flag: isReady)
-        writer.writeOptional(conflict)
-        writer.write(flag: usesHistory)
-        counts.write(to: &writer)
-        writer.writeOptional(value: wanted)
-        writer.write(changedAt.milliseconds)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        rules = try LeaderboardDefinition(from: &reader)
-        isAdopted = try reader.readFlag()
-        isReady = try reader.readFlag()
-        conflict = try reader.readOptionalString()
-        usesHistory = try reader.readFlag()
-        counts = try reader.readValue()
-        wanted = try reader.readOptionalValue()
-        changedAt = try reader.readTime()
-    }
-}
-
-extension DraftCounts: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        for count in [scores, refused, carried] { writer.writeCount(count) }
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        scores = try reader.readCount()
-        refused = try reader.readCount()
-        carried = try reader.readCount()
-    }
-}
-
-extension WantedScores: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.write(mark)
-        writer.write(markedAt.milliseconds)
-        writer.writeCount(users.count)
-        for user in users { writer.writeRun(user) }
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        mark = try reader.read()
-        markedAt = try reader.readTime()
-        users = []
-        for _ in try reader.readIndices() { users.append(try reader.readArray()) }
-    }
+    package static let layout = Layout(Self.init, .fixed(\.mark), .time(\.markedAt), .list(\.users, of: .bytes(\.self)))
 }

@@ -1,5 +1,5 @@
 /// A ranking that an exchange would replace, add or remove.
-package struct DraftRanking: Hashable, ByteCoded {
+package struct DraftRanking: Hashable, FieldCoded {
     /// Nil for all-time.
     package var season: SeasonName?
     package var isClosed: Bool
@@ -10,17 +10,7 @@ package struct DraftRanking: Hashable, ByteCoded {
         (self.season, self.isClosed, self.hasResult) = (season, isClosed, hasResult)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeOptional(value: season)
-        writer.write(flag: isClosed)
-        writer.write(flag: hasResult)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        season = try reader.readOptionalValue()
-        isClosed = try reader.readFlag()
-        hasResult = try reader.readFlag()
-    }
+    package static let layout = Layout(Self.init, .optional(\.season), .flag(\.isClosed), .flag(\.hasResult))
 }
 
 /// Everything that an exchange would change.

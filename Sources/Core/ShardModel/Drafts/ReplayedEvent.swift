@@ -1,7 +1,7 @@
 package import Leaderboards
 
 /// An event of a player's history, as a replay needs it: a score, or the loss of entries.
-package struct ReplayedEvent: Hashable, Sendable {
+package struct ReplayedEvent: Hashable, FieldCoded {
     package enum Kind: UInt8, Sendable {
         case score = 0
         /// The player was removed from all rankings.
@@ -42,53 +42,18 @@ package struct ReplayedEvent: Hashable, Sendable {
     package var isFirst = false
     package var placements: [Placement] = []
 
+    package static let layout = Layout(
+        Self.init, .enumCase(\.kind), .text(\.id), .bytes(\.user), .fixed(\.order), .time(\.arrivedAt), .value(\.score),
+        .time(\.at), .optionalTime(\.deviceAt), .bytes(\.metadata), .optionalText(\.build),
+        .optional(\.override, of: .caseName(\.self)), .texts(\.dimensions), .flag(\.isFirst), .value(\.placements))
+}
+
+extension ReplayedEvent {
     package init(user: [UInt8], order: UInt64, arrivedAt: Timestamp) {
         (self.user, self.order, self.arrivedAt, at) = (user, order, arrivedAt, arrivedAt)
     }
 }
 
-// The properties in order.
-extension ReplayedEvent: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.write(kind.rawValue)
-        writer.writeRun(id)
-        writer.writeRun(user)
-        writer.write(order)
-        writer.write(arrivedAt.milliseconds)
-        score.write(to: &writer)
-        writer.write(at.milliseconds)
-        writer.writeOptional(deviceAt)
-        writer.writeRun(metadata)
-        writer.writeOptional(build)
-        writer.writeOptional(self.override?.rawValue)
-        writer.writeRuns(dimensions)
-        writer.write(flag: isFirst)
-        writer.writeCount(placements.count)
-        for placement in placements {
-            placement.season.write(to: &writer)
-            writer.write(flag: placement.isLate)
-            writer.write(flag: placement.isFirst)
-        }
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        guard let kind = Kind(rawValue: try reader.read()) else { throw .invalid("kind of event") }
-        self.kind = kind
-        id = try reader.readString()
-        user = try reader.readArray()
-        order = try reader.read()
-        arrivedAt = try reader.readTime()
-        score = try reader.readValue()
-        at = try reader.readTime()
-        deviceAt = try reader.readOptionalTime()
-        metadata = try reader.readArray()
-        build = try reader.readOptionalString()
-        self.override = try reader.readOptionalString().flatMap(SubmissionTerms.Override.init)
-        dimensions = try reader.readStrings()
-        isFirst = try reader.readFlag()
-        for _ in try reader.readIndices() {
-            placements.append(
-                Placement(try reader.readValue(), isLate: try reader.readFlag(), isFirst: try reader.readFlag()))
-        }
-    }
+extension ReplayedEvent.Placement: FieldCoded {
+    package static let layout = Layout(Self.init, .value(\.season), .flag(\.isLate), .flag(\.isFirst))
 }

@@ -121,3 +121,10 @@ extension ByteReader {
     /// The indices of a list whose length comes first.
     package mutating func readIndices() throws(Problem) -> Range<Int> { 0..<(try readCount(atMost: 1 << 30)) }
 }
+
+extension LeaderboardKey: ByteCoded {
+    package func write(to writer: inout ByteWriter) { writer.writeKey(self) }
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { self = try reader.readKey() }
+}
+
+extension ContentHash: ByteCoded {}

@@ -28,17 +28,8 @@ extension Contest: ByteCoded {
     }
 }
 
-extension BuildRule: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRuns(refused)
-        writer.write(flag: isRequired)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init()
-        refused = try reader.readStrings()
-        isRequired = try reader.readFlag()
-    }
+extension BuildRule: FieldCoded {
+    package static let layout = Layout(Self.init).then(.texts(\.refused), .flag(\.isRequired))
 }
 
 extension Tournament: ByteCoded {
@@ -117,20 +108,9 @@ extension Reward: ByteCoded {
     }
 }
 
-extension GroupRule: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(dimension)
-        writer.write(flag: isAverage)
-        writer.writeOptional(count: top)
-        writer.write(flag: switchesNextSeason)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(dimension: try reader.readString())
-        isAverage = try reader.readFlag()
-        top = try reader.readOptionalCount()
-        switchesNextSeason = try reader.readFlag()
-    }
+extension GroupRule: FieldCoded {
+    package static let layout = Layout(Self.init, .text(\.dimension)).then(
+        .flag(\.isAverage), .optionalCount(\.top), .flag(\.switchesNextSeason))
 }
 
 extension ByteWriter {

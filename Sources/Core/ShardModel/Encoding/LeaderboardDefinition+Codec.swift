@@ -18,7 +18,7 @@ import Leaderboards
 //           0 for none
 //   from version 3 on: the contest (Contest+Codec), i64 milliseconds that the test clock is ahead
 //   in version 4: the title, then each column's format and unit; each u8 1 and a run, or 0
-extension LeaderboardDefinition {
+extension LeaderboardDefinition: ByteCoded {
     private static let plainVersion: UInt8 = 1
     private static let layoutVersion: UInt8 = 4
 

@@ -87,22 +87,14 @@ extension LeaderboardKey {
     }
 }
 
-/// A period during which a leaderboard was deleted: i64 start, i64 end. Events with its id are then another one's.
-package struct Absence: Hashable, Sendable, ByteCoded {
+/// A period during which a leaderboard was deleted. Events with its id are then another one's.
+package struct Absence: Hashable, FieldCoded {
     package var start: Timestamp
     package var end: Timestamp
 
     package init(start: Timestamp, end: Timestamp) { (self.start, self.end) = (start, end) }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.write(start.milliseconds)
-        writer.write(end.milliseconds)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        start = try reader.readTime()
-        end = try reader.readTime()
-    }
+    package static let layout = Layout(Self.init, .time(\.start), .time(\.end))
 }
 
 extension [Absence] {

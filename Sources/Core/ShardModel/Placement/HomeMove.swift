@@ -1,9 +1,7 @@
 package import Leaderboards
 
-/// The last move of a leaderboard between regions, as its shard in one of them knows it:
-///
-///   run     project, run id, varint turn, run the region that it leaves, run its new home, u8 stage
-package struct HomeMove: Hashable, Sendable {
+/// The last move of a leaderboard between regions, as its shard in one of them knows it.
+package struct HomeMove: Hashable, FieldCoded {
     /// Stored, so never reuse a number.
     package enum Stage: UInt8, Sendable {
         /// The old home has the leaderboard, and doesn't serve it.
@@ -43,19 +41,6 @@ package struct HomeMove: Hashable, Sendable {
         other.map { (turn, stage.rawValue) > ($0.turn, $0.stage.rawValue) } ?? true
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeKey(key)
-        writer.writeVarint(turn)
-        writer.writeRun(from)
-        writer.writeRun(to)
-        writer.write(stage.rawValue)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(
-            try reader.readKey(), turn: try reader.readVarint(), from: try reader.readString(),
-            to: try reader.readString())
-        guard let stage = Stage(rawValue: try reader.read()) else { throw .invalid("stage of a move") }
-        self.stage = stage
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .varint(\.turn), .text(\.from), .text(\.to)).then(
+        .enumCase(\.stage))
 }

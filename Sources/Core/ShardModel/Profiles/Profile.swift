@@ -44,7 +44,7 @@ package enum NameSource: UInt8, Sendable {
 }
 
 /// The result of setting a name: u8.
-package enum NamingOutcome: UInt8, ByteCoded {
+package enum NamingOutcome: UInt8, ByteCodedCase {
     case done, taken
     /// A moderator has reset this name of this player.
     case barred
@@ -52,13 +52,6 @@ package enum NamingOutcome: UInt8, ByteCoded {
     case overridden
     /// The name has a blocked word.
     case blocked
-
-    package func write(to writer: inout ByteWriter) { writer.write(rawValue) }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        guard let outcome = NamingOutcome(rawValue: try reader.read()) else { throw .invalid("naming outcome") }
-        self = outcome
-    }
 }
 
 /// Names, and what a cache of names must drop. Between nodes: the properties in order.
@@ -93,21 +86,13 @@ package struct NameLookup: ByteCoded {
     }
 }
 
-/// Everything that the roster's profile says about a player: optional run name, varint resets.
-package struct ProfileData: ByteCoded, Hashable {
+/// Everything that the roster's profile says about a player.
+package struct ProfileData: Hashable, FieldCoded {
     package var name: String?
     /// How many reset names the player can't use again.
     package var resetCount = 0
 
     package init() {}
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeOptional(name)
-        writer.writeCount(resetCount)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        name = try reader.readOptionalString()
-        resetCount = try reader.readCount()
-    }
+    package static let layout = Layout(Self.init).then(.optionalText(\.name), .count(\.resetCount))
 }

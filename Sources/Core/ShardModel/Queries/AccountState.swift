@@ -1,5 +1,5 @@
-/// What a project's roster knows about a guest or a login. Sent between nodes as its properties in order.
-package struct AccountState: Hashable, Sendable {
+/// What a project's roster knows about a guest or a login.
+package struct AccountState: Hashable, FieldCoded {
     /// The player. For a linked login, this is the guest.
     package var user: [UInt8]
     /// How often the player was erased. Secrets and tokens of earlier generations are invalid.
@@ -11,24 +11,9 @@ package struct AccountState: Hashable, Sendable {
     package var name: String?
 
     package init(user: [UInt8]) { self.user = user }
-}
 
-extension AccountState: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(user)
-        writer.writeCount(generation)
-        writer.write(flag: hasLogin)
-        writer.writeRuns(links)
-        writer.writeOptional(name)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(user: try reader.readArray())
-        generation = try reader.readCount()
-        hasLogin = try reader.readFlag()
-        links = try reader.readStrings()
-        name = try reader.readOptionalString()
-    }
+    package static let layout = Layout(Self.init, .bytes(\.user)).then(
+        .count(\.generation), .flag(\.hasLogin), .texts(\.links), .optionalText(\.name))
 }
 
 /// What an erasure leaves. Players who erase themselves must gain nothing by it.

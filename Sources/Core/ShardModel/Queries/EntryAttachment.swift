@@ -1,5 +1,5 @@
 /// Opaque bytes that came with the score that set an entry, such as a ghost or a proof.
-package struct EntryAttachment: Hashable, Sendable {
+package struct EntryAttachment: Hashable, FieldCoded {
     package static let byteCountMax = 1 << 20
 
     /// The first 16 bytes of its SHA-256. Empty if the entry has no attachment.
@@ -10,19 +10,8 @@ package struct EntryAttachment: Hashable, Sendable {
     package var piece: StoredPiece?
 
     package init() {}
-}
 
-// Between nodes: run digest, then u8 1 and the bytes as a run, or 0.
-extension EntryAttachment: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(digest)
-        writer.writeOptional(bytes)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        digest = try reader.readArray()
-        bytes = try reader.readOptionalArray()
-    }
+    package static let layout = Layout(Self.init).then(.bytes(\.digest), .optionalBytes(\.bytes))
 }
 
 extension SubmissionBatch {

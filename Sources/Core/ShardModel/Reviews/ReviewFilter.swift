@@ -36,8 +36,8 @@ package struct ReviewFilter: ByteCoded {
     }
 }
 
-/// What a shard knows about a leaderboard's reviews without loading it. In bytes: two flags and a varint.
-package struct ReviewSummary: Hashable, ByteCoded {
+/// What a shard knows about a leaderboard's reviews without loading it.
+package struct ReviewSummary: Hashable, FieldCoded {
     package let hasRules: Bool
     package let hasReviews: Bool
     package let openCount: Int
@@ -46,13 +46,5 @@ package struct ReviewSummary: Hashable, ByteCoded {
         (self.hasRules, self.hasReviews, self.openCount) = (hasRules, hasReviews, openCount)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.write(flag: hasRules)
-        writer.write(flag: hasReviews)
-        writer.writeCount(openCount)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(hasRules: try reader.readFlag(), hasReviews: try reader.readFlag(), openCount: try reader.readCount())
-    }
+    package static let layout = Layout(Self.init, .flag(\.hasRules), .flag(\.hasReviews), .count(\.openCount))
 }

@@ -9,13 +9,15 @@ package struct ScoreReview: Hashable, Sendable {
         package var index: Int { Self.allCases.firstIndex(of: self)! }
     }
 
-    package struct Decision: Hashable, Sendable {
+    package struct Decision: Hashable, FieldCoded {
         package var at: Timestamp
         /// The key or member who decided.
         package var by: String
         package var note: String
 
         package init(at: Timestamp, by: String, note: String) { (self.at, self.by, self.note) = (at, by, note) }
+
+        package static let layout = Layout(Self.init, .time(\.at), .text(\.by), .text(\.note))
     }
 
     package enum Origin: Hashable, Sendable {
@@ -159,16 +161,5 @@ extension ScoreReview.State: ByteCoded {
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self = Self.allCases[try reader.readCount(atMost: Self.allCases.count - 1)]
-    }
-}
-
-extension ScoreReview.Decision: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.write(at.milliseconds)
-        for text in [by, note] { writer.writeRun(text) }
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(at: try reader.readTime(), by: try reader.readString(), note: try reader.readString())
     }
 }

@@ -1,7 +1,7 @@
 package import Leaderboards
 
-/// A player's score, and whether it is struck: run user, the score, optional i64 time.
-package struct PlayerScore: Hashable, ByteCoded {
+/// A player's score, and whether it is struck.
+package struct PlayerScore: Hashable, FieldCoded {
     /// Maximum number of struck scores of one player on one leaderboard.
     package static let strikeCountMax = 1000
 
@@ -13,15 +13,5 @@ package struct PlayerScore: Hashable, ByteCoded {
         (self.user, self.score, self.struckAt) = (user, score, struckAt)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(user)
-        score.write(to: &writer)
-        writer.writeOptional(struckAt)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        user = try reader.readArray()
-        score = try reader.readValue()
-        struckAt = try reader.readOptionalTime()
-    }
+    package static let layout = Layout(Self.init, .bytes(\.user), .value(\.score), .optionalTime(\.struckAt))
 }

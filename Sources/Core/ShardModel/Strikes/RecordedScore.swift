@@ -1,7 +1,7 @@
 package import Leaderboards
 
-/// One submitted score, with the effect that it had when it arrived. Stored in notes, in the order of its properties.
-package struct RecordedScore: Hashable, Sendable {
+/// One submitted score, with the effect that it had when it arrived. Stored in notes.
+package struct RecordedScore: Hashable, FieldCoded {
     /// The id of its event. Empty for a score that the history doesn't have yet.
     package var id: String
     /// Real time. All other times are by the leaderboard's clock.
@@ -34,7 +34,7 @@ package struct RecordedScore: Hashable, Sendable {
         removedAt = min(removedAt ?? time, time)
     }
 
-    package struct SeasonEffect: Hashable, Sendable {
+    package struct SeasonEffect: Hashable, FieldCoded {
         package var name: SeasonName
         /// The entry afterwards. Nil if the score was late.
         package var result: Score?
@@ -44,70 +44,16 @@ package struct RecordedScore: Hashable, Sendable {
         package init(_ name: SeasonName, result: Score?, isFirst: Bool) {
             (self.name, self.result, self.isFirst) = (name, result, isFirst)
         }
+
+        package static let layout = Layout(Self.init, .value(\.name), .optional(\.result), .flag(\.isFirst))
     }
+
+    package static let layout = Layout(Self.init, .text(\.id), .time(\.receivedAt), .time(\.at), .value(\.score)).then(
+        .optionalTime(\.deviceAt), .bytes(\.metadata), .optionalText(\.build),
+        .optional(\.override, of: .caseName(\.self)), .optional(\.runDimensions), .optional(\.previous),
+        .value(\.result), .value(\.seasons), .count(\.generation), .optionalTime(\.removedAt))
 }
 
-extension RecordedScore: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(id)
-        writer.write(receivedAt.milliseconds)
-        writer.write(at.milliseconds)
-        score.write(to: &writer)
-        writer.writeOptional(deviceAt)
-        writer.writeRun(metadata)
-        writer.writeOptional(build)
-        writer.writeOptional(self.override?.rawValue)
-        writer.writeOptional(value: runDimensions)
-        writer.writeOptional(value: previous)
-        result.write(to: &writer)
-        seasons.write(to: &writer)
-        writer.writeCount(generation)
-        writer.writeOptional(removedAt)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        id = try reader.readString()
-        receivedAt = try reader.readTime()
-        at = try reader.readTime()
-        score = try reader.readValue()
-        deviceAt = try reader.readOptionalTime()
-        metadata = try reader.readArray()
-        build = try reader.readOptionalString()
-        if let name = try reader.readOptionalString() {
-            guard let other = SubmissionTerms.Override(rawValue: name) else { throw .invalid("operator") }
-            self.override = other
-        }
-        runDimensions = try reader.readOptionalValue()
-        previous = try reader.readOptionalValue()
-        result = try reader.readValue()
-        seasons = try reader.readValue()
-        generation = try reader.readCount()
-        removedAt = try reader.readOptionalTime()
-    }
-}
-
-extension RecordedScore.SeasonEffect: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        name.write(to: &writer)
-        writer.writeOptional(value: result)
-        writer.write(flag: isFirst)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        name = try reader.readValue()
-        result = try reader.readOptionalValue()
-        isFirst = try reader.readFlag()
-    }
-}
-
-extension FeedEvent.Dimension: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(name)
-        writer.writeRun(value)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        name = try reader.readString()
-        value = try reader.readString()
-    }
+extension FeedEvent.Dimension: FieldCoded {
+    package static let layout = Layout(Self.init, .text(\.name), .text(\.value))
 }

@@ -1,7 +1,7 @@
 package import Leaderboards
 
-/// Strikes or restores a score, with the history's evidence. Sent in the order of its properties.
-package struct StrikeCommand: Hashable, Sendable {
+/// Strikes or restores a score, with the history's evidence.
+package struct StrikeCommand: Hashable, FieldCoded {
     /// How many of a player's latest scores are used.
     package static let scoreCountMax = 5000
 
@@ -23,36 +23,15 @@ package struct StrikeCommand: Hashable, Sendable {
     ) {
         (isStriking, self.user, self.target, self.scores, self.mark) = (striking, user, target, scores, mark)
     }
+
+    package static let layout = Layout(
+        { Self(striking: $0, $2, of: $1, scores: $3, before: $4) }, .flag(\.isStriking), .bytes(\.user),
+        .value(\.target), .value(\.scores), .value(\.mark)
+    ).then(.optionalTime(\.completeSince), .flag(\.isForced), .flag(\.isDryRun), .flag(\.hasUnreadableScores))
 }
 
-extension StrikeCommand: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.write(flag: isStriking)
-        writer.writeRun(user)
-        target.write(to: &writer)
-        scores.write(to: &writer)
-        mark.write(to: &writer)
-        writer.writeOptional(completeSince)
-        writer.write(flag: isForced)
-        writer.write(flag: isDryRun)
-        writer.write(flag: hasUnreadableScores)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        isStriking = try reader.readFlag()
-        user = try reader.readArray()
-        target = try reader.readValue()
-        scores = try reader.readValue()
-        mark = try reader.readValue()
-        completeSince = try reader.readOptionalTime()
-        isForced = try reader.readFlag()
-        isDryRun = try reader.readFlag()
-        hasUnreadableScores = try reader.readFlag()
-    }
-}
-
-/// The place of an operation in the log: u16 shard, u64 record, varint operation, i64 the record's time.
-package struct LogMark: Hashable, ByteCoded {
+/// The place of an operation in the log.
+package struct LogMark: Hashable, FieldCoded {
     package let shard: ShardID
     package var record: UInt64
     package let operation: Int
@@ -76,17 +55,7 @@ package struct LogMark: Hashable, ByteCoded {
         (time, record, operation) < (other.time, other.record, other.operation)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.write(UInt16(shard.number))
-        writer.write(record)
-        writer.writeCount(operation)
-        writer.write(time.milliseconds)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        shard = ShardID(try reader.read(UInt16.self))
-        record = try reader.read()
-        operation = try reader.readCount()
-        time = try reader.readTime()
-    }
+    package static let layout = Layout(
+        { Self(shard: ShardID($0), record: $1, operation: $2, time: $3) }, .fixed(\.shard.number), .fixed(\.record),
+        .count(\.operation), .time(\.time))
 }

@@ -10,7 +10,7 @@ package struct StrikeResult: Hashable, Sendable {
     package init(_ subject: PlayerScore) { self.subject = subject }
 
     /// The player's entry in one ranking.
-    package struct Change: Hashable, Sendable {
+    package struct Change: Hashable, FieldCoded {
         package var season: SeasonName?
         /// The value of a run dimension, if the ranking belongs to one.
         package var part: FeedEvent.Dimension?
@@ -22,6 +22,10 @@ package struct StrikeResult: Hashable, Sendable {
         package init(season: SeasonName?, part: FeedEvent.Dimension?, before: StoredEntry?, after: StoredEntry?) {
             (self.season, self.part, self.before, self.after) = (season, part, before, after)
         }
+
+        package static let layout = Layout(
+            Self.init, .optional(\.season), .optional(\.part), .optional(\.before), .optional(\.after)
+        ).then(.count(\.earlierTieCount))
     }
 }
 
@@ -67,23 +71,5 @@ extension StrikeResult: ByteCoded {
         warnings = Set(StrikeWarning.allCases.filter { bits & $0.rawValue != 0 })
         guard warnings.count == bits.nonzeroBitCount else { throw .invalid("warnings") }
         changes = try reader.readValue()
-    }
-}
-
-extension StrikeResult.Change: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeOptional(value: season)
-        writer.writeOptional(value: part)
-        writer.writeOptional(value: before)
-        writer.writeOptional(value: after)
-        writer.writeCount(earlierTieCount)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        season = try reader.readOptionalValue()
-        part = try reader.readOptionalValue()
-        before = try reader.readOptionalValue()
-        after = try reader.readOptionalValue()
-        earlierTieCount = try reader.readCount()
     }
 }

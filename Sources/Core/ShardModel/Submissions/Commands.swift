@@ -32,13 +32,6 @@ package import Leaderboards
         bytes[Int(slice.offset)..<Int(slice.offset) + Int(slice.count)]
     }
 
-    /// The leaderboard that all submissions are for; nil if there are several or none.
-    package var onlyLeaderboard: String? {
-        guard let first = submissions.first?.leaderboard else { return nil }
-        let id = text(first)
-        return submissions.dropFirst().allSatisfy { text($0.leaderboard) == id } ? string(first) : nil
-    }
-
     /// Whether submitting it twice is the same as submitting it once. A line of an upload counts once, too, but only
     /// submissions with a key get their first answer again.
     package var isRepeatable: Bool { submissions.allSatisfy { !$0.requestKey.isEmpty } }

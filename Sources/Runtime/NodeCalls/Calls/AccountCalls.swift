@@ -2,9 +2,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Asks the roster whom the id of a guest or a login stands for: run project, run id.
-package struct AccountQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = AccountState
+/// Asks the roster whom the id of a guest or a login stands for.
+package struct AccountQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "account"
 
     private let project: String
@@ -18,27 +17,18 @@ package struct AccountQuestion: LeaderboardQuestion, Hashable {
     package var key: LeaderboardKey { LeaderboardKey(rosterOf: project) }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> AccountState {
-        shard.accountState(of: id, in: project)
+        shard.accounts.accountState(of: id, in: project)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        writer.writeRun(id)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        project = try reader.readString()
-        id = try reader.readArray()
-    }
+    package static let layout = Layout({ Self($1, in: $0) }, .text(\.project), .bytes(\.id))
 }
 
-/// Changes an account in the roster: run project, u8 action, run subject, run guest, varint generation.
+/// Changes an account in the roster.
 ///
 /// Refused with `unknownUser` if the guest was erased after that generation, or if a transfer code is invalid.
-package struct AccountRequest: LeaderboardChange, Hashable {
-    package typealias Answer = AccountState
+package struct AccountRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "account-change"
-    package static let transferSeconds = Shard.transferSeconds
+    package static let transferSeconds = PlayerAccounts.transferSeconds
 
     package enum Action: UInt8, Sendable {
         /// The subject is a login. The answer is its player, who may be somebody else than the guest.
@@ -68,39 +58,28 @@ package struct AccountRequest: LeaderboardChange, Hashable {
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
     ) throws(Refusal) -> AccountState {
-        if !guest.isEmpty, shard.accountState(of: guest, in: project).generation > generation { throw .unknownUser }
+        if !guest.isEmpty, shard.accounts.accountState(of: guest, in: project).generation > generation {
+            throw .unknownUser
+        }
         var id = subject
         switch action {
-        case .register: try shard.register(login: subject, in: project, into: &record)
-        case .link: try shard.link(login: subject, to: guest, in: project, into: &record)
+        case .register: try shard.accounts.register(login: subject, in: project, into: &record)
+        case .link: try shard.accounts.link(login: subject, to: guest, in: project, into: &record)
         case .offerTransfer:
-            try shard.offerTransfer(of: guest, code: subject, in: project, into: &record)
+            try shard.accounts.offerTransfer(of: guest, code: subject, in: project, into: &record)
             id = guest
         case .redeemTransfer:
-            guard let user = try shard.redeemTransfer(code: subject, in: project, into: &record) else {
+            guard let user = try shard.accounts.redeemTransfer(code: subject, in: project, into: &record) else {
                 throw .unknownUser
             }
             id = user
         case .erase, .eraseKeepingLogins:
-            try shard.eraseAccount(of: subject, keepsLogins: action != .erase, in: project, into: &record)
+            try shard.accounts.eraseAccount(of: subject, keepsLogins: action != .erase, in: project, into: &record)
         }
-        return shard.accountState(of: id, in: project)
+        return shard.accounts.accountState(of: id, in: project)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        writer.write(action.rawValue)
-        writer.writeRun(subject)
-        writer.writeRun(guest)
-        writer.writeCount(generation)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        project = try reader.readString()
-        guard let action = Action(rawValue: try reader.read(UInt8.self)) else { throw .invalid("change of an account") }
-        self.action = action
-        subject = try reader.readArray()
-        guest = try reader.readArray()
-        generation = try reader.readCount()
-    }
+    package static let layout = Layout(
+        { Self($1, $2, in: $0, guest: $3, generation: $4) }, .text(\.project), .enumCase(\.action), .bytes(\.subject),
+        .bytes(\.guest), .count(\.generation))
 }

@@ -3,10 +3,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Adopts or releases a pattern in one shard: a name in that shard, the adoption, u8 1 to adopt. Answers whether that
-/// changed anything.
-package struct AdoptionRequest: LeaderboardChange, Hashable {
-    package typealias Answer = PeerFlag
+/// Adopts or releases a pattern in one shard. `key` is any key in that shard. Answers whether that changed anything.
+package struct AdoptionRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "adopt-sets"
 
     package let key: LeaderboardKey
@@ -18,43 +16,27 @@ package struct AdoptionRequest: LeaderboardChange, Hashable {
     {
         let countBefore = record.operationCount
         if isAdopted {
-            try shard.adopt(adoption, in: key.project, into: &record)
+            try shard.adoptions.adopt(adoption, in: key.project, into: &record)
         } else {
-            shard.release(adoption.pattern, in: key.project, into: &record)
+            shard.adoptions.release(adoption.pattern, in: key.project, into: &record)
         }
         return PeerFlag(record.operationCount > countBefore)
     }
+
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.adoption), .flag(\.isAdopted))
 }
 
-extension AdoptionRequest {
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        adoption.write(to: &writer)
-        writer.write(flag: isAdopted)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        adoption = try reader.readValue()
-        isAdopted = try reader.readFlag()
-    }
-}
-
-/// Asks a shard for a project's patterns: a name in that shard.
-package struct AdoptionsQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = [SetAdoption]
+/// Asks a shard for a project's patterns. `key` is any key in that shard.
+package struct AdoptionsQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "adopted-sets"
 
     package let key: LeaderboardKey
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [SetAdoption] {
-        shard.adoptions(of: key.project)
+        shard.adoptions.adoptions(of: key.project)
     }
-}
 
-extension AdoptionsQuestion {
-    package func write(to writer: inout ByteWriter) { key.write(to: &writer) }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { key = try reader.readValue() }
+    package static let layout = Layout(Self.init, .value(\.key))
 }
 
 extension LeaderboardService {

@@ -3,8 +3,7 @@ package import ShardEngine
 package import ShardModel
 
 /// Sets a test clock, and answers what it shows in milliseconds since 1970.
-package struct ClockRequest: LeaderboardChange, Hashable {
-    package typealias Answer = PeerNumber
+package struct ClockRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "set-clock"
 
     package var key: LeaderboardKey
@@ -24,18 +23,6 @@ package struct ClockRequest: LeaderboardChange, Hashable {
         PeerNumber(
             UInt64(try shard.setClock(of: key, to: start, advancedBy: .seconds(seconds), into: &record).milliseconds))
     }
-}
 
-extension ClockRequest {
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeOptional(start)
-        writer.writeCount(seconds)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        start = try reader.readOptionalTime()
-        seconds = try reader.readCount()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .optionalTime(\.start), .count(\.seconds))
 }

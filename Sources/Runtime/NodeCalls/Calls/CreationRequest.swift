@@ -8,7 +8,6 @@ package import ShardModel
 ///   varint  0
 ///   the definition, as in records
 package struct CreationRequest: LeaderboardChange {
-    package typealias Answer = LeaderboardDescription
     package static let operation: PeerOperation = "create"
 
     package var key: LeaderboardKey

@@ -2,16 +2,15 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Deletes a leaderboard: its name.
-package struct DeletionRequest: LeaderboardChange, Hashable {
-    package typealias Answer = PeerNothing
+/// Deletes a leaderboard.
+package struct DeletionRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "delete"
 
     package var key: LeaderboardKey
 
-    package init(_ key: LeaderboardKey) { self.key = key }
-
-    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(toDelete: key, at: now) }
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.trash.missing(toDelete: key, at: now)
+    }
 
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
@@ -20,24 +19,19 @@ package struct DeletionRequest: LeaderboardChange, Hashable {
         return PeerNothing()
     }
 
-    package func write(to writer: inout ByteWriter) { key.write(to: &writer) }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { key = try LeaderboardKey(from: &reader) }
+    package static let layout = Layout(Self.init, .value(\.key))
 }
 
-/// Deletes a leaderboard if its definition still has a certain version: its name, varint version.
-package struct VersionDeletionRequest: LeaderboardChange, Hashable {
-    package typealias Answer = PeerNothing
+/// Deletes a leaderboard if its definition still has a certain version.
+package struct VersionDeletionRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "delete-version"
 
     package var key: LeaderboardKey
     package var version: UInt32
 
-    package init(_ key: LeaderboardKey, ifVersion version: UInt32) {
-        self.key = key
-        self.version = version
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.trash.missing(toDelete: key, at: now)
     }
-
-    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(toDelete: key, at: now) }
 
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
@@ -46,15 +40,7 @@ package struct VersionDeletionRequest: LeaderboardChange, Hashable {
         return PeerNothing()
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeVarint(UInt64(version))
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        version = UInt32(try reader.readCount(atMost: Int(UInt32.max)))
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .varint(\.version))
 }
 
 extension LeaderboardService {
@@ -62,7 +48,7 @@ extension LeaderboardService {
     package func delete(
         _ key: LeaderboardKey, ifVersion version: UInt32? = nil
     ) async throws(ServiceError) -> LogPosition {
-        guard let version else { return try await apply(DeletionRequest(key)).position }
-        return try await apply(VersionDeletionRequest(key, ifVersion: version)).position
+        guard let version else { return try await apply(DeletionRequest(key: key)).position }
+        return try await apply(VersionDeletionRequest(key: key, version: version)).position
     }
 }

@@ -2,9 +2,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Begins to move a leaderboard to another region: its name, run its home, run the new one.
-package struct DepartureRequest: LeaderboardChange, Hashable {
-    package typealias Answer = HomeMove
+/// Begins to move a leaderboard to another region.
+package struct DepartureRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "depart"
 
     package var key: LeaderboardKey
@@ -25,13 +24,5 @@ package struct DepartureRequest: LeaderboardChange, Hashable {
         try shard.beginMove(of: key, from: from, to: to, into: &record)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(from)
-        writer.writeRun(to)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(try LeaderboardKey(from: &reader), from: try reader.readString(), to: try reader.readString())
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .text(\.from), .text(\.to))
 }

@@ -2,28 +2,17 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Asks for the scores that it takes to be among the best 1 %, 5 %, 10 %, 15 % and so on of a ranking:
+/// Asks for the scores that it takes to be among the best 1 %, 5 %, 10 %, 15 % and so on of a ranking.
 ///
-///   the leaderboard's name, the ranking and the options as for a page
-///   u8      1 if the last one is the best: for plain sorted sets, which have no order of their own
-package struct DistributionQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = ScoreDistribution
+/// `isFromOtherEnd` is for plain sorted sets, which have no order of their own.
+package struct DistributionQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "distribution"
     package static let isForFollowers = true
 
     package var key: LeaderboardKey
     package var board: BoardSelector
     package var options: ReadOptions
-    package var isFromOtherEnd: Bool
-
-    package init(
-        _ key: LeaderboardKey, _ board: BoardSelector, _ options: ReadOptions, isFromOtherEnd: Bool = false
-    ) {
-        self.key = key
-        self.board = board
-        self.options = options
-        self.isFromOtherEnd = isFromOtherEnd
-    }
+    package var isFromOtherEnd = false
 
     /// Each mark is a search for one row.
     package var cost: Int { ScoreDistribution.percents.count / 4 }
@@ -45,19 +34,8 @@ package struct DistributionQuestion: LeaderboardQuestion, Hashable {
         return found
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        board.write(to: &writer)
-        options.write(to: &writer)
-        writer.write(flag: isFromOtherEnd)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        board = try BoardSelector(from: &reader)
-        options = try ReadOptions(from: &reader)
-        isFromOtherEnd = try reader.readFlag()
-    }
+    package static let layout = Layout(
+        Self.init, .value(\.key), .value(\.board), .value(\.options), .flag(\.isFromOtherEnd))
 }
 
 extension LeaderboardService {
@@ -65,7 +43,7 @@ extension LeaderboardService {
     package func distribution(
         _ key: LeaderboardKey, _ board: BoardSelector, _ options: ReadOptions, isFromOtherEnd: Bool = false
     ) async throws(ServiceError) -> Positioned<ScoreDistribution> {
-        try await answer(DistributionQuestion(key, board, options, isFromOtherEnd: isFromOtherEnd))
+        try await answer(DistributionQuestion(key: key, board: board, options: options, isFromOtherEnd: isFromOtherEnd))
     }
 }
 
@@ -75,7 +53,7 @@ extension LeaderboardService {
 ///   varint  total, season and next reset as for a page
 package struct ScoreDistribution: SeasonAnswer, PeerMessage, Hashable {
     /// The last entry that is among the best `percent` percent.
-    package struct Mark: Hashable, Sendable {
+    package struct Mark: Hashable, FieldCoded {
         package var percent: Int
         package var rank: Rank
         package var score: Score
@@ -85,6 +63,8 @@ package struct ScoreDistribution: SeasonAnswer, PeerMessage, Hashable {
             self.rank = rank
             self.score = score
         }
+
+        package static let layout = Layout(Self.init, .count(\.percent), .rank(\.rank), .value(\.score))
     }
 
     package static let percents = [1] + Array(stride(from: 5, through: 100, by: 5))
@@ -109,12 +89,7 @@ package struct ScoreDistribution: SeasonAnswer, PeerMessage, Hashable {
     }
 
     package func write(to writer: inout ByteWriter) {
-        writer.writeCount(marks.count)
-        for mark in marks {
-            writer.writeCount(mark.percent)
-            writer.writeCount(mark.rank.number)
-            mark.score.write(to: &writer)
-        }
+        marks.write(to: &writer)
         writer.writeCount(total)
         writer.writeOptional(season)
         writeReset(to: &writer)
@@ -122,12 +97,7 @@ package struct ScoreDistribution: SeasonAnswer, PeerMessage, Hashable {
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         marks = []
-        for _ in 0..<(try reader.readCount(atMost: 1000)) {
-            marks.append(
-                Mark(
-                    percent: try reader.readCount(), rank: Rank(try reader.readCount()), score: try Score(from: &reader)
-                ))
-        }
+        for _ in 0..<(try reader.readCount(atMost: 1000)) { marks.append(try reader.readValue()) }
         total = try reader.readCount()
         season = try reader.readOptionalString()
         try readReset(from: &reader)

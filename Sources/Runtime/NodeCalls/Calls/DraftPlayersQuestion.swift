@@ -2,9 +2,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Asks whose scores a draft will want after its present batch: the leaderboard's name, varint offset, varint count.
-package struct DraftPlayersQuestion: LeaderboardQuestion {
-    package typealias Answer = UserNames
+/// Asks whose scores a draft will want after its present batch.
+package struct DraftPlayersQuestion: LeaderboardQuestion, FieldCoded {
     package static let operation: PeerOperation = "replay-players"
     package static let countMax = 2048
 
@@ -19,18 +18,9 @@ package struct DraftPlayersQuestion: LeaderboardQuestion {
     package var cost: Int { 1 + count / 16 }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> UserNames {
-        UserNames(try shard.waitingUsers(inDraftOf: key, offset: offset, count: count, now: now))
+        UserNames(try shard.drafts.waitingUsers(inDraftOf: key, offset: offset, count: count, now: now))
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeCount(offset)
-        writer.writeCount(count)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        offset = try reader.readCount(atMost: 1 << 30)
-        count = try reader.readCount(atMost: Self.countMax)
-    }
+    package static let layout = Layout(
+        Self.init, .value(\.key), .count(\.offset, atMost: 1 << 30), .count(\.count, atMost: countMax))
 }

@@ -22,14 +22,12 @@ package struct DraftRequest: LeaderboardChange, Hashable {
     }
 
     /// The status after the step. Nil if the leaderboard has no draft of this replay.
-    package struct Answer: PeerMessage, Hashable {
+    package struct Answer: Hashable, FieldCoded {
         package var status: DraftStatus?
 
         package init(_ status: DraftStatus?) { self.status = status }
-        package func write(to writer: inout ByteWriter) { writer.writeOptional(value: status) }
-        package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-            status = try reader.readOptionalValue()
-        }
+
+        package static let layout = Layout(Self.init, .optional(\.status))
     }
 
     package var key: LeaderboardKey
@@ -44,7 +42,7 @@ package struct DraftRequest: LeaderboardChange, Hashable {
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
         switch step {
-        case .advance, .fill, .setAdopted: shard.missingForDraft(of: key)
+        case .advance, .fill, .setAdopted: shard.drafts.missingForDraft(of: key)
         case .status, .start, .renewMark, .drop: shard.missing(for: key)
         }
     }
@@ -52,19 +50,19 @@ package struct DraftRequest: LeaderboardChange, Hashable {
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
     ) throws(Refusal) -> Answer {
-        let before = try shard.draftStatus(id, of: key, now: record.time)
+        let before = try shard.drafts.draftStatus(id, of: key, now: record.time)
         switch step {
-        case .start(let plan): try shard.startDraft(id, of: key, plan, into: &record)
-        case .drop(let onlyOwn): if before != nil || !onlyOwn { try shard.dropDraft(of: key, into: &record) }
+        case .start(let plan): try shard.drafts.startDraft(id, of: key, plan, into: &record)
+        case .drop(let onlyOwn): if before != nil || !onlyOwn { try shard.drafts.dropDraft(of: key, into: &record) }
         case .status: return Answer(before)
         case _ where before == nil: return Answer(nil)
-        case .advance: try shard.advanceDraft(of: key, into: &record)
+        case .advance: try shard.drafts.advanceDraft(of: key, into: &record)
         case .fill(let wanted, let events, let isComplete):
-            try shard.fillDraft(of: key, wanted, with: events, isComplete: isComplete, into: &record)
-        case .renewMark: try shard.renewDraftMark(of: key, into: &record)
-        case .setAdopted(let isAdopted): try shard.setDraftAdopted(isAdopted, of: key, into: &record)
+            try shard.drafts.fillDraft(of: key, wanted, with: events, isComplete: isComplete, into: &record)
+        case .renewMark: try shard.drafts.renewDraftMark(of: key, into: &record)
+        case .setAdopted(let isAdopted): try shard.drafts.setDraftAdopted(isAdopted, of: key, into: &record)
         }
-        return Answer(try shard.draftStatus(id, of: key, now: record.time))
+        return Answer(try shard.drafts.draftStatus(id, of: key, now: record.time))
     }
 
     package func write(to writer: inout ByteWriter) {

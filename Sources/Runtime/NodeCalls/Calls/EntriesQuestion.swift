@@ -5,7 +5,6 @@ package import ShardModel
 /// Asks for the entries of certain users: the leaderboard's name, the ranking and the options as for a page, varint users, each a
 /// run.
 package struct EntriesQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = UserEntries
     package static let operation: PeerOperation = "entries"
     package static let isForFollowers = true
 

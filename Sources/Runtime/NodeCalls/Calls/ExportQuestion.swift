@@ -2,13 +2,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Asks the shard's owner for a page of an export:
-///
-///   the leaderboard's name and the ranking as for a page
-///   run     the export's name
-///   u8      1 for the reverse order
-///   varint  offset, varint limit
-package struct ExportQuestion: LeaderboardQuestion, Hashable {
+/// Asks the shard's owner for a page of an export.
+package struct ExportQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     /// Empty if the export has expired.
     package typealias Answer = PeerList<ExportPage>
     package static let operation: PeerOperation = "export-page"
@@ -25,25 +20,15 @@ package struct ExportQuestion: LeaderboardQuestion, Hashable {
     package var cost: Int { request.offset == 0 ? 1000 : 1 + request.limit / 32 }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> Answer {
-        PeerList(try shard.page(key, board, of: request, now: now).map { [$0] } ?? [])
+        PeerList(try shard.exports.page(key, board, of: request, now: now).map { [$0] } ?? [])
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        board.write(to: &writer)
-        writer.writeRun(request.identity.name)
-        writer.write(flag: request.identity.isReversed)
-        writer.writeCount(request.offset)
-        writer.writeCount(request.limit)
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.board), .value(\.request))
+}
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        board = try BoardSelector(from: &reader)
-        request = ExportRequest(
-            name: try reader.readString(), isReversed: try reader.readFlag(), offset: try reader.readCount(),
-            limit: try reader.readCount())
-    }
+extension ExportRequest: FieldCoded {
+    package static let layout = Layout(
+        Self.init, .text(\.identity.name), .flag(\.identity.isReversed), .count(\.offset), .count(\.limit))
 }
 
 // The page, varint dimensions, and for each a run with its name and a run for each entry.

@@ -2,9 +2,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Asks which of some users are hidden: the leaderboard's name, the options as for a page, and the users' names.
-package struct HiddenAmongQuestion: LeaderboardQuestion {
-    package typealias Answer = UserNames
+/// Asks which of some users are hidden.
+package struct HiddenAmongQuestion: LeaderboardQuestion, FieldCoded {
     package static let operation: PeerOperation = "hidden-among"
     package static let isForFollowers = true
 
@@ -17,20 +16,8 @@ package struct HiddenAmongQuestion: LeaderboardQuestion {
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> UserNames {
         UserNames(try shard.hidden(among: users.names, in: key, now: now))
     }
-}
 
-extension HiddenAmongQuestion {
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        options.write(to: &writer)
-        users.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        options = try ReadOptions(from: &reader)
-        users = try UserNames(from: &reader)
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.options), .value(\.users))
 }
 
 extension LeaderboardService {

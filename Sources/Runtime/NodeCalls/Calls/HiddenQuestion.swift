@@ -2,10 +2,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Asks for the hidden users of a leaderboard in the order of their names: its name, run the name after which to begin
-/// or an empty one, varint limit.
-package struct HiddenQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = UserNames
+/// Asks for the hidden users of a leaderboard in the order of their names, after `name` unless that is empty.
+package struct HiddenQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "hidden-users"
 
     package var key: LeaderboardKey
@@ -22,32 +20,15 @@ package struct HiddenQuestion: LeaderboardQuestion, Hashable {
         UserNames(try shard.hiddenMembers(of: key, after: name.isEmpty ? nil : name, limit: limit, now: now))
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(name)
-        writer.writeVarint(UInt64(limit))
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        name = try reader.readArray()
-        limit = try reader.readCount(atMost: 1 << 20)
-    }
+    package static let layout = Layout(
+        { Self($0, after: $1 as [UInt8], limit: $2) }, .value(\.key), .bytes(\.name), .count(\.limit, atMost: 1 << 20))
 }
 
-/// Names of users: varint how many, a run for each.
-package struct UserNames: PeerMessage, Hashable {
+/// Names of users.
+package struct UserNames: Hashable, FieldCoded {
     package var names: [[UInt8]]
 
     package init(_ names: [[UInt8]]) { self.names = names }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(names.count))
-        for name in names { writer.writeRun(name) }
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        names = []
-        for _ in 0..<(try reader.readCount(atMost: 1 << 20)) { names.append(try reader.readArray()) }
-    }
+    package static let layout = Layout(Self.init, .list(\.names, of: .bytes(\.self), atMost: 1 << 20))
 }

@@ -2,10 +2,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Hides a user in every ranking of a leaderboard, or shows them again: the leaderboard's name, run user, u8 whether to
-/// hide them.
-package struct HidingRequest: LeaderboardChange, Hashable {
-    package typealias Answer = PeerNothing
+/// Hides a user in every ranking of a leaderboard, or shows them again.
+package struct HidingRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "hide-user"
 
     package var key: LeaderboardKey
@@ -25,30 +23,17 @@ package struct HidingRequest: LeaderboardChange, Hashable {
         return PeerNothing()
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(user)
-        writer.write(flag: isHidden)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        user = try reader.readArray()
-        isHidden = try reader.readFlag()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user), .flag(\.isHidden))
 }
 
 /// A `HidingRequest` whose response says whether it changed anything.
-package struct ReportedHidingRequest: LeaderboardChange {
-    package typealias Answer = PeerFlag
+package struct ReportedHidingRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "hide-user-reported"
 
     let request: HidingRequest
     package var key: LeaderboardKey { request.key }
 
     init(_ request: HidingRequest) { self.request = request }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { request = try .init(from: &reader) }
-    package func write(to writer: inout ByteWriter) { request.write(to: &writer) }
 
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
@@ -57,6 +42,8 @@ package struct ReportedHidingRequest: LeaderboardChange {
         _ = try request.apply(to: shard, into: &record, random: random)
         return PeerFlag(record.operationCount > countBefore)
     }
+
+    package static let layout = Layout(Self.init, .value(\.request))
 }
 
 extension LeaderboardService {

@@ -21,6 +21,9 @@ package protocol LeaderboardCall: PeerMessage {
 
 /// A call that changes nothing, so that it may be repeated.
 package protocol LeaderboardQuestion: LeaderboardCall {
+    /// Restated, so that it is inferred from `answer`.
+    associatedtype Answer
+
     /// The ranking that it looks at: this is in memory when it runs. By default the all-time one.
     var board: BoardSelector { get }
 
@@ -59,6 +62,9 @@ extension LeaderboardQuestion {
 
 /// A call that changes a leaderboard. Nobody repeats it while its outcome is unknown.
 package protocol LeaderboardChange: LeaderboardCall {
+    /// Restated, so that it is inferred from `apply`.
+    associatedtype Answer
+
     /// Refuses what is wrong whatever the shard holds, before it is sent anywhere. By default nothing is.
     func check() throws(Refusal)
 

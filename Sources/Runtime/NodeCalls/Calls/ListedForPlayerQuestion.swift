@@ -3,11 +3,10 @@ import Leaderboards
 import ShardEngine
 import ShardModel
 
-/// Describes a leaderboard for a player's list, counting them even if they are hidden: its name, run player.
+/// Describes a leaderboard for a player's list, counting them even if they are hidden.
 ///
 /// Unlike a `PlayerQuestion` it loads nothing, so that one list can't bring a hundred leaderboards into memory.
-struct ListedForPlayerQuestion: LeaderboardQuestion {
-    typealias Answer = LeaderboardDescription
+struct ListedForPlayerQuestion: LeaderboardQuestion, FieldCoded {
     static let operation: PeerOperation = "listed-for-player"
     static let answerFromDescription: (@Sendable (LeaderboardDescription) -> LeaderboardDescription)? = { $0 }
 
@@ -15,19 +14,10 @@ struct ListedForPlayerQuestion: LeaderboardQuestion {
     let player: [UInt8]
 
     func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> LeaderboardDescription {
-        try PlayerQuestion(DescriptionQuestion(key), of: player).answer(from: shard, at: now)
-    }
-}
-
-extension ListedForPlayerQuestion {
-    func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(player)
+        try PlayerQuestion(DescriptionQuestion(key: key), of: player).answer(from: shard, at: now)
     }
 
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(key: try reader.readValue(), player: try reader.readArray())
-    }
+    static let layout = Layout(Self.init, .value(\.key), .bytes(\.player))
 }
 
 extension LeaderboardService {

@@ -9,7 +9,6 @@ package import ShardModel
 ///   u8      1 metadata + 2 relaxed
 ///   u8      0 from a place: varint offset, varint limit; 1 around a user: run user, varint radius; 2 as 0, then run viewer
 package struct PageQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = Page
     package static let operation: PeerOperation = "page"
     package static let isForFollowers = true
 

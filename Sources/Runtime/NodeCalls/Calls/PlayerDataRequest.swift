@@ -3,21 +3,16 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Reads a player's data in one source of a leaderboard: the leaderboard's name, run user, the source.
+/// Reads a player's data in one source of a leaderboard.
 ///
 /// It logs nothing. It is a change only because a question can't load seasons that no selector reaches, such as those
 /// of a removed window.
-package struct PlayerDataRequest: LeaderboardChange, Hashable {
-    package typealias Answer = PlayerData
+package struct PlayerDataRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "player-data"
 
     package var key: LeaderboardKey
     package var user: [UInt8]
     package var source: PlayerData.Source
-
-    package init(_ key: LeaderboardKey, user: [UInt8], in source: PlayerData.Source) {
-        (self.key, self.user, self.source) = (key, user, source)
-    }
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(toExport: source) }
 
@@ -27,15 +22,7 @@ package struct PlayerDataRequest: LeaderboardChange, Hashable {
         try shard.data(of: user, in: source, at: record.time)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(user)
-        source.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(try reader.readValue(), user: try reader.readArray(), in: try reader.readValue())
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user), .value(\.source))
 }
 
 extension LeaderboardService {
@@ -71,7 +58,7 @@ extension LeaderboardService {
     {
         var found: PlayerData
         do {
-            found = try await apply(PlayerDataRequest(key, user: user, in: source)).value
+            found = try await apply(PlayerDataRequest(key: key, user: user, source: source)).value
         } catch ServiceError.refused(.unknownLeaderboard) {
             // It was deleted in the meantime, or is a Redis string, hash or set.
             return PlayerData()

@@ -2,9 +2,9 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Removes a batch of a deleted project's data from one shard: a name in that shard. Returns whether nothing was left.
-package struct PurgeRequest: LeaderboardChange, Hashable {
-    package typealias Answer = PeerFlag
+/// Removes a batch of a deleted project's data from one shard. `key` is any key in that shard. Returns whether nothing
+/// was left.
+package struct PurgeRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "purge-project"
 
     /// No leaderboard has this name.
@@ -20,8 +20,7 @@ package struct PurgeRequest: LeaderboardChange, Hashable {
         PeerFlag(try shard.purge(key.project, into: &record))
     }
 
-    package func write(to writer: inout ByteWriter) { key.write(to: &writer) }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { key = try LeaderboardKey(from: &reader) }
+    package static let layout = Layout(Self.init, .value(\.key))
 }
 
 extension LeaderboardService {

@@ -3,8 +3,7 @@ package import ShardEngine
 package import ShardModel
 
 /// Asks what became of the submission with a request key.
-package struct ReceiptQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = SubmissionOutcome
+package struct ReceiptQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "receipt"
 
     package var key: LeaderboardKey
@@ -18,18 +17,8 @@ package struct ReceiptQuestion: LeaderboardQuestion, Hashable {
     package var lookedUpKey: [UInt8]? { requestKey }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> SubmissionOutcome {
-        try shard.receipt(requestKey, of: key, now: now)
-    }
-}
-
-extension ReceiptQuestion {
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(requestKey)
+        try shard.idempotencyKeys.receipt(requestKey, of: key, now: now)
     }
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        requestKey = try reader.readArray()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.requestKey))
 }

@@ -6,7 +6,6 @@ package import ShardModel
 /// sent, and u8 1 only if it has an operator of its own. The answer is 1, or 0 if it might count twice. It is 2 if it
 /// can't count twice, but might bring back a struck score.
 package struct RepetitionQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = PeerNumber
     package static let operation: PeerOperation = "may-repeat"
 
     package var key: LeaderboardKey
@@ -24,10 +23,11 @@ package struct RepetitionQuestion: LeaderboardQuestion, Hashable {
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> PeerNumber {
         func mayRepeat(onlyIfRemembered isStrict: Bool) throws(Refusal) -> Bool {
-            try shard.mayRepeat(requestKey, sentAgo: .seconds(ageSeconds), isOverriding: isStrict, to: key, now: now)
+            try shard.idempotencyKeys.mayRepeat(
+                requestKey, sentAgo: .seconds(ageSeconds), isOverriding: isStrict, to: key, now: now)
         }
         guard try mayRepeat(onlyIfRemembered: isOverriding) else { return PeerNumber(0) }
-        guard try shard.hasStrikes(on: key, now: now) else { return PeerNumber(1) }
+        guard try shard.strikes.hasStrikes(on: key, now: now) else { return PeerNumber(1) }
         return PeerNumber(try mayRepeat(onlyIfRemembered: true) ? 1 : 2)
     }
 

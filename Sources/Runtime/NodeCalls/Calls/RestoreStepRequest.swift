@@ -2,17 +2,17 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// A step of a partial restore: a key in the shard, then the step.
-package struct RestoreStepRequest: LeaderboardChange {
+/// A step of a partial restore. `key` is any key in that shard.
+package struct RestoreStepRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "restore-step"
 
-    /// A run with the step's encoded result.
-    package struct Answer: PeerMessage {
+    /// The step's encoded result.
+    package struct Answer: FieldCoded {
         package let bytes: [UInt8]
 
         init(_ bytes: [UInt8]) { self.bytes = bytes }
-        package init(from reader: inout ByteReader) throws(ByteReader.Problem) { bytes = try reader.readArray() }
-        package func write(to writer: inout ByteWriter) { writer.writeRun(bytes) }
+
+        package static let layout = Layout(Self.init, .bytes(\.bytes))
     }
 
     package var key: LeaderboardKey
@@ -32,23 +32,16 @@ package struct RestoreStepRequest: LeaderboardChange {
     }
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.missing(for: step, of: key, at: now)
+        shard.partialRestore.missing(for: step, of: key, at: now)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> Answer
     {
-        Answer(try shard.perform(step, of: key, unpacked: unpacked, seed: random(), into: &record))
+        Answer(try shard.partialRestore.perform(step, of: key, unpacked: unpacked, seed: random(), into: &record))
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        step.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(try reader.readValue(), try reader.readValue())
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.step))
 }
 
 extension RestoreStepRequest {

@@ -2,10 +2,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Ends the running season of a window: the leaderboard's name, run window, u8 1 and the season's name as a run, or 0 for
-/// whichever is running. Answers how it was.
-package struct SeasonEndRequest: LeaderboardChange, Hashable {
-    package typealias Answer = SeasonDescription
+/// Ends the running season of a window, whichever it is if `season` is nil. Answers how it was.
+package struct SeasonEndRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "end-season"
 
     package var key: LeaderboardKey
@@ -24,15 +22,5 @@ package struct SeasonEndRequest: LeaderboardChange, Hashable {
         try shard.endSeason(season, of: window, key, into: &record)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(window)
-        writer.writeOptional(season)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        window = try reader.readString()
-        season = try reader.readOptionalString()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .text(\.window), .optionalText(\.season))
 }

@@ -2,9 +2,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Asks for the seasons of a leaderboard: its name, u8 1 and a window's name as a run, or 0 for all.
-package struct SeasonsQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = PeerList<SeasonDescription>
+/// Asks for the seasons of a leaderboard's window, or of all its windows.
+package struct SeasonsQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "seasons"
 
     package var key: LeaderboardKey
@@ -19,15 +18,7 @@ package struct SeasonsQuestion: LeaderboardQuestion, Hashable {
         PeerList(try shard.seasons(of: key, window: window, now: now))
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeOptional(window)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        window = try reader.readOptionalString()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .optionalText(\.window))
 }
 
 extension LeaderboardService {
@@ -39,23 +30,11 @@ extension LeaderboardService {
     }
 }
 
-// A season: run window, run id, i64 start, u8 1 and i64 end or 0, varint entries, u8 whether it is closed.
-extension SeasonDescription: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(window)
-        writer.writeRun(season.id)
-        writer.write(season.start.milliseconds)
-        writer.writeOptional(season.end)
-        writer.writeCount(entryCount)
-        writer.write(flag: isClosed)
-    }
+extension SeasonDescription: FieldCoded {
+    package static let layout = Layout(
+        Self.init, .text(\.window), .value(\.season), .count(\.entryCount), .flag(\.isClosed))
+}
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(
-            window: try reader.readString(),
-            season: Season(
-                id: try reader.readString(), start: Timestamp(milliseconds: try reader.read()),
-                end: try reader.readOptionalTime()),
-            entryCount: try reader.readCount(), isClosed: try reader.readFlag())
-    }
+extension Season: FieldCoded {
+    package static let layout = Layout(Self.init, .text(\.id), .time(\.start), .optionalTime(\.end))
 }

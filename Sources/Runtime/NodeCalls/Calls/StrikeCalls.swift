@@ -3,8 +3,7 @@ package import ShardEngine
 package import ShardModel
 
 /// Asks for struck scores: the one with an id, or a page of one player's or of all.
-package struct StrikesQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = [PlayerScore]
+package struct StrikesQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "strikes"
 
     package var key: LeaderboardKey
@@ -20,31 +19,17 @@ package struct StrikesQuestion: LeaderboardQuestion, Hashable {
     package var cost: Int { id == nil && user == nil ? 1 + limit / 4 : 1 }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [PlayerScore] {
-        try shard.strikes(on: key, id: id, user: user, after: after, limit: limit, now: now)
+        try shard.strikes.strikes(on: key, id: id, user: user, after: after, limit: limit, now: now)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeOptional(id)
-        writer.writeOptional(user)
-        writer.writeOptional(after)
-        writer.writeCount(limit)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        id = try reader.readOptionalString()
-        user = try reader.readOptionalArray()
-        after = try reader.readOptionalString()
-        limit = try reader.readCount()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .optionalText(\.id), .optionalBytes(\.user)).then(
+        .optionalText(\.after), .count(\.limit))
 }
 
 /// The first step of a strike: the shard collects a player's scores from the returned mark on.
 ///
 /// The response is empty the first time, because a record gets its number only when it is sealed.
-package struct ScoreWatchRequest: LeaderboardChange, Hashable {
-    package typealias Answer = [LogMark]
+package struct ScoreWatchRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "watch-scores"
 
     package var key: LeaderboardKey
@@ -62,25 +47,14 @@ package struct ScoreWatchRequest: LeaderboardChange, Hashable {
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> [LogMark]
     {
-        try shard.watchScores(of: user, on: key, token: token, into: &record).map { [$0] } ?? []
+        try shard.strikes.watchScores(of: user, on: key, token: token, into: &record).map { [$0] } ?? []
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(user)
-        writer.write(token)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        user = try reader.readArray()
-        token = try reader.read()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user), .fixed(\.token))
 }
 
 /// Strikes or restores a score.
-package struct StrikeRequest: LeaderboardChange, Hashable {
-    package typealias Answer = StrikeResult
+package struct StrikeRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "strike"
 
     package var key: LeaderboardKey
@@ -88,23 +62,17 @@ package struct StrikeRequest: LeaderboardChange, Hashable {
 
     package init(_ key: LeaderboardKey, _ command: StrikeCommand) { (self.key, self.command) = (key, command) }
 
-    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(for: command, on: key) }
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.strikes.missing(for: command, on: key)
+    }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> StrikeResult
     {
-        try shard.strike(command, on: key, into: &record)
+        try shard.strikes.strike(command, on: key, into: &record)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        command.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        command = try reader.readValue()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.command))
 }
 
 extension LeaderboardService {

@@ -2,10 +2,9 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Changes how one shard treats a user of a project, in all its leaderboards: a name in that shard, run user, u8 what,
-/// u8 whether this shard makes the event.
-package struct UserRequest: LeaderboardChange, Hashable {
-    package typealias Answer = PeerNothing
+/// Changes how the shard of `key` treats a user of a project, in all its leaderboards. With `isTold`, this shard makes
+/// the event.
+package struct UserRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "project-user"
 
     package enum Change: UInt8, Sendable {
@@ -20,13 +19,6 @@ package struct UserRequest: LeaderboardChange, Hashable {
     package var change: Change
     package var isTold: Bool
 
-    package init(_ key: LeaderboardKey, user: [UInt8], _ change: Change, isTold: Bool) {
-        self.key = key
-        self.user = user
-        self.change = change
-        self.isTold = isTold
-    }
-
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
     ) throws(Refusal) -> PeerNothing {
@@ -34,32 +26,19 @@ package struct UserRequest: LeaderboardChange, Hashable {
         switch change {
         case .pardon, .ban:
             try shard.setBanned(change == .ban, project: project, user: user, isTold: isTold, into: &record)
-        case .forgetKeepingBan: try shard.forgetKeepingBan(project: project, user: user, isTold: isTold, into: &record)
-        case .forget: try shard.forget(project: project, user: user, isTold: isTold, into: &record)
+        case .forgetKeepingBan:
+            shard.forget(project: project, user: user, isTold: isTold, keepsBans: true, into: &record)
+        case .forget: shard.forget(project: project, user: user, isTold: isTold, into: &record)
         }
         return PeerNothing()
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(user)
-        writer.write(change.rawValue)
-        writer.write(flag: isTold)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        user = try reader.readArray()
-        guard let change = Change(rawValue: try reader.read()) else { throw .invalid("change of a user") }
-        self.change = change
-        isTold = try reader.readFlag()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user), .enumCase(\.change), .flag(\.isTold))
 }
 
-/// Asks a shard for the users whom a project hides everywhere, in the order of their names: a name in that shard, run
-/// the name after which to begin or an empty one, varint limit.
-package struct BannedQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = UserNames
+/// Asks the shard of `key` for the users whom a project hides everywhere, in the order of their names, after `name`
+/// unless that is empty.
+package struct BannedQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "banned-users"
 
     package var key: LeaderboardKey
@@ -73,37 +52,21 @@ package struct BannedQuestion: LeaderboardQuestion, Hashable {
     }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> UserNames {
-        UserNames(shard.bannedUsers(of: key.project, after: name.isEmpty ? nil : name, limit: limit))
+        UserNames(shard.bans.bannedUsers(of: key.project, after: name.isEmpty ? nil : name, limit: limit))
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(name)
-        writer.writeVarint(UInt64(limit))
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        name = try reader.readArray()
-        limit = try reader.readCount(atMost: 1 << 20)
-    }
+    package static let layout = Layout(
+        { Self($0, after: $1 as [UInt8], limit: $2) }, .value(\.key), .bytes(\.name), .count(\.limit, atMost: 1 << 20))
 }
 
-/// Removes a person from every ranking of one leaderboard and forgets the name: the leaderboard's name, run user, the kind.
-/// Answers whether the leaderboard knew them.
-package struct ErasureRequest: LeaderboardChange, Hashable {
-    package typealias Answer = PeerFlag
+/// Removes a person from every ranking of one leaderboard and forgets the name. Answers whether the leaderboard knew
+/// them.
+package struct ErasureRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "erase-user"
 
     package var key: LeaderboardKey
     package var user: [UInt8]
-    package var kind: ErasureKind
-
-    package init(_ key: LeaderboardKey, user: [UInt8], kind: ErasureKind = .complete) {
-        self.kind = kind
-        self.key = key
-        self.user = user
-    }
+    package var kind = ErasureKind.complete
 
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
@@ -111,24 +74,13 @@ package struct ErasureRequest: LeaderboardChange, Hashable {
         PeerFlag(try shard.erase(key, user: user, kind: kind, into: &record))
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(user)
-        kind.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        user = try reader.readArray()
-        kind = try reader.readValue()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user), .value(\.kind))
 }
 
-/// u8: 0 or 1.
-package struct PeerFlag: PeerMessage, Hashable {
+package struct PeerFlag: Hashable, FieldCoded {
     package var value: Bool
 
     package init(_ value: Bool) { self.value = value }
-    package func write(to writer: inout ByteWriter) { writer.write(flag: value) }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { value = try reader.readFlag() }
+
+    package static let layout = Layout(Self.init, .flag(\.value))
 }

@@ -3,8 +3,7 @@ package import ShardEngine
 package import ShardModel
 
 /// Asks for the ranking of groups, or for the members of the one that `board` names.
-package struct GroupQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = GroupPage
+package struct GroupQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "groups"
 
     package var key: LeaderboardKey
@@ -22,29 +21,14 @@ package struct GroupQuestion: LeaderboardQuestion, Hashable {
     package var cost: Int { 1 + limit / 16 }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> GroupPage {
-        try shard.groups(key, board, at: offset..<offset + limit, now: now)
-    }
-}
-
-extension GroupQuestion {
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        board.write(to: &writer)
-        writer.writeCount(offset)
-        writer.writeCount(limit)
+        try shard.groups.groups(key, board, at: offset..<offset + limit, now: now)
     }
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        board = try reader.readValue()
-        offset = try reader.readCount()
-        limit = try reader.readCount()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.board), .count(\.offset), .count(\.limit))
 }
 
 /// Lets a user join or leave a group.
-package struct MembershipRequest: LeaderboardChange, Hashable {
-    package typealias Answer = PeerNothing
+package struct MembershipRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "set-group"
 
     package var key: LeaderboardKey
@@ -62,19 +46,9 @@ package struct MembershipRequest: LeaderboardChange, Hashable {
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> PeerNothing
     {
-        try shard.setGroup(membership, key, into: &record)
+        try shard.groups.setGroup(membership, key, into: &record)
         return PeerNothing()
     }
-}
 
-extension MembershipRequest {
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        membership.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        membership = try reader.readValue()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.membership))
 }

@@ -3,30 +3,30 @@ package import ShardEngine
 package import ShardModel
 
 /// Asks for the result of a season, with some of its places or that of one user.
-package struct ResultQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = SeasonResult
+package struct ResultQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "season-result"
 
     private let page: RewardQuestion
-
-    package init(_ key: LeaderboardKey, _ board: BoardSelector, user: [UInt8]? = nil, offset: Int, limit: Int) {
-        page = RewardQuestion(key, board, user: user, offset: offset, limit: limit)
-    }
 
     package var key: LeaderboardKey { page.key }
     package var board: BoardSelector { page.board }
     package var cost: Int { page.cost }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> SeasonResult {
-        try shard.result(key, board, of: page.user, at: page.offset..<page.offset + page.limit, now: now)
+        try shard.results.result(key, board, of: page.user, at: page.offset..<page.offset + page.limit, now: now)
     }
 
-    package func write(to writer: inout ByteWriter) { page.write(to: &writer) }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { page = try reader.readValue() }
+    package static let layout = Layout(Self.init, .value(\.page))
+}
+
+extension ResultQuestion {
+    package init(_ key: LeaderboardKey, _ board: BoardSelector, user: [UInt8]? = nil, offset: Int, limit: Int) {
+        page = RewardQuestion(key, board, user: user, offset: offset, limit: limit)
+    }
 }
 
 /// Settles a held result. Returns it without places.
-package struct ConfirmationRequest: LeaderboardChange, Hashable {
+package struct ConfirmationRequest: LeaderboardChange, Hashable, FieldCoded {
     package typealias Answer = IdempotentAnswer<SeasonResult>
     package static let operation: PeerOperation = "confirm-result"
 
@@ -42,23 +42,15 @@ package struct ConfirmationRequest: LeaderboardChange, Hashable {
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> Answer
     {
-        let isNew = try shard.confirmResult(key, board, into: &record)
-        return Answer(value: try shard.result(key, board, of: nil, at: 0..<0, now: record.time), isNew: isNew)
+        let isNew = try shard.results.confirmResult(key, board, into: &record)
+        return Answer(value: try shard.results.result(key, board, of: nil, at: 0..<0, now: record.time), isNew: isNew)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        board.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        board = try reader.readValue()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.board))
 }
 
 /// Replaces a user's claim with the better reward that their place earns now.
-package struct ClaimUpgradeRequest: LeaderboardChange, Hashable {
+package struct ClaimUpgradeRequest: LeaderboardChange, Hashable, FieldCoded {
     package typealias Answer = IdempotentAnswer<ClaimUpgrade>
     package static let operation: PeerOperation = "upgrade-claim"
 
@@ -73,13 +65,12 @@ package struct ClaimUpgradeRequest: LeaderboardChange, Hashable {
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> Answer
     {
-        let (upgrade, isNew) = try shard.upgradeClaim(
+        let (upgrade, isNew) = try shard.results.upgradeClaim(
             key, claim.board, for: claim.user, requestKey: claim.requestKey, into: &record)
         return Answer(value: upgrade, isNew: isNew)
     }
 
-    package func write(to writer: inout ByteWriter) { claim.write(to: &writer) }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { claim = try reader.readValue() }
+    package static let layout = Layout(Self.init, .value(\.claim))
 }
 
 /// The answer to a change that may have been made before.

@@ -3,8 +3,7 @@ package import ShardEngine
 package import ShardModel
 
 /// Asks for the winners among some places of a season, or for the reward of one user.
-package struct RewardQuestion: LeaderboardQuestion, Hashable {
-    package typealias Answer = RewardPage
+package struct RewardQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "rewards"
 
     package var key: LeaderboardKey
@@ -24,31 +23,15 @@ package struct RewardQuestion: LeaderboardQuestion, Hashable {
     package var cost: Int { 1 + limit / 4 }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> RewardPage {
-        try shard.rewards(key, board, of: user, at: offset..<offset + limit, now: now)
-    }
-}
-
-extension RewardQuestion {
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        board.write(to: &writer)
-        writer.writeOptional(user)
-        writer.writeCount(offset)
-        writer.writeCount(limit)
+        try shard.results.rewards(key, board, of: user, at: offset..<offset + limit, now: now)
     }
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        board = try reader.readValue()
-        user = try reader.readOptionalArray()
-        offset = try reader.readCount()
-        limit = try reader.readCount()
-    }
+    package static let layout = Layout(
+        Self.init, .value(\.key), .value(\.board), .optionalBytes(\.user), .count(\.offset), .count(\.limit))
 }
 
 /// Claims the reward of a user.
-package struct ClaimRequest: LeaderboardChange, Hashable {
-    package typealias Answer = RewardPage
+package struct ClaimRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "claim"
 
     package var key: LeaderboardKey
@@ -70,22 +53,9 @@ package struct ClaimRequest: LeaderboardChange, Hashable {
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> RewardPage
     {
-        try shard.claim(key, board, for: user, requestKey: requestKey, into: &record)
-    }
-}
-
-extension ClaimRequest {
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        board.write(to: &writer)
-        writer.writeRun(user)
-        writer.writeOptional(requestKey)
+        try shard.results.claim(key, board, for: user, requestKey: requestKey, into: &record)
     }
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        board = try reader.readValue()
-        user = try reader.readArray()
-        requestKey = try reader.readOptionalArray()
-    }
+    package static let layout = Layout(
+        Self.init, .value(\.key), .value(\.board), .bytes(\.user), .optionalBytes(\.requestKey))
 }

@@ -5,8 +5,7 @@ package import ShardModel
 /// Answers where a user stands in a tournament, after the changes that are set.
 ///
 /// It isn't a question even without any, because only the shard knows which sealed season it needs.
-package struct TournamentRequest: LeaderboardChange, Hashable {
-    package typealias Answer = TournamentStanding
+package struct TournamentRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "tournament"
 
     package var key: LeaderboardKey
@@ -21,31 +20,18 @@ package struct TournamentRequest: LeaderboardChange, Hashable {
         self.user = user
     }
 
-    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(for: key, player: user) }
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.tournaments.missing(for: key, player: user)
+    }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> TournamentStanding
     {
-        if joins { try shard.join(key, user: user, match: match, into: &record) }
-        if let extraAttempts { try shard.setExtraAttempts(extraAttempts, of: user, in: key, into: &record) }
-        return try shard.standing(of: user, in: key, now: record.time)
-    }
-}
-
-extension TournamentRequest {
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeRun(user)
-        writer.write(flag: joins)
-        writer.writeOptional(match)
-        writer.writeOptional(count: extraAttempts)
+        if joins { try shard.tournaments.join(key, user: user, match: match, into: &record) }
+        if let extraAttempts { try shard.tournaments.setExtraAttempts(extraAttempts, of: user, in: key, into: &record) }
+        return try shard.tournaments.standing(of: user, in: key, now: record.time)
     }
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try reader.readValue()
-        user = try reader.readArray()
-        joins = try reader.readFlag()
-        match = try reader.readOptionalArray()
-        extraAttempts = try reader.readOptionalCount()
-    }
+    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user)).then(
+        .flag(\.joins), .optionalBytes(\.match), .optionalCount(\.extraAttempts))
 }

@@ -2,10 +2,10 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-extension HomeMove: PeerMessage {}
+extension MoveOperation: PeerMessage {}
 
-/// A step of a division, for the owner of a shard: varint the shard's number, the operation.
-package struct DivisionRequest: PeerMessage, Hashable {
+/// A step of a division, for the owner of a shard.
+package struct DivisionRequest: Hashable, FieldCoded {
     package var shard: Int
     package var operation: MoveOperation
 
@@ -14,19 +14,12 @@ package struct DivisionRequest: PeerMessage, Hashable {
         self.operation = operation
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(shard)
-        operation.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        shard = try reader.readCount(atMost: ShardLayout.shardCountMax)
-        operation = try MoveOperation(from: &reader)
-    }
+    package static let layout = Layout(
+        { Self($1, for: $0) }, .count(\.shard, atMost: ShardLayout.shardCountMax), .value(\.operation))
 }
 
-/// A step of a leaderboard's way into its new home: its name, the operation.
-package struct ArrivalRequest: PeerMessage, Hashable {
+/// A step of a leaderboard's way into its new home.
+package struct ArrivalRequest: Hashable, FieldCoded {
     package var key: LeaderboardKey
     package var operation: MoveOperation
 
@@ -38,13 +31,5 @@ package struct ArrivalRequest: PeerMessage, Hashable {
         self.operation = operation
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        operation.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        operation = try MoveOperation(from: &reader)
-    }
+    package static let layout = Layout({ Self($1, for: $0) }, .value(\.key), .value(\.operation))
 }

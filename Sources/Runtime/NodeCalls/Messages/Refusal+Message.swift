@@ -15,13 +15,7 @@ extension Refusal: PeerMessage {
         writer.write(number)
         switch self {
         case .versionConflict(let current): writer.writeVarint(UInt64(current))
-        case .invalidDefinition(let problems):
-            writer.writeVarint(UInt64(problems.count))
-            for problem in problems {
-                writer.writeRun(problem.field)
-                writer.writeRun(problem.code)
-                writer.writeRun(problem.message)
-            }
+        case .invalidDefinition(let problems): problems.write(to: &writer)
         case .objection(let objection): writer.write(objection.rawValue)
         case .immutable(let field): writer.writeRun(field)
         case .score(let error): error.write(to: &writer)
@@ -66,12 +60,7 @@ extension Refusal: PeerMessage {
         case 2: self = .versionConflict(current: UInt32(try reader.readCount(atMost: Int(UInt32.max))))
         case 3:
             var problems: [DefinitionProblem] = []
-            for _ in 0..<(try reader.readCount(atMost: 1 << 16)) {
-                problems.append(
-                    DefinitionProblem(
-                        field: try reader.readString(), code: try reader.readString(),
-                        message: try reader.readString()))
-            }
+            for _ in 0..<(try reader.readCount(atMost: 1 << 16)) { problems.append(try reader.readValue()) }
             self = .invalidDefinition(problems)
         case 4: self = .immutable(field: try reader.readString())
         case 5: self = .unknownUser
@@ -117,4 +106,8 @@ extension ScoreError {
         default: throw .invalid("score error")
         }
     }
+}
+
+extension DefinitionProblem: FieldCoded {
+    package static let layout = Layout(Self.init, .text(\.field), .text(\.code), .text(\.message))
 }

@@ -1,7 +1,7 @@
 package import ShardModel
 
-/// A region's introduction, as question and as answer: run its name, varint the epoch of its map.
-package struct RegionGreeting: PeerMessage, Hashable {
+/// A region's introduction, as question and as answer. The epoch is that of its map.
+package struct RegionGreeting: Hashable, FieldCoded {
     package var region: String
     package var epoch: UInt64
 
@@ -10,25 +10,16 @@ package struct RegionGreeting: PeerMessage, Hashable {
         self.epoch = epoch
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(region)
-        writer.writeVarint(epoch)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        region = try reader.readString()
-        epoch = try reader.readVarint()
-    }
+    package static let layout = Layout(Self.init, .text(\.region), .varint(\.epoch))
 }
 
-/// A project's name: a run.
-package struct ProjectQuestion: PeerMessage, Hashable {
+/// A project's name.
+package struct ProjectQuestion: Hashable, FieldCoded {
     package var project: String
 
     package init(_ project: String) { self.project = project }
 
-    package func write(to writer: inout ByteWriter) { writer.writeRun(project) }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { project = try reader.readString() }
+    package static let layout = Layout(Self.init, .text(\.project))
 }
 
 /// A question for a region's mirror of another one: run the call's name, run its request, varint the accepted age in milliseconds.
@@ -85,12 +76,11 @@ package struct MirrorAnswer: PeerMessage, Hashable {
     }
 }
 
-/// A region's name: a run.
-package struct RegionName: PeerMessage, Hashable {
+/// A region's name.
+package struct RegionName: Hashable, FieldCoded {
     package let name: String
 
     package init(_ name: String) { self.name = name }
 
-    package func write(to writer: inout ByteWriter) { writer.writeRun(name) }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { name = try reader.readString() }
+    package static let layout = Layout(Self.init, .text(\.name))
 }

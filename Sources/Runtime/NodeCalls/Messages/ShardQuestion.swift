@@ -1,11 +1,9 @@
 internal import Leaderboards
 package import ShardModel
 
-/// Asks something about several whole shards:
-///
-///   varint  shards, then for each: varint number, that of its place where keys or usage are asked for
-///   run     project; empty for all of them
-package struct ShardQuestion: PeerMessage, Hashable {
+/// Asks something about several whole shards. Questions about keys or usage give the numbers of their places. An empty
+/// project means all projects.
+package struct ShardQuestion: Hashable, FieldCoded {
     package var shards: [Int]
     package var project: String
 
@@ -14,26 +12,12 @@ package struct ShardQuestion: PeerMessage, Hashable {
         self.project = project
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(shards.count))
-        for shard in shards { writer.writeCount(shard) }
-        writer.writeRun(project)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        shards = []
-        for _ in 0..<(try reader.readCount(atMost: 1 << 16)) {
-            shards.append(try reader.readCount(atMost: ShardPlace.numberMax))
-        }
-        project = try reader.readString()
-    }
+    package static let layout = Layout(
+        Self.init, .list(\.shards, of: .count(\.self, atMost: ShardPlace.numberMax), atMost: 1 << 16), .text(\.project))
 }
 
-/// Usage to count in one shard:
-///
-///   varint  the shard's number
-///   varint  reports, then for each: run project, varint reads, varint requests
-package struct UsageReport: PeerMessage, Hashable {
+/// Usage to count in one shard.
+package struct UsageReport: Hashable, FieldCoded {
     package var shard: Int
     package var reports: [ReportedUsage]
 
@@ -42,26 +26,7 @@ package struct UsageReport: PeerMessage, Hashable {
         self.reports = reports
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(shard)
-        writer.writeVarint(UInt64(reports.count))
-        for report in reports {
-            writer.writeRun(report.project)
-            writer.writeVarint(report.reads)
-            writer.writeVarint(report.requests)
-        }
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        shard = try reader.readCount(atMost: 1 << 16)
-        reports = []
-        for _ in 0..<(try reader.readCount(atMost: 1 << 20)) {
-            let report = ReportedUsage(
-                project: try reader.readString(), reads: try reader.readVarint(), requests: try reader.readVarint())
-            guard max(report.reads, report.requests) <= ReportedUsage.countMax else { throw .invalid("report") }
-            reports.append(report)
-        }
-    }
+    package static let layout = Layout(Self.init, .count(\.shard, atMost: 1 << 16), .list(\.reports, atMost: 1 << 20))
 }
 
 // Usage of a project: seven counters, as varints: scores accepted, unchanged, set entries changed, leaderboards
@@ -90,8 +55,8 @@ extension ProjectUsage: PeerMessage {
     }
 }
 
-/// One project's usage: run project, then the usage.
-package struct NamedUsage: PeerMessage, Hashable {
+/// One project's usage.
+package struct NamedUsage: Hashable, FieldCoded {
     package var project: String
     package var usage: ProjectUsage
 
@@ -100,12 +65,5 @@ package struct NamedUsage: PeerMessage, Hashable {
         self.usage = usage
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        usage.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(try reader.readString(), try ProjectUsage(from: &reader))
-    }
+    package static let layout = Layout(Self.init, .text(\.project), .value(\.usage))
 }

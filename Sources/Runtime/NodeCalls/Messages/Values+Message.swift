@@ -1,18 +1,6 @@
 package import Leaderboards
 package import ShardModel
 
-// A leaderboard's name: run project, run id.
-extension LeaderboardKey: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        writer.writeRun(id)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(project: try reader.readString(), id: try reader.readString())
-    }
-}
-
 // A position in the log: varint.
 extension LogPosition: PeerMessage {
     package func write(to writer: inout ByteWriter) { writer.writeVarint(value) }

@@ -1,7 +1,7 @@
 package import ShardModel
 
-/// Has a node let a shard's log go on from one of its checkpoints: varints in the order of the properties.
-package struct BridgeOrder: PeerMessage, Hashable {
+/// Has a node let a shard's log go on from one of its checkpoints.
+package struct BridgeOrder: Hashable, FieldCoded {
     package let shard: Int
     package let generation: UInt64
     /// The checkpoint's last record.
@@ -13,16 +13,8 @@ package struct BridgeOrder: PeerMessage, Hashable {
     /// With a gap in the numbers, every other checkpoint is merely too old for the log, and is replaced.
     static let skippedNumbers: UInt64 = 1000
 
-    package func write(to writer: inout ByteWriter) {
-        for value in [UInt64(shard), generation, reflected, number, epoch] { writer.writeVarint(value) }
-    }
-}
-
-extension BridgeOrder {
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(
-            shard: try reader.readCount(atMost: ShardLayout.shardCountMax), generation: try reader.readVarint(),
-            reflected: try reader.readVarint(), number: try reader.readVarint(), epoch: try reader.readVarint())
-        guard number > reflected else { throw .invalid("number of a bridge") }
-    }
+    package static let layout = Layout(
+        Self.init, .count(\.shard, atMost: ShardLayout.shardCountMax), .varint(\.generation), .varint(\.reflected),
+        .varint(\.number), .varint(\.epoch)
+    ).checking("number of a bridge") { $0.number > $0.reflected }
 }

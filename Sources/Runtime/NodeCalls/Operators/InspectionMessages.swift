@@ -3,13 +3,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// A node's report of itself and its shards:
-///
-///   u64     node, u64 incarnation
-///   run     state: `ready`, or why not
-///   varint  shards in all
-///   varint  shards told of, then for each a `ShardSight`
-package struct NodeReport: PeerMessage, Hashable {
+/// A node's report of itself and its shards. Its state is `ready`, or says why not.
+package struct NodeReport: Hashable, FieldCoded {
     package var node: UInt64
     package var incarnation: UInt64
     package var state: String
@@ -24,37 +19,14 @@ package struct NodeReport: PeerMessage, Hashable {
         self.shards = shards
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.write(node)
-        writer.write(incarnation)
-        writer.writeRun(state)
-        writer.writeCount(shardCount)
-        writer.writeVarint(UInt64(shards.count))
-        for shard in shards { shard.write(to: &writer) }
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        node = try reader.read()
-        incarnation = try reader.read()
-        state = try reader.readString()
-        shardCount = try reader.readCount(atMost: 1 << 16)
-        shards = []
-        for _ in 0..<(try reader.readCount(atMost: 1 << 16)) { shards.append(try ShardSight(from: &reader)) }
-    }
+    package static let layout = Layout(
+        Self.init, .fixed(\.node), .fixed(\.incarnation), .text(\.state), .count(\.shardCount, atMost: 1 << 16),
+        .list(\.shards, atMost: 1 << 16))
 }
 
-/// One node's view of one shard:
-///
-///   varint  shard
-///   u8      role: 0 vacant, 1 follower, 2 owner
-///   u8      1 if it is behind what it has seen of the log
-///   varint  epoch, varint record number, varint position, u64 × 2 chain hash of what it has applied
-///   varint  leaderboards, varint bytes of memory
-///   varint  generation of the newest checkpoint, 0 if there is none, varint its position
-///   u8, run what is wrong with it, if anything is
-///   the log's last word: varint number, varint epoch, varint position; each u8 1 and u64, or u8 0: owner, heir, target;
-///   u8, run why it is left alone, if it is
-package struct ShardSight: PeerMessage, Hashable {
+/// One node's view of one shard. Epoch, number, position and hash are those of the last record that it applied.
+/// `checkpoint` is the generation of its newest checkpoint, or 0.
+package struct ShardSight: Hashable, FieldCoded {
     package var shard: ShardID
     package var role: ShardRole
     package var isBehind = false
@@ -74,59 +46,18 @@ package struct ShardSight: PeerMessage, Hashable {
         self.role = role
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(shard.number))
-        writer.write(role.rawValue)
-        writer.write(flag: isBehind)
-        writer.writeVarint(epoch)
-        writer.writeVarint(number)
-        writer.writeVarint(position.value)
-        writer.write(hash.low)
-        writer.write(hash.high)
-        writer.writeCount(leaderboardCount)
-        writer.writeCount(memoryBytes)
-        writer.writeVarint(checkpoint)
-        writer.writeVarint(checkpointPosition.value)
-        writer.writeOptional(problem)
-        writer.writeVarint(log.number)
-        writer.writeVarint(log.epoch)
-        writer.writeVarint(log.position.value)
-        for node in [log.owner, log.heir, log.target] {
-            writer.write(flag: node != nil)
-            if let node { writer.write(node) }
-        }
-        writer.writeOptional(log.quarantine)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        shard = ShardID(UInt16(try reader.readCount(atMost: Int(UInt16.max))))
-        guard let role = ShardRole(rawValue: try reader.read()) else { throw .invalid("role") }
-        self.role = role
-        isBehind = try reader.readFlag()
-        epoch = try reader.readVarint()
-        number = try reader.readVarint()
-        position = LogPosition(try reader.readVarint())
-        hash = ChainHash(low: try reader.read(), high: try reader.read())
-        leaderboardCount = try reader.readCount()
-        memoryBytes = try reader.readCount()
-        checkpoint = try reader.readVarint()
-        checkpointPosition = LogPosition(try reader.readVarint())
-        problem = try reader.readOptionalString()
-        log.number = try reader.readVarint()
-        log.epoch = try reader.readVarint()
-        log.position = LogPosition(try reader.readVarint())
-        log.owner = try reader.readFlag() ? try reader.read() : nil
-        log.heir = try reader.readFlag() ? try reader.read() : nil
-        log.target = try reader.readFlag() ? try reader.read() : nil
-        log.quarantine = try reader.readOptionalString()
-    }
+    package static let layout = Layout(
+        { Self(shard: ShardID($0), role: $1) }, .varint(\.shard.number), .enumCase(\.role)
+    ).then(
+        .flag(\.isBehind), .varint(\.epoch), .varint(\.number), .value(\.position), .value(\.hash),
+        .count(\.leaderboardCount), .count(\.memoryBytes), .varint(\.checkpoint), .value(\.checkpointPosition),
+        .optionalText(\.problem), .varint(\.log.number), .varint(\.log.epoch), .value(\.log.position),
+        .optional(\.log.owner, of: .fixed(\.self)), .optional(\.log.heir, of: .fixed(\.self)),
+        .optional(\.log.target, of: .fixed(\.self)), .optionalText(\.log.quarantine))
 }
 
-/// Asks a follower for its fingerprint at a record, or the owner for that at its next one:
-///
-///   varint  shard
-///   varint  record number, varint position; 0 and 0 for the owner
-package struct FingerprintQuestion: PeerMessage, Hashable {
+/// Asks a follower for its fingerprint at a record, or the owner (with number and position 0) for that at its next one.
+package struct FingerprintQuestion: Hashable, FieldCoded {
     package var shard: Int
     package var number: UInt64
     package var position: LogPosition
@@ -137,25 +68,12 @@ package struct FingerprintQuestion: PeerMessage, Hashable {
         self.position = position
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(shard)
-        writer.writeVarint(number)
-        position.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        shard = try reader.readCount(atMost: 1 << 16)
-        number = try reader.readVarint()
-        position = try LogPosition(from: &reader)
-    }
+    package static let layout = Layout(
+        Self.init, .count(\.shard, atMost: 1 << 16), .varint(\.number), .value(\.position))
 }
 
-/// A shard's fingerprint in one node, at a record:
-///
-///   varint  record number, varint position
-///   u64 × 2 all but the leaderboards
-///   varint  leaderboards, then for each: its name, u64 × 2 hash
-package struct PlacedFingerprint: PeerMessage, Hashable {
+/// A shard's fingerprint in one node, at a record.
+package struct PlacedFingerprint: Hashable, FieldCoded {
     package var number: UInt64
     package var position: LogPosition
     package var content: ShardFingerprint
@@ -166,65 +84,41 @@ package struct PlacedFingerprint: PeerMessage, Hashable {
         self.content = content
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeVarint(number)
-        position.write(to: &writer)
-        content.rest.write(to: &writer)
-        writer.writeVarint(UInt64(content.leaderboards.count))
-        for part in content.leaderboards {
-            part.key.write(to: &writer)
-            part.hash.write(to: &writer)
-        }
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        number = try reader.readVarint()
-        position = try LogPosition(from: &reader)
-        let rest = try ChainHash(from: &reader)
-        var parts: [ShardFingerprint.Part] = []
-        for _ in 0..<(try reader.readCount(atMost: 1 << 24)) {
-            let key = try LeaderboardKey(from: &reader)
-            parts.append(.init(key, try ChainHash(from: &reader)))
-        }
-        content = ShardFingerprint(rest: rest, leaderboards: parts)
-    }
+    package static let layout = Layout(Self.init, .varint(\.number), .value(\.position), .value(\.content))
 }
 
-/// A number: varint.
-package struct PeerNumber: PeerMessage, Hashable {
+extension ShardFingerprint: FieldCoded {
+    package static let layout = Layout(Self.init, .value(\.rest), .list(\.leaderboards, atMost: 1 << 24))
+}
+
+extension ShardFingerprint.Part: FieldCoded {
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.hash))
+}
+
+package struct PeerNumber: Hashable, FieldCoded {
     package var number: UInt64
     package init(_ number: UInt64) { self.number = number }
-    package func write(to writer: inout ByteWriter) { writer.writeVarint(number) }
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { number = try reader.readVarint() }
+
+    package static let layout = Layout(Self.init, .varint(\.number))
 }
 
-/// Asks for checkpoints: u8 1 to verify them, then the shards as in `ShardQuestion`.
-package struct CheckpointQuestion: PeerMessage, Hashable {
+/// Asks for checkpoints.
+package struct CheckpointQuestion: Hashable, FieldCoded {
     package var verifies: Bool
     package var shards: ShardQuestion
 
+    package static let layout = Layout(Self.init, .flag(\.verifies), .value(\.shards))
+}
+
+extension CheckpointQuestion {
     package init(_ shards: [Int], verifies: Bool) {
         self.shards = ShardQuestion(shards: shards)
         self.verifies = verifies
     }
-
-    package func write(to writer: inout ByteWriter) {
-        writer.write(flag: verifies)
-        shards.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        verifies = try reader.readFlag()
-        shards = try ShardQuestion(from: &reader)
-    }
 }
 
-/// A node's checkpoint:
-///
-///   varint  shard, varint generation, varint record number, varint position, varint epoch, u64 × 2 chain hash
-///   varint  leaderboards, varint entries, varint bytes
-///   u8      0 if it was not verified; 1 and u64 × 2 hash of its content; 2 and run what is wrong with it
-package struct CheckpointSight: PeerMessage, Hashable {
+/// A node's checkpoint.
+package struct CheckpointSight: Hashable, FieldCoded {
     package enum Verdict: Hashable, Sendable {
         case unknown
         case sound(ChainHash)
@@ -247,12 +141,16 @@ package struct CheckpointSight: PeerMessage, Hashable {
         self.generation = generation
     }
 
+    package static let layout = Layout(
+        { Self(shard: ShardID($0), generation: $1) }, .varint(\.shard.number), .varint(\.generation)
+    ).then(
+        .varint(\.number), .value(\.position), .varint(\.epoch), .value(\.hash), .count(\.leaderboardCount),
+        .count(\.entryCount), .count(\.byteCount), .value(\.verdict))
+}
+
+extension CheckpointSight.Verdict: PeerMessage {
     package func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(shard.number))
-        for number in [generation, number, position.value, epoch] { writer.writeVarint(number) }
-        hash.write(to: &writer)
-        for count in [leaderboardCount, entryCount, byteCount] { writer.writeCount(count) }
-        switch verdict {
+        switch self {
         case .unknown: writer.write(UInt8(0))
         case .sound(let content):
             writer.write(UInt8(1))
@@ -264,19 +162,10 @@ package struct CheckpointSight: PeerMessage, Hashable {
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        shard = ShardID(UInt16(try reader.readCount(atMost: Int(UInt16.max))))
-        generation = try reader.readVarint()
-        number = try reader.readVarint()
-        position = LogPosition(try reader.readVarint())
-        epoch = try reader.readVarint()
-        hash = try ChainHash(from: &reader)
-        leaderboardCount = try reader.readCount()
-        entryCount = try reader.readCount()
-        byteCount = try reader.readCount()
         switch try reader.read(UInt8.self) {
-        case 0: verdict = .unknown
-        case 1: verdict = .sound(try ChainHash(from: &reader))
-        case 2: verdict = .damaged(try reader.readString())
+        case 0: self = .unknown
+        case 1: self = .sound(try ChainHash(from: &reader))
+        case 2: self = .damaged(try reader.readString())
         default: throw .invalid("verdict")
         }
     }

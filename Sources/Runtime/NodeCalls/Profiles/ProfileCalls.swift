@@ -2,11 +2,8 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-// Between nodes, each of these calls is its stored properties in order.
-
 /// Sets or removes names.
-package struct NamingRequest: LeaderboardChange {
-    package typealias Answer = [NamingOutcome]
+package struct NamingRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "set-names"
     /// Keeps a step short, and its notes within the smallest record.
     package static let countMax = 50
@@ -25,30 +22,18 @@ package struct NamingRequest: LeaderboardChange {
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> [NamingOutcome]
     {
-        try shard.setNames(
+        try shard.profiles.setNames(
             changes.map { (user: $0.user, name: $0.name) }, in: project, from: source, areUnique: areUnique,
             into: &record)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        changes.write(to: &writer)
-        writer.write(source.rawValue)
-        writer.write(flag: areUnique)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        project = try reader.readString()
-        changes = try reader.readValue()
-        guard let source = NameSource(rawValue: try reader.read()) else { throw .invalid("source of a name") }
-        self.source = source
-        areUnique = try reader.readFlag()
-    }
+    package static let layout = Layout(
+        { Self($1, in: $0, from: $2, areUnique: $3) }, .text(\.project), .value(\.changes), .enumCase(\.source),
+        .flag(\.areUnique))
 }
 
 /// Resets a name or erases a profile. Returns whether a name was reset.
-package struct NameRemovalRequest: LeaderboardChange {
-    package typealias Answer = PeerFlag
+package struct NameRemovalRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "remove-name"
 
     package enum Kind: UInt8, Sendable {
@@ -68,28 +53,17 @@ package struct NameRemovalRequest: LeaderboardChange {
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> PeerFlag
     {
-        if kind == .reset { return PeerFlag(shard.resetName(of: user, in: project, into: &record)) }
+        if kind == .reset { return PeerFlag(shard.profiles.resetName(of: user, in: project, into: &record)) }
         shard.eraseProfile(of: user, in: project, keepsResets: kind == .selfErasure, into: &record)
         return PeerFlag(false)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        writer.writeRun(user)
-        writer.write(kind.rawValue)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        project = try reader.readString()
-        user = try reader.readArray()
-        guard let kind = Kind(rawValue: try reader.read()) else { throw .invalid("removal of a name") }
-        self.kind = kind
-    }
+    package static let layout = Layout(
+        { Self($2, of: $1, in: $0) }, .text(\.project), .bytes(\.user), .enumCase(\.kind))
 }
 
 /// Reads one profile.
-package struct ProfileQuestion: LeaderboardQuestion {
-    package typealias Answer = ProfileData
+package struct ProfileQuestion: LeaderboardQuestion, FieldCoded {
     package static let operation: PeerOperation = "profile"
 
     let project: String
@@ -98,24 +72,14 @@ package struct ProfileQuestion: LeaderboardQuestion {
     package var key: LeaderboardKey { LeaderboardKey(rosterOf: project) }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> ProfileData {
-        shard.profileData(of: user, in: project)
-    }
-}
-
-extension ProfileQuestion {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        writer.writeRun(user)
+        shard.profiles.profileData(of: user, in: project)
     }
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(project: try reader.readString(), user: try reader.readArray())
-    }
+    package static let layout = Layout(Self.init, .text(\.project), .bytes(\.user))
 }
 
 /// Searches profiles by the beginning of a name or an id.
-package struct ProfileSearchQuestion: LeaderboardQuestion {
-    package typealias Answer = [Profile]
+package struct ProfileSearchQuestion: LeaderboardQuestion, FieldCoded {
     package static let operation: PeerOperation = "search-profiles"
 
     let project: String
@@ -127,28 +91,15 @@ package struct ProfileSearchQuestion: LeaderboardQuestion {
     package var cost: Int { 4 + limit }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [Profile] {
-        shard.profiles(matching: prefix, in: project, limit: limit, seenBy: viewer)
-    }
-}
-
-extension ProfileSearchQuestion {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        writer.writeRun(prefix)
-        writer.writeCount(limit)
-        writer.writeOptional(viewer)
+        shard.profiles.profiles(matching: prefix, in: project, limit: limit, seenBy: viewer)
     }
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(
-            project: try reader.readString(), prefix: try reader.readString(), limit: try reader.readCount(),
-            viewer: try reader.readOptionalArray())
-    }
+    package static let layout = Layout(
+        Self.init, .text(\.project), .text(\.prefix), .count(\.limit), .optionalBytes(\.viewer))
 }
 
 /// Fills and revalidates a node's cache of names.
 struct NamesQuestion: LeaderboardQuestion {
-    typealias Answer = NameLookup
     static let operation: PeerOperation = "names"
     static let userCountMax = 1024
 
@@ -162,7 +113,7 @@ struct NamesQuestion: LeaderboardQuestion {
     var cost: Int { 1 + users.count / 2 }
 
     func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> NameLookup {
-        shard.names(of: users, in: project, since: revision, at: now)
+        shard.profiles.names(of: users, in: project, since: revision, at: now)
     }
 }
 

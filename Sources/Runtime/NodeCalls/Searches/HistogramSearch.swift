@@ -2,11 +2,13 @@ package import Leaderboards
 package import ShardModel
 
 /// Counts entries by their first column, in buckets of one width. Empty bounds are the least and the greatest finite score.
-package struct HistogramSearch: RankingSearch {
-    package struct Bucket: Sendable {
+package struct HistogramSearch: RankingSearch, FieldCoded {
+    package struct Bucket: FieldCoded {
         /// Its least score. It ends before the next one's.
         package let start: Score
         package let count: Int
+
+        package static let layout = Layout(Self.init, .value(\.start), .count(\.count))
     }
 
     package static let operation: PeerOperation = "search-histogram"
@@ -77,32 +79,7 @@ package struct HistogramSearch: RankingSearch {
         // Never -0.
         return short == 0 ? 0 : short
     }
-}
 
-// In bytes: the properties in their order, with numbers as varints, and optionals as lists.
-
-extension HistogramSearch: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        least.write(to: &writer)
-        greatest.write(to: &writer)
-        writer.writeCount(bucketCount)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        least = try Score(from: &reader)
-        greatest = try Score(from: &reader)
-        bucketCount = try reader.readCount(atMost: 1000)
-    }
-}
-
-extension HistogramSearch.Bucket: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        start.write(to: &writer)
-        writer.writeCount(count)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        start = try Score(from: &reader)
-        count = try reader.readCount()
-    }
+    package static let layout = Layout(
+        Self.init, .value(\.least), .value(\.greatest), .count(\.bucketCount, atMost: 1000))
 }

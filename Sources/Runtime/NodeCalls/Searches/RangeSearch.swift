@@ -2,11 +2,13 @@ package import Leaderboards
 package import ShardModel
 
 /// A page of the entries whose first column is within two bounds, either of which may be empty.
-package struct RangeSearch: RankingSearch {
-    package struct Finding: Sendable {
+package struct RangeSearch: RankingSearch, FieldCoded {
+    package struct Finding: FieldCoded {
         /// Of the whole range.
         package let count: Int
         package let entries: [Entry]
+
+        package static let layout = Layout(Self.init, .count(\.count), .list(\.entries, atMost: 1 << 24))
     }
 
     package static let operation: PeerOperation = "search-range"
@@ -29,34 +31,7 @@ package struct RangeSearch: RankingSearch {
         return Finding(
             count: places.count, entries: try ranking.rows(places.dropFirst(offset).prefix(limit), metadata: metadata))
     }
-}
 
-// In bytes: the properties in their order, with numbers as varints, and optionals as lists.
-
-extension RangeSearch: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        least.write(to: &writer)
-        greatest.write(to: &writer)
-        writer.writeCount(offset)
-        writer.writeCount(limit)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        least = try Score(from: &reader)
-        greatest = try Score(from: &reader)
-        offset = try reader.readCount()
-        limit = try reader.readCount(atMost: 1000)
-    }
-}
-
-extension RangeSearch.Finding: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(count)
-        PeerList(entries).write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        count = try reader.readCount()
-        entries = try PeerList(from: &reader).elements
-    }
+    package static let layout = Layout(
+        Self.init, .value(\.least), .value(\.greatest), .count(\.offset), .count(\.limit, atMost: 1000))
 }

@@ -2,8 +2,8 @@ package import Leaderboards
 package import ShardModel
 
 /// Where a score would be if a new user submitted it now.
-package struct ScoreSearch: RankingSearch {
-    package struct Finding: Sendable {
+package struct ScoreSearch: RankingSearch, FieldCoded {
+    package struct Finding: FieldCoded {
         package let rank: Int
         /// How many entries would be listed before it.
         package let place: Int
@@ -11,6 +11,10 @@ package struct ScoreSearch: RankingSearch {
         package let equalCount: Int
         package let above: [Entry]
         package let below: [Entry]
+
+        package static let layout = Layout(
+            Self.init, .count(\.rank), .count(\.place), .count(\.betterCount), .count(\.equalCount),
+            .list(\.above, atMost: 1 << 24), .list(\.below, atMost: 1 << 24))
     }
 
     package static let operation: PeerOperation = "search-score"
@@ -39,38 +43,6 @@ package struct ScoreSearch: RankingSearch {
             above: ranking.rows(place - radius..<place, metadata: metadata),
             below: ranking.rows(place..<place + radius, metadata: metadata))
     }
-}
 
-// In bytes: the properties in their order, with numbers as varints, and optionals as lists.
-
-extension ScoreSearch: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        score.write(to: &writer)
-        writer.writeCount(radius)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        score = try Score(from: &reader)
-        radius = try reader.readCount(atMost: 1000)
-    }
-}
-
-extension ScoreSearch.Finding: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(rank)
-        writer.writeCount(place)
-        writer.writeCount(betterCount)
-        writer.writeCount(equalCount)
-        PeerList(above).write(to: &writer)
-        PeerList(below).write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        rank = try reader.readCount()
-        place = try reader.readCount()
-        betterCount = try reader.readCount()
-        equalCount = try reader.readCount()
-        above = try PeerList(from: &reader).elements
-        below = try PeerList(from: &reader).elements
-    }
+    package static let layout = Layout(Self.init, .value(\.score), .count(\.radius, atMost: 1000))
 }

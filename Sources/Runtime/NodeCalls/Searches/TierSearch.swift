@@ -8,21 +8,26 @@ package struct TierSearch: RankingSearch {
         case rank, millionths, score
     }
 
-    package struct Tier: Sendable {
+    package struct Tier: FieldCoded {
         /// How many entries are in it, or in a better one.
         package let reach: Int
         /// The last of them.
         package let last: Entry?
         /// How far the user's first column is from the tier's bound, or from its last entry. Empty without a user.
         package let distance: Score
+
+        package static let layout = Layout(Self.init, .count(\.reach), .optional(\.last), .value(\.distance))
     }
 
-    package struct Finding: Sendable {
+    package struct Finding: FieldCoded {
         /// The best first.
         package let tiers: [Tier]
         package let own: Entry?
         /// How many entries are listed before the user's.
         package let place: Int
+
+        package static let layout = Layout(
+            Self.init, .list(\.tiers, atMost: 1 << 24), .optional(\.own), .count(\.place))
     }
 
     package static let operation: PeerOperation = "search-tiers"
@@ -79,8 +84,6 @@ package struct TierSearch: RankingSearch {
     }
 }
 
-// In bytes: the properties in their order, with numbers as varints, and optionals as lists.
-
 extension TierSearch: PeerMessage {
     package func write(to writer: inout ByteWriter) {
         writer.writeCount(measure.rawValue)
@@ -92,33 +95,5 @@ extension TierSearch: PeerMessage {
         measure = Measure.allCases[try reader.readCount(atMost: Measure.allCases.count - 1)]
         bounds = try PeerList(from: &reader).elements
         user = try reader.readArray()
-    }
-}
-
-extension TierSearch.Tier: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(reach)
-        PeerList(last.map { [$0] } ?? []).write(to: &writer)
-        distance.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        reach = try reader.readCount()
-        last = try PeerList<Entry>(from: &reader).elements.first
-        distance = try Score(from: &reader)
-    }
-}
-
-extension TierSearch.Finding: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        PeerList(tiers).write(to: &writer)
-        PeerList(own.map { [$0] } ?? []).write(to: &writer)
-        writer.writeCount(place)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        tiers = try PeerList(from: &reader).elements
-        own = try PeerList<Entry>(from: &reader).elements.first
-        place = try reader.readCount()
     }
 }

@@ -102,7 +102,8 @@ package struct AtomicSubmission {
         for (place, share) in shares.enumerated() {
             let decides = place == others.count
             var request = TransactionStep(
-                share.key, transaction, isRepeated == true ? .recall : decides ? .decide : .prepare)
+                key: share.key, transaction: transaction,
+                kind: isRepeated == true ? .recall : decides ? .decide : .prepare)
             request.batch = batch.picking(share.indices)
             request.partners = decides ? others.map(\.key.id) : [decider.key.id]
             do throws(Failure) {

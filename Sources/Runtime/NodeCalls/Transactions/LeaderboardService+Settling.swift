@@ -22,7 +22,7 @@ extension LeaderboardService {
         }
         var isDecided = false
         do throws(ServiceError) {
-            isDecided = try await apply(DecisionRequest(decider, promise.transaction)).value.value
+            isDecided = try await apply(DecisionRequest(key: decider, transaction: promise.transaction)).value.value
         } catch {
             // A leaderboard isn't deleted while it has a decision to tell.
             guard error == .refused(.unknownLeaderboard) else { return }
@@ -44,7 +44,7 @@ extension LeaderboardService {
         -> [LeaderboardKey: StepResult]
     {
         let results: [StepResult] = await keys.concurrentResults { key throws(ServiceError) in
-            try await self.apply(TransactionStep(key, transaction, step))
+            try await self.apply(TransactionStep(key: key, transaction: transaction, kind: step))
         }
         return Dictionary(zip(keys, results)) { _, last in last }
     }

@@ -44,8 +44,8 @@ extension Topic {
     }
 }
 
-/// Asks a node about a project's subscriptions: run project, u8 kind, varint names, a run for each.
-struct TopicsQuestion: PeerMessage {
+/// Asks a node about a project's subscriptions.
+struct TopicsQuestion: FieldCoded {
     enum Kind: UInt8 {
         /// The channels that match all names, which are patterns.
         case matchingChannels = 0
@@ -61,34 +61,16 @@ struct TopicsQuestion: PeerMessage {
         (self.project, self.kind, self.names) = (project, kind, names)
     }
 
-    func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        writer.write(kind.rawValue)
-        writer.writeCount(names.count)
-        for name in names { writer.writeRun(name) }
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        project = try reader.readString()
-        guard let kind = Kind(rawValue: try reader.read()) else { throw .invalid("kind of topics") }
-        self.kind = kind
-        for _ in try reader.readIndices() { names.append(try reader.readArray()) }
-    }
+    static let layout = Layout(
+        { Self($1, $2, project: $0) }, .text(\.project), .enumCase(\.kind), .list(\.names, of: .bytes(\.self)))
 }
 
-/// The number of subscribers of a topic on one node: run name, varint count.
-struct TopicCount: PeerMessage {
+/// The number of subscribers of a topic on one node.
+struct TopicCount: FieldCoded {
     let name: [UInt8]
     let count: Int
 
     init(_ name: [UInt8], _ count: Int) { (self.name, self.count) = (name, count) }
 
-    func write(to writer: inout ByteWriter) {
-        writer.writeRun(name)
-        writer.writeCount(count)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(try reader.readArray(), try reader.readCount())
-    }
+    static let layout = Layout(Self.init, .bytes(\.name), .count(\.count))
 }

@@ -20,17 +20,16 @@ package enum ShippedLog: Sendable {
         var next: UInt64 { checksum == nil ? position : position + 1 }
     }
 
-    /// Fields of an encoded record, as laid out in `LogRecord+Codec`.
+    /// Fields of an encoded record.
     struct Fields {
         let cursor: Cursor
         let shard: Int
         let number: UInt64
 
         init(_ position: LogPosition, _ record: UnsafeRawBufferPointer) {
-            let checksum = UInt32(littleEndian: record.loadUnaligned(fromByteOffset: 4, as: UInt32.self))
-            cursor = Cursor(position: position.value, checksum: checksum)
-            shard = Int(UInt16(littleEndian: record.loadUnaligned(fromByteOffset: 10, as: UInt16.self)))
-            number = UInt64(littleEndian: record.loadUnaligned(fromByteOffset: 40, as: UInt64.self))
+            let header = LogRecord.identify(record)
+            cursor = Cursor(position: position.value, checksum: header.checksum)
+            (shard, number) = (Int(header.shard.number), header.number)
         }
     }
 

@@ -1,5 +1,5 @@
+package import Leaderboards
 internal import CIntrinsics
-internal import Leaderboards
 
 // Layout, version 1, little-endian. The checksum covers all that follows it, and the length is checked against the
 // payload's, so a record is valid only as a whole.
@@ -105,6 +105,15 @@ extension LogRecord {
             number: load(40, as: UInt64.self),
             previousHash: ChainHash(low: load(48, as: UInt64.self), high: load(56, as: UInt64.self)),
             payload: Array(UnsafeRawBufferPointer(rebasing: bytes[Self.headerByteCount...].prefix(payloadCount))))
+    }
+
+    /// Reads what identifies a valid record, without copying its payload.
+    package static func identify(_ bytes: UnsafeRawBufferPointer) -> (checksum: UInt32, shard: ShardID, number: UInt64)
+    {
+        func load<T: FixedWidthInteger>(_ offset: Int) -> T {
+            T(littleEndian: bytes.loadUnaligned(fromByteOffset: offset, as: T.self))
+        }
+        return (load(4), ShardID(load(10) as UInt16), load(40))
     }
 
     /// Checks length, checksum and version of the record at the start of `bytes` without building it. Returns its

@@ -42,8 +42,9 @@ struct BudgetTests {
     func overtaken(isMoving: Bool) {
         let shard = ShardOfCommands()
         let total = Mutex(Holdings())
-        shard.shard.budgets = { _ in Budget(PlanLimits(entriesMax: 5)) }
-        shard.shard.tallies = { _ in
+        shard.shard.quotas.follow { _ in
+            Budget(PlanLimits(entriesMax: 5))
+        } tallies: { _ in
             ProjectTally(
                 report: { _ in total.withLock { $0.entries = 5 } }, total: { total.withLock { $0 } },
                 isOutdated: { isMoving })

@@ -93,7 +93,7 @@ struct BudgetTests {
     @Test("A new project is limited from its first command on, and leaves nothing behind if that is refused")
     func firstCommand() throws {
         let harness = Examples.harness()
-        harness.shard.budgets = { _ in Budget(PlanLimits(leaderboardsMax: 0)) }
+        harness.shard.quotas.follow(budgets: { _ in Budget(PlanLimits(leaderboardsMax: 0)) }, tallies: nil)
         let before = harness.shard.stateHash()
         let key = LeaderboardKey(project: "new", id: "a")
         #expect(

@@ -138,7 +138,7 @@ struct RestorePart: AsyncParsableCommand {
         let list = upload.erasureKey
         let layout = try layout(of: manifest, in: directory)
         for shard in shards(with: list, in: manifest, layout) where time != nil {
-            try upload.addErasures(listedIn: try fold(shard, to: .end, in: directory))
+            try upload.addErasures(listedIn: try ShardFolding(ShardHistory(shard, to: .end, in: directory)))
         }
         let wanted = shards(with: list.liesTogether ? list : onlyKey, in: manifest, layout)
         let crossings = try onlyKey == nil ? openCrossings(at: cut, in: directory, manifest, layout) : []
@@ -185,7 +185,7 @@ struct RestorePart: AsyncParsableCommand {
     {
         var intents: [UInt64: [UInt8]] = [:]
         for shard in manifest.shards where cut.openCrossings.contains(where: { $0.intentShard == shard.shard }) {
-            let folding = try fold(shard, to: cut.point(of: shard), in: directory)
+            let folding = try ShardFolding(ShardHistory(shard, to: cut.point(of: shard), in: directory))
             intents.merge(try folding.intents(of: project)) { first, _ in first }
         }
         let present = Set(manifest.shards.map { Int($0.shard) })
@@ -198,7 +198,7 @@ struct RestorePart: AsyncParsableCommand {
         guard manifest.source.cluster != nil, let first = manifest.shards.first else {
             return ShardLayout(manifest.shardCount)
         }
-        return try fold(first, to: .end, in: directory).layout(among: manifest.shardCount)
+        return try ShardFolding(ShardHistory(first, to: .end, in: directory)).layout(among: manifest.shardCount)
     }
 
     /// All shards for nil.
@@ -209,21 +209,10 @@ struct RestorePart: AsyncParsableCommand {
         return manifest.shards.filter { Int($0.shard) == place }
     }
 
-    private func fold(_ shard: ShardBackup, to point: RestorePoint, in directory: BackupDirectory) throws
-        -> ShardFolding
-    {
-        let history = try ShardHistory(shard, to: point, in: directory)
-        for file in history.files { try directory.check(file) }
-        let checkpoint = try history.checkpoint.map { try directory.checkpoint($0, of: history.shard) }
-        let folding = try ShardFolding(history.shard, from: checkpoint)
-        while let entry = try history.next() { try folding.apply(entry) }
-        return folding
-    }
-
     private func foldAtRest(
         _ shard: ShardBackup, to point: RestorePoint, in directory: BackupDirectory, _ layout: ShardLayout
     ) throws -> ShardFolding {
-        let folding = try fold(shard, to: point, in: directory)
+        let folding = try ShardFolding(ShardHistory(shard, to: point, in: directory))
         guard folding.isAtRest(in: layout) else {
             throw Failure(
                 .refused,

@@ -15,7 +15,8 @@ extension ShardEnvironment {
     func limit(_ shard: Shard) {
         guard quotas.plans != nil else { return }
         let (quotas, number) = (quotas, Int(shard.id.number))
-        let isOutdated: @Sendable () -> Bool = { [weak table] in table.map { quotas.isOutdated(by: $0.layout) } ?? false
+        let isOutdated: @Sendable () -> Bool = { [weak table] in
+            table.map { quotas.isOutdated(by: $0.layout) } ?? false
         }
         shard.quotas.countLeaderboards {
             quotas.reserve(leaderboards: $1, of: $0, in: number, limit: $2) || isOutdated()

@@ -81,5 +81,4 @@ extension ShardRecovery {
             environment.logger.warning("unused pieces of checkpoints are kept for now: \(error)")
         }
     }
-
 }

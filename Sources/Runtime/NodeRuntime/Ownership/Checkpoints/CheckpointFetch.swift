@@ -62,9 +62,8 @@ extension ShardRecovery {
     private func copy(_ offer: CheckpointOffer, of id: ShardID) async throws(CheckpointTransferError) -> (
         generation: UInt64, byteCount: Int
     ) {
-        let (threads, stopping) = (
-            environment.threads, CheckpointTransferError.store(.failed(ServiceError.stoppingReason))
-        )
+        let threads = environment.threads
+        let stopping = CheckpointTransferError.store(.failed(ServiceError.stoppingReason))
         let copy = try await threads.run(or: stopping) { () throws(CheckpointTransferError) in
             try CheckpointCopy(of: id, into: environment.store, settings: environment.configuration.shard)
         }

@@ -9,11 +9,6 @@ package struct CheckpointOffer: Hashable, Sendable {
     package var node: NodeID
     package var checkpoint: HeldCheckpoint
 
-    package init(node: NodeID, checkpoint: HeldCheckpoint) {
-        self.node = node
-        self.checkpoint = checkpoint
-    }
-
     var name: String { "checkpoint \(checkpoint.generation) of node \(node.number)" }
 }
 

@@ -47,7 +47,7 @@ struct DeadlineBytesTests {
         var unclear = record
         unclear[11] = 2
         let payloads = [try self.harness().payloads[0], unclear]
-        #expect(throws: ReplayError.malformed(.invalid("deadline"))) { try self.harness().replayed(payloads) }
+        #expect(throws: ReplayError.malformed(.invalid("flag"))) { try self.harness().replayed(payloads) }
     }
 
     @Test("A list of pieces whose deadline differs from the shard's is refused")

@@ -2,19 +2,10 @@ import Leaderboards
 import ShardModel
 
 /// The rules by which one ranking follows from scores. A closed season that a replay has kept has its own, in a note.
-///
-/// Layout: the definition, then the list of exclusions.
-struct Scoring: Hashable, ByteCoded {
+struct Scoring: Hashable, FieldCoded {
     /// Only the tie rule and the columns, without bounds: those were checked when each score arrived.
     let definition: LeaderboardDefinition
     let exclusions: [Exclusion]
-
-    init(_ whole: LeaderboardDefinition, excluding exclusions: [Exclusion]) {
-        var columns = whole.columns
-        for index in columns.indices { (columns[index].minimum, columns[index].maximum) = (nil, nil) }
-        definition = LeaderboardDefinition(columns: columns, tie: whole.tie)
-        self.exclusions = exclusions
-    }
 
     /// Whether both make the same entries of any scores, in whichever order.
     func hasSameEntries(as other: Scoring) -> Bool {
@@ -44,21 +35,20 @@ struct Scoring: Hashable, ByteCoded {
         do { return try plain.score(of: score) } catch { return score }
     }
 
-    func write(to writer: inout ByteWriter) {
-        definition.write(to: &writer)
-        exclusions.write(to: &writer)
-    }
+    static let layout = Layout(Self.init(definition:exclusions:), .value(\.definition), .value(\.exclusions))
+}
 
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        definition = try LeaderboardDefinition(from: &reader)
-        exclusions = try reader.readValue()
+extension Scoring {
+    init(_ whole: LeaderboardDefinition, excluding exclusions: [Exclusion]) {
+        var columns = whole.columns
+        for index in columns.indices { (columns[index].minimum, columns[index].maximum) = (nil, nil) }
+        definition = LeaderboardDefinition(columns: columns, tie: whole.tie)
+        self.exclusions = exclusions
     }
 }
 
 /// The scores that one replay took out. They stay in the history, so later replays and strikes must skip them.
-///
-/// Layout: the properties in order.
-struct Exclusion: Hashable {
+struct Exclusion: Hashable, FieldCoded {
     static let countMax = 100
 
     /// The real time of the adoption, after which scores count again.
@@ -68,6 +58,21 @@ struct Exclusion: Hashable {
     /// Columns with only the bounds that the replay has set.
     var bounds: LeaderboardDefinition?
 
+    func covers(_ score: ReplayedEvent) -> Bool {
+        score.arrivedAt <= arrivedBy && (score.at > until ?? .never || refuses(score))
+    }
+
+    func refuses(_ score: ReplayedEvent) -> Bool {
+        if let build = score.build, builds.contains(build) { return true }
+        do { _ = try bounds?.score(of: score.score) } catch { return true }
+        return false
+    }
+
+    static let layout = Layout(
+        Self.init, .time(\.arrivedBy), .optionalTime(\.until), .texts(\.builds), .optional(\.bounds))
+}
+
+extension Exclusion {
     /// Nil if the plan leaves nothing out, apart from users.
     init?(_ plan: DraftPlan, from old: LeaderboardDefinition, to new: LeaderboardDefinition) {
         until = plan.until
@@ -83,33 +88,6 @@ struct Exclusion: Hashable {
             bounds = LeaderboardDefinition(columns: columns)
         }
         if until == nil, builds.isEmpty, bounds == nil { return nil }
-    }
-
-    func covers(_ score: ReplayedEvent) -> Bool {
-        score.arrivedAt <= arrivedBy && (score.at > until ?? .never || refuses(score))
-    }
-
-    func refuses(_ score: ReplayedEvent) -> Bool {
-        if let build = score.build, builds.contains(build) { return true }
-        do { _ = try bounds?.score(of: score.score) } catch { return true }
-        return false
-    }
-}
-
-extension Exclusion: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.write(arrivedBy.milliseconds)
-        writer.writeOptional(until)
-        writer.writeRuns(builds)
-        writer.write(flag: bounds != nil)
-        bounds?.write(to: &writer)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        arrivedBy = try reader.readTime()
-        until = try reader.readOptionalTime()
-        builds = try reader.readStrings()
-        if try reader.readFlag() { bounds = try LeaderboardDefinition(from: &reader) }
     }
 }
 

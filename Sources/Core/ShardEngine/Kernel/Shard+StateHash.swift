@@ -54,7 +54,7 @@ extension Leaderboard {
         writer.write(seed)
         writer.write(createdAt.milliseconds)
         writer.write(updatedAt.milliseconds)
-        writer.writeDeadline(deadline)
+        writer.writeOptional(deadline)
         definition.write(to: &writer)
         writer.writeVarint(UInt64(allTime.count))
         allTime.content.write(to: &writer)

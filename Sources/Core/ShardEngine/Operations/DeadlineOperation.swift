@@ -18,29 +18,13 @@ struct DeadlineOperation: Hashable {
 
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
-        writer.writeDeadline(deadline)
+        writer.writeOptional(deadline)
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
-        deadline = try reader.readDeadline()
+        deadline = try reader.readOptionalTime()
     }
 }
 
 // Used in operations and manifests.
-extension ByteWriter {
-    mutating func writeDeadline(_ deadline: Timestamp?) {
-        write(UInt8(deadline == nil ? 0 : 1))
-        if let deadline { write(deadline.milliseconds) }
-    }
-}
-
-extension ByteReader {
-    mutating func readDeadline() throws(Problem) -> Timestamp? {
-        switch try read(UInt8.self) {
-        case 0: return nil
-        case 1: return Timestamp(milliseconds: try read())
-        default: throw .invalid("deadline")
-        }
-    }
-}

@@ -40,22 +40,9 @@ struct DefineOperation: Hashable {
     }
 }
 
-struct RedefineOperation: Hashable {
+struct RedefineOperation: Hashable, FieldCoded {
     var leaderboard: UInt32
     var definition: LeaderboardDefinition
 
-    init(leaderboard: UInt32, definition: LeaderboardDefinition) {
-        self.leaderboard = leaderboard
-        self.definition = definition
-    }
-
-    func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(leaderboard))
-        definition.write(to: &writer)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
-        definition = try LeaderboardDefinition(from: &reader)
-    }
+    static let layout = Layout(Self.init, .varint(\.leaderboard), .value(\.definition))
 }

@@ -89,8 +89,8 @@ package enum MoveOperation: Hashable, Sendable {
     }
 }
 
-/// Names a parcel: varint attempt, u64 number.
-package struct ParcelLabel: Hashable, Sendable {
+/// Names a parcel.
+package struct ParcelLabel: Hashable, FieldCoded {
     /// The mark of the child that it fills; 0 for a shard that serves.
     package let attempt: UInt64
     /// Another one for each parcel.
@@ -101,14 +101,7 @@ package struct ParcelLabel: Hashable, Sendable {
         self.number = number
     }
 
-    func write(to writer: inout ByteWriter) {
-        writer.writeVarint(attempt)
-        writer.write(number)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(attempt: try reader.readVarint(), number: try reader.read())
-    }
+    package static let layout = Layout(Self.init, .varint(\.attempt), .fixed(\.number))
 }
 
 /// The numbers that leaderboards got in their new shard, so that readers of the log needn't unpack parcels. Plain sets are

@@ -1,8 +1,8 @@
 import RankTrees
 import ShardModel
 
-/// Operation 55, sets the day (`Members+Days.swift`) of a player who is active without a score here: run user, u16 day.
-struct PostponeExpiryOperation: SimpleOperation {
+/// Operation 55, sets the day (`Members+Days.swift`) of a player who is active without a score here.
+struct PostponeExpiryOperation: SimpleOperation, FieldCoded {
     static let tag = OperationTag.postponeExpiry
     let leaderboard: UInt32
     let user: [UInt8]
@@ -12,16 +12,6 @@ struct PostponeExpiryOperation: SimpleOperation {
         guard let member = user.withUnsafeBytes({ leaderboard.members.table.find($0) }) else { return }
         leaderboard.members.setDay(day, of: member)
     }
-}
 
-extension PostponeExpiryOperation {
-    func write(to writer: inout ByteWriter) {
-        writer.write(leaderboard)
-        writer.writeRun(user)
-        writer.write(day)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(leaderboard: try reader.read(), user: try reader.readArray(), day: try reader.read())
-    }
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .bytes(\.user), .fixed(\.day))
 }

@@ -148,28 +148,13 @@ extension DropSeasonOperation {
 }
 
 /// A season ends earlier than the calendar says.
-struct EndSeasonOperation: Hashable {
+struct EndSeasonOperation: Hashable, FieldCoded {
     var leaderboard: UInt32
     var window: String
     var season: String
     var end: Timestamp
     var closesAt: Timestamp
 
-    func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(leaderboard))
-        writer.writeRun(window)
-        writer.writeRun(season)
-        writer.write(end.milliseconds)
-        writer.write(closesAt.milliseconds)
-    }
-}
-
-extension EndSeasonOperation {
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
-        window = try reader.readString()
-        season = try reader.readString()
-        end = Timestamp(milliseconds: try reader.read())
-        closesAt = Timestamp(milliseconds: try reader.read())
-    }
+    static let layout = Layout(
+        Self.init, .varint(\.leaderboard), .text(\.window), .text(\.season), .time(\.end), .time(\.closesAt))
 }

@@ -1,4 +1,4 @@
-internal import Leaderboards
+package import Leaderboards
 package import ShardModel
 
 // A refusal:

@@ -171,7 +171,7 @@ enum SetEvent: Hashable, ByteCoded {
 }
 
 /// Operation 79, removes the marks that operation 5 gives a plain set's banned members, and that no pardon would lift.
-struct UnmarkOperation: SimpleOperation {
+struct UnmarkOperation: SimpleOperation, FieldCoded {
     static let tag = OperationTag.unmark
     let leaderboard: UInt32
 
@@ -180,11 +180,8 @@ struct UnmarkOperation: SimpleOperation {
             _ = set.members.name(of: member).withUnsafeBytes { set.hide(false, because: .project, $0) }
         }
     }
-}
 
-extension UnmarkOperation {
-    func write(to writer: inout ByteWriter) { writer.write(leaderboard) }
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) { leaderboard = try reader.read() }
+    static let layout = Layout(Self.init, .fixed(\.leaderboard))
 }
 
 extension Collection<UInt8> {

@@ -34,23 +34,12 @@ enum AttachmentNote {
     }
 }
 
-/// The number under which a ranking's links are filed, so that a replay can exchange rankings without touching links:
-/// the ranking's name, u32 tag.
-struct RankingTag {
+/// The number under which a ranking's links are filed, so that a replay can exchange rankings without touching links.
+struct RankingTag: FieldCoded {
     let ranking: SeasonName
     let tag: UInt32
-}
 
-extension RankingTag: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        ranking.write(to: &writer)
-        writer.write(tag)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        ranking = try reader.readValue()
-        tag = try reader.read()
-    }
+    static let layout = Layout(Self.init, .value(\.ranking), .fixed(\.tag))
 }
 
 /// One entry's reference to an attachment: varint slot, varint size, u64 × 2 digest, u64 stamp.
@@ -80,22 +69,12 @@ extension AttachmentLink: ByteCoded {
     }
 }
 
-/// A part of an attachment that is too large for one record, until its score follows: i64 time, run bytes.
-struct StagedPart {
+/// A part of an attachment that is too large for one record, until its score follows.
+struct StagedPart: FieldCoded {
     let time: Timestamp
     let bytes: [UInt8]
-}
 
-extension StagedPart: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.write(time.milliseconds)
-        writer.writeRun(bytes)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        time = try reader.readTime()
-        bytes = try reader.readArray()
-    }
+    static let layout = Layout(Self.init, .time(\.time), .bytes(\.bytes))
 }
 
 extension Notes {

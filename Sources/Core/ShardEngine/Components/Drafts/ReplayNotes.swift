@@ -1,20 +1,22 @@
 import Leaderboards
 import ShardModel
 
-// The layout of each note is its properties in order.
-
 /// What adopted replays have done to a leaderboard, and its present draft.
-struct ReplayRecord: Hashable {
+struct ReplayRecord: Hashable, FieldCoded {
     var exclusions: [Exclusion] = []
     /// When a replay last rebuilt each window. Events of earlier scores don't name its seasons.
     var rebuiltAt: [String: Timestamp] = [:]
     /// When a replay last recomputed entries. Events of earlier scores show entries by other rules.
     var recomputedAt: Timestamp?
     var draft: DraftState?
+
+    static let layout = Layout(
+        Self.init, .value(\.exclusions), .dictionary(\.rebuiltAt, .text(\.self), .time(\.self)),
+        .optionalTime(\.recomputedAt), .optional(\.draft))
 }
 
 /// The side of a replay that clients don't see: the new rules, or the former ones once it is adopted.
-struct DraftState: Hashable {
+struct DraftState: Hashable, FieldCoded {
     var id: String
     /// The real time of the start or the last exchange.
     var changedAt: Timestamp
@@ -38,78 +40,19 @@ struct DraftState: Hashable {
 
     /// The job drops a replay after a week, unless the history has lost it, as in a restore.
     var expiresAt: Timestamp { Timestamp(milliseconds: changedAt.milliseconds &+ 8 * 86_400_000) }
+
+    static let layout = Layout(
+        Self.init, .text(\.id), .time(\.changedAt), .value(\.base), .value(\.rules), .value(\.exclusions),
+        .flag(\.hasExclusion), .flag(\.hasUsers), .flag(\.changesResults), .optionalTime(\.adoptedAt),
+        .fixed(\.importedOrder), .flag(\.usesHistory), .flag(\.isFilled), .value(\.counts))
 }
 
 /// A note about a user, who is named again so that a list of values is enough.
-struct ReplayedUser: Hashable {
+struct ReplayedUser: Hashable, FieldCoded {
     var user: [UInt8]
     var time: Timestamp
-}
 
-extension ReplayRecord: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        exclusions.write(to: &writer)
-        writer.writeCount(rebuiltAt.count)
-        for (window, time) in rebuiltAt.sorted(by: { $0.key < $1.key }) {
-            writer.writeRun(window)
-            writer.write(time.milliseconds)
-        }
-        writer.writeOptional(recomputedAt)
-        writer.writeOptional(value: draft)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        exclusions = try reader.readValue()
-        for _ in try reader.readIndices() {
-            let window = try reader.readString()
-            rebuiltAt[window] = try reader.readTime()
-        }
-        recomputedAt = try reader.readOptionalTime()
-        draft = try reader.readOptionalValue()
-    }
-}
-
-extension DraftState: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeRun(id)
-        writer.write(changedAt.milliseconds)
-        base.write(to: &writer)
-        rules.write(to: &writer)
-        exclusions.write(to: &writer)
-        for flag in [hasExclusion, hasUsers, changesResults] { writer.write(flag: flag) }
-        writer.writeOptional(adoptedAt)
-        writer.write(importedOrder)
-        for flag in [usesHistory, isFilled] { writer.write(flag: flag) }
-        counts.write(to: &writer)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        id = try reader.readString()
-        changedAt = try reader.readTime()
-        base = try LeaderboardDefinition(from: &reader)
-        rules = try LeaderboardDefinition(from: &reader)
-        exclusions = try reader.readValue()
-        hasExclusion = try reader.readFlag()
-        hasUsers = try reader.readFlag()
-        changesResults = try reader.readFlag()
-        adoptedAt = try reader.readOptionalTime()
-        importedOrder = try reader.read()
-        usesHistory = try reader.readFlag()
-        isFilled = try reader.readFlag()
-        counts = try reader.readValue()
-    }
-}
-
-extension ReplayedUser: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeRun(user)
-        writer.write(time.milliseconds)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        user = try reader.readArray()
-        time = try reader.readTime()
-    }
+    static let layout = Layout(Self.init, .bytes(\.user), .time(\.time))
 }
 
 extension Leaderboard {

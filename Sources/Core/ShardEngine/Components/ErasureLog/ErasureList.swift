@@ -9,24 +9,29 @@ package import ShardModel
 ///   1, u64 big-endian number   an `Entry`
 ///   2                          the `Head`
 package struct ErasureList: Sendable {
-    /// u64 the player, i64 the time.
-    struct Entry: Sendable {
+    struct Entry: FieldCoded {
         let player: IDHash
         let at: Timestamp
+
+        static let layout = Layout(Self.init, .value(\.player), .time(\.at))
     }
 
-    /// varint the number of the next entry, optional i64 the end of the lock.
-    struct Head: Sendable {
+    /// The number of the next entry, and the end of the lock.
+    struct Head: FieldCoded {
         var count = 0
         var lockedUntil: Timestamp?
+
+        static let layout = Layout(Self.init, .count(\.count), .optionalTime(\.lockedUntil))
     }
 
-    /// Consecutive entries: the entries, varint the number after them.
-    package struct Page: Sendable {
+    /// Consecutive entries, and the number after them.
+    package struct Page: FieldCoded {
         var entries: [Entry] = []
         package internal(set) var next: Int
 
         package var isEmpty: Bool { entries.isEmpty }
+
+        package static let layout = Layout(Self.init, .value(\.entries), .count(\.next))
     }
 
     private var times: [IDHash: Timestamp] = [:]
@@ -68,38 +73,5 @@ package struct ErasureList: Sendable {
         DeletedLeaderboard(
             key(of: project), deletedAt: Timestamp(seconds: 0), expiresAt: Timestamp(seconds: 7_258_118_400),
             entryCount: MemoKind.erasures.rawValue)
-    }
-}
-
-extension ErasureList.Entry: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        player.write(to: &writer)
-        writer.write(at.milliseconds)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(player: try reader.readValue(), at: try reader.readTime())
-    }
-}
-
-extension ErasureList.Head: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeCount(count)
-        writer.writeOptional(lockedUntil)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(count: try reader.readCount(), lockedUntil: try reader.readOptionalTime())
-    }
-}
-
-extension ErasureList.Page: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        entries.write(to: &writer)
-        writer.writeCount(next)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(entries: try reader.readValue(), next: try reader.readCount())
     }
 }

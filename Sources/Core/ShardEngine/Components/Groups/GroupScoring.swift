@@ -2,24 +2,12 @@ import Leaderboards
 import ShardModel
 
 /// How the groups of one dimension are ranked. A season keeps what applied when it closed.
-///
-/// Stored as its properties in order.
-struct GroupScoring: Equatable {
+struct GroupScoring: Equatable, FieldCoded {
     var rule: GroupRule
     /// False for seasons that closed under an older log revision.
     var ranksIncompleteLast = true
-}
 
-extension GroupScoring: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        rule.write(to: &writer)
-        writer.write(flag: ranksIncompleteLast)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        rule = try reader.readValue()
-        ranksIncompleteLast = try reader.readFlag()
-    }
+    static let layout = Layout(Self.init, .value(\.rule), .flag(\.ranksIncompleteLast))
 }
 
 extension Leaderboard {

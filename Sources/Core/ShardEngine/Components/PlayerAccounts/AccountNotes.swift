@@ -27,14 +27,14 @@ enum AccountNote: UInt8 {
     }
 }
 
-/// Stored as varint generation, the links, optional run transfer key.
-struct PlayerAccount: Hashable {
-    /// Stored as run key, optional run login.
-    struct Link: Hashable {
+struct PlayerAccount: Hashable, FieldCoded {
+    struct Link: Hashable, FieldCoded {
         /// Of the login's note.
         var key: [UInt8]
         /// Nil after the player has erased themselves.
         var login: String?
+
+        static let layout = Layout(Self.init, .bytes(\.key), .optionalText(\.login))
     }
 
     var generation = 0
@@ -45,46 +45,13 @@ struct PlayerAccount: Hashable {
     func note(of user: [UInt8]) -> RosterNote {
         RosterNote(AccountNote.player.key(user), self == PlayerAccount() ? nil : encoded)
     }
+
+    static let layout = Layout(Self.init, .count(\.generation), .value(\.links), .optionalBytes(\.transferKey))
 }
 
-/// Stored as run user, i64 expiry.
-struct PendingTransfer {
+struct PendingTransfer: FieldCoded {
     var user: [UInt8]
     var expiresAt: Timestamp
-}
 
-extension PlayerAccount: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeCount(generation)
-        links.write(to: &writer)
-        writer.writeOptional(transferKey)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(
-            generation: try reader.readCount(), links: try reader.readValue(),
-            transferKey: try reader.readOptionalArray())
-    }
-}
-
-extension PlayerAccount.Link: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeRun(key)
-        writer.writeOptional(login)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(key: try reader.readArray(), login: try reader.readOptionalString())
-    }
-}
-
-extension PendingTransfer: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeRun(user)
-        writer.write(expiresAt.milliseconds)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(user: try reader.readArray(), expiresAt: try reader.readTime())
-    }
+    static let layout = Layout(Self.init, .bytes(\.user), .time(\.expiresAt))
 }

@@ -1,80 +1,43 @@
 import Leaderboards
 import ShardModel
 
-// The notes of results. Stored as their properties in order, as `ByteWriter+Values.swift` writes them.
+// The notes of results.
 
 /// The state of a closed season's result. Its places are in the sealed ranking, and its rewards in a note of their own.
-struct StoredResult {
+struct StoredResult: FieldCoded {
     /// By the leaderboard's clock.
     var closedAt: Timestamp
     var hold: ClaimHold?
     var settlement: Settlement?
+
+    static let layout = Layout(Self.init, .time(\.closedAt), .optional(\.hold), .optional(\.settlement))
 }
 
 /// A point in a leaderboard's history.
-struct Milestone {
+struct Milestone: FieldCoded {
     /// How many reviews had been opened. Unlike times, this orders the commands of one record.
     var reviewCount: Int
     var at: Timestamp
+
+    static let layout = Layout(Self.init, .count(\.reviewCount), .time(\.at))
 }
 
 /// An erased member whose rows stay in sealed seasons.
-struct ErasedMember {
+struct ErasedMember: FieldCoded {
     /// Since when open reviews had hidden them, in real time.
     var hiddenSince: Milestone?
+
+    static let layout = Layout(Self.init, .optional(\.hiddenSince))
 }
 
 /// A season whose result waits for reviews.
-struct ReviewWait: Equatable {
+struct ReviewWait: Equatable, FieldCoded {
     var window: String
     var season: String
     /// `Leaderboard.reviewProgress` when the season was last found to have open reviews. Nil if it must be checked.
     var progress: [UInt8]?
-}
 
-extension StoredResult: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.write(closedAt.milliseconds)
-        writer.writeOptional(value: hold)
-        writer.writeOptional(value: settlement)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        closedAt = try reader.readTime()
-        hold = try reader.readOptionalValue()
-        settlement = try reader.readOptionalValue()
-    }
-}
-
-extension Milestone: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeCount(reviewCount)
-        writer.write(at.milliseconds)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        reviewCount = try reader.readCount()
-        at = try reader.readTime()
-    }
-}
-
-extension ErasedMember: ByteCoded {
-    func write(to writer: inout ByteWriter) { writer.writeOptional(value: hiddenSince) }
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) { hiddenSince = try reader.readOptionalValue() }
-}
-
-extension ReviewWait: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeRun(window)
-        writer.writeRun(season)
-        writer.writeOptional(progress)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        window = try reader.readString()
-        season = try reader.readString()
-        progress = try reader.readOptionalArray()
-    }
+    static let layout = Layout(Self.init, .text(\.window), .text(\.season), .optionalBytes(\.progress))
 }
 
 extension Note {

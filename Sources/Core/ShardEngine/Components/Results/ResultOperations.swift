@@ -1,8 +1,8 @@
 import Leaderboards
 import ShardModel
 
-/// Operation 44, settles a season's result: run the season's identity, then the `SettledSeason`.
-struct SettleOperation: SimpleOperation {
+/// Operation 44, settles a season's result.
+struct SettleOperation: SimpleOperation, FieldCoded {
     static let tag = OperationTag.settle
 
     let leaderboard: UInt32
@@ -15,24 +15,12 @@ struct SettleOperation: SimpleOperation {
         result.settlement = settled.settlement
         leaderboard.changeNotes { $0[key.bytes] = result.encoded }
     }
+
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.identity), .value(\.settled))
 }
 
-extension SettleOperation {
-    func write(to writer: inout ByteWriter) {
-        writer.write(leaderboard)
-        writer.writeRun(identity)
-        settled.write(to: &writer)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = try reader.read()
-        identity = try reader.readString()
-        settled = try reader.readValue()
-    }
-}
-
-/// Operation 45, upgrades a claim: run season, run user, the new claim, the replaced claim.
-struct UpgradeOperation: SimpleOperation {
+/// Operation 45, upgrades a claim.
+struct UpgradeOperation: SimpleOperation, FieldCoded {
     static let tag = OperationTag.upgradeClaim
 
     let leaderboard: UInt32
@@ -45,26 +33,12 @@ struct UpgradeOperation: SimpleOperation {
         let upgrades = (leaderboard[key] ?? []) + [upgrade]
         leaderboard.changeNotes { $0[key.bytes] = upgrades.encoded }
     }
+
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.season), .bytes(\.user), .value(\.upgrade))
 }
 
-extension UpgradeOperation {
-    func write(to writer: inout ByteWriter) {
-        writer.write(leaderboard)
-        writer.writeRun(season)
-        writer.writeRun(user)
-        upgrade.write(to: &writer)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = try reader.read()
-        season = try reader.readString()
-        user = try reader.readArray()
-        upgrade = try reader.readValue()
-    }
-}
-
-/// Operation 29, a reward is claimed: run season, run user, the claim.
-struct ClaimOperation: SimpleOperation {
+/// Operation 29, a reward is claimed.
+struct ClaimOperation: SimpleOperation, FieldCoded {
     static let tag = OperationTag.claim
 
     let leaderboard: UInt32
@@ -76,20 +50,6 @@ struct ClaimOperation: SimpleOperation {
         let key = SeasonNote(window: claim.reward.window, season: season).claim(of: user)
         leaderboard.changeNotes { $0[key.bytes] = claim.encoded }
     }
-}
 
-extension ClaimOperation {
-    func write(to writer: inout ByteWriter) {
-        writer.write(leaderboard)
-        writer.writeRun(season)
-        writer.writeRun(user)
-        claim.write(to: &writer)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = try reader.read()
-        season = try reader.readString()
-        user = try reader.readArray()
-        claim = try reader.readValue()
-    }
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.season), .bytes(\.user), .value(\.claim))
 }

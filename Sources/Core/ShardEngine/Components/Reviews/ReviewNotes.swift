@@ -28,12 +28,12 @@ enum ReviewNote {
         return (time + Array(id.utf8) + [0]).map { ~$0 }
     }
 
-    struct Count: ByteCoded {
+    struct Count: FieldCoded {
         let value: Int
 
         init(_ value: Int) { self.value = value }
-        init(from reader: inout ByteReader) throws(ByteReader.Problem) { value = try reader.readCount() }
-        func write(to writer: inout ByteWriter) { writer.writeCount(value) }
+
+        static let layout = Layout(Self.init, .count(\.value))
     }
 }
 

@@ -1,8 +1,8 @@
 import Leaderboards
 import ShardModel
 
-/// Operation 53, a score is struck or restored: a `StrikeResult`. The entries change by operations of their own.
-struct StrikeOperation: SimpleOperation {
+/// Operation 53, a score is struck or restored. The entries change by operations of their own.
+struct StrikeOperation: SimpleOperation, FieldCoded {
     static let tag = OperationTag.strike
 
     let leaderboard: UInt32
@@ -19,18 +19,8 @@ struct StrikeOperation: SimpleOperation {
             $0[submission + id] = isStruck ? [] : nil
         }
     }
-}
 
-extension StrikeOperation {
-    func write(to writer: inout ByteWriter) {
-        writer.write(leaderboard)
-        result.write(to: &writer)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = try reader.read()
-        result = try reader.readValue()
-    }
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .value(\.result))
 }
 
 extension Note {

@@ -28,13 +28,15 @@ struct Field {
     var cohortCount = 0
 }
 
-struct Cohort {
+struct Cohort: FieldCoded {
     var number: Int
     var league: String?
     var playerCount = 0
 
     /// Its value of the dimension.
     static func name(_ number: Int) -> [UInt8] { Array(String(number).utf8) }
+
+    static let layout = Layout(Self.init, .count(\.number), .optionalText(\.league), .count(\.playerCount))
 }
 
 extension Seat: ByteCoded {
@@ -73,20 +75,6 @@ extension Field: ByteCoded {
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         playerCount = try reader.readCount()
         cohortCount = try reader.readCount()
-    }
-}
-
-extension Cohort: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeCount(number)
-        writer.writeOptional(league)
-        writer.writeCount(playerCount)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        number = try reader.readCount()
-        league = try reader.readOptionalString()
-        playerCount = try reader.readCount()
     }
 }
 

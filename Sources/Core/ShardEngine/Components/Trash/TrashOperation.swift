@@ -1,29 +1,19 @@
 import Leaderboards
 import ShardModel
 
-/// Operation 60, moves a leaderboard or a part into the trash or out of it: u32 its number, run the prefix of its
-/// `DeletedLeaderboard`, which is empty on the way out.
+/// Operation 60, moves a leaderboard or a part into the trash or out of it. The prefix is that of its
+/// `DeletedLeaderboard`, and is empty on the way out.
 ///
 /// The number stays, so remembered requests still refer to it.
-struct TrashOperation {
+struct TrashOperation: FieldCoded {
     let leaderboard: UInt32
     let prefix: String
 
     func newKey(for key: LeaderboardKey) -> LeaderboardKey {
         LeaderboardKey(project: key.project, id: prefix + key.untrashed.id)
     }
-}
 
-extension TrashOperation: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.write(leaderboard)
-        writer.writeRun(prefix)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = try reader.read()
-        prefix = try reader.readString()
-    }
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.prefix))
 }
 
 extension Trash {

@@ -117,7 +117,7 @@ struct LeaderboardManifest: Hashable {
             writer.write(UInt8(season.isClosed ? 1 : 0))
             season.board.write(to: &writer)
         }
-        writer.writeDeadline(deadline)
+        writer.writeOptional(deadline)
         if version > Self.plainVersion { writeLastPart(to: &writer) }
         return writer.bytes
     }
@@ -197,7 +197,7 @@ struct LeaderboardManifest: Hashable {
         allTime = try StoredBoard(from: &reader)
         seasons = []
         for _ in 0..<(try reader.readCount(atMost: 1 << 30)) { seasons.append(try StoredSeason(from: &reader)) }
-        deadline = version < 2 ? nil : try reader.readDeadline()
+        deadline = version < 2 ? nil : try reader.readOptionalTime()
         if version > Self.plainVersion { try readLastPart(from: &reader, version) }
     }
 

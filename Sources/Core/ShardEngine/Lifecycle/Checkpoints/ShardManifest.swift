@@ -134,7 +134,7 @@ extension StoredLeaderboard {
         writer.writeKey(key)
         writer.writeVarint(manifest)
         writer.write((nextDue ?? .never).milliseconds)
-        writer.writeDeadline(deadline)
+        writer.writeOptional(deadline)
         writer.write(UInt8(size.isExact ? 1 : 0) | (reviews == nil ? 0 : 2))
         writer.writeVarint(UInt64(size.entries))
         writer.writeVarint(UInt64(size.storedBytes))
@@ -147,7 +147,7 @@ extension StoredLeaderboard {
         self.init(
             number: number, key: key, kind: key.kind, manifest: try reader.readVarint(),
             nextDue: Timestamp(milliseconds: try reader.read()).orNil,
-            deadline: version < 2 ? nil : try reader.readDeadline(),
+            deadline: version < 2 ? nil : try reader.readOptionalTime(),
             size: LeaderboardSize(isExact: false))
         guard version >= 3 else { return }
         let flags: UInt8 = try reader.read()

@@ -4,11 +4,9 @@ package import ShardModel
 /// Operations that a parent has logged since the checkpoint from which it filled a child. The child applies them as a
 /// follower would, so writes pause only for the last few, however large their leaderboards are.
 ///
-///   varint  payloads, each a run
-///   varint  leaderboards that they name, then for each: u32 number, u8 1 if its key or definition may have changed
-///   varint  fingerprints, then for each: u32 number, u64 hash
-///   u32     the parent's next leaderboard number
-package struct Relay: ByteCoded {
+/// `named` says for each leaderboard that they name whether its key or definition may have changed. `nextNumber` is the
+/// parent's next leaderboard number.
+package struct Relay: FieldCoded {
     var payloads: [[UInt8]] = []
     var named: [UInt32: Bool] = [:]
     /// Only the last relay has them.
@@ -17,34 +15,9 @@ package struct Relay: ByteCoded {
 
     init() {}
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(payloads.count)
-        for payload in payloads { writer.writeRun(payload) }
-        writer.writeCount(named.count)
-        for (number, isRedefined) in named.sorted(by: { $0.key < $1.key }) {
-            writer.write(number)
-            writer.write(UInt8(isRedefined ? 1 : 0))
-        }
-        writer.writeCount(fingerprints.count)
-        for (number, hash) in fingerprints.sorted(by: <) {
-            writer.write(number)
-            writer.write(hash)
-        }
-        writer.write(nextNumber)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        for _ in try reader.readIndices() { payloads.append(Array(try reader.readRun())) }
-        for _ in try reader.readIndices() {
-            let number: UInt32 = try reader.read()
-            named[number] = try reader.read(UInt8.self) == 1
-        }
-        for _ in try reader.readIndices() {
-            let number: UInt32 = try reader.read()
-            fingerprints[number] = try reader.read(UInt64.self)
-        }
-        nextNumber = try reader.read()
-    }
+    package static let layout = Layout(Self.init).then(
+        .list(\.payloads, of: .bytes(\.self)), .dictionary(\.named, .fixed(\.self), .flag(\.self)),
+        .dictionary(\.fingerprints, .fixed(\.self), .fixed(\.self)), .fixed(\.nextNumber))
 }
 
 extension Shard {

@@ -53,6 +53,20 @@ struct Commitments: Sendable {
 
     var isEmpty: Bool { banned.isEmpty && strikes.isEmpty && seasons.isEmpty && dropped.isEmpty }
 
+    /// Whether this copy can be served after a later one without undoing anything.
+    func covers(_ later: Commitments) -> Bool {
+        guard Set(banned).isSuperset(of: later.banned),
+            Set(strikes.map(\.id)).isSuperset(of: later.strikes.map(\.id))
+        else { return false }
+        let claims = Dictionary(later.seasons.map { ($0.name, $0.claimsChecksum) }) { first, _ in first }
+        return seasons.allSatisfy { own in
+            if let other = claims[own.name] { return other == 0 || other == own.claimsChecksum }
+            return !later.dropped.contains { $0.window == own.name.window && own.end <= $0.end }
+        }
+    }
+}
+
+extension Commitments {
     /// Visits all bans, strikes and claims, but no entries.
     init(of whole: Leaderboard) {
         let members = whole.members
@@ -71,18 +85,6 @@ struct Commitments: Sendable {
         for window in Set(whole.seasons.map(\.window) + whole.form.windowNames).sorted() {
             guard let last = whole[Note.lastDropped(of: window)] else { continue }
             dropped.append(DroppedSeasons(window: window, end: last.at))
-        }
-    }
-
-    /// Whether this copy can be served after a later one without undoing anything.
-    func covers(_ later: Commitments) -> Bool {
-        guard Set(banned).isSuperset(of: later.banned),
-            Set(strikes.map(\.id)).isSuperset(of: later.strikes.map(\.id))
-        else { return false }
-        let claims = Dictionary(later.seasons.map { ($0.name, $0.claimsChecksum) }) { first, _ in first }
-        return seasons.allSatisfy { own in
-            if let other = claims[own.name] { return other == 0 || other == own.claimsChecksum }
-            return !later.dropped.contains { $0.window == own.name.window && own.end <= $0.end }
         }
     }
 }

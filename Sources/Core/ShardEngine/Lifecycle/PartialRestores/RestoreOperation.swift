@@ -4,29 +4,14 @@ import ShardModel
 
 /// Operation 63, admits keys out of the received parcel and drops the rest of it. Operations before it have freed them.
 ///
-///   the parcel's label
-///   varint  keys, then for each: run project, run id
-///   u32     the number that the leaderboard gets if it has a definition, or 0
-///
-/// The outcome is a run of `ArrivedBoards`.
-struct RestoreOperation: Sendable {
+/// `announced` is the number that the leaderboard gets if it has a definition, or 0. The outcome is a run of
+/// `ArrivedBoards`.
+struct RestoreOperation: FieldCoded {
     let label: ParcelLabel
     var keys: [LeaderboardKey] = []
     var announced: UInt32 = 0
-}
 
-extension RestoreOperation: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        label.write(to: &writer)
-        writer.writeKeyList(keys)
-        writer.write(announced)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(label: try ParcelLabel(from: &reader))
-        keys = try reader.readKeyList()
-        announced = try reader.read()
-    }
+    static let layout = Layout(Self.init, .value(\.label), .value(\.keys), .fixed(\.announced))
 }
 
 /// The parcel of a `RestoreBatch`, in memory and in no shard yet:

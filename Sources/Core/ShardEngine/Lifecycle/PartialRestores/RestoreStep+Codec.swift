@@ -60,55 +60,24 @@ extension RestoreStep: ByteCoded {
     }
 }
 
-extension RestoreBatch: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeKeyList(keys)
-        writer.write(flag: isDefined)
-        writer.write(moment.milliseconds)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        let keys = try reader.readKeyList()
-        self.init(keys: keys, isDefined: try reader.readFlag(), moment: try reader.readTime())
-        let limit = isDefined ? 1 : Self.countMax
-        guard (1...limit).contains(keys.count), Set(keys).count == keys.count,
-            keys.allSatisfy(\.mayBeRestored)
-        else { throw .invalid("keys of a batch") }
-    }
+extension RestoreBatch: FieldCoded {
+    package static let layout = Layout(Self.init, .value(\.keys), .flag(\.isDefined), .time(\.moment))
+        .checking("keys of a batch") { batch in
+            let (keys, limit) = (batch.keys, batch.isDefined ? 1 : countMax)
+            return (1...limit).contains(keys.count) && Set(keys).count == keys.count
+                && keys.allSatisfy(\.mayBeRestored)
+        }
 }
 
-extension RestoreSurvey: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeKeyList(existing)
-        writer.writeOptional(value: commitments)
-        writer.writeNames(projectBans)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(existing: try reader.readKeyList())
-        commitments = try reader.readOptionalValue()
-        projectBans = try reader.readNames()
-    }
+extension RestoreSurvey: FieldCoded {
+    package static let layout = Layout(Self.init, .value(\.existing)).then(
+        .optional(\.commitments), .list(\.projectBans, of: .bytes(\.self)))
 }
 
-extension RestoreCommit: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        label.write(to: &writer)
-        batch.write(to: &writer)
-        writer.write(flag: replaces)
-        writer.write(fingerprint)
-        writer.writeCount(erasureCount)
-        writer.write(deadline.milliseconds)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        label = try ParcelLabel(from: &reader)
-        batch = try reader.readValue()
-        replaces = try reader.readFlag()
-        fingerprint = try reader.read()
-        erasureCount = try reader.readCount()
-        deadline = try reader.readTime()
-    }
+extension RestoreCommit: FieldCoded {
+    package static let layout = Layout(
+        Self.init, .value(\.label), .value(\.batch), .flag(\.replaces), .fixed(\.fingerprint), .count(\.erasureCount)
+    ).then(.time(\.deadline))
 }
 
 extension RestoreOutcome: ByteCoded {
@@ -116,7 +85,7 @@ extension RestoreOutcome: ByteCoded {
         switch self {
         case .done(let restored):
             writer.write(UInt8(1))
-            writer.writeKeyList(restored)
+            restored.write(to: &writer)
         case .newErasures: writer.write(UInt8(2))
         case .newCommitments: writer.write(UInt8(3))
         }
@@ -124,7 +93,7 @@ extension RestoreOutcome: ByteCoded {
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         switch try reader.read(UInt8.self) {
-        case 1: self = .done(restored: try reader.readKeyList())
+        case 1: self = .done(restored: try reader.readValue())
         case 2: self = .newErasures
         case 3: self = .newCommitments
         default: throw .invalid("outcome of a restore")
@@ -135,19 +104,4 @@ extension RestoreOutcome: ByteCoded {
 extension LeaderboardKey {
     /// Whether a batch of a partial restore can have a key with this id.
     var mayBeRestored: Bool { kind.mayBeClientKey || [.always, .intoOtherProject].contains(kind.policy.restored) }
-}
-
-extension ByteWriter {
-    mutating func writeKeyList(_ keys: [LeaderboardKey]) {
-        writeCount(keys.count)
-        for key in keys { writeKey(key) }
-    }
-}
-
-extension ByteReader {
-    mutating func readKeyList() throws(Problem) -> [LeaderboardKey] {
-        var keys: [LeaderboardKey] = []
-        for _ in try readIndices() { keys.append(try readKey()) }
-        return keys
-    }
 }

@@ -2,9 +2,7 @@ import Leaderboards
 package import ShardModel
 
 /// A page of a large hash or set. Pages collect under a hidden key, which the commit only renames, so no step is long.
-///
-/// Sent as the parcel's label, u8 kind, varint offset, the fields.
-package struct StagedFields: Sendable {
+package struct StagedFields: FieldCoded {
     private static let countMax = 2000
     private static let byteCountTarget = 48 << 10
     /// The pages of a killed run expire after this time.
@@ -37,24 +35,12 @@ package struct StagedFields: Sendable {
         }
         return (pages, rest)
     }
-}
 
-extension StagedFields: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        label.write(to: &writer)
-        writer.write(kind.rawValue)
-        writer.writeCount(offset)
-        fields.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        let label = try ParcelLabel(from: &reader)
-        guard let kind = ValueKind(rawValue: try reader.read()), kind != .string else {
-            throw .invalid("kind of value")
-        }
-        self.init(label: label, kind: kind, offset: try reader.readCount(), fields: try reader.readValue())
-        guard (1...Self.countMax).contains(fields.count) else { throw .invalid("fields of a page") }
-    }
+    package static let layout = Layout(
+        Self.init, .value(\.label), .enumCase(\.kind), .count(\.offset), .value(\.fields)
+    )
+    .checking("kind of value") { $0.kind != .string }
+    .checking("fields of a page") { (1...countMax).contains($0.fields.count) }
 }
 
 extension PartialRestore {

@@ -16,7 +16,7 @@ struct BudgetTests {
         let shard = ShardOfCommands()
         #expect(shard.replies("ZADD s 1 a 2 b") == ":2")
         let limited = shard.shard
-        limited.setBudgets { Budget(PlanLimits(entriesMax: 3), used: limited.usage(of: $0).holdings) }
+        limited.quotas.setBudgets { Budget(PlanLimits(entriesMax: 3), used: limited.usage(of: $0).holdings) }
         return shard
     }
 

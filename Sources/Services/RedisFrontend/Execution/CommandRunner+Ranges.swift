@@ -58,7 +58,7 @@ extension CommandRunner {
         set.forEach(places.prefix(1024)) { member, _ in byteCount += member.count }
         // Each removal from a leaderboard with a definition is an event.
         if set.isPlain, isWorkedOut(membersOf: byteCount, count: places.count) {
-            return shard.trim(places, of: set, into: &record)
+            return shard.keyspace.trim(places, of: set, into: &record)
         }
         let (entries, parts) = (set.members(places), shard.parts(of: set, toRemove: places.count))
         try requireRoom(toRemove: entries.lazy.map { $0.member[...] }, parts)
@@ -84,8 +84,10 @@ extension CommandRunner {
             forMembersOf: isWorkedOut ? recipe.encoded.count : byteCount, count: isWorkedOut ? 8 : entries.count)
         try item(name)?.requirePlain()
         if !isMoved { try requireBudget(toReplace: key, with: entries) }
-        guard !isWorkedOut else { return shard.store(entries, madeBy: recipe, in: key, seed: seed, into: &record) }
-        shard.remove(key, into: &record)
+        guard !isWorkedOut else {
+            return shard.keyspace.store(entries, madeBy: recipe, in: key, seed: seed, into: &record)
+        }
+        shard.keyspace.remove(key, into: &record)
         try enter(entries.lazy.map { ($0.member, $0.score) }, into: key, &record)
     }
 
@@ -109,7 +111,7 @@ extension CommandRunner {
         if entries.isEmpty { return }
         do throws(Refusal) {
             if !shard.contains(key) { try shard.requireRoomForLeaderboard() }
-            try shard.requireBudget(
+            try shard.quotas.requireBudget(
                 toReplace: shard.sortedSet(key, at: now), withMembers: entries.count,
                 nameByteCount: entries.reduce(0) { $0 + $1.member.count }, of: key)
         } catch {

@@ -56,7 +56,9 @@ struct CommandExecution: Sendable {
             let outcome = try await StepWork(on: keys, changing: prepared.contains { $0.isWrite }) {
                 shard, record, seed -> StepOutcome in
                 let now = record.time
-                if watched.contains(where: { shard.fingerprint(of: $0.key, at: now) != $0.value }) { return .changed }
+                if watched.contains(where: { shard.keyspace.fingerprint(of: $0.key, at: now) != $0.value }) {
+                    return .changed
+                }
                 var runner = CommandRunner(
                     shard, at: now, project: project, seed: seed, replies: ReplyWriter(version: version),
                     replyByteCountMax: replyByteCountMax)
@@ -94,7 +96,7 @@ struct CommandExecution: Sendable {
 
     func fingerprint(of key: LeaderboardKey) async throws(ServiceError) -> SetFingerprint {
         try await service.perform(at: service.place(of: key), loading: [key], changing: false) { shard, record, _ in
-            shard.fingerprint(of: key, at: record.time)
+            shard.keyspace.fingerprint(of: key, at: record.time)
         }
     }
 }

@@ -14,7 +14,13 @@ package struct PlayerService: LeaderboardService {
     package func answer<Question: LeaderboardQuestion>(
         _ question: Question
     ) async throws(ServiceError) -> Positioned<Question.Answer> {
-        try await base.answer(PlayerQuestion(question, of: player))
+        do throws(ServiceError) {
+            return try await base.answer(PlayerQuestion(question, of: player))
+        } catch {
+            // Other nodes know a player's form only of the questions that `LeaderboardCalls` lists in it.
+            guard error == .unknownOperation else { throw error }
+        }
+        return try await base.answer(question)
     }
 
     package func submit(

@@ -74,8 +74,18 @@ package struct IdempotencyKeys {
         let name = requestName(key, project: leaderboard.key.project)
         guard let answer = requests.answer(to: name, at: now) else { return archived }
         return KnownRequest(
-            fingerprint: answer.fingerprint, time: answer.time, leaderboard: answer.leaderboard,
+            fingerprint: answer.fingerprint, time: answer.time,
+            leaderboard: isUndeleted(leaderboard, with: answer) ? leaderboard.number : answer.leaderboard,
             outcome: answer.outcome, player: requests.player(sharing: name))
+    }
+
+    /// A partial restore hands keys to the restored copy. If the replaced one is undeleted, it still has their scores.
+    private func isUndeleted(_ leaderboard: Leaderboard, with answer: RequestTable.Answer) -> Bool {
+        guard answer.leaderboard != leaderboard.number, answer.time > leaderboard.createdAt,
+            shard.leaderboards[answer.leaderboard]?.key.untrashed == leaderboard.key
+        else { return false }
+        let absences = leaderboard.absences
+        return !absences.isEmpty && absences.allSatisfy { answer.time < $0.start || $0.end < answer.time }
     }
 
     /// False also if that isn't known without reading from disk.

@@ -52,14 +52,7 @@ package struct Trash {
         try record.reserve(count)
         for number in discarded { shard.discard(number, into: &record) }
         for note in notes { shard.carryOut(note, into: &record) }
-        for number in moved {
-            // A Redis client can create a plain set with the key of a part.
-            if shard.residentLeaderboard(number).isPlainSet {
-                shard.discard(number, into: &record)
-            } else {
-                log(TrashOperation(leaderboard: number, prefix: deleted.prefix), into: &record)
-            }
-        }
+        for number in moved { log(TrashOperation(leaderboard: number, prefix: deleted.prefix), into: &record) }
         return true
     }
 

@@ -13,7 +13,7 @@ struct ValueCommandTests {
         let shard = ShardOfCommands()
         let (limited, text) = (shard.shard, String(repeating: "x", count: 6000))
         #expect(shard.replies("SET a \(text)") == "+OK")
-        limited.setBudgets { Budget(PlanLimits(storedBytesMax: 10_000), used: limited.usage(of: $0).holdings) }
+        limited.quotas.setBudgets { Budget(PlanLimits(storedBytesMax: 10_000), used: limited.usage(of: $0).holdings) }
         for command in ["SET b", "APPEND a", "HSET b f", "SADD b", "MSET c 1 b"] {
             #expect(shard.replies("\(command) \(text)").hasPrefix("-LIMIT"), "\(command)")
         }

@@ -101,7 +101,7 @@ struct ScriptRollbackTests {
             let payloads = isEmpty ? [] : [record.payload]
             try apply(payloads, to: follower)
             log += payloads
-            try #require(owner.stateHash() == follower.stateHash() && owner.usageProblems().isEmpty, "\(source)")
+            try #require(owner.stateHash() == follower.stateHash() && owner.quotas.usageProblems().isEmpty, "\(source)")
         }
     }
 

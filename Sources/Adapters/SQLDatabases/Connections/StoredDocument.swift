@@ -19,6 +19,12 @@ package enum StoredDocument {
         }
     }
 
+    package static func optionalValue<Value: Decodable>(_ type: Value.Type, _ text: String?) throws(SQLError) -> Value?
+    {
+        guard let text else { return nil }
+        return try value(type, text)
+    }
+
     /// A case of an enum, by its raw value.
     package static func word<Value: RawRepresentable<String>>(_ type: Value.Type, _ text: String) throws(SQLError)
         -> Value

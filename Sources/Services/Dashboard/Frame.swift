@@ -73,6 +73,25 @@ extension View {
             "\(title) · \(own?.name ?? "Laurel") · Laurel", at: now, scripts: ["laurel.js"] + scripts, body)
     }
 
+    /// A page with the usual header.
+    ///
+    /// - Parameter overlays: dialogs and toasts
+    func frame(
+        _ title: String, in current: String?, scripts: [String] = [], trail: HTML? = nil, heading: HTML,
+        remark: HTML? = nil, isSplit: Bool = false, _ main: HTML, overlays: HTML? = nil
+    ) -> HTML {
+        let above: HTML? = trail.map { "<p class=\"when\">\($0)</p>\n" }
+        let below: HTML? = remark.map { "\n<p class=\"also\">\($0)</p>" }
+        let content: HTML = """
+            <header class="field"><div class="wide">\(above)<h1 class="say">\(heading)</h1>\(below)</div></header>
+            <div class="wide page\(isSplit ? " split" : "")">\(main)</div>
+            \(overlays)
+            """
+        return frame(title, in: current, scripts: scripts, content)
+    }
+
+    var boardTrail: HTML { "<a href=\"\(home)/leaderboards\">Leaderboards</a> / \(link(toBoard: id))" }
+
     private func projectMenu(_ own: Project?) -> HTML {
         func label(_ project: Project) -> HTML {
             project.environment == .test ? "\(project.name) <span class=\"badge\">test</span>" : "\(project.name)"
@@ -110,12 +129,15 @@ extension View {
         "<div class=\"toast shown\" role=\"status\"><p>\(words)</p>\(undo)</div>"
     }
 
+    /// The message for the action that the query says was done.
+    func toast(for messages: [String: HTML]) -> HTML? { query["done"].flatMap { messages[$0] }.map { toast($0) } }
+
     /// A form of one button.
     func button(
         _ label: HTML, to address: String, _ fields: [(String, String)], kind: String = "button",
         shortcut: String? = nil
     ) -> HTML {
-        let hidden: [HTML] = fields.map { "<input type=\"hidden\" name=\"\($0.0)\" value=\"\($0.1)\">" }
+        let hidden = hiddenInputs(fields)
         let key: HTML? = shortcut.map { " aria-keyshortcuts=\"\($0)\"" }
         return
             "<form method=\"post\" action=\"\(address)\">\(hidden)<button class=\"\(kind)\"\(key)>\(label)</button></form>"
@@ -137,11 +159,20 @@ extension View {
         _ action: String, on field: (name: String, id: String), to address: String, _ title: HTML, _ body: HTML,
         _ label: HTML, kind: String = "first"
     ) -> HTML {
+        dialog(
+            id: "\(action)-\(field.id)", [("do", action), (field.name, field.id)], to: address, title, body, label,
+            kind: kind)
+    }
+
+    func dialog(
+        id: String, _ fields: [(String, String)], to address: String, _ title: HTML, _ body: HTML, _ label: HTML,
+        kind: String = "danger first", cancel: String = "Not now"
+    ) -> HTML {
         """
-        <dialog id="\(action)-\(field.id)" class="dialog" aria-labelledby="\(action)-\(field.id)-title">
-          <form method="post" action="\(address)"><input type="hidden" name="do" value="\(action)"><input type="hidden" name="\(field.name)" value="\(field.id)">
-            <h2 id="\(action)-\(field.id)-title">\(title)</h2>\(body)
-            <p class="acts"><button class="button \(kind)">\(label)</button> <a class="button" href="#main" data-close>Not now</a></p></form>
+        <dialog id="\(id)" class="dialog" aria-labelledby="\(id)-title">
+        <form method="post" action="\(address)">\(hiddenInputs(fields))
+        <h2 id="\(id)-title">\(title)</h2>\(body)
+        <p class="acts"><button class="button \(kind)">\(label)</button> <a class="button" href="#main" data-close>\(cancel)</a></p></form>
         </dialog>
         """
     }

@@ -59,7 +59,7 @@ extension RequestContext {
         let boards = described.compactMap(\.self)
         state.labels.known.withLock { $0.names = names }
         state.labels.remember(boards)
-        return !names.isEmpty || boards.contains { $0.definition.firstDisplayField != nil }
+        return !names.isEmpty || boards.contains { $0.definition.title != nil || !$0.definition.notations.isEmpty }
     }
 }
 

@@ -10,6 +10,7 @@ struct Mistake {
 
     /// The id of the message. A page has one at most.
     static let id = "refusal"
+    static let absent = Mistake(problem: nil, typed: Form())
 
     var isMade: Bool { problem != nil }
 
@@ -29,6 +30,20 @@ struct Mistake {
         return "\(description)\(isInField ? " aria-invalid=\"true\"" : "" as HTML)\(isMade ? " autofocus" : "")"
     }
 
+    /// A labelled field that shows this mistake.
+    func input(_ name: String, _ label: HTML, _ value: String?, _ attributes: HTML, hint: HTML? = nil) -> HTML {
+        let note: HTML? = hint.map { "\n<p class=\"hint\" id=\"\(name)-hint\">\($0)</p>" }
+        return """
+            <div class="input\(mark)"><label for="\(name)">\(label)</label>
+            <input id="\(name)" name="\(name)" value="\(value ?? "")" \(attributes)\(state(hint: hint == nil ? nil : name + "-hint"))>\(message)\(note)</div>
+            """
+    }
+
+    /// The field in which a deletion is confirmed.
+    func confirmation(_ label: HTML) -> HTML {
+        input("sure", label, typed["sure"], "required autocomplete=\"off\" spellcheck=\"false\"")
+    }
+
     /// A busy service or a limit of the plan says nothing against what was typed.
     private var isInField: Bool { problem?.code.status == 409 || problem?.code.status == 422 }
 }
@@ -36,8 +51,7 @@ struct Mistake {
 extension View {
     /// - Parameter wasSent: whether the request is this form's, on a page with several
     func mistake(if wasSent: Bool = true) -> Mistake {
-        wasSent && state.refusal != nil
-            ? Mistake(problem: state.refusal, typed: form) : Mistake(problem: nil, typed: Form())
+        wasSent && state.refusal != nil ? Mistake(problem: state.refusal, typed: form) : .absent
     }
 
     /// The reason of a refusal that no form of the page shows, as with a single button.

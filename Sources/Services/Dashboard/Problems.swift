@@ -13,6 +13,7 @@ extension AdminProblem {
     init(explaining error: any Error) {
         switch error {
         case let problem as AdminProblem: self = problem
+        case let field as WrongField: self.init(.invalidFields, field.words)
         case let error as ActionError: self.init(action: error)
         case let error as ServiceError: self.init(service: error)
         case let error as FeedError: self.init(.unavailable, "The history can't be read now: \(error.reason)")

@@ -54,6 +54,11 @@ extension RequestContext {
         return found
     }
 
+    /// Nil if there is none.
+    func leaderboard(named id: String) async throws -> LeaderboardDescription? {
+        do { return try await service.describe(key(id)).value } catch ServiceError.refused { return nil }
+    }
+
     /// Part of a ranking in display order. Nil if the leaderboard is gone, or doesn't have the player.
     func page(of board: LeaderboardDescription, _ ranking: BoardSelector, _ part: PageRequest) async throws -> Page? {
         try await service.shownPage(of: board, ranking, part, ReadOptions())

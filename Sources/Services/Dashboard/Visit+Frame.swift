@@ -36,6 +36,6 @@ extension Visit {
 
     /// - Parameter wasSent: whether the request is this form's, on a page with several
     func mistake(if wasSent: Bool = true) -> Mistake {
-        wasSent && refusal != nil ? Mistake(problem: refusal, typed: form) : Mistake(problem: nil, typed: Form())
+        wasSent && refusal != nil ? Mistake(problem: refusal, typed: form) : .absent
     }
 }

@@ -36,14 +36,13 @@ struct AccountPage: DashboardPage {
         switch action {
         case "revoke": try await context.revokeToken()
         case "verify": try await accounts.sendVerification(context.accountSession())
-        case "end-session": try await accounts.endSession(context.ticketID("session"), of: context.accountSession())
+        case "end-session": try await accounts.endSession(context.form.id("session"), of: context.accountSession())
         case "end-sessions": try await accounts.endOtherSessions(of: context.accountSession())
         case "password":
             try await accounts.changePassword(
                 from: form["current"] ?? "", to: form["password"] ?? "", context.accountSession())
         case "switch":
-            guard let tenant = form["tenant"].flatMap({ TenantID($0) }) else { throw AdminProblem.notFound }
-            try await accounts.switchTenant(to: tenant, context.accountSession())
+            try await accounts.switchTenant(to: form.id("tenant"), context.accountSession())
             return .redirect(to: context.visit.next)
         default: throw AdminProblem.notFound
         }
@@ -59,12 +58,10 @@ struct AccountPage: DashboardPage {
                 """
             } ?? "<p>You used a token. To get a password, accept an invitation from the Members page.</p>"
         return frame(
-            "Your account", in: nil,
-            """
-            <header class="field"><div class="wide"><h1 class="say">Your <strong>account</strong></h1>
-            <p class="also">Signed in as <bdi>\(state.email ?? "the operator")</bdi>.</p></div></header>
-            <div class="wide page">\(sections)\(isOperator ? nil : tokenList(tokens, origins: origins, to: Self.path))</div>\(confirmation)
-            """)
+            "Your account", in: nil, heading: "Your <strong>account</strong>",
+            remark: "Signed in as <bdi>\(state.email ?? "the operator")</bdi>.",
+            "\(sections)\(isOperator ? nil : tokenList(tokens, origins: origins, to: Self.path))",
+            overlays: confirmation)
     }
 
     private func verification(_ session: AccountSession) -> HTML? {
@@ -86,9 +83,7 @@ struct AccountPage: DashboardPage {
                     [("do", "switch"), ("tenant", studio.id.text)], kind: "quiet")
             return "<tr><th scope=\"row\"><bdi>\(studio.name)</bdi></th><td class=\"act\">\(action)</td></tr>"
         }
-        return """
-            <section aria-labelledby="studios"><h2 id="studios">Studios</h2><table class="list"><tbody>\(rows)</tbody></table></section>
-            """
+        return landmark("studios", "Studios", "<table class=\"list\"><tbody>\(rows)</tbody></table>")
     }
 
     private func passwordForm(_ session: AccountSession) -> HTML? {

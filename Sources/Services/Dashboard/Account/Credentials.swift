@@ -26,13 +26,12 @@ extension RequestContext {
     }
 
     /// Revokes the token that the form names.
-    func revokeToken() async throws {
-        guard let id = form["token"].flatMap({ TokenID($0) }) else { throw AdminProblem.notFound }
-        _ = try await admin.revokeToken(id, call)
-    }
+    func revokeToken() async throws { _ = try await admin.revokeToken(form.id("token"), call) }
+}
 
-    func ticketID(_ field: String) throws -> TicketID {
-        guard let id = form[field].flatMap({ TicketID($0) }) else { throw AdminProblem.notFound }
+extension Form {
+    func id<ID: RecordID>(_ field: String) throws -> ID {
+        guard let id = self[field].flatMap({ ID($0) }) else { throw AdminProblem.notFound }
         return id
     }
 }
@@ -85,13 +84,10 @@ extension View {
 
     /// A titled table whose last column holds an action. Phones hide the second one.
     func credentialList(_ title: String, _ columns: (String, String, String), _ rows: [HTML], _ footer: HTML?) -> HTML {
-        let table: HTML = """
-            <table class="list people"><thead><tr><th scope="col">\(columns.0)</th><th scope="col" class="extra">\(columns.1)</th><th scope="col">\(columns.2)</th>\
-            <th scope="col" class="act"><span class="unseen">Actions</span></th></tr></thead><tbody>\(rows)</tbody></table>
-            """
+        let table = dataTable(
+            rows, .plain(columns.0), .extra(columns.1), .plain(columns.2), .actions, kind: "list people")
         let id = title.lowercased()
-        let content: HTML = rows.isEmpty ? "<p>No active \(id).</p>" : table
-        return "<section aria-labelledby=\"\(id)\"><h2 id=\"\(id)\">\(title)</h2>\(content)\(footer)</section>"
+        return landmark(id, "\(title)", "\(rows.isEmpty ? "<p>No active \(id).</p>" as HTML : table)\(footer)")
     }
 
     /// Nil if the link was mailed.
@@ -113,12 +109,10 @@ extension View {
 
     /// Confirms an action of `sessionList` or `tokenList`.
     var credentialToast: HTML? {
-        switch query["done"] {
-        case "end-session": toast("The session has ended.")
-        case "end-sessions": toast("The sessions have ended.")
-        case "revoke": toast("The token is revoked.")
-        default: nil
-        }
+        toast(for: [
+            "end-session": "The session has ended.", "end-sessions": "The sessions have ended.",
+            "revoke": "The token is revoked.",
+        ])
     }
 }
 

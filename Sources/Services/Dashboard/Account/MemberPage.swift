@@ -35,7 +35,7 @@ struct MemberPage: DashboardPage {
         let action = context.form["do"] ?? ""
         switch action {
         case "revoke": try await context.revokeToken()
-        case "end-session": _ = try await accounts.endSessions(of: id, only: context.ticketID("session"), call)
+        case "end-session": _ = try await accounts.endSessions(of: id, only: context.form.id("session"), call)
         case "end-sessions": _ = try await accounts.endSessions(of: id, call)
         case "recover":
             var page = try await read(context)
@@ -52,15 +52,14 @@ struct MemberPage: DashboardPage {
             account.map { "Two-factor authentication is \($0.hasSecondFactor ? "on" : "off")." }
             ?? "They have no account yet. Invite them, so that they can choose a password."
         return frame(
-            member.email, in: nil,
+            member.email, in: nil, heading: "Sessions and <strong>tokens</strong>",
+            remark: "<bdi>\(member.email)</bdi> has the \(member.role.rawValue) role. \(status)",
             """
-            <header class="field"><div class="wide"><h1 class="say">Sessions and <strong>tokens</strong></h1>
-            <p class="also"><bdi>\(member.email)</bdi> has the \(member.role.rawValue) role. \(status)</p></div></header>
-            <div class="wide page">\(recovery.flatMap { shown($0) })
+            \(recovery.flatMap { shown($0) })
             \(account == nil ? nil : sessionList(sessions, to: address, endAll: "End all sessions"))
             \(tokenList(tokens, origins: origins, to: address))\(recoveryForm(to: address))
-            <p><a href="\(home)/members">All members</a></p></div>\(credentialToast)
-            """)
+            <p><a href="\(home)/members">All members</a></p>
+            """, overlays: credentialToast)
     }
 
     private func recoveryForm(to address: String) -> HTML? {

@@ -66,8 +66,7 @@ struct MembersPage: DashboardPage {
             ? nil
             : """
             <section aria-labelledby="members"><h2 id="members" class="unseen">Members</h2>
-            <table class="list people"><thead><tr><th scope="col">Member</th><th scope="col">Role</th><th scope="col" class="extra">Can</th><th scope="col" class="act"><span class="unseen">Actions</span></th></tr></thead>
-            <tbody>\(rows)</tbody></table>\(listing.link("More members", to: "\(home)/members?after="))</section>
+            \(dataTable(rows, "Member", "Role", .extra("Can"), .actions, kind: "list people"))\(listing.link("More members", to: "\(home)/members?after="))</section>
             """
         let adding: HTML =
             roles.isEmpty
@@ -75,14 +74,8 @@ struct MembersPage: DashboardPage {
             : newMember(members.isEmpty && after == nil ? [.owner] : roles)
         let dialogs: [HTML] = members.filter { roles.contains($0.role) }.map { self.dialogs($0, roles) }
         return frame(
-            "Members", in: nil,
-            """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">A member has the same role in all of this studio’s projects.</p></div></header>
-            <div class="wide page">\(fresh)\(table)\(invitationList(roles))\(adding)</div>
-            \(dialogs)
-            \(memberChanged())
-            """)
+            "Members", in: nil, heading: title, remark: "A member has the same role in all of this studio’s projects.",
+            "\(fresh)\(table)\(invitationList(roles))\(adding)", overlays: "\(dialogs)\(memberChanged())")
     }
 
     private func actions(on member: Member) -> HTML {
@@ -102,19 +95,14 @@ struct MembersPage: DashboardPage {
         return """
             <section aria-labelledby="new"><h2 id="new">New member</h2>
               <form class="stack" method="post" action="\(home)/members">
-                <div class="input\(mistake.mark)"><label for="email">E-mail address</label>
-                <input id="email" name="email" inputmode="email" required maxlength="\(Member.emailByteCountMax)" value="\(mistake.typed["email"] ?? "")" autocomplete="off" spellcheck="false"\(mistake.state(hint: "email-hint"))>\(mistake.message)
-                <p class="hint" id="email-hint">\(sendsMail ? "They get a link by e-mail" : "You get a link to pass on"), with which they choose a password. For a script, add a member with a token instead.\(first)</p></div>
+                \(mistake.input("email", "E-mail address", mistake.typed["email"], "inputmode=\"email\" required maxlength=\"\(Member.emailByteCountMax)\" autocomplete=\"off\" spellcheck=\"false\"", hint: "\(sendsMail ? "They get a link by e-mail" : "You get a link to pass on"), with which they choose a password. For a script, add a member with a token instead.\(first)"))
                 \(choice(among: roles, chosen))
                 <p class="acts"><button class="button first" name="do" value="invite">Invite</button> <button class="button" name="do" value="add">Add with a token</button></p></form></section>
             """
     }
 
     private func choice(among roles: [Member.Role], _ chosen: Member.Role?) -> HTML {
-        let choices: [HTML] = roles.map { role in
-            "<label><input type=\"radio\" name=\"role\" value=\"\(role.rawValue)\"\(role == chosen ? " checked" : "" as HTML)> \(role.rawValue): can \(role.words)</label>"
-        }
-        return "<fieldset class=\"choices\"><legend>Role</legend>\(choices)</fieldset>"
+        radios("role", "Role", roles.map { ($0.rawValue, Optional($0), "\($0.rawValue): can \($0.words)") }, chosen)
     }
 
     private func invitationList(_ roles: [Member.Role]) -> HTML? {
@@ -185,7 +173,7 @@ struct MembersPage: DashboardPage {
             var page = try await read(context)
             page.fresh = page.shown(link)
             return .page(page.render(), status: 201)
-        case "withdraw": _ = try await admin.accounts.revokeInvitation(context.ticketID("invitation"), call)
+        case "withdraw": _ = try await admin.accounts.revokeInvitation(context.form.id("invitation"), call)
         case "add":
             let member = try await admin.addMember(email(in: form), as: role(in: form), to: tenant, call)
             return try await pageWithToken(context, for: member)

@@ -52,11 +52,8 @@ struct TwoFactorPage: DashboardPage {
             case .manage: ("on", manageForm)
             }
         return frame(
-            "Two-factor authentication", in: nil,
-            """
-            <header class="field"><div class="wide"><h1 class="say">Two-factor authentication is <strong>\(status)</strong>.</h1></div></header>
-            <div class="wide page">\(content)<p><a href="\(AccountPage.path)">Back to your account</a></p></div>
-            """)
+            "Two-factor authentication", in: nil, heading: "Two-factor authentication is <strong>\(status)</strong>.",
+            "\(content)<p><a href=\"\(AccountPage.path)\">Back to your account</a></p>")
     }
 
     private func setupForm(_ setup: SecondFactorSetup) -> HTML {

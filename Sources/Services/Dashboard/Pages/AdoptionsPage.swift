@@ -22,18 +22,13 @@ struct AdoptionsPage: DashboardPage {
             adoptions.isEmpty
             ? "<strong>No sorted set</strong> is adopted." : "These sorted sets are <strong>adopted</strong>."
         let table: HTML = """
-            <section><table class="list"><thead><tr><th scope="col">Pattern</th><th scope="col">Review rules</th>\
-            <th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
-            <tbody>\(adoptions.map(row))</tbody></table></section>
+            <section>\(dataTable(adoptions.map(row), "Pattern", "Review rules", .action))</section>
             """
         return frame(
-            "Adopted sorted sets", in: "Leaderboards",
-            """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">An adopted set has events, bans, rules and analytics, and your Redis code stays the same. <a href="/docs/migrate/adopt">How it works</a></p></div></header>
-            <div class="wide page split">\(adoptions.isEmpty ? nil : table)\(mayChange ? adoptionForm : nil)</div>
-            \(released)
-            """)
+            "Adopted sorted sets", in: "Leaderboards", heading: title,
+            remark:
+                "An adopted set has events, bans, rules and analytics, and your Redis code stays the same. <a href=\"/docs/migrate/adopt\">How it works</a>",
+            isSplit: true, "\(adoptions.isEmpty ? nil : table)\(mayChange ? adoptionForm : nil)", overlays: released)
     }
 
     private func row(_ adoption: SetAdoption) -> HTML {
@@ -50,13 +45,13 @@ struct AdoptionsPage: DashboardPage {
     private var adoptionForm: HTML {
         let name = query["done"] == nil ? query["pattern"] ?? "" : ""
         let shown = adoptions.first { $0.pattern == name } ?? adoptions.adoption(of: name)
-        let values = state.refusal == nil ? Form((shown ?? SetAdoption(pattern: name)).encodedFields) : form
+        let values = state.refusal == nil ? Form(queryString((shown ?? SetAdoption(pattern: name)).fields)) : form
         let mistake = mistake(if: SetAdoption(pattern: values.trimmed("pattern") ?? "").problem != nil)
         let mark: HTML? = values["lower"] == nil ? nil : " checked"
         return """
             <section aria-labelledby="adopt"><h2 id="adopt">\(shown == nil ? "Adopt sorted sets" : "Change the adoption")</h2>
               <form class="stack" method="post" action="\(home)/adoptions"><input type="hidden" name="do" value="adopt">
-                <div class="input\(mistake.mark)"><label for="pattern">Key or pattern</label><input id="pattern" name="pattern" value="\(values["pattern"] ?? "")" required autocomplete="off"\(mistake.state(hint: "pattern-hint"))>\(mistake.message)<p class="hint" id="pattern-hint">Such as lb:*. It also covers keys that are created later.</p></div>
+                \(mistake.input("pattern", "Key or pattern", values["pattern"], "required autocomplete=\"off\"", hint: "Such as lb:*. It also covers keys that are created later."))
                 <div class="choices"><label><input type="checkbox" name="lower"\(mark)> Lower scores are better</label></div>
                 <p>The rules are optional, and check new scores only.</p>\(ruleFields(values, SetAdoption(pattern: "").definition, beyond: "better than"))
                 <p class="acts"><button class="button first">\(shown == nil ? "Adopt" : "Save")</button></p></form></section>
@@ -81,7 +76,7 @@ struct AdoptionsPage: DashboardPage {
             return .redirect(to: address)
         }
         try await context.actions.release(pattern: old.pattern, by: context.principal)
-        return .redirect(to: "\(address)?done=release&\(old.encodedFields)")
+        return .redirect(to: "\(address)?done=release&\(queryString(old.fields))")
     }
 }
 
@@ -92,10 +87,7 @@ extension SetAdoption {
     fileprivate init(_ form: Form) throws {
         let bare = SetAdoption(pattern: form.trimmed("pattern") ?? "")
         if let problem = bare.problem { throw AdminProblem(.invalidFields, problem) }
-        let rules: [ReviewRule]
-        do throws(WrongField) { rules = try ReviewRule.all(in: form, on: bare.definition) } catch {
-            throw AdminProblem(.invalidFields, error.words)
-        }
+        let rules = try ReviewRule.all(in: form, on: bare.definition)
         self.init(pattern: bare.pattern, order: form["lower"] == nil ? .descending : .ascending, rules: rules)
     }
 
@@ -103,6 +95,4 @@ extension SetAdoption {
         let lower: [(String, String)] = order == .ascending ? [("lower", "on")] : []
         return [("pattern", pattern)] + lower + rules.flatMap { $0.fields(on: definition) }
     }
-
-    fileprivate var encodedFields: String { fields.map { "\($0.0)=\(Form.encoded($0.1))" }.joined(separator: "&") }
 }

@@ -33,9 +33,7 @@ struct ChangePlanPage: DashboardPage {
         if context.form["do"] == "portal" {
             return .redirect(to: try await admin.portalURL(of: tenant, returningTo: back, context.call))
         }
-        guard let plan = context.form["plan"].flatMap({ PlanID($0) }) else {
-            throw AdminProblem(.invalidFields, "Choose a plan.")
-        }
+        let plan = try CustomersPage.plan(in: context.form)
         return .redirect(to: try await admin.choosePlan(plan, for: tenant, returningTo: back, context.call) ?? path)
     }
 
@@ -44,12 +42,8 @@ struct ChangePlanPage: DashboardPage {
             subscription.notice.map { "<strong>\($0.headline).</strong> \($0.text)" }
             ?? "It applies to all your games. <a href=\"\(home)/plan\">See what you use</a>."
         return frame(
-            "Change plan", in: "Plan",
-            """
-            <header class="field"><div class="wide"><h1 class="say">Your plan is <strong><bdi>\(subscription.plan.name)</bdi></strong>.</h1>
-            <p class="also">\(also)</p></div></header>
-            <div class="wide page split">\(choice)\(payment)</div>
-            """)
+            "Change plan", in: "Plan", heading: "Your plan is <strong><bdi>\(subscription.plan.name)</bdi></strong>.",
+            remark: also, isSplit: true, "\(choice)\(payment)")
     }
 
     private var choice: HTML {
@@ -146,11 +140,6 @@ extension SubscriptionSummary {
     /// The notice as items of a to-do list.
     func warnings(home: String) -> [HTML] {
         guard let notice else { return [] }
-        return [
-            """
-            <li class="todo"><h3>\(notice.headline)</h3><p>\(notice.text)</p>
-            <a class="button" href="\(home)/plan/change">See plan and payment</a></li>
-            """
-        ]
+        return [todoItem(notice.headline, "\(notice.text)", "See plan and payment", to: "\(home)/plan/change")]
     }
 }

@@ -44,13 +44,9 @@ extension ConnectionsPage {
                 <td class="num">\(Words.number($0.counts[.delivered] ?? 0)) of \(Words.number(all))</td><td class="num extra">\(took)</td></tr>
                 """
         }
-        let table: HTML? =
+        let table =
             rows.isEmpty
-            ? nil
-            : """
-            <table class="list"><thead><tr><th scope="col">Address</th><th scope="col" class="extra">Gets</th><th scope="col" class="num">Last 7 days</th><th scope="col" class="num extra">Typically</th></tr></thead>
-            <tbody>\(rows)</tbody></table>
-            """
+            ? nil : dataTable(rows, "Address", .extra("Gets"), .number("Last 7 days"), .extraNumber("Typically"))
         let empty: HTML? =
             endpoints.isEmpty
             ? "<p>Nowhere yet. Your server can hear when a season ends, and <a href=\"/docs/build/rewards\">hand out the rewards</a>.</p>"
@@ -88,8 +84,7 @@ extension ConnectionsPage {
         return """
             <section aria-labelledby="endpoint"><h2 id="endpoint">Send events to another address</h2>
               <form class="inline" method="post" action="\(home)/connections">
-                <div class="input\(mistake.mark)"><label for="url">Address</label>
-                <input id="url" name="url" type="url" value="\(mistake.typed["url"] ?? "")" placeholder="https://hooks.example.com/laurel" required maxlength="2000" autocomplete="off"\(mistake.state())>\(mistake.message)</div>
+                \(mistake.input("url", "Address", mistake.typed["url"], "type=\"url\" placeholder=\"https://hooks.example.com/laurel\" required maxlength=\"2000\" autocomplete=\"off\""))
                 <div class="input"><label for="of">Send</label><select id="of" name="types">\(options)</select></div>
                 \(select("format", "As", Self.formats, chosen: mistake.typed["format"] ?? ""))
                 <button class="button">Add</button></form></section>

@@ -21,13 +21,8 @@ extension ConnectionsPage {
         let list: HTML =
             rows.isEmpty
             ? "<p>None yet. Players can <a href=\"/docs/build/logins\">sign in with an account they already have</a>.</p>"
-            : """
-            <table class="list"><thead><tr><th scope="col">Login</th><th scope="col" class="extra">Player IDs</th><th scope="col" class="act"><span class="unseen">Actions</span></th></tr></thead>
-            <tbody>\(rows)</tbody></table>
-            """
-        return """
-            <section aria-labelledby="logins"><h2 id="logins">Player logins</h2>\(list)\(mayChange ? loginControls() : nil)</section>
-            """
+            : dataTable(rows, "Login", .extra("Player IDs"), .actions)
+        return landmark("logins", "Player logins", "\(list)\(mayChange ? loginControls() : nil)")
     }
 
     private func loginRow(_ name: String, _ title: String, _ detail: String) -> HTML {
@@ -63,11 +58,9 @@ extension ConnectionsPage {
             let own = self.mistake(if: mistake.isMade && field.name == wrong.name)
             let name = "login_" + field.name
             let typed: String = field.name == "web_api_key" ? "" : mistake.typed[name] ?? ""
-            return """
-                <div class="input\(own.mark)"><label for="\(name)">\(field.label)</label>
-                <input id="\(name)" name="\(name)" required maxlength="2000" value="\(typed)" autocomplete="off"\(own.state(hint: name + "-hint"))>\(own.message)
-                <p class="hint" id="\(name)-hint">\(field.hint)</p></div>
-                """
+            return own.input(
+                name, "\(field.label)", typed, "required maxlength=\"2000\" autocomplete=\"off\"", hint: "\(field.hint)"
+            )
         }
         return """
             <form class="stack" method="post" action="\(home)/connections"><input type="hidden" name="do" value="add-login"><input type="hidden" name="provider" value="\(provider.id)">

@@ -19,8 +19,7 @@ extension ConnectionsPage {
         let gap: HTML = refusals.isComplete ? "" : " A node didn’t respond, so some may be missing."
         return """
             <section aria-labelledby="refused"><h2 id="refused">Recently refused</h2>
-            <table class="list"><thead><tr><th scope="col">Reason</th><th scope="col" class="num extra">Times</th><th scope="col" class="extra">Last</th><th scope="col" class="act"><span class="unseen">Actions</span></th></tr></thead>
-            <tbody>\(rows)</tbody></table>
+            \(dataTable(rows, "Reason", .extraNumber("Times"), .extra("Last"), .actions))
             <p class="small soft">Anyone can send such requests, so allow only what you recognise.\(gap)</p></section>
             """
     }
@@ -48,9 +47,7 @@ extension ConnectionsPage {
             rows.isEmpty
             ? "<p>None yet. A game in a browser can only call Laurel from an origin that you allow.</p>"
             : "<table class=\"list\"><tbody>\(rows)</tbody></table>"
-        return """
-            <section aria-labelledby="origins"><h2 id="origins">Allowed origins</h2>\(list)\(mayChange ? originForm() : nil)</section>
-            """
+        return landmark("origins", "Allowed origins", "\(list)\(mayChange ? originForm() : nil)")
     }
 
     private func originForm() -> HTML {

@@ -33,6 +33,7 @@ struct ConnectionsPage: DashboardPage {
 
     func render() -> HTML {
         let mayManage = may(.manage)
+        let saved: HTML = "Saved. It applies within a second."
         let title: HTML =
             trouble(among: endpoints ?? [])
             ?? (keys.isEmpty
@@ -55,8 +56,7 @@ struct ConnectionsPage: DashboardPage {
             keys.isEmpty
             ? nil
             : """
-            <table class="list"><thead><tr><th scope="col">Key</th><th scope="col" class="extra">Can</th><th scope="col">Last used</th><th scope="col" class="act"><span class="unseen">Actions</span></th></tr></thead>
-            <tbody>\(rows)</tbody></table>
+            \(dataTable(rows, "Key", .extra("Can"), "Last used", .actions))
             <p class="small soft">A use can take half a minute to show here.</p>
             """
         return frame(
@@ -74,8 +74,7 @@ struct ConnectionsPage: DashboardPage {
               \(loginSection())
             </div>
             \(mayManage ? keys.map { dialogs($0.record) } : [])
-            \(query["done"] == "origins" || query["done"] == "logins" ? toast("Saved. It applies within a second.") : nil)
-            \(query["done"] == "revoke" ? toast("The key is revoked. Nobody can use it any more.") : nil)
+            \(toast(for: ["origins": saved, "logins": saved, "revoke": "The key is revoked. Nobody can use it any more."]))
             """)
     }
 
@@ -90,24 +89,17 @@ struct ConnectionsPage: DashboardPage {
     private func newKey() -> HTML {
         let mistake = mistake(if: form["do"] == "make")
         let chosen = mistake.typed["can"] ?? Self.uses[0].name
-        let choices: [HTML] = Self.uses.map { use in
-            "<label><input type=\"radio\" name=\"can\" value=\"\(use.name)\"\(use.name == chosen ? " checked" : "" as HTML)> \(use.words)</label>"
-        }
         return """
             <section aria-labelledby="new"><h2 id="new">New key</h2>
               <form class="stack" method="post" action="\(home)/connections"><input type="hidden" name="do" value="make"><input type="hidden" name="shown" value="\(Int(now.milliseconds))">
-                <div class="input\(mistake.mark)"><label for="name">Who will use it?</label>
-                <input id="name" name="name" required maxlength="\(KeyRecord.nameByteCountMax / 4)" placeholder="game servers" value="\(mistake.typed["name"] ?? "")" autocomplete="off"\(mistake.state())>\(mistake.message)</div>
-                <fieldset class="choices"><legend>It can</legend>\(choices)</fieldset>
+                \(mistake.input("name", "Who will use it?", mistake.typed["name"], "required maxlength=\"\(KeyRecord.nameByteCountMax / 4)\" placeholder=\"game servers\" autocomplete=\"off\""))
+            \(radios("can", "It can", Self.uses.map { ($0.name, $0.name, $0.words) }, chosen))
                 <p class="acts"><button class="button first">Make a key</button></p></form></section>
             """
     }
 
     private func shown(_ name: String, _ key: String) -> HTML {
-        """
-        <section class="case" role="status" aria-labelledby="fresh"><h2 id="fresh">\(key.hasPrefix(WebhookSecret.prefix) ? "The secret" : "The key") of “\(name)”</h2>
-        <p class="reason">Copy it now. It’s shown only this once.</p><div class="code"><pre class="shown" tabindex="0"><code>\(key)</code></pre></div></section>
-        """
+        shownOnce(key, "The \(key.hasPrefix(WebhookSecret.prefix) ? "secret" : "key") of “\(name)”", "Copy it now.")
     }
 
     private func dialogs(_ key: KeyRecord) -> HTML {

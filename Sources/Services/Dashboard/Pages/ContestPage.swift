@@ -50,15 +50,12 @@ struct ContestPage: DashboardPage {
             }
             ?? "What is <strong>at stake</strong> on \(thisBoard)?"
         return frame(
-            "The contest of \(thisBoardText)", in: "Leaderboards",
+            "The contest of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title,
+            remark: terms(of: definition, standing), isSplit: true,
             """
-            <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
-              <h1 class="say">\(title)</h1><p class="also">\(terms(of: definition, standing))</p></div></header>
-            <div class="wide page split">\(ResultLinks.section(results, boardPath: boardPath))\(sections)\(resets(of: definition))
-              <div class="beside">\(prizeRules)\(eventForms)\(testing(definition))\(builds(definition.contest.builds))</div></div>
-            \(contestDone())
-            """)
+            \(ResultLinks.section(results, boardPath: boardPath))\(sections)\(resets(of: definition))
+              <div class="beside">\(prizeRules)\(eventForms)\(testing(definition))\(builds(definition.contest.builds))</div>
+            """, overlays: contestDone())
     }
 
     private func terms(of definition: LeaderboardDefinition, _ standing: TournamentStanding?) -> HTML {
@@ -86,7 +83,7 @@ struct ContestPage: DashboardPage {
             return nil
         }
         let hasCohorts = window == definition.cohortWindow
-        let cohortHeading: HTML? = hasCohorts ? "<th scope=\"col\" class=\"num\">Cohort</th>" : nil
+        let cohortHeading: ColumnHeading? = hasCohorts ? .number("Cohort") : nil
         let unclaimed = result.state == .settled ? "not yet" : result.state == .held ? "on hold" : ""
         let rows: [HTML] = result.places.compactMap { place in
             guard let award = place.award else { return nil }
@@ -99,8 +96,7 @@ struct ContestPage: DashboardPage {
         let all = SeasonResultPage.address(boardPath, window: window, season: season)
         return """
             <section><h2>\(result.state == .open ? "Rewards if \(season) ended now" : "Rewards of \(season)")</h2>
-            <table class="list"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col">Reward</th>\(cohortHeading)<th scope="col" class="num extra">Claimed</th></tr></thead>
-            <tbody>\(rows)</tbody></table><p><a class="more" href="\(all)&show=winners">All winners of \(season)</a></p></section>
+            \(dataTable(rows, .place, "Player", "Reward", cohortHeading, .extraNumber("Claimed")))<p><a class="more" href="\(all)&show=winners">All winners of \(season)</a></p></section>
             """
     }
 

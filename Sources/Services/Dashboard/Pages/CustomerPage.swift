@@ -44,12 +44,11 @@ struct CustomerPage: DashboardPage {
             "<li><a href=\"/p/\($0.id.text)/members\">All members</a></li>"
         }
         return frame(
-            tenant.name, in: nil,
+            tenant.name, in: nil, trail: "<a href=\"\(CustomersPage.path)\">Customers</a>",
+            heading: "<bdi>\(tenant.name)</bdi> is \(status).",
+            remark: "A customer since \(Words.date(tenant.createdAt)), with the ID <code>\(tenant.id.text)</code>.",
             """
-            <header class="field"><div class="wide"><p class="when"><a href="\(CustomersPage.path)">Customers</a></p>
-            <h1 class="say"><bdi>\(tenant.name)</bdi> is \(status).</h1>
-            <p class="also">A customer since \(Words.date(tenant.createdAt)), with the ID <code>\(tenant.id.text)</code>.</p></div></header>
-            <div class="wide page"><div class="half">
+            <div class="half">
               <section><h2>Plan</h2><form class="stack" method="post" action="\(address)">
                 \(select("plan", "New plan", plans.map { ($0.id.text, $0.name) }, chosen: tenant.plan.text))
                 <p class="hint">Its limits apply at once. This doesn’t change a subscription at Stripe.</p>
@@ -58,9 +57,8 @@ struct CustomerPage: DashboardPage {
               <section><h2>Games</h2>\(projects.links(of: tenant.id))<p><a class="more" href="\(NewGamePage.path)?tenant=\(tenant.id.text)">Add a game</a></p></section>
               <section><h2>Owners</h2><ul class="links">\(owners.isEmpty ? ["<li class=\"soft\">None yet</li>"] : addresses)\(members)</ul></section>
               <section><h2>Lua scripts</h2>\(scripts())</section>
-            </div>\(nodes?.render())</div>
-            \(query.has("done") ? toast("Saved. It applies within a second.") : nil)
-            """)
+            </div>\(nodes?.render())
+            """, overlays: query.has("done") ? toast("Saved. It applies within a second.") : nil)
     }
 
     private func access() -> HTML {

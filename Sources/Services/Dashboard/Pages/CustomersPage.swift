@@ -48,13 +48,11 @@ struct CustomersPage: DashboardPage {
             case .open: "Sign-up is <strong>open</strong> to any studio."
             }
         return frame(
-            "Customers", in: nil,
-            """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1></div></header>
-            <div class="wide page">\(issued.flatMap { shown($0) })\(tenantTable())\(invitations.isEmpty ? nil : invitationList())\(newCustomer())</div>
-            \(query["done"] == "invited" ? toast("The invitation is on its way.") : nil)
-            \(query["done"] == "withdrawn" ? toast("The invitation is withdrawn.") : nil)
-            """)
+            "Customers", in: nil, heading: title,
+            "\(issued.flatMap { shown($0) })\(tenantTable())\(invitations.isEmpty ? nil : invitationList())\(newCustomer())",
+            overlays: toast(for: [
+                "invited": "The invitation is on its way.", "withdrawn": "The invitation is withdrawn.",
+            ]))
     }
 
     private func tenantTable() -> HTML {
@@ -67,10 +65,7 @@ struct CustomersPage: DashboardPage {
                 <td class="extra">\(own.links(of: tenant.id))</td><td>\(plan)</td></tr>
                 """
         }
-        let table: HTML = """
-            <table class="list"><thead><tr><th scope="col">Studio</th><th scope="col" class="extra">Games</th><th scope="col">Plan</th></tr></thead>
-            <tbody>\(rows)</tbody></table>
-            """
+        let table = dataTable(rows, "Studio", .extra("Games"), "Plan")
         let search = query["find"].map { "find=\(Form.encoded($0))&" } ?? ""
         return """
             <form class="inline" action="\(Self.path)"><div class="input"><label for="customer">Find a customer by name or ID</label>
@@ -110,7 +105,7 @@ struct CustomersPage: DashboardPage {
     static func submit(_ context: RequestContext) async throws -> Response {
         try context.state.administrator.check(.operate, in: nil)
         if context.form.has("invitation") {
-            try await context.admin.accounts.revokeInvitation(context.ticketID("invitation"), context.call)
+            try await context.admin.accounts.revokeInvitation(context.form.id("invitation"), context.call)
             return .redirect(to: "\(path)?done=withdrawn")
         }
         let link = try await context.admin.accounts.inviteCustomer(

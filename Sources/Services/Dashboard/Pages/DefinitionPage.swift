@@ -154,10 +154,9 @@ struct DefinitionPage: DashboardPage {
                 "<li><bdi>\(window.name)</bdi> <strong>\(Words.date(season.start)), \(Words.clock(season.start))</strong></li>"
             }
         }
-        let seasons: HTML = "<section><h2>Next seasons (UTC)</h2><ul class=\"marks\">\(starts)</ul></section>"
+        let seasons = listSection("Next seasons (UTC)", starts)
         let focus: HTML = form["edit"] == "preview" ? " tabindex=\"-1\" autofocus" : ""
-        return
-            "<section\(focus)><h2>How it counts</h2>\(warnings)<p>\(definition.inSentences)</p></section>\(starts.isEmpty ? nil : seasons)"
+        return "<section\(focus)><h2>How it counts</h2>\(warnings)<p>\(definition.inSentences)</p></section>\(seasons)"
     }
 
     private var lockedFields: HTML {
@@ -179,8 +178,7 @@ struct DefinitionPage: DashboardPage {
         let links: [HTML] = others.map {
             "<li><a href=\"/p/\($0.id.text)/define?copy=\(path)\"><bdi>\($0.name)</bdi></a></li>"
         }
-        let kind = project.environment == .test ? "live" : "test"
-        return "<section><h2>Copy to a \(kind) project</h2><ul class=\"marks\">\(links)</ul></section>"
+        return listSection("Copy to a \(project.environment == .test ? "live" : "test") project", links)
     }
 
     // MARK: Saving

@@ -35,12 +35,10 @@ struct DeletedPage: DashboardPage {
             : "You can bring back these <strong>deleted leaderboards</strong>."
         let more = listing.link("More", to: "\(home)/deleted?after=")
         return frame(
-            "Deleted leaderboards", in: "Leaderboards",
-            """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">A leaderboard returns with its scores and seasons, but without its public page. See also <a href="/deleted-projects">deleted projects</a>.</p></div></header>
-            <div class="wide page">\(deletedTable("Leaderboard", rows))\(more)</div>
-            """)
+            "Deleted leaderboards", in: "Leaderboards", heading: title,
+            remark:
+                "A leaderboard returns with its scores and seasons, but without its public page. See also <a href=\"/deleted-projects\">deleted projects</a>.",
+            "\(deletedTable("Leaderboard", rows))\(more)")
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
@@ -69,9 +67,7 @@ extension View {
     func deletedTable(_ kind: String, _ rows: [HTML]) -> HTML? {
         if rows.isEmpty { return nil }
         return """
-            <section><table class="list"><thead><tr><th scope="col">\(kind)</th><th scope="col">Deleted</th>\
-            <th scope="col" class="extra">Purged in</th><th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
-            <tbody>\(rows)</tbody></table></section>
+            <section>\(dataTable(rows, .plain(kind), "Deleted", .extra("Purged in"), .action))</section>
             """
     }
 }

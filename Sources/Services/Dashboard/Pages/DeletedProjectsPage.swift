@@ -38,16 +38,14 @@ struct DeletedProjectsPage: DashboardPage {
             : "You can bring back these <strong>deleted projects</strong>."
         let more = listing.link("More", to: "\(Self.path)?after=")
         return frame(
-            "Deleted projects", in: nil,
-            """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">A project returns with its leaderboards and webhooks, and its keys work again. It loses a public page whose address another project has taken.</p></div></header>
-            <div class="wide page">\(deletedTable("Project", rows))\(more)</div>
-            """)
+            "Deleted projects", in: nil, heading: title,
+            remark:
+                "A project returns with its leaderboards and webhooks, and its keys work again. It loses a public page whose address another project has taken.",
+            "\(deletedTable("Project", rows))\(more)")
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        guard let id = context.form["project"].flatMap({ ProjectID($0) }) else { throw AdminProblem.notFound }
+        let id: ProjectID = try context.form.id("project")
         _ = try await context.admin.undeleteProject(id, context.call)
         return .redirect(to: "/p/\(id.text)")
     }

@@ -33,14 +33,10 @@ struct DisplayPage: DashboardPage {
             """
             : "<p>Your role doesn’t let you change this.</p>"
         return frame(
-            "Title and format of \(thisBoardText)", in: "Leaderboards",
-            """
-            <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
-              <h1 class="say">\(heading)</h1><p class="also">This only changes what people see. Your game keeps sending the same numbers to <code>\(id)</code>.</p></div></header>
-            <div class="wide page split">\(main)</div>
-            \(query["done"] == "save" ? toast("Saved.") : nil)
-            """)
+            "Title and format of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: heading,
+            remark:
+                "This only changes what people see. Your game keeps sending the same numbers to <code>\(id)</code>.",
+            isSplit: true, main, overlays: toast(for: ["save": "Saved."]))
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
@@ -61,9 +57,7 @@ extension View {
     /// The inputs that `displayed(as:)` reads.
     func displayFields(of definition: LeaderboardDefinition) -> HTML {
         func input(_ name: String, _ label: String, _ value: String?, _ hint: String) -> HTML {
-            """
-            <div class="input"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" value="\(value ?? "")" dir="auto" autocomplete="off" aria-describedby="\(name)-hint"><p class="hint" id="\(name)-hint">\(hint)</p></div>
-            """
+            Mistake.absent.input(name, "\(label)", value, "dir=\"auto\" autocomplete=\"off\"", hint: "\(hint)")
         }
         var fields = [
             input("title", "Title", definition.title, "Optional. People see it on pages and in chat messages.")

@@ -40,19 +40,14 @@ struct EndpointPage: DashboardPage {
             ? nil
             : "<p class=\"small soft\">These are the latest \(endpoint.latest.count). <code>laurel webhooks deliveries</code> prints earlier ones too.</p>"
         return frame(
-            endpoint.place, in: "Connections",
+            endpoint.place, in: "Connections", trail: "<a href=\"\(home)/connections\">Connections</a>", heading: title,
+            remark: "\(also.compactMap(\.self))",
             """
-            <header class="field"><div class="wide"><p class="when"><a href="\(home)/connections">Connections</a></p>
-              <h1 class="say">\(title)</h1><p class="also">\(also.compactMap(\.self))</p></div></header>
-            <div class="wide page">
-              \(attemptTable())
+            \(attemptTable())
               <section aria-labelledby="got"><h2 id="got">What it got</h2>\
             \(deliveries(endpoint.latest, of: endpoint, resends: mayChange) ?? "<p>Nothing yet. It gets \(endpoint.gets).</p>")\(earlier)</section>
               \(mayChange ? actions(on: endpoint, address, failed) : nil)
-            </div>
-            \(mayChange ? dialog(endpoint, address) : nil)
-            \(done())
-            """)
+            """, overlays: "\(mayChange ? deletion(address) : nil)\(toast(for: Self.results))")
     }
 
     /// Everything about one event.
@@ -75,7 +70,7 @@ struct EndpointPage: DashboardPage {
             : nil
         return """
             <section class="case" aria-labelledby="event"><h2 id="event"><code>\(event)</code></h2>
-            <table class="list tight"><thead><tr><th scope="col">Sent</th><th scope="col">Answer</th><th scope="col" class="num extra">Took</th></tr></thead><tbody>\(rows)</tbody></table>\(hint)</section>
+            \(dataTable(rows, "Sent", "Answer", .extraNumber("Took"), kind: "list tight"))\(hint)</section>
             """
     }
 
@@ -98,15 +93,10 @@ struct EndpointPage: DashboardPage {
             """
     }
 
-    private func dialog(_ endpoint: EndpointSummary, _ address: String) -> HTML {
-        """
-        <dialog id="delete" class="dialog" aria-labelledby="delete-title">
-          <form method="post" action="\(address)"><input type="hidden" name="do" value="delete">
-            <h2 id="delete-title">Send nothing to \(endpoint.place) any more?</h2>
-            <p>What it has yet to get is forgotten, too. You can’t undo it.</p>
-            <p class="acts"><button class="button danger first">Delete it</button> <a class="button" href="#main" data-close>Not now</a></p></form>
-        </dialog>
-        """
+    private func deletion(_ address: String) -> HTML {
+        dialog(
+            id: "delete", [("do", "delete")], to: address, "Send nothing to \(endpoint.place) any more?",
+            "<p>What it has yet to get is forgotten, too. You can’t undo it.</p>", "Delete it")
     }
 
     private static let results: [String: HTML] = [
@@ -114,8 +104,6 @@ struct EndpointPage: DashboardPage {
         "retry-failed": "They are on their way again.", "pause": "Events wait from now on.",
         "resume": "Events are on their way.", "skip": "It gets what happens from now on.",
     ]
-
-    private func done() -> HTML? { query["done"].flatMap { Self.results[$0] }.map { toast($0) } }
 
     static func submit(_ context: RequestContext) async throws -> Response {
         let summary = try await find(context)

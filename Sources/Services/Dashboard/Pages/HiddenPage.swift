@@ -58,12 +58,9 @@ struct HiddenPage: DashboardPage {
             ? "<strong>Nobody</strong> is hidden\(scope)." : "These players are <strong>hidden</strong>."
         let more = listing.link("Look at further leaderboards", to: "\(home)/hidden?behind=")
         return frame(
-            "Hidden players", in: "Players",
-            """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">A hidden player is banned from the rankings: only they can still see themselves.</p></div></header>
-            <div class="wide page">\(sections)\(more)</div>
-            """)
+            "Hidden players", in: "Players", heading: title,
+            remark: "A hidden player is banned from the rankings: only they can still see themselves.",
+            "\(sections)\(more)")
     }
 
     private func hiddenSection(_ names: [[UInt8]], on board: LeaderboardDescription?) -> HTML {
@@ -85,9 +82,7 @@ struct HiddenPage: DashboardPage {
         let next: String = list + "after=" + Form.encoded(shown.last ?? "")
         let more: HTML? = names.count > shown.count ? "<p><a href=\"\(next)\">More</a></p>" : nil
         return """
-            <section><h2>\(heading)</h2><table class="list">
-            <thead><tr><th scope="col">Player</th><th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
-            <tbody>\(rows)</tbody></table>\(more)</section>
+            <section><h2>\(heading)</h2>\(dataTable(rows, "Player", .action))\(more)</section>
             """
     }
 }

@@ -44,11 +44,7 @@ struct HistoryPage: DashboardPage {
         let title = troubles.isEmpty ? usual : troubles.joined(separator: ". ")
         let sections: [HTML] = feed.map { [gaps($0), choice($0)] } ?? []
         return frame(
-            "Event history", in: "Connections",
-            """
-            <header class="field"><div class="wide"><h1 class="say">\(title).</h1><p class="also">\(consequence)</p></div></header>
-            <div class="wide page">\(sections)</div>
-            """)
+            "Event history", in: "Connections", heading: "\(title).", remark: "\(consequence)", "\(sections)")
     }
 
     /// Items for the home page's list of what needs attention.
@@ -57,12 +53,7 @@ struct HistoryPage: DashboardPage {
         if let gap = feed?.gaps?.first, Words.seconds(from: gap.at, to: now) < Self.gapNoticeSeconds {
             texts.append(("The event history has a gap", "Rankings aren’t affected."))
         }
-        return texts.map { title, text in
-            """
-            <li class="todo"><h3>\(title)</h3><p>\(text)</p>
-            <a class="button" href="\(home)/history">See the event history</a></li>
-            """
-        }
+        return texts.map { todoItem($0, "\($1)", "See the event history", to: "\(home)/history") }
     }
 
     private var delay: String? {
@@ -112,8 +103,6 @@ struct HistoryPage: DashboardPage {
         let label: HTML = isOn ? "Accept a gap instead" : "Refuse scores instead"
         let form: HTML =
             "<div class=\"acts\">\(button(label, to: "\(home)/history", [("backpressure", isOn ? "off" : "on")]))</div>"
-        return """
-            <section aria-labelledby="choice"><h2 id="choice">If the history falls too far behind</h2><p>\(rule)</p>\(mayChange ? form : nil)</section>
-            """
+        return landmark("choice", "If the history falls too far behind", "<p>\(rule)</p>\(mayChange ? form : nil)")
     }
 }

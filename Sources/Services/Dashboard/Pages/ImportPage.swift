@@ -115,7 +115,7 @@ extension View {
             "Import into \(thisBoardText)", in: "Leaderboards",
             """
             <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
+              <p class="when">\(boardTrail)</p>
               <h1 class="say">\(heading)</h1><p class="also">\(remark)</p></div></header>
             \(main)
             """)
@@ -123,9 +123,8 @@ extension View {
 
     /// Lists why the first of `count` rows aren't imported.
     func rowProblems(_ reasons: [String], of count: Int, _ fate: String) -> HTML? {
-        if count == 0 { return nil }
         var items: [HTML] = reasons.map { "<li><bdi>\($0)</bdi></li>" }
         if count > reasons.count { items.append("<li>and \(Words.number(count - reasons.count)) more</li>") }
-        return "<section><h2>\(Words.count(count, "row")) \(fate)</h2><ul class=\"marks\">\(items)</ul></section>"
+        return listSection("\(Words.count(count, "row")) \(fate)", count == 0 ? [] : items)
     }
 }

@@ -70,14 +70,13 @@ struct ImportPreview: View {
             addsUp && board.entryCount > 0 ? "<strong>These scores are added to the players’ totals.</strong> " : nil
         return """
             <section><h2>\(rows.count < file.scoreCount ? "The first scores" : "The scores")</h2>
-            <table class="list"><thead><tr><th scope="col" class="extra">Row</th><th scope="col">Player</th><th scope="col">Time (UTC)</th><th scope="col" class="num">Score</th></tr></thead><tbody>\(rows)</tbody></table>\(doubts)
+            \(dataTable(rows, .extra("Row"), "Player", "Time (UTC)", .number("Score")))\(doubts)
             <p class="acts"><button class="button first" name="confirm" value="\(fingerprint)">Import \(Words.count(file.scoreCount, "score"))</button> <span>\(warning)An import can’t be undone.</span></p></section>
             """
     }
 
     private var report: HTML? {
-        let items: [HTML] = file.report.map { "<li><strong>\($0)</strong> <bdi>\($1)</bdi></li>" }
-        return items.isEmpty ? nil : "<section><h2>How it was read</h2><ul class=\"marks\">\(items)</ul></section>"
+        listSection("How it was read", file.report.map { "<li><strong>\($0)</strong> <bdi>\($1)</bdi></li>" })
     }
 
     private var options: HTML {

@@ -27,10 +27,8 @@ struct InvoicePage: View, Resource {
     }
 
     func render() -> HTML {
-        let main: HTML = """
-            <header class="field"><div class="wide"><h1 class="say">\(invoice.title)</h1></div></header>
-            <div class="wide page">\(invoice.html)<p class="acts"><a class="button" href="\(home)/plan/\(id).pdf">Download as PDF</a></p></div>
-            """
-        return frame(invoice.title, in: "Plan", main)
+        let download: HTML =
+            "<p class=\"acts\"><a class=\"button\" href=\"\(home)/plan/\(id).pdf\">Download as PDF</a></p>"
+        return frame(invoice.title, in: "Plan", heading: "\(invoice.title)", "\(invoice.html)\(download)")
     }
 }

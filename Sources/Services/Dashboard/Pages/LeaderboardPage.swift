@@ -120,9 +120,7 @@ struct LeaderboardPage: DashboardPage {
 
     /// Keeps a search in the ranking that is shown.
     private var rankingFields: [HTML] {
-        ["window", "season", "dimension", "value"].compactMap { name -> HTML? in
-            query[name].map { "<input type=\"hidden\" name=\"\(name)\" value=\"\($0)\">" }
-        }
+        hiddenInputs(["window", "season", "dimension", "value"].compactMap { name in query[name].map { (name, $0) } })
     }
 
     /// Ranks here close up after an erasure, while those that earn rewards don't.
@@ -302,20 +300,13 @@ struct LeaderboardPage: DashboardPage {
     }
 
     private func pager(_ page: Page, _ place: String) -> HTML? {
+        func step(_ first: Int, _ last: Int) -> HTML {
+            "<a class=\"button\" href=\"\(boardPath)?\(place)&from=\(first)\">Places \(Words.number(first)) to \(Words.number(last))</a>"
+        }
         let end = page.offset + page.entries.count
         var links: [HTML] = []
-        if page.offset > 0 {
-            let from = max(1, page.offset + 1 - Self.rowCount)
-            links.append(
-                "<a class=\"button\" href=\"\(boardPath)?\(place)&from=\(from)\">Places \(Words.number(from)) to \(Words.number(page.offset))</a> "
-            )
-        }
-        if end < page.total {
-            let last = min(end + Self.rowCount, page.total)
-            links.append(
-                "<a class=\"button\" href=\"\(boardPath)?\(place)&from=\(end + 1)\">Places \(Words.number(end + 1)) to \(Words.number(last))</a>"
-            )
-        }
+        if page.offset > 0 { links += [step(max(1, page.offset + 1 - Self.rowCount), page.offset), " "] }
+        if end < page.total { links.append(step(end + 1, min(end + Self.rowCount, page.total))) }
         return links.isEmpty ? nil : "<nav class=\"pager\" aria-label=\"Places\">\(links)</nav>"
     }
 

@@ -24,12 +24,8 @@ struct LeaderboardsPage: DashboardPage {
         let count = Words.first(boards.count) + (after == nil ? "" : " more")
         let title: HTML =
             "<strong>\(count) \(boards.count == 1 ? "board" : "boards")</strong> \(boards.count == 1 ? "is" : "are") in play\(listing.next == nil ? "" : ", and others follow")."
-        let next = boards.filter { $0.end != nil && !$0.isOver(at: now) }.min { $0.end! < $1.end! }
-        let end: HTML? = next.map { board in
-            let end = board.end!
-            return
-                "<br> \(after == nil && listing.next == nil ? "" : "Of these, ")\(link(toBoard: board.id)) ends first, in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(Words.seconds(from: now, to: end)))</time></strong>."
-        }
+        let scope = after == nil && listing.next == nil ? "" : "Of these, "
+        let end: HTML? = nextEnd(among: boards).map { "<br> \(scope)\($0.board) ends first, in \($0.countdown)." }
         let more = listing.link("More leaderboards", to: "\(home)/leaderboards?after=")
         return frame(
             "Leaderboards", in: "Leaderboards",

@@ -19,9 +19,7 @@ struct NamePage: DashboardPage {
             may(.manage)
             ? """
             <form class="stack" method="post" action="\(address)">
-              <div class="input\(mistake.mark)"><label for="name">Name</label>
-              <input id="name" name="name" required maxlength="\(Self.nameByteCountMax)" value="\(mistake.typed["name"] ?? project.name)" autocomplete="off"\(mistake.state(hint: "name-hint"))>\(mistake.message)
-              <p class="hint" id="name-hint">Keys and addresses stay as they are.</p></div>
+              \(mistake.input("name", "Name", mistake.typed["name"] ?? project.name, "required maxlength=\"\(Self.nameByteCountMax)\" autocomplete=\"off\"", hint: "Keys and addresses stay as they are."))
               <p class="acts"><button class="button first">Rename</button></p></form>
             """
             : "<p>Your role doesn’t let you rename it.</p>"
@@ -29,13 +27,8 @@ struct NamePage: DashboardPage {
             toast("The project has its new name.", undo: button("Undo", to: address, [("name", $0)]))
         }
         return frame(
-            "Name", in: nil,
-            """
-            <header class="field"><div class="wide"><h1 class="say">This project is called <strong><bdi>\(project.name)</bdi></strong>.</h1>
-            <p class="also">Players see the name at the top of its public pages.</p></div></header>
-            <div class="wide page split">\(field)</div>
-            \(done)
-            """)
+            "Name", in: nil, heading: "This project is called <strong><bdi>\(project.name)</bdi></strong>.",
+            remark: "Players see the name at the top of its public pages.", isSplit: true, field, overlays: done)
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {

@@ -37,15 +37,13 @@ struct NewGamePage: DashboardPage {
         let main: HTML =
             state.administrator.may(.manage, in: tenant.id) ? fields() : "<p>Ask an owner or an admin to create it.</p>"
         return frame(
-            "New game", in: nil,
+            "New game", in: nil, heading: title,
+            remark: "Next you choose a leaderboard, and get the code that sends its first score.", isSplit: true,
             """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">Next you choose a leaderboard, and get the code that sends its first score.</p></div></header>
-            <div class="wide page split">\(main)
+            \(main)
               <div class="beside"><section><h2>The test twin</h2>
                 <p>A second project with its own leaderboards, players and keys. There you can fill a leaderboard with sample players and skip to the end of a season.</p>
                 <p class="small soft">It counts toward your plan’s projects.\(plans)</p></section></div>
-            </div>
             """)
     }
 

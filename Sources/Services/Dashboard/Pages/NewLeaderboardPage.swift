@@ -136,19 +136,6 @@ struct NewLeaderboardPage: DashboardPage {
         var new = NewBoard(mistake.isMade ? mistake.typed : query)
         // A cleared checkbox isn't sent, so the defaults apply only to a fresh form.
         if !mistake.isMade, !query.has("operator") { (new.holdsClaims, new.sumsExactly) = (true, true) }
-        func option(_ field: String, _ words: String, _ isOn: Bool) -> HTML {
-            let mark: HTML = isOn ? " checked" : ""
-            return "<label><input type=\"checkbox\" name=\"\(field)\" value=\"on\"\(mark)> \(words)</label>"
-        }
-        func choices<Value: Equatable>(
-            _ field: String, _ legend: String, _ all: [(String, Value, String)], _ chosen: Value
-        ) -> HTML {
-            let labels: [HTML] = all.map { name, value, words in
-                let mark: HTML = value == chosen ? " checked" : ""
-                return "<label><input type=\"radio\" name=\"\(field)\" value=\"\(name)\"\(mark)> \(words)</label>"
-            }
-            return "<fieldset class=\"choices\"><legend>\(legend)</legend>\(labels)</fieldset>"
-        }
         let scores = new.definition.formatter()
         func shown(_ number: Int) -> String { scores.text(.decimal(Double(number) * (scores.unitsPerSecond ?? 1))) }
         let rows: [HTML] = new.example.enumerated().map { index, player in
@@ -162,18 +149,14 @@ struct NewLeaderboardPage: DashboardPage {
             <header class="field"><div class="wide">\(heading)</div></header>
             <div class="wide page split">\(templates)
               <form method="post" action="\(home)/leaderboards" class="stack" id="new"><h2>Or answer four questions</h2>
-                <div class="input\(mistake.mark)">
-                  <label for="id">Name, as your game will send it</label>
-                  <input id="id" name="id" required maxlength="128" pattern="[A-Za-z0-9_.:\\-]+" title="Letters, digits and the signs _-.: without spaces" placeholder="race" value="\(new.id ?? "")" autocomplete="off"\(mistake.state(hint: "id-hint"))>\(mistake.message)
-                  <p class="hint" id="id-hint">Letters, digits and the signs <code>_-.:</code>, without spaces. You can’t change it later.</p>
-                </div>
-                \(choices("operator", "What counts", NewBoard.operations, new.operation))
-                \(choices("order", "What is better", NewBoard.orders, new.order))
-                \(choices("every", "A new season starts", NewBoard.periods, new.period))
+                \(mistake.input("id", "Name, as your game will send it", new.id, "required maxlength=\"128\" pattern=\"[A-Za-z0-9_.:\\-]+\" title=\"Letters, digits and the signs _-.: without spaces\" placeholder=\"race\" autocomplete=\"off\"", hint: "Letters, digits and the signs <code>_-.:</code>, without spaces. You can’t change it later."))
+                \(radios("operator", "What counts", NewBoard.operations, new.operation))
+                \(radios("order", "What is better", NewBoard.orders, new.order))
+                \(radios("every", "A new season starts", NewBoard.periods, new.period))
                 \(displayFields(of: new.definition))
                 <fieldset class="choices"><legend>Safeguards</legend>
-                  \(option("hold", "hold prizes for open reviews", new.holdsClaims))
-                  \(option("exact", "exact sums, to \(NewBoard.sumDecimals) decimals", new.sumsExactly))</fieldset>
+                \(checkbox("hold", "hold prizes for open reviews", new.holdsClaims))
+                \(checkbox("exact", "exact sums, to \(NewBoard.sumDecimals) decimals", new.sumsExactly))</fieldset>
                 <p class="acts"><button class="button first">Create</button>
                 <button class="button" formmethod="get" formaction="\(home)/new" formnovalidate data-shows="example">Try it on examples</button></p>
               </form>

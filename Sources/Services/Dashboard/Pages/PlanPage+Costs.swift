@@ -82,8 +82,7 @@ extension PlanPage {
                 "<tr><th scope=\"row\"><a href=\"\(address)\">\(name)</a>\(badge)</th><td class=\"num\">\(statement.currency.words(statement.total))</td><td class=\"act\">\(files)</td></tr>"
         }
         return """
-            <section aria-labelledby="statements"><h2 id="statements">Statements</h2><table class="list">
-              <thead><tr><th scope="col">Month</th><th scope="col" class="num">Sum</th><th scope="col" class="act">Download</th></tr></thead><tbody>\(rows)</tbody></table>
+            <section aria-labelledby="statements"><h2 id="statements">Statements</h2>\(dataTable(rows, "Month", .number("Sum"), ColumnHeading("Download", kind: "act")))
               <p class="small soft">A statement closes two days after its month, and never changes after that.\(subscription.customer == nil ? "" : " You pay Stripe’s invoices, which prorate partial months.")</p></section>
             """
     }
@@ -102,9 +101,7 @@ extension PlanPage {
         return """
             <div class="beside"><section aria-labelledby="your-budget"><h2 id="your-budget">Your budget</h2>
               <form class="stack" method="post" action="\(home)/plan">
-                <div class="input\(mistake.mark)"><label for="budget">For a month, in \(statement.currency.rawValue)</label>
-                  <input id="budget" name="budget" inputmode="decimal" value="\(amount ?? "")"\(mistake.state(hint: "budget-hint"))>\(mistake.message)
-                  <p class="hint" id="budget-hint">It warns on Today and by webhook. Empty: no budget.</p></div>
+                \(mistake.input("budget", "For a month, in \(statement.currency.rawValue)", amount, "inputmode=\"decimal\"", hint: "It warns on Today and by webhook. Empty: no budget."))
                 <fieldset class="choices"><legend>Tell me at</legend>\(marks)</fieldset>
                 <button class="button">Save</button></form></section></div>
             """

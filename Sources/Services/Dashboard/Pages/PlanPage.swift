@@ -52,19 +52,12 @@ struct PlanPage: DashboardPage {
             Share(name: "Keys", used: use["keys"] ?? 0, included: quota.keys),
             Share(name: "Projects of your studio", used: use["projects"] ?? 0, included: quota.projects),
         ]
-        let limits: HTML = """
-            <section aria-labelledby="limits"><h2 id="limits">Limits of \(project.name)</h2>\(table(shares))\(choice(quota, project))</section>
-            """
+        let limits = landmark("limits", "Limits of \(project.name)", "\(table(shares))\(choice(quota, project))")
         let statements = table(self.statements)
         guard let statement = account.statement, let before else {
-            let rule: HTML? =
-                shares.contains { $0.included != nil } ? "<p class=\"also\">\(Self.rule(quota, project))</p>" : nil
+            let rule: HTML? = shares.contains { $0.included != nil } ? "\(Self.rule(quota, project))" : nil
             return frame(
-                "Plan", in: "Plan",
-                """
-                <header class="field"><div class="wide"><h1 class="say">\(title(shares, plan))</h1>\(rule)</div></header>
-                <div class="wide page">\(currentPlan)\(limits)\(statements)</div>
-                """)
+                "Plan", in: "Plan", heading: title(shares, plan), remark: rule, "\(currentPlan)\(limits)\(statements)")
         }
         return frame(
             "Plan", in: "Plan",
@@ -121,7 +114,7 @@ struct PlanPage: DashboardPage {
                 "<tr><th scope=\"row\">\(share.name)</th><td class=\"num\">\(share.text(share.used))</td><td>\(included)</td></tr>"
         }
         return """
-            <table class="list"><thead><tr><th scope="col">What</th><th scope="col" class="num">Used</th><th scope="col" class="strip">Limit</th></tr></thead><tbody>\(rows)</tbody></table>
+            \(dataTable(rows, "What", .number("Used"), ColumnHeading("Limit", kind: "strip")))
             <p class="small soft">Requests are added up every 15 seconds, so the latest ones may be missing. A player has an entry in each ranking that they are in, such as all time and each season.</p>
             """
     }

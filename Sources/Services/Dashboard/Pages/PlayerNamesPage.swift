@@ -21,21 +21,16 @@ struct PlayerNamesPage: DashboardPage {
         let main: HTML = mayChange ? rulesForm(settings) : "<p>Your role doesn’t let you change this.</p>"
         return frame(
             "Player names", in: "Players",
-            """
-            <header class="field"><div class="wide"><h1 class="say">\(sharing), and <strong>\(blocked)</strong> \(count == 1 ? "is" : "are") blocked.</h1>
-            <p class="also">The rules apply when a name is set. To remove an existing one, <a href="\(home)/player">find the player</a> and reset it.</p></div></header>
-            <div class="wide page split">\(main)</div>
-            \(query["done"] == "save" ? toast("Saved.") : nil)
-            """)
+            heading: "\(sharing), and <strong>\(blocked)</strong> \(count == 1 ? "is" : "are") blocked.",
+            remark:
+                "The rules apply when a name is set. To remove an existing one, <a href=\"\(home)/player\">find the player</a> and reset it.",
+            isSplit: true, main, overlays: toast(for: ["save": "Saved."]))
     }
 
     private func rulesForm(_ settings: NameSettings?) -> HTML {
         let mistake = mistake()
         func option(_ field: String, _ words: HTML, _ isSaved: Bool?) -> HTML {
-            let isOn = mistake.isMade ? form[field] != nil : isSaved == true
-            let mark: HTML = isOn ? " checked" : ""
-            return
-                "<label><input type=\"checkbox\" name=\"\(field)\" value=\"on\"\(mark)> <span>\(words)</span></label>"
+            checkbox(field, "<span>\(words)</span>", mistake.isMade ? form[field] != nil : isSaved == true)
         }
         let words: String? = mistake.isMade ? form["blocked"] : settings?.blockedWords.joined(separator: "\n")
         return """

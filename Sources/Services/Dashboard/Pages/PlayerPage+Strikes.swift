@@ -24,13 +24,8 @@ extension PlayerPage {
     /// The scores on the leaderboard that the address names, or else on the first of `boards`.
     static func scoreList(_ context: RequestContext, of user: [UInt8], on boards: [String]) async throws -> ScoreList? {
         guard let history = context.history, let id = context.query["board"] ?? boards.first,
-            LeaderboardDefinition.isID(Array(id.utf8))
+            LeaderboardDefinition.isID(Array(id.utf8)), let board = try await context.leaderboard(named: id)
         else { return nil }
-        let board: LeaderboardDescription
-        do throws(ServiceError) { board = try await context.service.describe(context.key(id)).value } catch {
-            guard case .refused = error else { throw error }
-            return nil
-        }
         let place = context.query["before"].flatMap { EventPlace($0) }
         var (scores, next, unreadable) = try await PlayerScores(of: user, on: board, in: history)
             .page(before: place, limit: scoreCountMax, strikesFrom: context.service)
@@ -64,10 +59,7 @@ extension PlayerPage {
         let table: HTML =
             rows.isEmpty
             ? "<p class=\"soft\">The history has none of their scores here.</p>"
-            : """
-            <table class="list"><thead><tr><th scope="col">Sent</th><th scope="col" class="num">Score</th><th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
-            <tbody>\(rows)</tbody></table>
-            """
+            : dataTable(rows, "Sent", .number("Score"), .action)
         let damage: HTML? =
             list.unreadableCount == 0
             ? nil

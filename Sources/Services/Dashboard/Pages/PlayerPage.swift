@@ -103,11 +103,7 @@ struct PlayerPage: DashboardPage {
     ) async throws -> [LeaderboardDescription] {
         var boards: [LeaderboardDescription] = []
         for id in Set(events.map(\.leaderboard)).subtracting(known.map(\.key.id)).sorted() where !id.isEmpty {
-            do throws(ServiceError) {
-                boards.append(try await context.service.describe(context.key(id)).value)
-            } catch {
-                guard case .refused = error else { throw error }
-            }
+            if let board = try await context.leaderboard(named: id) { boards.append(board) }
         }
         return boards
     }
@@ -173,10 +169,8 @@ struct PlayerPage: DashboardPage {
                 <td class="num">\(format.text(standing.entry.score))</td><td class="num extra soft">\(changed)</td></tr>
                 """
         }
-        return """
-            <table class="list"><thead><tr><th scope="col">Board</th><th scope="col" class="num">Place</th><th scope="col" class="num extra">Better than</th><th scope="col" class="num">Score</th><th scope="col" class="num extra">Last change</th></tr></thead>
-            <tbody>\(rows)</tbody></table>
-            """
+        return dataTable(
+            rows, "Board", .number("Place"), .extraNumber("Better than"), .number("Score"), .extraNumber("Last change"))
     }
 
     private func table(_ events: [EventDocument]) -> HTML {
@@ -198,10 +192,7 @@ struct PlayerPage: DashboardPage {
                 <td>\(event.type.inWords)\(details.of("season"))</td><td class="num">\(score)</td><td class="num extra">\(rank)</td></tr>
                 """
         }
-        return """
-            <table class="list tight"><thead><tr><th scope="col">When</th><th scope="col">Board</th><th scope="col">What</th><th scope="col" class="num">Score</th><th scope="col" class="num extra">Place</th></tr></thead>
-            <tbody>\(rows)</tbody></table>
-            """
+        return dataTable(rows, "When", "Board", "What", .number("Score"), .extraNumber("Place"), kind: "list tight")
     }
 
     private func attachmentLink(_ standing: Standing) -> HTML? {
@@ -239,18 +230,16 @@ struct PlayerPage: DashboardPage {
             isBanned
             ? "\(button("Show on all boards", to: address, [("user", name), ("do", "show")]))"
             : "\(button("Hide on all boards", to: address, [("user", name), ("do", "hide")]))<p class=\"small soft\">Everybody else stops seeing them at once. You can undo it.</p>"
+        let forgetting = dialog(
+            id: "forget", [("do", "forget"), ("user", name)], to: "\(address)#forget",
+            "Forget <bdi>\(playerLabel(name))</bdi> for good?",
+            "<p>This erases their places, scores and every mention in past seasons. Nobody can bring them back.</p>\(mistake.confirmation("Type their name or id to be sure"))",
+            "Forget them", cancel: "Keep them")
         return """
             <section><h2>If something is wrong</h2><div class="stack">\(showing)\(hiding)</div>\(nameReset)
             <div class="stack"><a class="button" href="\(address)/export?user=\(Form.encoded(name))" download>Export their data</a><p class="small soft">Everything that is stored about them, as JSON.</p></div>
             <div class="stack"><a class="button danger" href="#forget">Forget this player…</a><p class="small soft">For when they ask you to. You can’t undo it.</p></div></section>
-            <dialog id="forget" class="dialog" aria-labelledby="forget-title">
-              <form method="post" action="\(address)#forget"><input type="hidden" name="do" value="forget"><input type="hidden" name="user" value="\(name)">
-                <h2 id="forget-title">Forget <bdi>\(playerLabel(name))</bdi> for good?</h2>
-                <p>This erases their places, scores and every mention in past seasons. Nobody can bring them back.</p>
-                <div class="input\(mistake.mark)"><label for="sure">Type their name or id to be sure</label><input id="sure" name="sure" value="\(mistake.typed["sure"] ?? "")" required autocomplete="off" spellcheck="false"\(mistake.state())>\(mistake.message)</div>
-                <p class="acts"><button class="button danger first">Forget them</button> <a class="button" href="#main" data-close>Keep them</a></p>
-              </form>
-            </dialog>
+            \(forgetting)
             """
     }
 

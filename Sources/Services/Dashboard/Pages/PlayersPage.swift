@@ -35,12 +35,11 @@ struct PlayersPage: DashboardPage {
         let days = course.days(today - 29...today)
         let asOf = Words.whenPast(zone.local(at: progress.asOf).asUTC, zone.local(at: now).asUTC)
         return frame(
-            "Players", in: "Players",
+            "Players", in: "Players", heading: sentences(course, days[29]),
+            remark:
+                "<strong>\(Words.number(days[29].players))</strong> today, and <strong>\(Words.number(course.playerCount))</strong> since the first score. \(hiddenLink)",
             """
-            <header class="field"><div class="wide"><h1 class="say">\(sentences(course, days[29]))</h1>
-            <p class="also"><strong>\(Words.number(days[29].players))</strong> today, and <strong>\(Words.number(course.playerCount))</strong> since the first score. \(hiddenLink)</p></div></header>
-            <div class="wide page">
-              <section aria-labelledby="how-many"><h2 id="how-many" class="unseen">How many</h2>\(counts(days.dropLast()))</section>
+            <section aria-labelledby="how-many"><h2 id="how-many" class="unseen">How many</h2>\(counts(days.dropLast()))</section>
               <section aria-labelledby="new"><h2 id="new">New and returning, day by day</h2>\(chart(days.suffix(28)))</section>
               <div class="half">
                 <section aria-labelledby="back"><h2 id="back">Who comes back</h2>\(cohorts(course))</section>
@@ -50,7 +49,6 @@ struct PlayersPage: DashboardPage {
               <section aria-labelledby="about"><h2 id="about">About these figures</h2>
                 <p>A player is somebody who sent a score. Days are those of \(zone.id). The last score that was counted came \(asOf).</p>
                 <p>As CSV: <a href="\(home)/players/players.csv">players</a>, <a href="\(home)/players/retention.csv">who comes back</a>, <a href="\(home)/players/leaderboards.csv">leaderboards</a>, <a href="\(home)/players/hours.csv">hours</a>.</p></section>
-            </div>
             """)
     }
 
@@ -115,10 +113,9 @@ struct PlayersPage: DashboardPage {
             return
                 "<tr><th scope=\"row\">\(Words.shortDay(Timestamp(day: week.start)))</th><td class=\"num extra\">\(Words.number(week.players))</td>\(cells)</tr>"
         }
-        return """
-            <table class="list heat"><thead><tr><th scope="col">First played in the week of</th><th scope="col" class="num extra">People</th>\
-            <th scope="col" class="num">next day</th><th scope="col" class="num">after 7</th><th scope="col" class="num">after 28</th></tr></thead><tbody>\(rows)</tbody></table>
-            """
+        return dataTable(
+            rows, "First played in the week of", .extraNumber("People"), .number("next day"), .number("after 7"),
+            .number("after 28"), kind: "list heat")
     }
 
     private func table(_ trends: [BoardTrend]) -> HTML {
@@ -136,8 +133,7 @@ struct PlayersPage: DashboardPage {
                 """
         }
         return """
-            <table class="list"><thead><tr><th scope="col">Scores on</th><th scope="col" class="num extra">Today</th>\
-            <th scope="col" class="num">7 days before</th><th scope="col" class="num">Change</th></tr></thead><tbody>\(rows)</tbody></table>\(more)
+            \(dataTable(rows, "Scores on", .extraNumber("Today"), .number("7 days before"), .number("Change")))\(more)
             """
     }
 }

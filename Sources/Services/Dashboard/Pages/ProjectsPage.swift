@@ -29,12 +29,10 @@ struct ProjectsPage: DashboardPage {
         }
         let address = "/p?" + (tenant.map { "tenant=\($0.text)&" } ?? "") + "after="
         return frame(
-            "Projects", in: nil,
+            "Projects", in: nil, heading: "Which <strong>project</strong>?",
             """
-            <header class="field"><div class="wide"><h1 class="say">Which <strong>project</strong>?</h1></div></header>
-            <div class="wide page"><section><table class="list">
-              <thead><tr><th scope="col">Project</th><th scope="col">Tenant</th></tr></thead><tbody>\(rows)</tbody></table>
-              \(projects.link("More projects", to: address))</section></div>
+            <section>\(dataTable(rows, "Project", "Tenant"))
+              \(projects.link("More projects", to: address))</section>
             """)
     }
 }

@@ -30,21 +30,15 @@ struct PublicationPage: DashboardPage {
               <p class="acts"><button class="button first">\(current == nil ? "Publish" : "Save")</button></p></form>
             """
         return frame(
-            "Public page of \(thisBoardText)", in: "Leaderboards",
-            """
-            <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
-              <h1 class="say">\(current == nil ? "A new" : "The") <strong>public page</strong> of \(thisBoard).</h1><p class="also">\(remark)</p></div></header>
-            <div class="wide page split">\(mayChange ? editor : "<p>Your role doesn’t let you change this.</p>")</div>
-            \(query["done"] == "save" ? toast("Saved.") : nil)
-            """)
+            "Public page of \(thisBoardText)", in: "Leaderboards", trail: boardTrail,
+            heading: "\(current == nil ? "A new" : "The") <strong>public page</strong> of \(thisBoard).",
+            remark: remark, isSplit: true, "\(mayChange ? editor : "<p>Your role doesn’t let you change this.</p>")",
+            overlays: toast(for: ["save": "Saved."]))
     }
 
     private func fields(_ values: Form) -> [HTML] {
         func input(_ name: String, _ label: String, _ hint: String, _ attributes: HTML, usual: String = "") -> HTML {
-            """
-            <div class="input"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" value="\(values[name] ?? usual)" \(attributes) aria-describedby="\(name)-hint"><p class="hint" id="\(name)-hint">\(hint)</p></div>
-            """
+            Mistake.absent.input(name, "\(label)", values[name] ?? usual, attributes, hint: "\(hint)")
         }
         var fields = [
             input(

@@ -40,7 +40,7 @@ struct ReplayPage: DashboardPage {
             "Other rules for \(thisBoardText)", in: "Leaderboards", scripts: replay == nil ? [] : ["live.js"],
             """
             <header class="field"><div class="wide">
-              <p class="when"\(replay == nil ? nil : " data-live" as HTML)><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
+              <p class="when"\(replay == nil ? nil : " data-live" as HTML)>\(boardTrail)</p>
               <h1 class="say" data-fresh="title">\(title(replay, comparison))</h1>
               <p class="also">Now: \(definition.inSentences)</p></div></header>
             <div class="wide page" data-fresh="replay">\(main)</div>
@@ -75,19 +75,15 @@ struct ReplayPage: DashboardPage {
         let mistake = mistake(if: form["do"] == "replay")
         let sent = mistake.isMade ? NewBoard(mistake.typed) : nil
         func choice<Value: Equatable>(
-            _ field: String, _ label: HTML, _ all: [(name: String, value: Value, words: String)], _ chosen: Value
+            _ field: String, _ label: String, _ all: [(String, Value, String)], _ chosen: Value
         ) -> HTML {
-            let options: [HTML] = all.map { name, value, words in
-                "<option value=\"\(name)\"\(value == chosen ? " selected" : nil as HTML?)>\(words)</option>"
-            }
-            return
-                "<div class=\"input\"><label for=\"\(field)\">\(label)</label><select id=\"\(field)\" name=\"\(field)\">\(options)</select></div>"
+            select(field, label, all.map { ($0.0, $0.2) }, chosen: all.first { $0.1 == chosen }?.0 ?? "")
         }
         return """
             <section aria-labelledby="rules"><h2 id="rules">Rank all scores again</h2>
               <form class="stack" method="post" action="\(boardPath)"><input type="hidden" name="do" value="replay">\(mistake.message)
-                \(choice("operator", "What counts", NewBoard.operations.map { ($0.name, $0.operation, $0.words) }, sent?.operation ?? column.operator))
-                \(choice("order", "What is better", NewBoard.orders.map { ($0.name, $0.order, $0.words) }, sent?.order ?? column.order))
+            \(choice("operator", "What counts", NewBoard.operations, sent?.operation ?? column.operator))
+            \(choice("order", "What is better", NewBoard.orders, sent?.order ?? column.order))
                 <div class="input"><label for="without">Whose scores don’t count</label><input id="without" name="without" value="\(mistake.typed["without"] ?? "")" autocomplete="off" aria-describedby="without-hint"><p class="hint" id="without-hint">User ids, with commas between. Empty: everybody’s count.</p></div>
                 \(choice("results", "Closed seasons with rewards or leagues", [("keep", false, "Keep their results"), ("change", true, "Re-rank them too")], mistake.typed["results"] == "change"))
                 \(mayChange ? "<p class=\"acts\"><button class=\"button first\">Show me who would move</button></p>" : nil)
@@ -115,8 +111,8 @@ struct ReplayPage: DashboardPage {
             let rows: [HTML] = entries.map {
                 "<tr><td class=\"place\">\(Words.number($0.rank.number))</td><th scope=\"row\">\(link(to: text(of: $0.user)))</th><td class=\"num score\">\(format.text($0.score))</td></tr>"
             }
-            return
-                "<section><h2>\(title)</h2><table class=\"ranking\"><thead><tr><th scope=\"col\" class=\"place\">Place</th><th scope=\"col\">Player</th><th scope=\"col\" class=\"num\">Score</th></tr></thead><tbody>\(rows)</tbody></table></section>"
+            let table = dataTable(rows, .place, "Player", .number("Score"), kind: "ranking")
+            return "<section><h2>\(title)</h2>\(table)</section>"
         }
         let gaps: [HTML] = (replay.gaps + [replay.progress.problem].compactMap(\.self)).map { "<li>\($0)</li>" }
         let fields = definition.otherFieldsChanged(by: replay.draft).joined(separator: ", ")
@@ -127,10 +123,8 @@ struct ReplayPage: DashboardPage {
             isAdopted
             ? button("Back to the former rules", to: boardPath, [("do", "undo-replay")])
             : button("Let these rules hold", to: boardPath, [("do", "adopt-replay")], kind: "button first")
-        let table: HTML? =
-            moves.isEmpty
-            ? nil
-            : "<section><h2>Who moves furthest</h2><table class=\"list tight\"><thead><tr><th scope=\"col\">Player</th><th scope=\"col\" class=\"num\">Now</th><th scope=\"col\" class=\"num\">Then</th></tr></thead><tbody>\(moves)</tbody></table></section>"
+        let furthest = dataTable(moves, "Player", .number("Now"), .number("Then"), kind: "list tight")
+        let table: HTML? = moves.isEmpty ? nil : "<section><h2>Who moves furthest</h2>\(furthest)</section>"
         return """
             <section><p>\(isAdopted ? "Before" : "Then"): \(replay.draft.inSentences)</p>\(warning)\(gaps.isEmpty ? nil : "<ul class=\"small\">\(gaps)</ul>" as HTML)
             \(mayChange ? "<div class=\"acts\">\(act)\(button("Forget it", to: boardPath, [("do", "drop-replay")]))</div>" : nil)</section>
@@ -152,9 +146,7 @@ struct ReplayPage: DashboardPage {
                 rows.count < DraftComparison.moveCountMax
                 ? nil : "<p class=\"small\">These are the first \(rows.count).</p>"
             return """
-                <section><h2>Winners of \(season.window) \(season.id) that would change</h2><table class="list tight">
-                <thead><tr><th scope="col">Player</th><th scope="col">Reward now</th><th scope="col">Reward then</th></tr></thead>
-                <tbody>\(rows)</tbody></table>\(more)</section>
+                <section><h2>Winners of \(season.window) \(season.id) that would change</h2>\(dataTable(rows, "Player", "Reward now", "Reward then", kind: "list tight"))\(more)</section>
                 """
         }
     }
@@ -170,9 +162,7 @@ struct ReplayPage: DashboardPage {
         }
         if rows.isEmpty { return nil }
         return """
-            <section><h2>Rankings that would change</h2><table class="list tight">
-            <thead><tr><th scope="col">Ranking</th><th scope="col">State</th><th scope="col" class="num">Moved</th><th scope="col" class="num">Players then</th></tr></thead>
-            <tbody>\(rows)</tbody></table></section>
+            <section><h2>Rankings that would change</h2>\(dataTable(rows, "Ranking", "State", .number("Moved"), .number("Players then"), kind: "list tight"))</section>
             """
     }
 

@@ -67,12 +67,9 @@ struct ReviewPage: DashboardPage {
         let empty: HTML? = openReviews.isEmpty ? "<section class=\"empty\">\(clear)</section>" : nil
         let rules: HTML = " · <a href=\"\(reviewRulesAddress)\">Which scores come here?</a>"
         return frame(
-            "Review", in: "Review", scripts: ["review.js"],
-            """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1><p class="also">You can undo whatever you decide. \(hiddenLink)\(rules)</p></div></header>
-            <div class="wide page">\(cases)\(more)\(empty)\(decided)</div>
-            \(decision())
-            """)
+            "Review", in: "Review", scripts: ["review.js"], heading: title,
+            remark: "You can undo whatever you decide. \(hiddenLink)\(rules)", "\(cases)\(more)\(empty)\(decided)",
+            overlays: decision())
     }
 
     /// Whether a leaderboard of the project has a rule.
@@ -168,11 +165,8 @@ struct ReviewPage: DashboardPage {
                 <td class="act">\(mayChange ? reversal(of: review) : nil)</td></tr>
                 """
         }
-        return """
-            <section aria-labelledby="earlier"><h2 id="earlier">Decided earlier</h2><table class="list">
-            <thead><tr><th scope="col">Player</th><th scope="col" class="extra">Reason</th><th scope="col">Decision</th><th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
-            <tbody>\(rows)</tbody></table>\(more)</section>
-            """
+        return landmark(
+            "earlier", "Decided earlier", "\(dataTable(rows, "Player", .extra("Reason"), "Decision", .action))\(more)")
     }
 
     private func reversal(of review: Review) -> HTML {

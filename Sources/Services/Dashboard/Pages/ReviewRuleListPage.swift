@@ -45,17 +45,11 @@ struct ReviewRuleListPage: DashboardPage {
         let table: HTML =
             rows.isEmpty
             ? "<p>There is no leaderboard to check. <a href=\"\(home)/leaderboards\">Make one first</a>.</p>"
-            : """
-            <table class="list"><thead><tr><th scope="col">Board</th><th scope="col">What comes to Review</th></tr></thead>
-            <tbody>\(rows)</tbody></table>
-            """
+            : dataTable(rows, "Board", "What comes to Review")
         return frame(
-            "Rules of reviews", in: "Review",
-            """
-            <header class="field"><div class="wide"><p class="when"><a href="\(home)/review">Review</a></p>
-            <h1 class="say">Which scores are <strong>too good</strong> to be true?</h1>
-            <p class="also">Each leaderboard has its own rules.\(mayChange ? " Choose one to set them." : "")</p></div></header>
-            <div class="wide page"><section>\(table)\(listing.link("More leaderboards", to: "\(reviewRulesAddress)?after="))</section></div>
-            """)
+            "Rules of reviews", in: "Review", trail: "<a href=\"\(home)/review\">Review</a>",
+            heading: "Which scores are <strong>too good</strong> to be true?",
+            remark: "Each leaderboard has its own rules.\(mayChange ? " Choose one to set them." : "")",
+            "<section>\(table)\(listing.link("More leaderboards", to: "\(reviewRulesAddress)?after="))</section>")
     }
 }

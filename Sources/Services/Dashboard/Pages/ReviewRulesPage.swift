@@ -27,15 +27,12 @@ struct ReviewRulesPage: DashboardPage {
             : "<section>\(list(rules, on: definition))<p>Your role doesn’t let you change the rules.</p></section>"
         return frame(
             "Rules of reviews on \(thisBoardText)", in: "Review",
-            """
-            <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/review">Review</a> / <a href="\(reviewRulesAddress)">Rules</a></p>
-              <h1 class="say"><strong>\(Words.first(rules.count)) \(rules.count > 1 ? "rules" : "rule")</strong> \(rules.count > 1 ? "check" : "checks") the scores of \(link(toBoard: id)).</h1>
-              <p class="also">What a rule finds waits on Review for a decision. Here, a \(definition.prefersLowerScores ? "lower" : "higher") score counts as better.</p></div>
-            </header>
-            <div class="wide page split">\(main)</div>
-            \(reviewRulesChanged(on: id))
-            """)
+            trail: "<a href=\"\(home)/review\">Review</a> / <a href=\"\(reviewRulesAddress)\">Rules</a>",
+            heading:
+                "<strong>\(Words.first(rules.count)) \(rules.count > 1 ? "rules" : "rule")</strong> \(rules.count > 1 ? "check" : "checks") the scores of \(link(toBoard: id)).",
+            remark:
+                "What a rule finds waits on Review for a decision. Here, a \(definition.prefersLowerScores ? "lower" : "higher") score counts as better.",
+            isSplit: true, main, overlays: reviewRulesChanged(on: id))
     }
 
     private func rulesForm(_ rules: [ReviewRule], of id: String, _ definition: LeaderboardDefinition) -> HTML {
@@ -53,10 +50,7 @@ struct ReviewRulesPage: DashboardPage {
 
     static func submit(_ context: RequestContext) async throws -> Response {
         let definition = try await checkedDefinition(context)
-        let rules: [ReviewRule]
-        do throws(WrongField) { rules = try ReviewRule.all(in: context.form, on: definition) } catch {
-            throw AdminProblem(.invalidFields, error.words)
-        }
+        let rules = try ReviewRule.all(in: context.form, on: definition)
         let old = try await context.actions.setReviewRules(rules, of: context.id, by: context.principal)
         return .redirect(to: "\(context.reviewRulesAddress(of: context.id))?done=change&\(encoded(old, definition))")
     }
@@ -72,7 +66,7 @@ struct ReviewRulesPage: DashboardPage {
     }
 
     private static func encoded(_ rules: [ReviewRule], _ definition: LeaderboardDefinition) -> String {
-        rules.flatMap { $0.fields(on: definition) }.map { "\($0.0)=\(Form.encoded($0.1))" }.joined(separator: "&")
+        queryString(rules.flatMap { $0.fields(on: definition) })
     }
 
     private static func checkedDefinition(_ context: RequestContext) async throws -> LeaderboardDefinition {
@@ -90,16 +84,12 @@ extension DashboardPage {
         var wrongName: String?
         do throws(WrongField) { _ = try ReviewRule.all(in: values, on: definition) } catch { wrongName = error.name }
         func input(_ name: String, _ label: HTML, _ hint: HTML) -> HTML {
-            let mistake = mistake(if: name == wrongName)
-            return """
-                <div class="input\(mistake.mark)"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" inputmode="\(definition.scoreInputMode)" value="\(values[name] ?? "")" autocomplete="off"\(mistake.state(hint: "\(name)-hint"))>\(mistake.message)<p class="hint" id="\(name)-hint">\(hint)</p></div>
-                """
+            mistake(if: name == wrongName).input(name, label, values[name], definition.scoreAttributes, hint: hint)
         }
         func rule(_ kind: ReviewRule.Kind, _ title: HTML, _ label: HTML, _ hint: HTML, more: HTML? = nil) -> HTML {
             let mark: HTML? = values[kind.hidingField] == nil ? nil : " checked"
-            var warning: HTML?
-            if let text = ReviewRule(kind, 1).warning(for: definition.columns[0]) {
-                warning = "<p class=\"hint\">\(text)</p>"
+            let warning: HTML? = ReviewRule(kind, 1).warning(for: definition.columns[0]).map {
+                "<p class=\"hint\">\($0)</p>"
             }
             return """
                 <h3>\(title)</h3>\(warning)\(input(kind.rawValue, label, hint))\(more)

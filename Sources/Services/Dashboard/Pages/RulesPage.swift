@@ -42,9 +42,7 @@ struct RulesPage: DashboardPage {
         }
         let values = Dictionary(uniqueKeysWithValues: filled)
         func input(_ name: String, _ label: HTML, _ hint: HTML) -> HTML {
-            """
-            <div class="input"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" inputmode="\(definition.scoreInputMode)" value="\(values[name] ?? "")" autocomplete="off" aria-describedby="\(name)-hint"><p class="hint" id="\(name)-hint">\(hint)</p></div>
-            """
+            Mistake.absent.input(name, label, values[name], definition.scoreAttributes, hint: hint)
         }
         let direction: String = definition.prefersLowerScores ? "less" : "more"
         let example: String = definition.formatter().unitsPerSecond == nil ? "" : " Write it like 1:05.000."
@@ -58,15 +56,12 @@ struct RulesPage: DashboardPage {
             ? "What should <strong>hold</strong> on \(thisBoard)?"
             : "<strong>\(Words.first(changes.count)) \(changes.count == 1 ? "thing" : "things")</strong> would change on \(thisBoard)."
         return frame(
-            "Rules of \(thisBoardText)", in: "Leaderboards",
+            "Rules of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title,
+            remark:
+                "What decides the order stays as it is: \(definition.inShort). Or <a href=\"\(boardPath)/replay\">rank all scores again</a>.",
+            isSplit: true,
             """
-            <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
-              <h1 class="say">\(title)</h1>
-              <p class="also">What decides the order stays as it is: \(definition.inShort). Or <a href="\(boardPath)/replay">rank all scores again</a>.</p></div>
-            </header>
-            <div class="wide page split">
-              <section aria-labelledby="rules"><h2 id="rules" class="unseen">Rules</h2>
+            <section aria-labelledby="rules"><h2 id="rules" class="unseen">Rules</h2>
                 <form class="stack" action="\(boardPath)/rules"><input type="hidden" name="see" value="1">\(complaint)
                   \(input("lowest", "The lowest possible score", definition.prefersLowerScores ? bestHint : worstHint))
                   \(input("highest", "The highest possible score", definition.prefersLowerScores ? worstHint : bestHint))
@@ -77,9 +72,7 @@ struct RulesPage: DashboardPage {
               <div class="beside">\(proposal(changes, wanted, definition.version))
                 \(definition.isPlainSet ? nil : moreRules)
                 <section><h2>Not needed any more?</h2><p><a class="button danger" href="#delete">Delete \(id)…</a></p></section></div>
-            </div>
-            \(deletion(id))
-            """)
+            """, overlays: deletion(id))
     }
 
     var response: Response { .page(render(), status: problem?.code.status ?? 200) }
@@ -103,16 +96,11 @@ struct RulesPage: DashboardPage {
 
     /// The fragment in the form's address opens the dialog again after a refusal.
     private func deletion(_ id: String) -> HTML {
-        let mistake = mistake(if: form["do"] == "delete")
-        return """
-            <dialog id="delete" class="dialog" aria-labelledby="delete-title">
-              <form method="post" action="\(boardPath)#delete"><input type="hidden" name="do" value="delete">
-                <h2 id="delete-title">Delete \(id)?</h2>
-                <p>All its scores and past seasons go with it. Until it is purged, you can bring it back from “Recently deleted” in the project menu. A Redis sorted set can’t be brought back.</p>
-                <div class="input\(mistake.mark)"><label for="sure">Type its name to be sure</label><input id="sure" name="sure" value="\(mistake.typed["sure"] ?? "")" required autocomplete="off" spellcheck="false"\(mistake.state())>\(mistake.message)</div>
-                <p class="acts"><button class="button danger first">Delete it</button> <a class="button" href="#main" data-close>Keep it</a></p></form>
-            </dialog>
-            """
+        let field = mistake(if: form["do"] == "delete").confirmation("Type its name to be sure")
+        return dialog(
+            id: "delete", [("do", "delete")], to: "\(boardPath)#delete", "Delete \(id)?",
+            "<p>All its scores and past seasons go with it. Until it is purged, you can bring it back from “Recently deleted” in the project menu. A Redis sorted set can’t be brought back.</p>\(field)",
+            "Delete it", cancel: "Keep it")
     }
 
     // MARK: Changing

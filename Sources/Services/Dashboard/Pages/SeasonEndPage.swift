@@ -57,27 +57,20 @@ struct SeasonEndPage: DashboardPage {
             ? nil
             : "<section><h2>What your programs hear</h2><div class=\"code\"><pre class=\"shown\" tabindex=\"0\"><code>\(event)</code></pre></div><p class=\"small\">It comes as an <a href=\"/docs/build/events\">event</a>, with the first 100. There, <code>entries</code> also counts hidden players.</p></section>"
         return frame(
-            "The end of \(thisBoardText)", in: "Leaderboards",
+            "The end of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title, remark: end,
             """
-            <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
-              <h1 class="say">\(title)</h1><p class="also">\(end)</p></div></header>
-            <div class="wide page"><section aria-labelledby="winners"><h2 id="winners">If it ended now</h2>
-              <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th></tr></thead><tbody>\(rows)</tbody></table></section>
-              \(told)\(mayEnd ? "<section><h2>Or end it now</h2><p><a class=\"button danger\" href=\"#now\">End the season…</a></p></section>" : nil)</div>
-            \(mayEnd ? ending(board.window ?? "", page.season ?? "") : nil)
-            """)
+            <section aria-labelledby="winners"><h2 id="winners">If it ended now</h2>
+              \(dataTable(rows, .place, "Player", .number("Score"), kind: "ranking"))</section>
+              \(told)\(mayEnd ? "<section><h2>Or end it now</h2><p><a class=\"button danger\" href=\"#now\">End the season…</a></p></section>" : nil)
+            """, overlays: "\(mayEnd ? ending(board.window ?? "", page.season ?? "") : nil)")
     }
 
     private func ending(_ window: String, _ season: String) -> HTML {
-        """
-        <dialog id="now" class="dialog" aria-labelledby="now-title">
-          <form method="post" action="\(boardPath)"><input type="hidden" name="do" value="end"><input type="hidden" name="window" value="\(window)"><input type="hidden" name="season" value="\(season)">
-            <h2 id="now-title">End the season \(season) of \(thisBoard) now?</h2>
-            <p>Its places are final then, and your programs hear of it. The next score begins another season. Nobody can take this back.</p>
-            <p class="acts"><button class="button danger first">End it</button> <a class="button" href="#main" data-close>Let it go on</a></p></form>
-        </dialog>
-        """
+        dialog(
+            id: "now", [("do", "end"), ("window", window), ("season", season)], to: boardPath,
+            "End the season \(season) of \(thisBoard) now?",
+            "<p>Its places are final then, and your programs hear of it. The next score begins another season. Nobody can take this back.</p>",
+            "End it", cancel: "Let it go on")
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {

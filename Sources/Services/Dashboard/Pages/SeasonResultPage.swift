@@ -82,15 +82,17 @@ struct SeasonResultPage: DashboardPage {
         let groupTables = groupSections(groups, of: definition, in: whole, at: "\(path)?\(whole.query)&")
         let isDone = query["done"] == "confirm-result" && result.state == .settled
         return frame(
-            "The result of \(thisBoardText)", in: "Leaderboards",
+            "The result of \(thisBoardText)", in: "Leaderboards", trail: boardTrail,
+            heading:
+                "The result of \(season) is <strong>\(closing == nil ? result.state.inWords : "pending")</strong>.",
+            remark: status, isSplit: true,
             """
-            <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
-              <h1 class="say">The result of \(season) is <strong>\(closing == nil ? result.state.inWords : "pending")</strong>.</h1><p class="also">\(status)</p></div></header>
-            <div class="wide page split">\(groupTables)<section><h2>\(heading)</h2>\(action)\(tabs)\(table)\(remarks)</section>
-              <div class="beside">\(dimensionFilter(definition, board, at: path))\(upgrades)\(hiddenClaims)\(rules)\(prizes)\(ResultLinks.section(others, boardPath: boardPath))</div></div>
-            \(mayConfirm ? confirmation : nil)\(isDone ? toast("The result is confirmed.") : nil)\(query["done"] == "upgrade-claim" ? toast("The claim is upgraded.") : nil)
-            """)
+            \(groupTables)<section><h2>\(heading)</h2>\(action)\(tabs)\(table)\(remarks)</section>
+              <div class="beside">\(dimensionFilter(definition, board, at: path))\(upgrades)\(hiddenClaims)\(rules)\(prizes)\(ResultLinks.section(others, boardPath: boardPath))</div>
+            """,
+            overlays:
+                "\(mayConfirm ? confirmation : nil)\(isDone ? toast("The result is confirmed.") : nil)\(query["done"] == "upgrade-claim" ? toast("The claim is upgraded.") : nil)"
+        )
     }
 
     private var heading: HTML {
@@ -146,10 +148,7 @@ struct SeasonResultPage: DashboardPage {
                 <td class="reward">\(outcome(of: place))\(cohort)</td><td class="num score">\(format.text(place.score))</td></tr>
                 """
         }
-        return """
-            <table class="list"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col">Outcome</th><th scope="col" class="num">Score</th></tr></thead>
-            <tbody>\(rows)</tbody></table>
-            """
+        return dataTable(rows, .place, "Player", "Outcome", .number("Score"))
     }
 
     private func outcome(of place: SeasonResult.Place) -> String {
@@ -191,8 +190,7 @@ struct SeasonResultPage: DashboardPage {
         let items: [HTML] = result.hiddenClaims.map {
             "<li>\(link(to: text(of: $0.user))) <strong>\($0.claim.reward.name), place \($0.claim.rank)</strong></li>"
         }
-        if items.isEmpty { return nil }
-        return "<section><h2>Claimed by players who are now hidden</h2><ul class=\"marks\">\(items)</ul></section>"
+        return listSection("Claimed by players who are now hidden", items)
     }
 
     private var rules: HTML {
@@ -223,7 +221,7 @@ struct SeasonResultPage: DashboardPage {
         let items: [HTML] = result.rewards.compactMap { reward in
             reward.prize.map { "<li>\(reward.name) <bdi>\(Self.words(ofPrize: $0))</bdi></li>" }
         }
-        return items.isEmpty ? nil : "<section><h2>Prizes</h2><ul class=\"marks\">\(items)</ul></section>"
+        return listSection("Prizes", items)
     }
 
     /// "750 coins, skin: gold" for a flat object, and otherwise the JSON.
@@ -245,14 +243,11 @@ struct SeasonResultPage: DashboardPage {
             result.openReviewCount == 0
             ? nil
             : "<p>It has \(Words.count(result.openReviewCount, "open review")). Deciding one later can award a prize twice.</p>"
-        return """
-            <dialog id="confirm" class="dialog" aria-labelledby="confirm-title">
-              <form method="post" action="\(boardPath)"><input type="hidden" name="do" value="confirm-result"><input type="hidden" name="window" value="\(window)"><input type="hidden" name="season" value="\(season)">
-                <h2 id="confirm-title">Confirm the result of \(season)?</h2>
-                <p>Winners can then claim, and your webhooks get <code>season.settled</code>. This can’t be undone.</p>\(warning)
-                <p class="acts"><button class="button first">Confirm</button> <a class="button" href="#main" data-close>Cancel</a></p></form>
-            </dialog>
-            """
+        return dialog(
+            id: "confirm", [("do", "confirm-result"), ("window", window), ("season", season)], to: boardPath,
+            "Confirm the result of \(season)?",
+            "<p>Winners can then claim, and your webhooks get <code>season.settled</code>. This can’t be undone.</p>\(warning)",
+            "Confirm", kind: "first", cancel: "Cancel")
     }
 }
 
@@ -300,6 +295,6 @@ struct ResultLinks {
                 return "<li><a href=\"\(address)\">\(links.window) \(season)</a> <strong>\(state)</strong></li>"
             }
         }
-        return items.isEmpty ? nil : "<section><h2>Results</h2><ul class=\"marks\">\(items)</ul></section>"
+        return listSection("Results", items)
     }
 }

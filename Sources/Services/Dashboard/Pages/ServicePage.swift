@@ -38,10 +38,7 @@ struct ServicePage: DashboardPage {
             case let count: "<strong>\(Words.first(count)) things</strong> need you."
             }
         let problems: [HTML] = report.problems.map { "<li class=\"todo\"><h3>\($0)</h3></li>" }
-        let todo: HTML? =
-            problems.isEmpty
-            ? nil
-            : "<section aria-labelledby=\"todo\"><h2 id=\"todo\">What needs you</h2><ul class=\"todos\">\(problems)</ul></section>"
+        let todo = problems.isEmpty ? nil : landmark("todo", "What needs you", "<ul class=\"todos\">\(problems)</ul>")
         let figures: [HTML] = report.figures.map {
             "<tr><th scope=\"row\">\($0.name)</th><td class=\"num\">\($0.value)</td></tr>"
         }
@@ -61,16 +58,14 @@ struct ServicePage: DashboardPage {
                 "<li><time datetime=\"\(change.at.description)\">\(Words.whenShort(change.at, now))</time> <span><strong>\(actor)</strong> \(words)\(target)\(detail)</span></li>"
         }
         return frame(
-            "Service", in: "Service",
+            "Service", in: "Service", heading: title,
             """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1></div></header>
-            <div class="wide page">\(todo)\(nodes(report))\(pools())\(jobs())\(readers(report))\(panels())
+            \(todo)\(nodes(report))\(pools())\(jobs())\(readers(report))\(panels())
               <div class="half">
               <section aria-labelledby="node"><h2 id="node">This node</h2><table class="list"><thead class="unseen"><tr><th scope="col">What</th><th scope="col">Value</th></tr></thead><tbody>\(figures)</tbody></table></section>
               <section><h2>Customers</h2><p><a href="\(CustomersPage.path)">Add or suspend a customer, or change their plan</a></p></section>
               </div>
               <section aria-labelledby="audit"><h2 id="audit">Who changed what</h2><ol class="happened dated">\(audit)</ol>\(changes.link("Earlier changes", to: "/service?before="))</section>
-            </div>
             """)
     }
 
@@ -94,20 +89,14 @@ struct ServicePage: DashboardPage {
                 """
         }
         let dialogs: [HTML] = report.nodes.filter { !cluster.isDrained($0) }.map { node in
-            """
-            <dialog id="drain-\(node.numberText)" class="dialog" aria-labelledby="drain-\(node.numberText)-title">
-              <form method="post" action="/service"><input type="hidden" name="do" value="drain"><input type="hidden" name="node" value="\(node.numberText)">
-                <h2 id="drain-\(node.numberText)-title">Drain \(node.name)?</h2>
-                <p>\(effect(ofDraining: node, in: cluster))</p>
-                <p class="acts"><button class="button first">Drain it</button> <a class="button" href="#main" data-close>Not now</a></p></form>
-            </dialog>
-            """
+            dialog(
+                id: "drain-\(node.numberText)", [("do", "drain"), ("node", node.numberText)], to: "/service",
+                "Drain \(node.name)?",
+                "<p>\(effect(ofDraining: node, in: cluster))</p>", "Drain it", kind: "first")
         }
-        return """
-            <section aria-labelledby="nodes"><h2 id="nodes">Nodes</h2><table class="list">
-            <thead><tr><th scope="col">Node</th><th scope="col" class="extra strip">Shards</th><th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
-            <tbody>\(rows)</tbody></table>\(dialogs)</section>
-            """
+        return landmark(
+            "nodes", "Nodes",
+            "\(dataTable(rows, "Node", ColumnHeading("Shards", kind: "extra strip"), .action))\(dialogs)")
     }
 
     private func effect(ofDraining node: NodeSight, in cluster: ClusterState) -> String {
@@ -135,10 +124,7 @@ struct ServicePage: DashboardPage {
             }
             return "<tr><th scope=\"row\">\(pool)</th><td>\(members)</td><td>\(tenants ?? ["None yet"])</td></tr>"
         }
-        return """
-            <section aria-labelledby="pools"><h2 id="pools">Dedicated nodes</h2><table class="list">
-            <thead><tr><th scope="col">Pool</th><th scope="col">Nodes</th><th scope="col">Customers</th></tr></thead><tbody>\(rows)</tbody></table></section>
-            """
+        return landmark("pools", "Dedicated nodes", dataTable(rows, "Pool", "Nodes", "Customers"))
     }
 
     private func jobs() -> HTML? {
@@ -156,10 +142,7 @@ struct ServicePage: DashboardPage {
         let rows: [HTML] = report.readers.map {
             "<tr><th scope=\"row\">\($0.reader)</th><td>\($0.log)</td><td class=\"num\">\($0.waiting)</td></tr>"
         }
-        return """
-            <section aria-labelledby="readers"><h2 id="readers">The log and its readers</h2><table class="list">
-            <thead><tr><th scope="col">Reader</th><th scope="col">Log</th><th scope="col" class="num">Still ahead</th></tr></thead><tbody>\(rows)</tbody></table></section>
-            """
+        return landmark("readers", "The log and its readers", dataTable(rows, "Reader", "Log", .number("Still ahead")))
     }
 
     private func panels() -> HTML? {
@@ -167,8 +150,7 @@ struct ServicePage: DashboardPage {
         let frames: [HTML] = panelURLs.enumerated().map { index, address in
             "<iframe src=\"\(address)\" title=\"Panel \(index + 1) of Grafana\" loading=\"lazy\"></iframe>"
         }
-        return
-            "<section aria-labelledby=\"panels\"><h2 id=\"panels\">From Grafana</h2><div class=\"panels\">\(frames)</div></section>"
+        return landmark("panels", "From Grafana", "<div class=\"panels\">\(frames)</div>")
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {

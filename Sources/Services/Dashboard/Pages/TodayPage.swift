@@ -100,12 +100,7 @@ struct TodayPage: DashboardPage {
         } else if let first = boards.first, let leader = first.leader {
             sentences.append("<strong>\(link(to: text(of: leader.user)))</strong> leads \(link(toBoard: first.id)). ")
         }
-        if let next = boards.filter({ $0.end != nil && !$0.isOver(at: now) }).min(by: { $0.end! < $1.end! }) {
-            let end = next.end!
-            sentences.append(
-                "\(link(toBoard: next.id)) ends in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(Words.seconds(from: now, to: end)))</time></strong>."
-            )
-        }
+        if let next = nextEnd(among: boards) { sentences.append("\(next.board) ends in \(next.countdown).") }
         return "\(sentences)"
     }
 
@@ -139,20 +134,18 @@ struct TodayPage: DashboardPage {
     private func todos() -> HTML {
         let paused = endpoints.filter { $0.standing.pause.map { $0.reason != .asked } ?? false }
         var items: [HTML] = paused.map { endpoint in
-            """
-            <li class="todo"><h3>\(endpoint.place) gets no events any more</h3><p>\(endpoint.reason(now))</p>
-            <a class="button first" href="\(home)/connections">Look at it</a></li>
-            """
+            todoItem(
+                "\(endpoint.place) gets no events any more", endpoint.reason(now), "Look at it",
+                to: "\(home)/connections", kind: "button first")
         }
         if !openReviews.isEmpty {
             let boards = boardLabels(Set(openReviews.map(\.key.id)).sorted())
             let title =
                 openReviews.count == 1 ? "One score looks" : "\(openReviewCount) scores look"
             items.append(
-                """
-                <li class="todo"><h3>\(title) too good to be true</h3><p>\(state.hasMoreReviews ? "The latest are on" : "On") \(boards).</p>
-                <a class="button first" href="\(home)/review">Review \(openReviews.count == 1 ? "it" : "them")</a></li>
-                """)
+                todoItem(
+                    "\(title) too good to be true", "\(state.hasMoreReviews ? "The latest are on" : "On") \(boards).",
+                    openReviews.count == 1 ? "Review it" : "Review them", to: "\(home)/review", kind: "button first"))
         }
         items += history.warnings + subscription.warnings(home: home) + planWarnings()
         guard !items.isEmpty else {
@@ -215,10 +208,9 @@ struct TodayPage: DashboardPage {
                 part.meter?.words($0) ?? account.statement?.currency.words($0) ?? ""
             }
             let subject = part.meter.map { " for \($0.name.lowercased())" } ?? ""
-            return """
-                <li class="todo"><h3>You have reached \(percent)% of \(what)\(subject)</h3><p>\(figures[0]) of \(figures[1]). \(more)</p>
-                <a class="button" href="\(home)/plan">See the plan</a></li>
-                """
+            return todoItem(
+                "You have reached \(percent)% of \(what)\(subject)", "\(figures[0]) of \(figures[1]). \(more)",
+                "See the plan", to: "\(home)/plan")
         }
         let budgets = account.budgets.compactMap { account.consumption(of: $0) }
         let quota = subscription.plan.quota

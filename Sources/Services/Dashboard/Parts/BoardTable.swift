@@ -35,12 +35,17 @@ extension View {
     }
 
     func table(_ boards: [BoardSummary]) -> HTML {
-        """
-        <table class="list">
-          <thead><tr><th scope="col">Board</th><th scope="col" class="extra">How close it is</th><th scope="col" class="num">Players</th><th scope="col" class="num">Ends in</th></tr></thead>
-          <tbody>\(rows(boards))</tbody>
-        </table>
-        """
+        dataTable(rows(boards), "Board", .extra("How close it is"), .number("Players"), .number("Ends in"))
+    }
+
+    /// The leaderboard whose season ends next.
+    func nextEnd(among boards: [BoardSummary]) -> (board: HTML, countdown: HTML)? {
+        guard let end = boards.compactMap(\.end).filter({ $0 > now }).min(),
+            let board = boards.first(where: { $0.end == end })
+        else { return nil }
+        let span = Words.span(Words.seconds(from: now, to: end))
+        let time: HTML = "<time datetime=\"\(end.description)\" data-left=\"long\">\(span)</time>"
+        return (link(toBoard: board.id), "<strong>\(time)</strong>")
     }
 }
 

@@ -101,10 +101,7 @@ extension View {
                 <td class="extra">\(Words.whenShort(delivery.queuedAt, now)), \(tried)</td><td>\(delivery.last?.words)</td><td class="num extra">\(took)</td>\(again)</tr>
                 """
         }
-        let act: HTML? = resends ? "<th scope=\"col\" class=\"act\"><span class=\"unseen\">Action</span></th>" : nil
-        return """
-            <table class="list tight"><thead><tr><th scope="col">Event</th><th scope="col" class="extra">Tried</th><th scope="col">Answer</th><th scope="col" class="num extra">Took</th>\(act)</tr></thead>
-            <tbody>\(rows)</tbody></table>
-            """
+        let act: ColumnHeading? = resends ? .action : nil
+        return dataTable(rows, "Event", .extra("Tried"), "Answer", .extraNumber("Took"), act, kind: "list tight")
     }
 }

@@ -44,8 +44,7 @@ extension View {
         return """
             <section><h2>By \(rule.dimension)\(page.season.map { ", \($0)" } ?? "")</h2>
             <p>\(Words.count(page.total, "group")), each with the \(rule.isAverage ? "average" : "sum") of \(counted).</p>
-            <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Group</th><th scope="col" class="num extra">Members</th><th scope="col" class="num">Score</th></tr></thead>
-            <tbody>\(rows)</tbody></table>\(more)</section>
+            \(dataTable(rows, .place, "Group", .extraNumber("Members"), .number("Score"), kind: "ranking"))\(more)</section>
             """
     }
 }

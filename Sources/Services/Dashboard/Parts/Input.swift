@@ -12,8 +12,6 @@ struct Input {
     let autocomplete: String
     var hint: HTML?
     var value = ""
-    /// Differs from the name where several forms of a page have the field.
-    var id: String
 
     static let email = Input("email", "E-mail address", type: "email", autocomplete: "username")
     static let password = Input("password", "Password", type: "password", autocomplete: "current-password")
@@ -27,7 +25,6 @@ struct Input {
         self.type = type
         self.autocomplete = autocomplete
         self.hint = hint
-        id = name
     }
 
     /// Tells password managers which account a form is about.
@@ -44,10 +41,10 @@ struct Input {
         let isOwn = named.map { $0.field == name } ?? isMain
         let own = Mistake(problem: isOwn ? problem : nil, typed: mistake.typed)
         let kept: HTML? = type == "password" ? nil : " value=\"\(mistake.typed[name] ?? value)\""
-        let note: HTML? = hint.map { "<p class=\"hint\" id=\"\(id)-hint\">\($0)</p>" }
+        let note: HTML? = hint.map { "<p class=\"hint\" id=\"\(name)-hint\">\($0)</p>" }
         return """
-            <div class="input\(own.mark)"><label for="\(id)">\(label)</label>
-            <input id="\(id)" name="\(name)" type="\(type)" autocomplete="\(autocomplete)" spellcheck="false" required\(kept)\(own.state(hint: hint == nil ? nil : "\(id)-hint"))>\(own.message)\(note)</div>
+            <div class="input\(own.mark)"><label for="\(name)">\(label)</label>
+            <input id="\(name)" name="\(name)" type="\(type)" autocomplete="\(autocomplete)" spellcheck="false" required\(kept)\(own.state(hint: hint == nil ? nil : "\(name)-hint"))>\(own.message)\(note)</div>
             """
     }
 }

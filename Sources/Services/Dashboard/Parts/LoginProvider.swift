@@ -9,58 +9,48 @@ struct LoginProvider: Sendable {
     let title: String
     let fields: [Field]
 
-    struct Field: Sendable {
-        /// The member in the project's settings.
-        let name: String
-        let label: String
-        let hint: String
-
-        init(_ name: String, _ label: String, _ hint: String) {
-            self.name = name
-            self.label = label
-            self.hint = hint
-        }
-    }
+    /// `name` is the member in the project's settings.
+    typealias Field = (name: String, label: String, hint: String)
 
     static let all: [LoginProvider] = [
         LoginProvider(
             id: "firebase", title: "Firebase",
-            fields: [Field("audiences", "Project ID", "In the Firebase console, under Project settings.")]),
+            fields: [("audiences", "Project ID", "In the Firebase console, under Project settings.")]),
         LoginProvider(
             id: "supabase", title: "Supabase",
             fields: [
-                Field("domain", "Domain", "Such as abcdefgh.supabase.co."),
-                Field("audiences", "Audience", "Enter “authenticated” unless you have changed it."),
+                ("domain", "Domain", "Such as abcdefgh.supabase.co."),
+                ("audiences", "Audience", "Enter “authenticated” unless you have changed it."),
             ]),
         LoginProvider(
             id: "auth0", title: "Auth0",
             fields: [
-                Field("domain", "Domain", "Such as studio.eu.auth0.com."),
-                Field("audiences", "Client IDs or API identifiers", "Separate several with commas."),
+                ("domain", "Domain", "Such as studio.eu.auth0.com."),
+                ("audiences", "Client IDs or API identifiers", "Separate several with commas."),
             ]),
         LoginProvider(
             id: "google", title: "Google",
-            fields: [Field("audiences", "OAuth client IDs", "Separate several with commas.")]),
+            fields: [("audiences", "OAuth client IDs", "Separate several with commas.")]),
         LoginProvider(
             id: "apple", title: "Apple",
-            fields: [Field("audiences", "Bundle IDs or Services IDs", "Separate several with commas.")]),
+            fields: [("audiences", "Bundle IDs or Services IDs", "Separate several with commas.")]),
         LoginProvider(
             id: "unity", title: "Unity",
-            fields: [Field("audiences", "Project ID", "The UUID of your project in the Unity Dashboard.")]),
+            fields: [("audiences", "Project ID", "The UUID of your project in the Unity Dashboard.")]),
         LoginProvider(
             id: "steam", title: "Steam",
             fields: [
-                Field("app_id", "App ID", "The number of your game on Steam."),
-                Field("web_api_key", "Publisher Web API key", "Laurel never shows it again."),
-                Field("identity", "Identity", "What your game passes to GetAuthTicketForWebApi, such as “laurel”."),
+                ("app_id", "App ID", "The number of your game on Steam."),
+                ("web_api_key", "Publisher Web API key", "Laurel never shows it again."),
+                ("identity", "Identity", "What your game passes to GetAuthTicketForWebApi, such as “laurel”."),
             ]),
         LoginProvider(
             id: "other", title: "OpenID Connect",
             fields: [
-                Field("name", "Short name", "It becomes part of the players’ IDs."),
-                Field("issuer", "Issuer", "The iss claim of its tokens."),
-                Field("audiences", "Audiences", "Separate several with commas."),
-                Field("key_set_url", "JWKS URL", "The jwks_uri of its discovery document."),
+                ("name", "Short name", "It becomes part of the players’ IDs."),
+                ("issuer", "Issuer", "The iss claim of its tokens."),
+                ("audiences", "Audiences", "Separate several with commas."),
+                ("key_set_url", "JWKS URL", "The jwks_uri of its discovery document."),
             ]),
     ]
 

@@ -75,5 +75,7 @@ extension LeaderboardDefinition {
     var prefersLowerScores: Bool { columns.first?.order == .ascending }
 
     /// A phone's decimal keypad has no colon.
-    var scoreInputMode: String { formatter().unitsPerSecond == nil ? "decimal" : "text" }
+    var scoreAttributes: HTML {
+        "inputmode=\"\(formatter().unitsPerSecond == nil ? "decimal" : "text")\" autocomplete=\"off\""
+    }
 }

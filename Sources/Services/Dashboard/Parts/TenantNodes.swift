@@ -30,8 +30,7 @@ struct TenantNodes {
         }
         return """
             <section aria-labelledby="nodes"><h2 id="nodes">Nodes</h2><div class="stack"><p>\(location)</p>
-            <table class="list"><thead><tr><th scope="col">Background jobs</th><th scope="col">Node</th><th scope="col" class="num">Shard</th></tr></thead>
-            <tbody>\(rows)</tbody></table>\(more)</div></section>
+            \(dataTable(rows, "Background jobs", "Node", .number("Shard")))\(more)</div></section>
             """
     }
 

@@ -35,6 +35,7 @@ HEADERS = [
 PARAMETERS = [
     ("window", "w"), ("window", MARKUP), ("season", "current"), ("dimension", "clan:a b"), ("metadata", "true"), ("metadata", "1"),
     ("limit", "0"), ("radius", "1"), ("order", "asc"), ("user", "ann"), ("from_rank", "2"), ("relaxed", "true"), ("other", ""),
+    ("cursor", "x"),
 ]
 FIELDS: list[tuple[str, Any]] = [
     ("metadata", {"name": "Racer", "car": 7}), ("metadata", {"text": MARKUP}), ("dimensions", {"clan": "a b"}), ("score", 1.25),
@@ -103,6 +104,11 @@ class ShortPathTests(ConfiguredTest):
         for _ in range(500):
             calls.append(chance.choice(calls) if calls and chance.random() < 0.1 else self.some_call(chance))
         responses = [self.send(client, call, number, extra) for number, call in enumerate(calls)]
+        for call, response in list(zip(calls, responses, strict=True)):
+            for cursor in re.findall(r'"(?:next|prev)":"([^"]+)"', response["body"]) if "/top?" in call.target else []:
+                calls.append(call._replace(target=f"{call.target.replace('&from_rank=2', '')}&cursor={cursor}"))
+                responses.append(self.send(client, calls[-1], len(responses), extra))
+        self.assertGreater(sum(response["status"] == 200 for response in responses[500:]), 5)
         statuses = Counter((call.method, response["status"]) for call, response in zip(calls, responses, strict=True))
         self.assertGreater(min(statuses["GET", 200], statuses["POST", 200]), 50, statuses)
         counts = re.findall(r"(?m)^http_server_request_duration_seconds_count.*(?:update|top|rank|around).*$", self.metrics())
@@ -139,7 +145,10 @@ class ShortPathTests(ConfiguredTest):
             headers["Content-Type"] = "application/json"
             if chance.random() < 0.7:
                 headers["Idempotency-Key"] = f"key-{chance.randrange(300)}"
-            score = {"leaderboard": board, "user": user, "score": chance.randrange(60)} | few(FIELDS)
+            score: dict[str, Any] = {"leaderboard": board, "user": user, "score": chance.randrange(60)} | few(FIELDS)
+            if chance.random() < 0.25:
+                others = [score | few([*FIELDS, ("leaderboard", "plain"), ("user", "bot-1")]) for _ in range(3)]
+                score = {"updates": others[:chance.randrange(4)]} | few([("user", None), ("score", None), ("other", 1)])
             return Call("POST", "/v1/scores/update", json.dumps(score), headers | few(HEADERS))
         path = chance.choice(["top", f"rank/{quote(user, safe='')}", f"around/{quote(user, safe='')}"])
         query = urlencode(({"limit": chance.choice([3, 50])} if path == "top" else {}) | few(PARAMETERS))

@@ -199,7 +199,7 @@ import Testing
         var cache = PlayerCache(capacity: 8)
         let project = try #require(try await Studio().place.directory.project(ProjectID("games")!))
         let caller = Caller(project.playerRights, user: [1], leaderboards: nil, expiresAt: nil)
-        let player = PlayerAccess(caller, expiresAt: .distantFuture, basis: .init(version: 1))
+        let player = PlayerAccess(caller: caller, expiresAt: .distantFuture, basis: .init(version: 1))
         let digests = (0..<100).map { PlayerCache.Key(digest: AccessPlace.pepper.digest(of: "\($0)"), project: nil) }
         for digest in digests {
             cache.insert(player, digest)

@@ -10,6 +10,6 @@ extension OpenNode {
         return RelyingParty(
             name: settings.name ?? "SSO",
             client: .init(issuer: issuer, id: id, secret: settings.clientSecret, domains: settings.domains),
-            transport: HTTPProviderTransport(client: CurlHTTPClient(.thirdParties(trust: trust))))
+            http: CurlHTTPClient(.thirdParties(trust: trust)))
     }
 }

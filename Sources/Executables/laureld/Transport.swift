@@ -55,7 +55,7 @@ struct Transport {
     var services: [any Service] {
         var services: [any Service] = []
         if let accessLog { services.append(accessLog) }
-        if let certificates { services.append(CertificateWatcher(certificates)) }
+        if let certificates { services.append(certificates.watcher) }
         // With nothing to reload, a closed terminal ends the process as usual. Without a terminal, SIGHUP must come from a service manager.
         if !services.isEmpty || !StandardStreams.hasTerminal {
             services.append(NamedService(description: "reloading") { await reloadOnSignals() })
@@ -73,7 +73,7 @@ struct Transport {
             return logger.notice("SIGHUP: there is neither a certificate nor an access log to reload")
         }
         logger.notice("SIGHUP: reloading the certificate and reopening the access log")
-        await certificates?.reload()
+        await certificates?.watcher.reload(evenIfUnchanged: true)
         accessLog?.reopen()
     }
 }

@@ -177,32 +177,6 @@ extension HTTPFields {
     }
 }
 
-/// Members whose values have parts.
-extension JSONWriter {
-    mutating func member(_ name: StaticString, json: JSONValue) {
-        self.name(name)
-        value(json)
-    }
-
-    mutating func object(_ name: StaticString, _ members: (inout JSONWriter) -> Void) {
-        self.name(name)
-        object(members)
-    }
-
-    mutating func array<Item>(
-        _ name: StaticString, _ items: some Sequence<Item>, _ write: (inout JSONWriter, Item) -> Void
-    ) {
-        self.name(name)
-        array(items, write)
-    }
-
-    mutating func objects<Item>(
-        _ name: StaticString, _ items: some Sequence<Item>, _ members: (inout JSONWriter, Item) -> Void
-    ) {
-        array(name, items) { writer, item in writer.object { members(&$0, item) } }
-    }
-}
-
 /// Whether it has 1 to 128 visible ASCII characters.
 func isIdempotencyKey(_ key: UnsafeRawBufferPointer) -> Bool {
     (1...128).contains(key.count) && key.endOfASCII(lowest: 0x21) == key.count

@@ -93,13 +93,7 @@ struct AnomalyStateTests {
 
     @Test("settings are clamped to their ranges")
     func settings() {
-        let low = AnomalySettings(
-            learningIntervals: 0, memoryIntervals: 0, calmIntervals: 0, deviations: 0, scoreDeviations: 0,
-            surgeFactor: 0,
-            surgeRequestCountMin: 0, shareRise: 0)
-        #expect(low.learningIntervals == 10 && low.memoryIntervals == 4 && low.calmIntervals == 1)
-        #expect(low.deviations == 3 && low.scoreDeviations == 3 && low.surgeFactor == 1.5)
-        #expect(low.surgeRequestCountMin == 10 && low.shareRise == 0.05)
-        #expect(AnomalySettings(calmIntervals: 1000).calmIntervals == 100)
+        let low = AnomalySettings(learningIntervals: 0, memoryIntervals: 0)
+        #expect(low.learningIntervals == 10 && low.memoryIntervals == 4)
     }
 }

@@ -52,7 +52,7 @@ struct RateClaimTests {
         let slow = RateLimit.made(1, per: 60, burst: 1)
         _ = table.decide([RateClaim(key, fast), RateClaim(project, slow)], now: now)
         let both = table.decide([RateClaim(user, fast), RateClaim(key, fast), RateClaim(project, slow)], now: now)
-        #expect(both.claim == 2 && both.decision.retryAfterSeconds == 60)
+        #expect(both.claim == 2 && both.decision.retryAfter == .seconds(60))
         let never = table.decide([RateClaim(project, slow), RateClaim(user, fast, cost: 2)], now: now)
         #expect(never.claim == 1 && never.decision.verdict == .exceedsBurst)
         #expect(table.preview(user, fast, now: now).isAllowed)

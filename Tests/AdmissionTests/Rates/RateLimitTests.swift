@@ -1,4 +1,4 @@
-import Admission
+@testable import Admission
 import TestSupport
 import Testing
 
@@ -73,7 +73,6 @@ struct RateLimitTests {
             (1_000_000, Duration.seconds(1), 1_000_000), (1, .seconds(31 * 86400), 1),
             (1_000_000_000, .seconds(31 * 86400), 1_000_000), (7, .seconds(31 * 86400), 7),
         ] { #expect(problem(requests, period, burst) == nil, "\(requests) per \(period), burst \(burst)") }
-        #expect(RateLimitProblem.allCases.allSatisfy { !$0.description.isEmpty })
         #expect(RateLimit.made(20).burst == 20)
     }
 
@@ -149,8 +148,8 @@ struct RateLimitTests {
         #expect(state.decide(limit, cost: 10, now: moment(5)).remaining == 0)
         #expect(state.decide(limit, cost: 0, now: moment(5)).isAllowed)
         let refused = state.decide(limit, cost: 1, now: moment(5))
-        #expect(refused.retryAfter == .milliseconds(100) && refused.retryAfterSeconds == 1)
-        #expect(refused.untilFullSeconds == 1)
+        #expect(refused.retryAfter == .milliseconds(100))
+        #expect(refused.untilFullNanoseconds == 1_000_000_000)
         #expect(state.decide(limit, cost: .max, now: moment(5)).verdict == .exceedsBurst)
     }
 

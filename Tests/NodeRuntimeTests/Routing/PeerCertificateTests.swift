@@ -48,10 +48,10 @@ struct PeerCertificateTests {
             authority: directory.path("ours.pem"), logger: .silent)
         let before = used.server
         try directory.copy("next-node.key", to: "used.key")
-        await used.reloadIfChanged()
+        await used.watcher.reload()
         #expect(used.server === before)
         try directory.copy("next-node.pem", to: "used.pem")
-        await used.reloadIfChanged()
+        await used.watcher.reload()
         #expect(used.server !== before)
     }
 

@@ -1,74 +1,34 @@
 internal import Glibc
 package import Logging
-internal import NIOPosix
 package import NIOSSL
-internal import Synchronization
 
 /// The certificate and key of TLS listeners, read from two files and reloaded when these change.
 ///
 /// New connections use the latest valid pair; existing ones keep theirs. To renew a certificate, replace the files in
 /// any order: as long as they don't match, the old pair stays in use.
-package final class CertificateStore: ReloadableCertificates {
-    private let certificatePath: String
-    private let keyPath: String
-    private let logger: Logger
-    private let current: Mutex<State>
+package struct CertificateStore: Sendable {
+    package typealias Contexts = (any: NIOSSLContext, http1: NIOSSLContext)
 
-    private struct State {
-        var contexts: Contexts
-        var stamps: [FileStamp?]
-    }
-
-    /// The same pair, for listeners with different application protocols.
-    private struct Contexts {
-        var any: NIOSSLContext
-        var http1: NIOSSLContext
-    }
+    package let watcher: CertificateWatcher<Contexts>
 
     /// Throws if the files can't be used.
     package init(certificate: String, key: String, logger: Logger) throws(CertificateError) {
-        certificatePath = certificate
-        keyPath = key
-        self.logger = logger
-        let stamps = [FileStamp(certificate), FileStamp(key)]
-        current = Mutex(State(contexts: try Self.read(certificate, key), stamps: stamps))
+        watcher = try CertificateWatcher([certificate, key], label: "TLS", logger: logger) {
+            () throws(CertificateError) in
+            try Self.read(certificate, key)
+        }
     }
 
     /// For the next connection. Clients that don't negotiate a protocol get HTTP/1.1, or the Redis protocol from its
     /// listener.
-    package var context: NIOSSLContext { current.withLock { $0.contexts.any } }
+    package var context: NIOSSLContext { watcher.contexts.any }
 
     /// The same for listeners without HTTP/2.
-    package var http1Context: NIOSSLContext { current.withLock { $0.contexts.http1 } }
+    package var http1Context: NIOSSLContext { watcher.contexts.http1 }
 
-    /// Reads the files if they have changed since the last check.
-    package func reloadIfChanged() async { await reload(evenIfUnchanged: false) }
-
-    /// Reads the files in any case.
-    package func reload() async { await reload(evenIfUnchanged: true) }
-
-    /// On a thread that may block, since file systems can be slow.
-    private func reload(evenIfUnchanged: Bool) async {
-        try? await NIOThreadPool.singleton.runIfActive {
-            // Taken before reading, so that changes in the meantime are noticed next time.
-            let stamps = [FileStamp(self.certificatePath), FileStamp(self.keyPath)]
-            guard evenIfUnchanged || stamps != self.current.withLock({ $0.stamps }) else { return }
-            self.reload(stamps)
-        }
-    }
-
-    private func reload(_ stamps: [FileStamp?]) {
-        do {
-            let contexts = try Self.read(certificatePath, keyPath)
-            current.withLock { $0 = State(contexts: contexts, stamps: stamps) }
-            logger.notice("TLS: new connections use the certificate now in \(certificatePath)")
-        } catch {
-            current.withLock { $0.stamps = stamps }
-            logger.error("TLS: \(error.description); the certificate in use stays")
-        }
-    }
-
-    private static func read(_ certificate: String, _ key: String) throws(CertificateError) -> Contexts {
+    private static func read(_ certificate: String, _ key: String) throws(CertificateError)
+        -> Contexts
+    {
         let chain = try readCertificates(certificate)
         let privateKey = try readKey(key)
         do {
@@ -78,7 +38,7 @@ package final class CertificateStore: ReloadableCertificates {
             configuration.applicationProtocols = ["h2", "http/1.1"]
             let any = try NIOSSLContext(configuration: configuration)
             configuration.applicationProtocols = ["http/1.1"]
-            return Contexts(any: any, http1: try NIOSSLContext(configuration: configuration))
+            return (any, try NIOSSLContext(configuration: configuration))
         } catch {
             throw CertificateError("\(certificate) and \(key) don't match or can't be used: \(error)")
         }

@@ -39,7 +39,7 @@ package enum AddressListProblem: Error, Hashable, Sendable, CustomStringConverti
 /// Addresses as sorted intervals, for a binary search: 14 steps in 10,000 ranges.
 ///
 /// Invariant: the intervals of a version are disjoint and sorted, so only the last one that begins at or before an
-/// address can contain it. Overlapping and adjacent ranges are merged.
+/// address can contain it. Overlapping ranges are merged.
 struct AddressSet: Sendable {
     private var v4: [Interval]
     private var v6: [Interval]
@@ -70,20 +70,12 @@ struct AddressSet: Sendable {
     private static func joined(_ ranges: [AddressRange]) -> [Interval] {
         var intervals: [Interval] = []
         for range in ranges.sorted(by: { $0.first < $1.first }) {
-            if let last = intervals.last?.last, range.first <= last || last.successor == range.first {
+            if let last = intervals.last?.last, range.first <= last {
                 intervals[intervals.count - 1].last = max(last, range.last)
             } else {
                 intervals.append(Interval(first: range.first, last: range.last))
             }
         }
         return intervals
-    }
-}
-
-extension IPAddress {
-    /// The next address; nil after the last one.
-    fileprivate var successor: IPAddress? {
-        if low < .max { return IPAddress(high: high, low: low + 1) }
-        return high < .max ? IPAddress(high: high + 1, low: 0) : nil
     }
 }

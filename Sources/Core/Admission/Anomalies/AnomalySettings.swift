@@ -1,45 +1,28 @@
-/// How large a change must be to count as an anomaly. Numbers out of range are clamped.
+/// How large a change must be to count as an anomaly.
 ///
 /// The defaults assume intervals of a minute.
 package struct AnomalySettings: Hashable, Sendable {
-    package static let learningIntervalsAccepted = 10...100_000
-    package static let memoryIntervalsAccepted = 4...10_000
-    package static let calmIntervalsAccepted = 1...100
-    package static let deviationsAccepted = 3.0...100.0
-    package static let surgeFactorAccepted = 1.5...100.0
-    package static let surgeRequestCountMinAccepted = 10...1_000_000_000
-    package static let shareRiseAccepted = 0.05...1.0
-
     /// The time without reports at the start: a day, to learn its course and its countries.
     package let learningIntervals: Int
     /// How far back the running means reach. Short enough to follow the course of a day, which therefore needs no
     /// model.
     package let memoryIntervals: Int
     /// The number of consecutive calm intervals that end an incident.
-    package let calmIntervals: Int
+    package let calmIntervals = 5
     /// The bound for requests and shares, in standard deviations.
-    package let deviations: Double
+    package let deviations = 6.0
     /// The bound for a score, in standard deviations. Scores have longer tails than counts.
-    package let scoreDeviations: Double
+    package let scoreDeviations = 8.0
     /// The smallest surge, as a multiple of the recent mean.
-    package let surgeFactor: Double
+    package let surgeFactor = 3.0
     /// A surge has more requests than this: ten times almost nothing is still nothing.
-    package let surgeRequestCountMin: Int
+    package let surgeRequestCountMin = 30
     /// The smallest rise of the share of errors or top scores: 0.2 is from 3 % to 23 %.
-    package let shareRise: Double
+    package let shareRise = 0.2
 
-    package init(
-        learningIntervals: Int = 1440, memoryIntervals: Int = 32, calmIntervals: Int = 5, deviations: Double = 6,
-        scoreDeviations: Double = 8, surgeFactor: Double = 3, surgeRequestCountMin: Int = 30, shareRise: Double = 0.2
-    ) {
-        self.learningIntervals = Self.learningIntervalsAccepted.clamping(learningIntervals)
-        self.memoryIntervals = Self.memoryIntervalsAccepted.clamping(memoryIntervals)
-        self.calmIntervals = Self.calmIntervalsAccepted.clamping(calmIntervals)
-        self.deviations = Self.deviationsAccepted.clamping(deviations)
-        self.scoreDeviations = Self.deviationsAccepted.clamping(scoreDeviations)
-        self.surgeFactor = Self.surgeFactorAccepted.clamping(surgeFactor)
-        self.surgeRequestCountMin = Self.surgeRequestCountMinAccepted.clamping(surgeRequestCountMin)
-        self.shareRise = Self.shareRiseAccepted.clamping(shareRise)
+    package init(learningIntervals: Int = 1440, memoryIntervals: Int = 32) {
+        self.learningIntervals = (10...100_000).clamping(learningIntervals)
+        self.memoryIntervals = (4...10_000).clamping(memoryIntervals)
     }
 }
 

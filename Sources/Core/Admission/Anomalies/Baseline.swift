@@ -47,7 +47,7 @@ struct Incident: Hashable, Sendable {
     var code: UInt8 { isOpen ? calmCount + 1 : 0 }
 
     init?(code: UInt8) {
-        guard code <= AnomalySettings.calmIntervalsAccepted.upperBound else { return nil }
+        guard code <= 100 else { return nil }
         isOpen = code > 0
         calmCount = isOpen ? code - 1 : 0
     }

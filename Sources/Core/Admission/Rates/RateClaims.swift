@@ -37,8 +37,14 @@ extension RateTable {
     package func decide(_ claims: Span<RateClaim>, now: MonotonicTime) -> CombinedRateDecision {
         precondition(1...RateClaim.countMax ~= claims.count, "a request has 1 to 8 claims")
         if claims.count == 1 { return take(claims, now: now) }
-        let preview = worst(of: claims) { self.preview($0.identity, $0.limit, cost: $0.cost, now: now) }
-        return preview.isAllowed ? take(claims, now: now) : preview
+        var worst: CombinedRateDecision?
+        for index in claims.indices {
+            let decision = preview(claims[index].identity, claims[index].limit, cost: claims[index].cost, now: now)
+            if !decision.isAllowed, worst.map({ decision.isWorse(than: $0.decision) }) ?? true {
+                worst = CombinedRateDecision(claim: index, decision: decision)
+            }
+        }
+        return worst ?? take(claims, now: now)
     }
 
     private func take(_ claims: Span<RateClaim>, now: MonotonicTime) -> CombinedRateDecision {
@@ -57,18 +63,6 @@ extension RateTable {
             }
         }
         return tightest!
-    }
-
-    private func worst(of claims: Span<RateClaim>, _ decide: (RateClaim) -> RateDecision) -> CombinedRateDecision {
-        var worst: CombinedRateDecision?
-        for index in claims.indices {
-            let claim = claims[index]
-            let decision = decide(claim)
-            if worst.map({ decision.isWorse(than: $0.decision) }) ?? true {
-                worst = CombinedRateDecision(claim: index, decision: decision)
-            }
-        }
-        return worst!
     }
 }
 

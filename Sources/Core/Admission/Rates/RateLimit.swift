@@ -43,18 +43,8 @@ package struct RateLimit: Hashable, Sendable {
 }
 
 /// Why a limit is invalid.
-package enum RateLimitProblem: Error, Hashable, Sendable, CaseIterable, CustomStringConvertible {
+package enum RateLimitProblem: Error, Hashable, Sendable {
     case requests, period, burst, tooFast, burstLastsTooLong
-
-    package var description: String {
-        switch self {
-        case .requests: "requests must be 1 to 1000000000"
-        case .period: "the period must be 1 second to 31 days"
-        case .burst: "the burst must be 1 to 1000000"
-        case .tooFast: "there may be at most 1000000 requests a second"
-        case .burstLastsTooLong: "at this rate the burst would need more than 31 days to refill"
-        }
-    }
 }
 
 extension RateLimit {

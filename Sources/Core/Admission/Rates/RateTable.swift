@@ -1,3 +1,5 @@
+import Synchronization
+
 internal import Synchronization
 
 /// Identifies what is limited: a hash of the subject (a user of a project, an address) and of the limit. The caller
@@ -53,38 +55,56 @@ package final class RateTable: Sendable {
     package func decide(
         _ identity: RateIdentity, _ limit: RateLimit, cost: Int = 1, now: MonotonicTime
     ) -> RateDecision {
-        segment(of: identity).decide(identity, limit, cost: cost, now: now)
+        segment(of: identity).places.withLock { places in
+            let index = places.index(of: identity)
+            let (decision, arrival) = limit.evaluate(arrival: places.arrival(at: index.own), cost: cost, now: now)
+            if decision.isAllowed, cost > 0 { places.set(identity, arrival: arrival, at: index, now: now) }
+            return decision
+        }
     }
 
     /// Returns what `decide` would return, without a change.
     package func preview(
         _ identity: RateIdentity, _ limit: RateLimit, cost: Int = 1, now: MonotonicTime
     ) -> RateDecision {
-        segment(of: identity).preview(identity, limit, cost: cost, now: now)
+        let arrival = segment(of: identity).places.withLock { $0.arrival(at: $0.index(of: identity).own) }
+        return limit.evaluate(arrival: arrival, cost: cost, now: now).decision
     }
 
     /// Gives back the cost of an allowed request that was not executed after all.
     package func giveBack(_ identity: RateIdentity, _ limit: RateLimit, cost: Int = 1) {
-        segment(of: identity).giveBack(identity, limit, cost: cost)
+        withArrival(of: identity, now: MonotonicTime(nanoseconds: 0)) { $0 = limit.givingBack(cost, arrival: $0) }
     }
 
     /// Gives the identity its full burst again. For a change of limits: otherwise debts under the old limit would count
     /// under the new one.
-    package func forget(_ identity: RateIdentity) { segment(of: identity).forget(identity) }
+    package func forget(_ identity: RateIdentity) {
+        withArrival(of: identity, now: MonotonicTime(nanoseconds: 0)) { $0 = 0 }
+    }
 
     /// Lets `body` read and change the identity's arrival time.
     func withArrival<Result: Sendable>(of identity: RateIdentity, now: MonotonicTime, _ body: (inout UInt64) -> Result)
         -> Result
     {
-        segment(of: identity).withArrival(of: identity, now: now, body)
+        segment(of: identity).places.withLock { places in
+            let index = places.index(of: identity)
+            var arrival = places.arrival(at: index.own)
+            let result = body(&arrival)
+            if index.own != nil || arrival > now.nanoseconds {
+                places.set(identity, arrival: arrival, at: index, now: now)
+            }
+            return result
+        }
     }
 
     /// How often an identity in debt has lost its place since the start.
-    package var displacedCount: UInt64 { segments.reduce(0) { $0 + $1.displacedCount } }
+    package var displacedCount: UInt64 { segments.reduce(0) { $0 + $1.places.withLock { $0.displacedCount } } }
 
     /// The number of identities in debt. Examines every place, one segment after the other: for a gauge, not for a
     /// request.
-    package func liveCount(now: MonotonicTime) -> Int { segments.reduce(0) { $0 + $1.liveCount(now: now) } }
+    package func liveCount(now: MonotonicTime) -> Int {
+        segments.reduce(0) { $0 + $1.places.withLock { $0.all }.count { $0.arrival > now.nanoseconds } }
+    }
 
     private func segment(of identity: RateIdentity) -> Segment {
         segments[Int(truncatingIfNeeded: identity.high) & (segments.count - 1)]

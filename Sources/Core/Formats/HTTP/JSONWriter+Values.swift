@@ -61,3 +61,29 @@ extension JSONValue {
             }
     }
 }
+
+/// Members whose values have parts.
+extension JSONWriter {
+    package mutating func member(_ name: StaticString, json: JSONValue) {
+        self.name(name)
+        value(json)
+    }
+
+    package mutating func object(_ name: StaticString, _ members: (inout JSONWriter) -> Void) {
+        self.name(name)
+        object(members)
+    }
+
+    @inlinable package mutating func array<Item>(
+        _ name: StaticString, _ items: some Sequence<Item>, _ write: (inout JSONWriter, Item) -> Void
+    ) {
+        self.name(name)
+        array(items, write)
+    }
+
+    @inlinable package mutating func objects<Item>(
+        _ name: StaticString, _ items: some Sequence<Item>, _ members: (inout JSONWriter, Item) -> Void
+    ) {
+        array(name, items) { writer, item in writer.object { members(&$0, item) } }
+    }
+}

@@ -89,7 +89,7 @@ struct PeerTransport {
         }
         return (
             .mutualTLS(server: { certificates.server }, client: { certificates.client }),
-            CertificateWatcher(certificates)
+            certificates.watcher
         )
     }
 }

@@ -52,9 +52,8 @@ extension ChannelHandlerContext {
     /// Closes the connection once the data has been sent.
     func writeAndClose(_ data: NIOAny, promise: EventLoopPromise<Void>?) {
         resetOnClose(false)
-        let bound = NIOLoopBound(self, eventLoop: eventLoop)
         let written = promise ?? eventLoop.makePromise()
-        written.futureResult.whenComplete { _ in bound.value.close(promise: nil) }
+        written.futureResult.assumeIsolated().whenComplete { _ in self.close(promise: nil) }
         write(data, promise: written)
     }
 }

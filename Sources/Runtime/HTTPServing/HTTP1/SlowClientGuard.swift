@@ -50,8 +50,7 @@ final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
             }
         case .end:
             isReadingBody = false
-            paceTimer?.cancel()
-            paceTimer = nil
+            paceTimer.take()?.cancel()
             pace = BodyPace()
         }
         context.fireChannelRead(data)
@@ -74,11 +73,9 @@ final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
 
     private func watchPace(_ context: ChannelHandlerContext) {
         pace.begin(at: context.eventLoop.now)
-        let bound = NIOLoopBound((self, context), eventLoop: context.eventLoop)
-        paceTimer = context.eventLoop.scheduleTask(in: limits.bodyWindow) {
-            let (handler, context) = bound.value
-            handler.paceTimer = nil
-            handler.checkPace(context)
+        paceTimer = context.eventLoop.assumeIsolated().scheduleTask(in: limits.bodyWindow) {
+            self.paceTimer = nil
+            self.checkPace(context)
         }
     }
 
@@ -111,11 +108,11 @@ final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
     }
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
-        stallTimer?.cancel()
-        stallTimer = nil
+        stallTimer.take()?.cancel()
         if !context.channel.isWritable {
-            let bound = NIOLoopBound(context, eventLoop: context.eventLoop)
-            stallTimer = context.eventLoop.scheduleTask(in: limits.idleTimeout) { bound.value.close(promise: nil) }
+            stallTimer = context.eventLoop.assumeIsolated().scheduleTask(in: limits.idleTimeout) {
+                context.close(promise: nil)
+            }
         }
         context.fireChannelWritabilityChanged()
     }
@@ -123,14 +120,13 @@ final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
     /// Not at once: if the client's bytes are unread, closing resets the connection, which destroys the answer.
     private func endSoon(_ context: ChannelHandlerContext) {
         stallTimer?.cancel()
-        let bound = NIOLoopBound(context, eventLoop: context.eventLoop)
-        stallTimer = context.eventLoop.scheduleTask(in: limits.farewell) { bound.value.close(promise: nil) }
+        stallTimer = context.eventLoop.assumeIsolated().scheduleTask(in: limits.farewell) {
+            context.close(promise: nil)
+        }
     }
 
     private func endTimers() {
-        paceTimer?.cancel()
-        stallTimer?.cancel()
-        paceTimer = nil
-        stallTimer = nil
+        paceTimer.take()?.cancel()
+        stallTimer.take()?.cancel()
     }
 }

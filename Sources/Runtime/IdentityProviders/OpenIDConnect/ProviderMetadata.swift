@@ -8,7 +8,7 @@ struct ProviderMetadata: Sendable {
     let userInfo: WebAddress?
     let acceptsBasicAuthentication: Bool
 
-    init(of issuer: WebAddress, through transport: any ProviderTransport) async throws(SignOnFailure) {
+    init(of issuer: WebAddress, through transport: ProviderTransport) async throws(SignOnFailure) {
         func endpoint(_ text: String) throws(SignOnFailure) -> WebAddress {
             guard let url = WebAddress(text), url.isSecure || !issuer.isSecure && IPAddress.isLoopback(host: url.host)
             else { throw .provider("the endpoint \(text.excerpt) isn't an https URL") }

@@ -1,19 +1,41 @@
-package import Admission
+import Admission
+import AsyncIO
 import Foundation
 
 /// Sends requests to the operator's identity provider. It follows no redirects, and limits time and size.
-package protocol ProviderTransport: Sendable {
+/// The operator chooses the provider, so it may have a private address.
+struct ProviderTransport: Sendable {
+    let client: any HTTPClient
+
+    private static let timeout = Duration.seconds(10)
+    private static let bodyByteCountMax = 256 << 10
+
+    /// The body of a 200 response.
+    ///
     /// - Parameter form: the encoded body of a POST; nil for a GET
-    func send(to url: WebAddress, form: String?, authorization: String?) async throws -> ProviderResponse
-}
-
-package struct ProviderResponse: Sendable {
-    let status: Int
-    let body: [UInt8]
-
-    package init(status: Int, body: [UInt8]) {
-        self.status = status
-        self.body = body
+    func body(from url: WebAddress, form: String? = nil, authorization: String? = nil) async throws(SignOnFailure)
+        -> [UInt8]
+    {
+        var request = OutgoingRequest(
+            json: url.encodedText, policy: .unrestricted, timeout: Self.timeout, byteCountMax: Self.bodyByteCountMax)
+        if let authorization { request.headers.append(("Authorization", authorization)) }
+        if let form {
+            request.method = "POST"
+            request.headers.append(("Content-Type", "application/x-www-form-urlencoded"))
+            request.body = Array(form.utf8)
+        }
+        let status: Int
+        let body: [UInt8]
+        do {
+            let response = try await client.send(request)
+            (status, body) = (response.status, try response.body)
+        } catch {
+            throw .provider("the request to \(url.text) failed: \(error)")
+        }
+        if status == 200 { return body }
+        let code = try? ErrorResponse(json: body, "the error").error
+        if code == "invalid_grant" { throw .refused("This sign-in has expired or was already used. Try again.") }
+        throw .provider("\(url.text) returned \(status)" + (code.map { " \($0.excerpt)" } ?? ""))
     }
 }
 
@@ -24,24 +46,6 @@ package enum SignOnFailure: Error {
     /// The reason is for the visitor.
     case refused(String)
     case busy
-}
-
-extension ProviderTransport {
-    /// The body of a 200 response.
-    func body(from url: WebAddress, form: String? = nil, authorization: String? = nil)
-        async throws(SignOnFailure) -> [UInt8]
-    {
-        let response: ProviderResponse
-        do {
-            response = try await send(to: url, form: form, authorization: authorization)
-        } catch {
-            throw .provider("the request to \(url.text) failed: \(error)")
-        }
-        if response.status == 200 { return response.body }
-        let code = try? ErrorResponse(json: response.body, "the error").error
-        if code == "invalid_grant" { throw .refused("This sign-in has expired or was already used. Try again.") }
-        throw .provider("\(url.text) returned \(response.status)" + (code.map { " \($0.excerpt)" } ?? ""))
-    }
 }
 
 /// RFC 6749, section 5.2.

@@ -1,4 +1,5 @@
 package import Admission
+package import AsyncIO
 import Cryptography
 package import Leaderboards
 package import PageParts
@@ -36,7 +37,7 @@ package final class RelyingParty: Sendable {
     /// The provider's name on the sign-in button.
     package let name: String
     private let client: Client
-    private let transport: any ProviderTransport
+    private let transport: ProviderTransport
     private let discovered = Mutex<(metadata: ProviderMetadata, expiry: Timestamp)?>(nil)
     private let pendingCount = Atomic(0)
 
@@ -44,10 +45,10 @@ package final class RelyingParty: Sendable {
     /// How many visitors may wait for the provider at once.
     private static let pendingCountMax = 32
 
-    package init(name: String, client: Client, transport: any ProviderTransport) {
+    package init(name: String, client: Client, http: any HTTPClient) {
         self.name = name
         self.client = client
-        self.transport = transport
+        transport = ProviderTransport(client: http)
     }
 
     /// Where the browser signs in.

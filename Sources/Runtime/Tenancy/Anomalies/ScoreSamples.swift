@@ -63,10 +63,7 @@ package final class ScoreSamples: Sendable {
     func take() -> [ScoredLeaderboard: ScoreSample] {
         var all: [ScoredLeaderboard: ScoreSample] = [:]
         for part in parts {
-            let samples = part.samples.withLock { samples in
-                defer { samples = [:] }
-                return samples
-            }
+            let samples = part.samples.withLock { exchange(&$0, with: [:]) }
             for (leaderboard, sample) in samples.values { all[leaderboard] = sample }
         }
         return all

@@ -46,16 +46,6 @@ extension FilterPolicy {
     }
 }
 
-extension Caller {
-    /// Whether no rule of the project's filter matches a text. It counts nothing.
-    package func isHarmless(_ text: UnsafeRawBufferPointer, as field: FilterField) -> Bool {
-        guard let filter else { return true }
-        var verdict = FilterVerdict()
-        filter.filter.inspect(text, as: field, into: &verdict)
-        return verdict.score == 0
-    }
-}
-
 extension Gatekeeper {
     package func filter(of project: ProjectID) -> ProjectFilter? { directory.project(project)?.filter }
 

@@ -42,19 +42,6 @@ package struct RateFigures: Hashable, Sendable {
         case project, key, user, address
     }
 
-    package init(
-        subject: Subject, limit: Rate, remaining: Int, untilFullNanoseconds: UInt64, retryAfterNanoseconds: UInt64?
-    ) {
-        self.subject = subject
-        self.limit = limit
-        self.remaining = remaining
-        self.untilFullNanoseconds = untilFullNanoseconds
-        self.retryAfterNanoseconds = retryAfterNanoseconds
-    }
-
     /// Rounded up, since a client that is a little early is refused again.
-    package var retryAfterSeconds: Int? { retryAfterNanoseconds.map { Self.seconds($0) } }
-    package var untilFullSeconds: Int { Self.seconds(untilFullNanoseconds) }
-
-    private static func seconds(_ nanoseconds: UInt64) -> Int { Int((nanoseconds + 999_999_999) / 1_000_000_000) }
+    package var retryAfterSeconds: Int? { retryAfterNanoseconds.map { Int(($0 + 999_999_999) / 1_000_000_000) } }
 }

@@ -43,8 +43,9 @@ extension Gatekeeper {
         if player.map({ players.isCurrent($0, project) }) != true {
             do throws(LoginFailure) {
                 let parsed = try PlayerTokens.ParsedToken(SignedToken(token.text), for: id)
-                let identity = try players.identifyFromMemory(parsed, in: project, at: now)
-                player = players.remember(identity, token.key, in: project)
+                let verified = try players.identifyFromMemory(parsed, in: project, at: now)
+                players.remember(verified, token.key)
+                player = verified
             } catch {
                 return .failure(.invalidCredential)
             }

@@ -47,12 +47,13 @@ extension Gatekeeper {
             guard parsed.signed.claims.lb == nil else {
                 throw .refused("A token that is restricted to leaderboards (lb) can't start a session.")
             }
-            let identity = try await players.identify(parsed, in: project, at: clock.now())
+            let player = try await players.identify(parsed, in: project, at: clock.now())
             // A session can do more, such as erase its player, than the game's server granted.
-            guard !identity.hasOwnToken else {
+            guard try project.issuers.rules(for: parsed.signed.claims).namespace != nil, let user = player.caller.user
+            else {
                 throw .refused("A token of player_tokens can't start a session. Send it as the bearer token.")
             }
-            return String(decoding: identity.user, as: UTF8.self)
+            return user
         }
     }
 

@@ -65,8 +65,8 @@ extension Gatekeeper {
         if let denial = await loginDenial(project, token.address) { return denial }
         do throws(LoginFailure) {
             let parsed = try PlayerTokens.ParsedToken(signed, for: id)
-            let identity = try await players.identify(parsed, in: project, at: clock.now())
-            players.remember(identity, token.key, in: project)
+            let player = try await players.identify(parsed, in: project, at: clock.now())
+            players.remember(player, token.key)
             return nil
         } catch {
             if case .denied(let denial) = await record(error, in: project, from: token.address) { return denial }

@@ -43,7 +43,6 @@ final class KeySets: Sendable {
         /// Differs after each change; 0 before the first fetch.
         var version: UInt64 = 0
         var body: [UInt8] = []
-        var isFetched = false
         /// The time of the last attempt; nil if there was none.
         var triedAt: UInt64?
         /// The project that first asked for it, for the log.
@@ -73,7 +72,7 @@ final class KeySets: Sendable {
         await turn.begin()
         defer { turn.end() }
         if mayTry(url) { await fetch(address, for: project) }
-        return known(id, url) ?? (isFetched(url) ? .none : .unavailable)
+        return known(id, url) ?? (version(of: url) ?? 0 > 0 ? .none : .unavailable)
     }
 
     private func turn(of url: String, for project: String) -> RefreshTurn {
@@ -98,8 +97,6 @@ final class KeySets: Sendable {
         }
     }
 
-    private func isFetched(_ url: String) -> Bool { sets.withLock { $0[url]?.isFetched ?? false } }
-
     private func mayTry(_ url: String) -> Bool {
         let now = clock.uptime().nanoseconds
         let pause = UInt64(configuration.refetchInterval.components.seconds) * 1_000_000_000
@@ -111,33 +108,27 @@ final class KeySets: Sendable {
 
     private func fetch(_ url: KeySetURL, for project: String) async {
         let tried = clock.uptime().nanoseconds
-        let result: Result<[UInt8], any Error>
+        var body: [UInt8] = []
+        var keys: [String: VerifyingKey]?
         do {
-            let body = try await fetcher.fetch(url, byteCountMax: Self.byteCountMax)
-            result = .success(body)
+            body = try await fetcher.fetch(url, byteCountMax: Self.byteCountMax)
+            keys = Self.keys(in: body)
+            if keys == nil {
+                logger.notice("the key set of project \(project) isn't valid", metadata: ["host": "\(url.host)"])
+            }
         } catch {
-            result = .failure(error)
+            // The response isn't logged: it may come from a server that only this machine can reach.
+            logger.notice(
+                "can't fetch the key set of project \(project)",
+                metadata: ["host": "\(url.host)", "kind": "\(type(of: error))"])
         }
         sets.withLock { sets in
             var set = sets[url.text] ?? KeySet(project: project)
             set.triedAt = tried
-            switch result {
-            case .success(let body):
-                guard let keys = Self.keys(in: body) else {
-                    logger.notice("the key set of project \(project) isn't valid", metadata: ["host": "\(url.host)"])
-                    break
-                }
-                if !set.isFetched || body != set.body {
-                    set.keys = keys
-                    set.body = body
-                    set.version = versions.add(1, ordering: .relaxed).newValue
-                }
-                set.isFetched = true
-            case .failure(let error):
-                // The response isn't logged: it may come from a server that only this machine can reach.
-                logger.notice(
-                    "can't fetch the key set of project \(project)",
-                    metadata: ["host": "\(url.host)", "kind": "\(type(of: error))"])
+            if let keys, body != set.body {
+                set.keys = keys
+                set.body = body
+                set.version = versions.add(1, ordering: .relaxed).newValue
             }
             sets[url.text] = set
         }

@@ -3,7 +3,7 @@ internal import Leaderboards
 internal import Synchronization
 
 /// A player with a verified token.
-final class PlayerAccess: Sendable {
+struct PlayerAccess: Sendable {
     let caller: Caller
     let expiresAt: Timestamp
     /// The settings with which the token was verified. After a change it must be verified again.
@@ -15,12 +15,6 @@ final class PlayerAccess: Sendable {
         /// The version of the tenant's key set, if the key is from there.
         var keySet: UInt64?
         var keySetURL: String?
-    }
-
-    init(_ caller: Caller, expiresAt: Timestamp, basis: Basis) {
-        self.caller = caller
-        self.expiresAt = expiresAt
-        self.basis = basis
     }
 }
 

@@ -40,6 +40,8 @@ package final class PlayerTokens: Sendable {
 
     func known(_ key: PlayerCache.Key) -> PlayerAccess? { cache.withLock { $0[key] } }
 
+    func remember(_ player: PlayerAccess, _ key: PlayerCache.Key) { cache.withLock { $0.insert(player, key) } }
+
     /// Whether the keys and settings that verified a player are still current.
     func isCurrent(_ player: PlayerAccess, _ project: ProjectAccess) -> Bool {
         player.basis.version == project.edition
@@ -72,19 +74,10 @@ package final class PlayerTokens: Sendable {
         }
     }
 
-    /// What a valid token says.
-    struct Identity {
-        let user: [UInt8]
-        let expiry: Timestamp
-        let leaderboards: [String]?
-        let hasOwnToken: Bool
-        let basis: PlayerAccess.Basis
-    }
-
     /// Verifies a token, after fetching its issuer's key set if that is necessary.
     func identify(
         _ token: ParsedToken, in project: ProjectAccess, at now: Timestamp
-    ) async throws(LoginFailure) -> Identity {
+    ) async throws(LoginFailure) -> PlayerAccess {
         let rules = try project.issuers.rules(for: token.signed.claims)
         // Invalid claims cause no download.
         _ = try rules.expiry(of: token.signed.claims, at: now, serverNames: serverNames)
@@ -101,14 +94,16 @@ package final class PlayerTokens: Sendable {
     /// Verifies a token with the keys that are in memory.
     func identifyFromMemory(
         _ token: ParsedToken, in project: ProjectAccess, at now: Timestamp
-    ) throws(LoginFailure) -> Identity {
+    ) throws(LoginFailure) -> PlayerAccess {
         let claims = token.signed.claims
         let rules = try project.issuers.rules(for: claims)
         let user = try rules.user(of: claims, in: project)
         let expiry = try rules.expiry(of: claims, at: now, serverNames: serverNames)
         let basis = try checkSignature(of: token, rules, version: project.edition)
-        return Identity(
-            user: user, expiry: expiry, leaderboards: claims.lb, hasOwnToken: rules.namespace == nil, basis: basis)
+        let caller = Caller(
+            rules.namespace == nil ? project.playerRights : project.accountRights, user: user,
+            leaderboards: claims.lb.map(LeaderboardFilter.init), expiresAt: expiry)
+        return PlayerAccess(caller: caller, expiresAt: expiry, basis: basis)
     }
 
     /// Nil unless the token is valid.
@@ -134,15 +129,5 @@ package final class PlayerTokens: Sendable {
             throw .refused("No usable \(token.algorithm.rawValue) key has the token's key ID (kid): \(id).")
         }
         throw .refused("The token's signature is invalid.")
-    }
-
-    @discardableResult
-    func remember(_ identity: Identity, _ key: PlayerCache.Key, in project: ProjectAccess) -> PlayerAccess {
-        let caller = Caller(
-            identity.hasOwnToken ? project.playerRights : project.accountRights, user: identity.user,
-            leaderboards: identity.leaderboards.map(LeaderboardFilter.init), expiresAt: identity.expiry)
-        let player = PlayerAccess(caller, expiresAt: identity.expiry, basis: identity.basis)
-        cache.withLock { $0.insert(player, key) }
-        return player
     }
 }

@@ -104,19 +104,13 @@ package struct PlayerExport: Sendable {
             $0.member("project", project)
             $0.member("exported_at", time)
             if let linkedGuest { $0.member("linked_to", EventDocument.text(of: linkedGuest)) }
-            if !accounts.isEmpty {
-                $0.name("accounts")
-                $0.value(.strings(accounts))
-            }
+            if !accounts.isEmpty { $0.member("accounts", json: .strings(accounts)) }
             $0.member("banned", isBanned)
-            $0.name("leaderboards")
-            $0.array(leaderboards) { $0.leaderboard($1.id, $1.data) }
+            $0.objects("leaderboards", leaderboards) { $0.leaderboard($1.id, $1.data) }
             if !deleted.isEmpty {
-                $0.name("deleted_leaderboards")
-                $0.array(deleted) { $0.leaderboard($1.id, $1.data) }
+                $0.objects("deleted_leaderboards", deleted) { $0.leaderboard($1.id, $1.data) }
             }
-            $0.name("reviews")
-            $0.array(reviews) { $0.review($1) }
+            $0.array("reviews", reviews) { $0.review($1) }
         }
         return String(writer.text.dropLast())
     }
@@ -176,70 +170,55 @@ extension LeaderboardActions {
 
 extension JSONWriter {
     fileprivate mutating func leaderboard(_ id: String, _ data: PlayerData) {
-        object {
-            $0.member("id", id)
-            $0.member("hidden", data.isHidden)
-            $0.dimensions(data.dimensions)
-            $0.name("entries")
-            $0.array(data.rows) { $0.row($1) }
-            $0.name("seat")
-            if let seat = data.seat { $0.seat(seat) } else { $0.null() }
-            $0.name("strikes")
-            $0.array(data.strikes) { writer, score in writer.object { $0.members(of: score) } }
-            $0.member("excluded_until", data.excludedUntil)
-            $0.name("league_moves")
-            $0.array(data.leagueMoves.sorted { $0.key < $1.key }) { writer, move in
-                writer.object {
-                    $0.member("season", move.key)
-                    $0.member("next_league", move.value)
-                }
-            }
-            $0.name("claims")
-            $0.array(data.claims) { writer, claimed in
-                writer.object {
-                    $0.member("window", claimed.claim.reward.window)
-                    $0.member("season", claimed.season)
-                    $0.members(of: claimed.claim)
-                }
-            }
+        member("id", id)
+        member("hidden", data.isHidden)
+        dimensions(data.dimensions)
+        objects("entries", data.rows) { $0.row($1) }
+        name("seat")
+        if let seat = data.seat { object { $0.seat(seat) } } else { null() }
+        objects("strikes", data.strikes) { $0.members(of: $1) }
+        member("excluded_until", data.excludedUntil)
+        objects("league_moves", data.leagueMoves.sorted { $0.key < $1.key }) { writer, move in
+            writer.member("season", move.key)
+            writer.member("next_league", move.value)
+        }
+        objects("claims", data.claims) { writer, claimed in
+            writer.member("window", claimed.claim.reward.window)
+            writer.member("season", claimed.season)
+            writer.members(of: claimed.claim)
         }
     }
 
     private mutating func row(_ row: PlayerData.Row) {
-        object {
-            $0.member("window", row.board.window)
-            $0.member("season", row.board.season)
-            $0.member("closed", row.isClosed)
-            if let dimension = row.board.dimension {
-                $0.member("dimension", dimension)
-                $0.member("value", row.board.value)
-            }
-            if row.isDraft { $0.member("replay", true) }
-            $0.member("rank", row.entry.rank)
-            $0.score(row.entry.score)
-            $0.member("updated_at", row.entry.updatedAt)
-            if let count = row.entry.attachmentByteCount { $0.member("attachment_bytes", count) }
-            $0.dimensions(row.dimensions)
-            $0.name("metadata")
-            if let metadata = row.entry.metadata { $0.json(metadata) } else { $0.null() }
+        member("window", row.board.window)
+        member("season", row.board.season)
+        member("closed", row.isClosed)
+        if let dimension = row.board.dimension {
+            member("dimension", dimension)
+            member("value", row.board.value)
         }
+        if row.isDraft { member("replay", true) }
+        member("rank", row.entry.rank)
+        score(row.entry.score)
+        member("updated_at", row.entry.updatedAt)
+        if let count = row.entry.attachmentByteCount { member("attachment_bytes", count) }
+        dimensions(row.dimensions)
+        name("metadata")
+        if let metadata = row.entry.metadata { json(metadata) } else { null() }
     }
 
     private mutating func seat(_ seat: PlayerData.Seat) {
-        object {
-            $0.member("season", seat.season)
-            $0.member("joined_at", seat.joinedAt)
-            $0.member("league", seat.league)
-            $0.name("cohort")
-            if let cohort = seat.cohort { $0.integer(Int64(cohort)) } else { $0.null() }
-            $0.member("attempts_used", seat.usedAttempts)
-            $0.member("extra_attempts", seat.extraAttempts)
-        }
+        member("season", seat.season)
+        member("joined_at", seat.joinedAt)
+        member("league", seat.league)
+        name("cohort")
+        if let cohort = seat.cohort { integer(Int64(cohort)) } else { null() }
+        member("attempts_used", seat.usedAttempts)
+        member("extra_attempts", seat.extraAttempts)
     }
 
     private mutating func dimensions(_ values: [String: String]) {
-        name("dimensions")
-        object { writer in
+        object("dimensions") { writer in
             for (name, value) in values.sorted(by: { $0.key < $1.key }) {
                 writer.name(escaping: name)
                 writer.string(value)

@@ -35,7 +35,6 @@ package final class LiveBoards: Service {
 
     private struct State {
         var audiences = Audiences()
-        var watchers: [ObjectIdentifier: Watcher] = [:]
         var places: [ObjectIdentifier: Place] = [:]
         var projectCounts: [String: Int] = [:]
         var addressCounts: [String: Int] = [:]
@@ -63,7 +62,7 @@ package final class LiveBoards: Service {
 
     package var farewell: Duration { configuration.farewell }
     package var addressCountMax: Int { configuration.addressCountMax }
-    package var watcherCount: Int { state.withLock { $0.watchers.count } }
+    package var watcherCount: Int { state.withLock { $0.places.count } }
 
     // MARK: Joining
 
@@ -129,7 +128,7 @@ package final class LiveBoards: Service {
         var greeting = LiveEvent.comment
         greeting.writeImmutableBuffer(LiveEvent.retry(after: Self.returnMax * Double.random(in: 0.03...1)))
         let watcher = Watcher(
-            boardCount: sources.count, greeting: greeting, end: now + .nanoseconds(lifetime.nanoseconds),
+            boardCount: sources.count, greeting: greeting, end: now + TimeAmount(lifetime),
             mayStay: visitor.mayStay, at: now)
         let (watched, found, entries) = (chosen, pages, own)
         try state.withLock { state in
@@ -170,7 +169,6 @@ package final class LiveBoards: Service {
             audiences.append(number)
         }
         let id = ObjectIdentifier(watcher)
-        state.watchers[id] = watcher
         state.places[id] = Place(project: visitor.project, address: visitor.address, audiences: audiences)
         state.projectCounts[visitor.project, default: 0] += 1
         if let address = visitor.address { state.addressCounts[address, default: 0] += 1 }
@@ -198,7 +196,6 @@ package final class LiveBoards: Service {
     package func remove(_ watcher: Watcher) {
         state.withLock { state in
             let id = ObjectIdentifier(watcher)
-            state.watchers[id] = nil
             guard let place = state.places.removeValue(forKey: id) else { return }
             for number in place.audiences { state.audiences.remove(watcher, from: number) }
             state.projectCounts.release(place.project)
@@ -290,8 +287,8 @@ package final class LiveBoards: Service {
         }
         let now = NIODeadline.now()
         for seat in audience.seats.values {
-            seat.watcher.pass(to: now, silentFor: .nanoseconds(configuration.silenceMax.nanoseconds))
-            await seat.watcher.check(at: now, every: .nanoseconds(configuration.checkInterval.nanoseconds))
+            seat.watcher.pass(to: now, silentFor: TimeAmount(configuration.silenceMax))
+            await seat.watcher.check(at: now, every: TimeAmount(configuration.checkInterval))
         }
     }
 }

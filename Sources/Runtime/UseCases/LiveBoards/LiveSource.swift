@@ -55,8 +55,6 @@ enum LiveEvent {
 
     /// How long a browser waits before it comes back.
     static func retry(after time: Duration) -> ByteBuffer {
-        ByteBuffer(
-            string: "retry: \(time.components.seconds * 1000 + time.components.attoseconds / 1_000_000_000_000_000)\n\n"
-        )
+        ByteBuffer(string: "retry: \(Int(time / .milliseconds(1)))\n\n")
     }
 }

@@ -114,12 +114,8 @@ package final class Watcher: Sendable {
 
     /// Lets the connection end at a random time soon, because the node stops: not all clients come back at once.
     package func leave(within time: Duration) {
-        let soon = NIODeadline.now() + .nanoseconds(Int64.random(in: 0...max(1, time.nanoseconds)))
+        let soon = NIODeadline.now() + .nanoseconds(Int64.random(in: 0...max(1, TimeAmount(time).nanoseconds)))
         end.withLock { $0 = min($0, soon) }
         state.withLock { $0.isStopping = true }
     }
-}
-
-extension Duration {
-    var nanoseconds: Int64 { components.seconds * 1_000_000_000 + components.attoseconds / 1_000_000_000 }
 }

@@ -57,79 +57,59 @@ package enum AdminCode: String, CaseIterable, ErrorCode {
 }
 
 extension AdminCode {
-    package var status: Int {
-        switch self {
-        case .invalidJSON, .invalidPath, .invalidParameter, .unknownParameter, .invalidHeader, .invalidCursor: 400
-        case .missingToken, .invalidToken: 401
-        case .forbidden, .tenantSuspended, .planLimit: 403
-        case .notFound, .unknownTenant, .unknownProject, .unknownMember, .unknownKey, .unknownToken, .unknownPlan,
-            .unknownNode, .unknownShard, .unknownConsumer, .unknownRegion, .unknownEndpoint, .unknownStatement,
-            .unknownDelivery:
-            404
-        case .methodNotAllowed: 405
-        case .exists, .versionConflict, .tenantDeleted, .projectDeleted, .keyEnded, .tokenEnded, .tooManyTokens,
-            .lastOwner, .notClustered, .noRegions, .notPossible, .paymentRefused:
-            409
-        case .preconditionFailed: 412
-        case .bodyTooLarge: 413
-        case .unsupportedMediaType: 415
-        case .invalidFields: 422
-        case .tooManyAttempts: 429
-        case .storeFailed: 500
-        case .unavailable, .outcomeUnknown, .paymentUnavailable: 503
-        }
-    }
-
+    package var status: Int { statusAndTitle.0 }
     /// The same for every occurrence.
-    package var title: String {
+    package var title: String { statusAndTitle.1 }
+
+    private var statusAndTitle: (Int, String) {
         switch self {
-        case .invalidJSON: "The body is not valid JSON"
-        case .invalidPath: "The path is malformed"
-        case .invalidParameter: "A query parameter has a wrong value"
-        case .unknownParameter: "There is no such query parameter"
-        case .invalidHeader: "A header has a wrong value"
-        case .invalidCursor: "The cursor belongs to another list"
-        case .missingToken: "A token is required"
-        case .invalidToken: "The token is not valid"
-        case .tooManyAttempts: "Too many wrong tokens were sent"
-        case .forbidden: "The role does not allow it"
-        case .tenantSuspended: "The tenant is suspended"
-        case .notFound: "There is nothing at this path"
-        case .methodNotAllowed: "The path does not support this method"
-        case .bodyTooLarge: "The body is too large"
-        case .unsupportedMediaType: "The content type is not supported"
-        case .invalidFields: "Fields of the body are not valid"
-        case .unknownTenant: "There is no such tenant"
-        case .unknownProject: "There is no such project"
-        case .unknownMember: "There is no such member"
-        case .unknownKey: "There is no such key"
-        case .unknownToken: "There is no such token"
-        case .unknownPlan: "There is no such plan"
-        case .unknownNode: "There is no such node"
-        case .unknownShard: "There is no such shard"
-        case .unknownConsumer: "There is no such consumer"
-        case .unknownRegion: "There is no such region"
-        case .unknownEndpoint: "There is no such endpoint"
-        case .unknownStatement: "There is no such statement"
-        case .unknownDelivery: "There is no such delivery"
-        case .notClustered: "The node is not in a cluster"
-        case .noRegions: "The node is in no region"
-        case .notPossible: "The state of the cluster does not allow it"
-        case .exists: "It already exists"
-        case .versionConflict: "It was changed in the meantime"
-        case .preconditionFailed: "It has another version"
-        case .tenantDeleted: "The tenant is deleted"
-        case .projectDeleted: "The project is deleted"
-        case .keyEnded: "The key is no longer valid"
-        case .tokenEnded: "The token is no longer valid"
-        case .tooManyTokens: "The member has too many tokens"
-        case .lastOwner: "A tenant needs an owner"
-        case .planLimit: "The plan does not allow more"
-        case .unavailable: "The database is not available now"
-        case .outcomeUnknown: "The outcome is unknown"
-        case .storeFailed: "The database has failed"
-        case .paymentRefused: "The billing setup does not allow it"
-        case .paymentUnavailable: "The payment provider is not available now"
+        case .invalidJSON: (400, "The body is not valid JSON")
+        case .invalidPath: (400, "The path is malformed")
+        case .invalidParameter: (400, "A query parameter has a wrong value")
+        case .unknownParameter: (400, "There is no such query parameter")
+        case .invalidHeader: (400, "A header has a wrong value")
+        case .invalidCursor: (400, "The cursor belongs to another list")
+        case .missingToken: (401, "A token is required")
+        case .invalidToken: (401, "The token is not valid")
+        case .tooManyAttempts: (429, "Too many wrong tokens were sent")
+        case .forbidden: (403, "The role does not allow it")
+        case .tenantSuspended: (403, "The tenant is suspended")
+        case .notFound: (404, "There is nothing at this path")
+        case .methodNotAllowed: (405, "The path does not support this method")
+        case .bodyTooLarge: (413, "The body is too large")
+        case .unsupportedMediaType: (415, "The content type is not supported")
+        case .invalidFields: (422, "Fields of the body are not valid")
+        case .unknownTenant: (404, "There is no such tenant")
+        case .unknownProject: (404, "There is no such project")
+        case .unknownMember: (404, "There is no such member")
+        case .unknownKey: (404, "There is no such key")
+        case .unknownToken: (404, "There is no such token")
+        case .unknownPlan: (404, "There is no such plan")
+        case .unknownNode: (404, "There is no such node")
+        case .unknownShard: (404, "There is no such shard")
+        case .unknownConsumer: (404, "There is no such consumer")
+        case .unknownRegion: (404, "There is no such region")
+        case .unknownEndpoint: (404, "There is no such endpoint")
+        case .unknownStatement: (404, "There is no such statement")
+        case .unknownDelivery: (404, "There is no such delivery")
+        case .notClustered: (409, "The node is not in a cluster")
+        case .noRegions: (409, "The node is in no region")
+        case .notPossible: (409, "The state of the cluster does not allow it")
+        case .exists: (409, "It already exists")
+        case .versionConflict: (409, "It was changed in the meantime")
+        case .preconditionFailed: (412, "It has another version")
+        case .tenantDeleted: (409, "The tenant is deleted")
+        case .projectDeleted: (409, "The project is deleted")
+        case .keyEnded: (409, "The key is no longer valid")
+        case .tokenEnded: (409, "The token is no longer valid")
+        case .tooManyTokens: (409, "The member has too many tokens")
+        case .lastOwner: (409, "A tenant needs an owner")
+        case .planLimit: (403, "The plan does not allow more")
+        case .unavailable: (503, "The database is not available now")
+        case .outcomeUnknown: (503, "The outcome is unknown")
+        case .storeFailed: (500, "The database has failed")
+        case .paymentRefused: (409, "The billing setup does not allow it")
+        case .paymentUnavailable: (503, "The payment provider is not available now")
         }
     }
 }

@@ -98,10 +98,7 @@ extension AccessLog: Service {
     /// Writes the whole queue. Blocks.
     func write() {
         if isReopening.exchange(false, ordering: .relaxed) { openAgain() }
-        let taken = queue.withLock { queue in
-            defer { queue = Queue() }
-            return queue
-        }
+        let taken = queue.withLock { exchange(&$0, with: Queue()) }
         var bytes: [UInt8] = []
         if taken.droppedCount > 0 {
             bytes += AccessLine.dropped(taken.droppedCount, at: clock.now()).bytes
@@ -147,11 +144,7 @@ extension AccessLog: Service {
         guard path != "-" else { return }
         do {
             let new = try Self.open(path)
-            let old = file.withLock { file in
-                defer { file = new }
-                return file
-            }
-            close(old)
+            close(file.withLock { exchange(&$0, with: new) })
         } catch {
             logger.error("\(error.description); it continues in the old file")
         }

@@ -16,17 +16,22 @@ struct ReadState: ~Copyable {
     private(set) var cost = 1
     /// Nil for the rows around `user`.
     private var limit: Int?
+    private var offset = 0
     private var radius = 0
+    /// The ranking's name as it was requested, if a cursor may have changed `board`.
+    private var listName: String?
     var viewer: [UInt8]?
     var now = Timestamp(milliseconds: 0)
     /// The shard overwrites it in place.
     var page = Positioned(Page(), at: LogPosition(0))
 
-    private static let parameters: [Parameter] = [.window, .season, .dimension, .metadata, .limit, .radius]
+    private static let parameters: [Parameter] = [
+        .window, .season, .dimension, .metadata, .limit, .radius, .cursor, .fromRank,
+    ]
     private static var keptRowCount: Int { 128 }
 
     var rows: PageRequest {
-        if let limit { .from(offset: 0, limit: limit) } else { .around(user: user, radius: radius) }
+        if let limit { .from(offset: offset, limit: limit) } else { .around(user: user, radius: radius) }
     }
 
     /// Returns false or throws if the request is one for the general path.
@@ -54,12 +59,20 @@ struct ReadState: ~Copyable {
     }
 
     private mutating func parse(query text: UnsafeRawBufferPointer, _ route: Route) throws(Problem) -> Bool {
-        (board, options) = (BoardSelector(), ReadOptions())
+        (board, options, offset, listName) = (BoardSelector(), ReadOptions(), 0, nil)
         try query.read(text, for: route)
         guard query.values.allSatisfy({ Self.parameters.contains($0.parameter) }) else { return false }
         board = try query.board()
         options.metadata = try query.flag(.metadata)
         return true
+    }
+
+    /// Applies `cursor` or `from_rank`. A cursor can only be checked once the project is known.
+    mutating func seek(in key: LeaderboardKey, _ gateway: GatewayResponder) throws {
+        guard let count = limit, query[.cursor] != nil || query[.fromRank] != nil else { return }
+        let name = gateway.listName(key, board, query)
+        let range = try query.rows(of: name, limit: count, season: &board.season)
+        (offset, limit, listName) = (range.lowerBound, range.count, name)
     }
 
     /// Returns the refusal, if there is one.
@@ -79,7 +92,7 @@ struct ReadState: ~Copyable {
     ) {
         let isOver = gateway.isOver(page.value)
         if kind == .rank { return json.rank(page, options, isOver: isOver, nil) }
-        let cursors = PageCursors(page.value, list: gateway.listName(key, board, query), board: board)
+        let cursors = PageCursors(page.value, list: listName ?? gateway.listName(key, board, query), board: board)
         let me: OwnEntry = kind == .top ? .unasked : .entry(page.value.entries.first { $0.user == user })
         json.page(page, cursors: cursors, options, me: me, isOver: isOver, nil)
     }
@@ -101,10 +114,13 @@ extension Exchange: NameReader {
         return player == read.user
     }
 
-    func ask(for caller: Caller) throws(Problem) {
+    func ask(for caller: Caller) throws {
         if !read.query.isEmpty { try CallerFilter(gateway.gatekeeper, caller)?.check(read.query, sparingUser: false) }
         setKey(id: read.id.bytes, of: caller)
-        if kind == .top, let viewer = caller.userName { read.viewer = viewer }
+        if kind == .top {
+            try read.seek(in: key, gateway)
+            read.viewer = caller.userName
+        }
         if !enqueue() { awaitPage() }
     }
 

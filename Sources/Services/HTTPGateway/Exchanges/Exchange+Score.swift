@@ -7,11 +7,17 @@ import ShardEngine
 import ShardModel
 import Tenancy
 
-/// A single score and its outcome.
+/// A request's scores and their outcomes.
 struct ScoreState {
     var batch = SubmissionBatch()
     /// The shard overwrites them in place.
     var outcomes: [SubmissionOutcome] = []
+
+    /// The body is `{"updates":[…]}`. It may be long, so it is read into `list` only after authentication.
+    var isList = false
+    var list: Updates?
+    /// For a list that takes several records. `batch` is then its rest.
+    var earlierAnswers: [SubmissionAnswer] = []
 
     /// Longer bodies have an attachment or a list.
     static var bodyByteCountMax: Int { 4 << 10 }
@@ -46,11 +52,13 @@ extension Exchange {
     /// Has no side effects. Returns false if the request is one for the general path.
     func parseScore() -> Bool {
         let (body, requestKey) = (request.body, request[.idempotencyKey])
-        guard body.count <= min(ScoreState.bodyByteCountMax, gateway.configuration.bodyByteCountMax),
+        guard body.count <= gateway.configuration.bodyByteCountMax,
             let type = request[.contentType], type.equals("application/json") || type.begins(with: "application/json;"),
             requestKey.map(isIdempotencyKey) ?? true
         else { return false }
-        return score.parse(body, requestKey: requestKey)
+        if body.count <= ScoreState.bodyByteCountMax, score.parse(body, requestKey: requestKey) { return true }
+        score.isList = (try? beginsList(body)) ?? false
+        return score.isList
     }
 
     func takesScore(of caller: Caller) -> Bool {
@@ -58,9 +66,10 @@ extension Exchange {
         return !caller.mustSign || request[.idempotencyKey] != nil
     }
 
-    func submit(for caller: Caller) throws(Problem) {
+    func submit(for caller: Caller) throws {
         score.batch.offlineSecondsMax = caller.offlineSecondsMax
         try check(for: caller)
+        if score.isList { return try submitList(for: caller) }
         score.withLeaderboard { setKey(id: $0, of: caller) }
         let hasMetadata = !score.batch.submissions[0].metadata.isEmpty
         if hasMetadata && gateway.mayAdoptNames(from: score.batch, project: key.project) || !enqueue() {
@@ -78,12 +87,14 @@ extension Exchange {
         {
             throw Problem(denial)
         }
+        if score.isList { return }
         let batch = score.batch
         if let denial = caller.denial(of: batch.submissions[0], in: batch) { throw Problem(denial) }
         if let problem = filter?.problem(with: batch.submissions[0], in: batch) { throw problem }
     }
 
     func scoreDidRun() {
+        if score.isList { return listDidRun() }
         if let value = score.outcomes[0].sample(of: score.batch.submissions[0]) {
             score.withLeaderboard { gateway.gatekeeper.scores.add(value, to: $0, of: caller.project) }
         }
@@ -91,7 +102,8 @@ extension Exchange {
     }
 
     func scoreDidFail(_ error: ServiceError) {
-        if error.isFinal(isRepeatable: score.batch.isRepeatable) { fail(error) } else { awaitScore(after: error) }
+        if error.isFinal(isRepeatable: score.batch.isRepeatable) { return failScores(error) }
+        if score.isList { awaitList(after: error) } else { awaitScore(after: error) }
     }
 
     /// For a shard on another node, and for a second attempt.

@@ -8,7 +8,9 @@ import Telemetry
 /// The part of an exchange that runs on its shard's event loop.
 extension Exchange: ShardWork {
     var project: String { key.project }
-    var cost: Int { kind == .score ? 1 : read.cost }
+    var cost: Int { kind == .score ? score.batch.submissions.count : read.cost }
+    /// The rest of a list waits for room in a record, instead of being refused.
+    var pipelinedCount: Int { score.earlierAnswers.isEmpty ? 0 : cost }
     var isChanging: Bool { kind == .score }
     var looksAt: LeaderboardKey? { kind == .score ? nil : key }
 

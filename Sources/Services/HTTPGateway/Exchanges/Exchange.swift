@@ -26,7 +26,7 @@ indirect enum Handover: Sendable {
 
 /// One whole request, from its bytes to its response, in memory that the next request reuses (docs/internals/http.md).
 ///
-/// Single scores, ranks and pages take the short path: the exchange reads them, is itself the work that their shard
+/// Scores, ranks and pages take the short path: the exchange reads them, is itself the work that their shard
 /// runs, and writes the reply. Other requests and all errors are handed over to the general path, `PublicResponder`.
 ///
 /// Sendable because only its current holder accesses it: the connection's event loop, or the shard until `finish`.
@@ -127,7 +127,7 @@ final class Exchange: @unchecked Sendable {
         inFlight.end()
         request.removeAll()
         json.removeAll(keepingAtMost: 16 << 10)
-        if kind != .score { read.trim() }
+        if kind != .score { read.trim() } else if score.isList { score = ScoreState() }
         (pool, knownKey, watch, caller, startTime) = (nil, nil, nil, nil, nil)
     }
 
@@ -205,9 +205,11 @@ final class Exchange: @unchecked Sendable {
         var context = GatewayContext(address: peer)
         (context.knownKey, context.watch, context.startTime, context.handover) = (knownKey, watch, startTime, handover)
         (context.body, context.inFlight) = (ByteBuffer(bytes: request.body), inFlight)
-        actor.run { [context] in
+        // With a capture list, the closure would leave the event loop for the global executor.
+        let handed = context
+        actor.run {
             self.inFlight.adoptTask()
-            return try await self.general(Request(self.request, body: context.body), context)
+            return try await self.general(Request(self.request, body: handed.body), handed)
         } then: { result in
             do {
                 self.end(with: try result.get())

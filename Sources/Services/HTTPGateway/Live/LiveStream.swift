@@ -62,14 +62,13 @@ final class LiveSender {
     func begin() {
         context.channel.setOption(.socketOption(.so_sndbuf), value: Self.kernelByteCount).whenFailure { _ in }
         let eventLoop = context.eventLoop
-        let bound = NIOLoopBound(Weak(self), eventLoop: eventLoop)
+        let bound = NIOLoopBound(Weak(sender: self), eventLoop: eventLoop)
         stream.watcher.follow { Courier.send(to: eventLoop) { bound.value.sender?.send() } }
     }
 
     private struct Weak {
         weak var sender: LiveSender?
 
-        init(_ sender: LiveSender) { self.sender = sender }
     }
 
     private func send() {
@@ -86,11 +85,10 @@ final class LiveSender {
         }
         (isSending, sendingSince) = (true, now)
         let written = context.eventLoop.makePromise(of: Void.self)
-        let bound = NIOLoopBound(self, eventLoop: context.eventLoop)
-        written.futureResult.whenComplete { _ in
-            bound.value.isSending = false
+        written.futureResult.assumeIsolated().whenComplete { _ in
+            self.isSending = false
             // Whatever came in the meantime.
-            if isLast { bound.value.context.close(promise: nil) } else { bound.value.send() }
+            if isLast { self.context.close(promise: nil) } else { self.send() }
         }
         context.writeAndFlush(NIOAny(IOData.byteBuffer(bytes)), promise: written)
     }

@@ -1,6 +1,7 @@
 import Cryptography
 import Formats
 import Leaderboards
+import NIOCore
 
 /// The place where the next page of a list begins. Clients return it without looking inside.
 ///
@@ -58,17 +59,26 @@ extension Cursor {
         let content = Array(bytes.dropLast(8))
         let checksum = bytes.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: content.count, as: UInt64.self) }
         guard checksum == Cursor.checksum(content, list) else { throw .foreignCursor }
-        var reader = CursorReader(bytes: content)
-        switch reader.byte() {
-        case 1: place = .forward(offset: reader.rowOffset())
-        case 2: place = .backward(offset: reader.rowOffset())
-        case 3: place = .after(reader.text())
-        case 4: place = .after(reader.text(byteCount: Int(reader.byte()) << 8 | Int(reader.byte())))
+        var reader = ByteBuffer(bytes: content)
+        func readText<Length: FixedWidthInteger>(after _: Length.Type) throws(Problem) -> String {
+            guard let text = reader.readLengthPrefixedSlice(as: Length.self) else { throw .foreignCursor }
+            return String(buffer: text)
+        }
+        /// The checksum has no secret, so a client can write any number.
+        func readOffset() throws(Problem) -> Int {
+            guard let number: UInt64 = reader.readInteger() else { throw .foreignCursor }
+            return min(Int(number >> 1), ClientNumber.rowOffsets.upperBound)
+        }
+        switch reader.readInteger(as: UInt8.self) {
+        case 1: place = .forward(offset: try readOffset())
+        case 2: place = .backward(offset: try readOffset())
+        case 3: place = .after(try readText(after: UInt8.self))
+        case 4: place = .after(try readText(after: UInt16.self))
         default: throw .foreignCursor
         }
-        let season = reader.text()
+        let season = try readText(after: UInt8.self)
         self.season = season.isEmpty ? nil : season
-        guard reader.isAtEnd else { throw .foreignCursor }
+        guard reader.readableBytes == 0 else { throw .foreignCursor }
     }
 
     private static func checksum(_ content: [UInt8], _ list: String) -> UInt64 {
@@ -76,35 +86,6 @@ extension Cursor {
         content.withUnsafeBytes { hash.update($0) }
         list.withUTF8 { hash.update(UnsafeRawBufferPointer($0)) }
         return hash.digest.withUnsafeBytes { $0.loadUnaligned(as: UInt64.self) }
-    }
-}
-
-/// Reads bytes whose checksum is right. If they are too short all the same, it returns zeros and empty texts.
-private struct CursorReader {
-    let bytes: [UInt8]
-    var offset = 0
-
-    var isAtEnd: Bool { offset == bytes.count }
-
-    mutating func byte() -> UInt8 {
-        guard offset < bytes.count else { return 0 }
-        offset += 1
-        return bytes[offset - 1]
-    }
-
-    /// The checksum has no secret, so a client can write any number.
-    mutating func rowOffset() -> Int {
-        var number: UInt64 = 0
-        for _ in 0..<8 { number = number << 8 | UInt64(byte()) }
-        return min(Int(number >> 1), ClientNumber.rowOffsets.upperBound)
-    }
-
-    mutating func text() -> String { text(byteCount: Int(byte())) }
-
-    mutating func text(byteCount count: Int) -> String {
-        let end = min(offset + count, bytes.count)
-        defer { offset = end }
-        return String(decoding: bytes[offset..<end], as: UTF8.self)
     }
 }
 

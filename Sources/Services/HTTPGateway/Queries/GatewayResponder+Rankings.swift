@@ -44,9 +44,7 @@ extension GatewayResponder {
         let user = try query.user()
         let limit = try query.pageLimit()
         let list = listName(key, board, query)
-        let cursor = try query.cursor(in: list)
-        let rows = try rows(cursor, from: query.rowOffset(), limit)
-        if let season = cursor?.season { board.season = season }
+        let rows = try query.rows(of: list, limit: limit, season: &board.season)
         var question = PageQuestion(key, board, .from(offset: rows.lowerBound, limit: rows.count), options)
         // They see themselves, even if nobody else does.
         question.viewer = user ?? inquiry.caller.userName
@@ -95,19 +93,6 @@ extension GatewayResponder {
         var page = try await service.answer(question)
         if try await isReversed(question.key, query) { page.value = page.value.reversed() }
         return await nameDirectory.named(page, in: question.key.project)
-    }
-
-    /// The requested 0-based places.
-    private func rows(_ cursor: Cursor?, from start: Int?, _ limit: Int) throws(Problem) -> Range<Int> {
-        guard let cursor else { return (start ?? 0)..<(start ?? 0) + limit }
-        guard start == nil else {
-            throw Problem(.invalidParameter, at: "from_rank", "Give either cursor or from_rank, not both.")
-        }
-        switch cursor.place {
-        case .forward(let offset): return offset..<offset + limit
-        case .backward(let offset): return max(0, offset - limit)..<offset
-        case .after: throw Problem.foreignCursor
-        }
     }
 
     func listName(_ key: LeaderboardKey, _ board: BoardSelector, _ query: Query) -> String {
@@ -249,6 +234,21 @@ extension GatewayResponder {
 }
 
 extension Query {
+    /// The requested 0-based places. A cursor also chooses the season.
+    func rows(of list: String, limit: Int, season: inout String?) throws -> Range<Int> {
+        let (cursor, start) = try (cursor(in: list), rowOffset())
+        guard let cursor else { return (start ?? 0)..<(start ?? 0) + limit }
+        guard start == nil else {
+            throw Problem(.invalidParameter, at: "from_rank", "Give either cursor or from_rank, not both.")
+        }
+        season = cursor.season ?? season
+        switch cursor.place {
+        case .forward(let offset): return offset..<offset + limit
+        case .backward(let offset): return max(0, offset - limit)..<offset
+        case .after: throw Problem.foreignCursor
+        }
+    }
+
     func pageLimit() throws(Problem) -> Int {
         try integer(.limit, in: 1...GatewayResponder.limitMax) ?? GatewayResponder.limitDefault
     }

@@ -53,19 +53,15 @@ extension GatewayResponder {
             try Updates(bytes, requestKey: key ?? signature, countMax: configuration.updateCountMax)
         }
         updates.areKnownBySignature = signature != nil
-        updates.batch.offlineSecondsMax = inquiry.caller.offlineSecondsMax
-        try updates.refuseForeign(to: inquiry.caller)
-        if let filter = CallerFilter(gatekeeper, inquiry.caller) { try updates.refuseBlocked(by: filter) }
+        try updates.restrict(to: inquiry.caller, CallerFilter(gatekeeper, inquiry.caller))
         return updates
     }
 
     func answer(_ answers: [SubmissionAnswer], to updates: Updates) throws -> Response {
+        if updates.isList { return answer(updates.results(answers)) }
         let batch = updates.batch
-        let results = zip(answers, batch.submissions).map { answer, submission in
-            answer.result(of: submission, isKnownBySignature: updates.areKnownBySignature)
-        }
-        if updates.isList { return answer(updates.results(answers, results)) }
-        let outcome = try results[0].get()
+        let outcome = try answers[0].result(of: batch.submissions[0], isKnownBySignature: updates.areKnownBySignature)
+            .get()
         var writer = JSONWriter()
         writer.outcome(outcome, of: batch.submissions[0], in: batch, at: answers[0].position)
         return answer(writer, headers: outcome.isReplay ? [.idempotencyReplayed: "true"] : [:])
@@ -103,11 +99,11 @@ extension GatewayResponder {
             return outcome.sample(of: batch.submissions[index])
         }
         var first = 0
-        while first < batch.count {
+        while first < answers.count {
             // Consecutive scores of one leaderboard are reported together.
             let id = batch.text(batch.submissions[first].leaderboard)
             var end = first + 1
-            while end < batch.count, batch.text(batch.submissions[end].leaderboard) == id { end += 1 }
+            while end < answers.count, batch.text(batch.submissions[end].leaderboard) == id { end += 1 }
             gatekeeper.scores.add(
                 (first..<end).compactMap(score),
                 to: ScoredLeaderboard(
@@ -220,15 +216,14 @@ struct Updates {
         }
     }
 
-    /// Removes the submissions that the caller may not enter. In a list each gets its own error; a single one throws
-    /// it.
-    mutating func refuseForeign(to caller: Caller) throws(Problem) {
-        guard !caller.maySubmitAll(of: batch) else { return }
-        try remove { submission, batch, _ in caller.denial(of: submission, in: batch).map { Problem($0) } }
-    }
-
-    /// The same for submissions that the project's filter blocks.
-    mutating func refuseBlocked(by filter: CallerFilter) throws(Problem) {
+    /// Removes the submissions that the caller may not enter or that the project's filter blocks. In a list each gets
+    /// its own error; a single one throws it.
+    mutating func restrict(to caller: Caller, _ filter: CallerFilter?) throws(Problem) {
+        batch.offlineSecondsMax = caller.offlineSecondsMax
+        if !caller.maySubmitAll(of: batch) {
+            try remove { submission, batch, _ in caller.denial(of: submission, in: batch).map { Problem($0) } }
+        }
+        guard let filter else { return }
         let isList = isList
         try remove { submission, batch, index in
             filter.problem(with: submission, in: batch, item: index, at: isList ? "updates" : nil)
@@ -260,9 +255,7 @@ struct Updates {
     }
 
     /// The answer to a list: a result for each element, in the same order.
-    func results(
-        _ answers: [SubmissionAnswer], _ results: [Result<SubmissionOutcome, Problem>]
-    ) -> JSONWriter {
+    func results(_ answers: [SubmissionAnswer]) -> JSONWriter {
         var writer = JSONWriter(capacity: 256 * (answers.count + failures.count) + 64)
         writer.object {
             $0.name("results")
@@ -274,10 +267,9 @@ struct Updates {
                     writer.problemElement(failure.problem)
                     return
                 }
-                switch results[answered] {
-                case .success(let outcome):
-                    writer.outcome(
-                        outcome, of: batch.submissions[answered], in: batch, at: answers[answered].position)
+                let (answer, submission) = (answers[answered], batch.submissions[answered])
+                switch answer.result(of: submission, isKnownBySignature: areKnownBySignature) {
+                case .success(let outcome): writer.outcome(outcome, of: submission, in: batch, at: answer.position)
                 case .failure(let problem): writer.problemElement(problem)
                 }
                 answered += 1

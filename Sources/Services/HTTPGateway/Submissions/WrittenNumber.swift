@@ -7,10 +7,7 @@ extension JSONString {
     func number() throws(JSONError) -> Column.Value {
         if !hasEscapes { return try numberWritten(as: raw) }
         // A plus may be written \u002B.
-        let result = decoded().withUnsafeBytes { bytes -> Result<Column.Value, JSONError> in
-            Result { () throws(JSONError) in try numberWritten(as: bytes) }
-        }
-        return try result.get()
+        return try numberWritten(as: string)
     }
 }
 

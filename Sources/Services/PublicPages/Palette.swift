@@ -1,3 +1,5 @@
+import Glibc
+
 /// The colours of a page whose ground a studio has chosen. Whatever the choice, text on it can be read (WCAG 2.2 AA).
 struct Palette {
     /// Red, green and blue, 0 to 1.
@@ -29,7 +31,7 @@ struct Palette {
         }
 
         private var luminance: Double {
-            let linear = Colour(text).parts.map { $0 <= 0.04045 ? $0 / 12.92 : power(($0 + 0.055) / 1.055) }
+            let linear = Colour(text).parts.map { $0 <= 0.04045 ? $0 / 12.92 : pow(($0 + 0.055) / 1.055, 2.4) }
             return 0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2]
         }
 
@@ -81,13 +83,4 @@ struct Palette {
         --solid-deep: \(accent.text); --on-solid: \(onAccent.text); --ground: \(field.text)f2; }
         """
     }
-}
-
-/// x to the power of 2.4, for 0 to 1: x² times the fifth root of x².
-private func power(_ x: Double) -> Double {
-    if x <= 0 { return 0 }
-    let square = x * x
-    var root = 1.0
-    for _ in 0..<60 { root -= (root * root * root * root * root - square) / (5 * root * root * root * root) }
-    return square * root
 }

@@ -10,49 +10,23 @@ package struct HoldingsCursor: Hashable, FieldCoded {
     package static let layout = Layout(Self.init, .fixed(\.process), .varint(\.version))
 }
 
-/// What has changed in the holdings of a node's own shards:
-///
-///   cursor
-///   varint  how many shards, then for each: varint number, u8 1 if all its projects follow,
-///     varint  how many projects, then for each: run ID, varint leaderboards, entries and stored bytes
-package struct HoldingsChanges: ByteCoded, Hashable {
-    struct Part: Hashable {
+/// What has changed in the holdings of a node's own shards. A complete part has all projects of its shard.
+package struct HoldingsChanges: Hashable, FieldCoded {
+    struct Part: Hashable, FieldCoded {
         var shard: Int
         var isComplete: Bool
         var projects: [String: Holdings] = [:]
+
+        static let layout = Layout(
+            Self.init, .count(\.shard), .flag(\.isComplete), .dictionary(\.projects, .text(\.self), .value(\.self)))
     }
 
     package var cursor: HoldingsCursor
     var parts: [Part] = []
 
-    package func write(to writer: inout ByteWriter) {
-        cursor.write(to: &writer)
-        writer.writeCount(parts.count)
-        for part in parts {
-            writer.writeCount(part.shard)
-            writer.write(flag: part.isComplete)
-            writer.writeCount(part.projects.count)
-            for (project, holdings) in part.projects {
-                writer.writeRun(project)
-                for count in [holdings.leaderboards, holdings.entries, holdings.storedBytes] {
-                    writer.writeCount(count)
-                }
-            }
-        }
-    }
+    package static let layout = Layout(Self.init, .value(\.cursor), .value(\.parts))
 }
 
-extension HoldingsChanges {
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(cursor: try HoldingsCursor(from: &reader))
-        for _ in 0..<(try reader.readCount()) {
-            var part = try Part(shard: reader.readCount(), isComplete: reader.readFlag())
-            for _ in 0..<(try reader.readCount()) {
-                let project = try reader.readString()
-                part.projects[project] = try Holdings(
-                    leaderboards: reader.readCount(), entries: reader.readCount(), storedBytes: reader.readCount())
-            }
-            parts.append(part)
-        }
-    }
+extension Holdings: FieldCoded {
+    package static let layout = Layout(Self.init, .count(\.leaderboards), .count(\.entries), .count(\.storedBytes))
 }

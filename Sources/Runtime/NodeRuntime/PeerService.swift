@@ -166,7 +166,7 @@ extension Node {
         return holdings
     }
 
-    func chunk(_ question: ChunkQuestion) async throws(ServiceError) -> ChunkBytes {
+    func chunk(_ question: ChunkQuestion) async throws(ServiceError) -> PeerBytes {
         guard let desk = environment.ownership?.exchange.desk else {
             throw .unavailable("this node isn't in a cluster", retryAfter: 5)
         }

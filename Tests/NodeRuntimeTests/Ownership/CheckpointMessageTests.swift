@@ -37,7 +37,7 @@ struct CheckpointMessageTests {
         try check(
             ChunkQuestion(shard: 300, generation: 2, place: CheckpointPlace(pieces: 1, bytes: 300)),
             "ac02020000000000000001ac02")
-        try check(ChunkBytes([1, 2, 3]), "03010203")
+        try check(PeerBytes([1, 2, 3]), "03010203")
         try check(OriginQuestion(shard: 300, number: 8), "ac020800000000000000")
         try check(CheckpointOffer(node: NodeID(9), checkpoint: checkpoint), "0900000000000000" + checkpointBytes)
         try check(

@@ -248,7 +248,7 @@ struct LateMirrorTests {
             func ask(_ offer: CheckpointOffer, at place: CheckpointPlace = .start) async throws -> CheckpointChunk {
                 let question = ChunkQuestion(shard: 0, generation: offer.checkpoint.generation, place: place)
                 let request = OriginChunkQuestion(node: offer.node.number, chunk: question).encoded
-                let answer = try PeerAnswer<ChunkBytes>.decode(await gateway.answer(.originChunk, request)!)
+                let answer = try PeerAnswer<PeerBytes>.decode(await gateway.answer(.originChunk, request)!)
                 return try answer.result.get().bytes.withUnsafeBytes { try CheckpointChunk($0) }
             }
             // Of both nodes, the best first.

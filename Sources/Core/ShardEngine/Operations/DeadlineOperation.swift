@@ -11,20 +11,15 @@ struct DeadlineOperation: Hashable {
     var leaderboard: UInt32
     var deadline: Timestamp?
 
-    init(leaderboard: UInt32, deadline: Timestamp?) {
-        self.leaderboard = leaderboard
-        self.deadline = deadline
-    }
-
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
         writer.writeOptional(deadline)
     }
+}
 
+extension DeadlineOperation {
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
         deadline = try reader.readOptionalTime()
     }
 }
-
-// Used in operations and manifests.

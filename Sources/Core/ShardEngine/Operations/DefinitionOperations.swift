@@ -16,25 +16,18 @@ struct DefineOperation: Hashable {
     var seed: UInt64
     var definition: LeaderboardDefinition
 
-    init(leaderboard: UInt32, key: LeaderboardKey, seed: UInt64, definition: LeaderboardDefinition) {
-        self.leaderboard = leaderboard
-        self.key = key
-        self.seed = seed
-        self.definition = definition
-    }
-
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
-        writer.writeRun(key.project)
-        writer.writeRun(key.id)
+        writer.writeKey(key)
         writer.write(seed)
         definition.write(to: &writer)
     }
+}
 
+extension DefineOperation {
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
-        let project = try reader.readString()
-        key = LeaderboardKey(project: project, id: try reader.readString())
+        key = try reader.readKey()
         seed = try reader.read()
         definition = try LeaderboardDefinition(from: &reader)
     }

@@ -11,18 +11,14 @@ struct MarkOperation {
     let user: UnsafeRawBufferPointer
     let mark: UInt8
 
-    init(leaderboard: UInt32, user: UnsafeRawBufferPointer, mark: UInt8) {
-        self.leaderboard = leaderboard
-        self.user = user
-        self.mark = mark
-    }
-
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
         writer.writeRun(user)
         writer.write(mark)
     }
+}
 
+extension MarkOperation {
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
         user = try reader.readRun()

@@ -9,7 +9,7 @@ package import ShardModel
 ///   5   as 3
 ///
 /// The outcome of each is a run of `ArrivedBoards`.
-package enum MoveOperation: Hashable, Sendable {
+package enum MoveOperation: Hashable, ByteCoded {
     case divide(Division)
     case moveHome(HomeMove)
     /// The next bytes of a parcel.
@@ -28,9 +28,7 @@ package enum MoveOperation: Hashable, Sendable {
 
     /// The same for a relay, which usually takes one operation.
     package static func relaying(_ relay: Relay, _ label: ParcelLabel, room: RecordRoom) -> [MoveOperation] {
-        var writer = ByteWriter()
-        relay.write(to: &writer)
-        var operations = Array(delivering(writer.bytes, label, room: room).dropLast())
+        var operations = Array(delivering(relay.encoded, label, room: room).dropLast())
         if case .receive(_, let offset, let bytes)? = operations.popLast() {
             operations.append(.relay(label, offset: offset, bytes: bytes))
         }
@@ -75,15 +73,9 @@ package enum MoveOperation: Hashable, Sendable {
         switch try reader.read(UInt8.self) {
         case 1: self = .divide(try Division(from: &reader))
         case 2: self = .moveHome(try HomeMove(from: &reader))
-        case 3:
-            self = .receive(
-                try ParcelLabel(from: &reader), offset: try reader.readCount(atMost: 1 << 40),
-                bytes: Array(try reader.readRun()))
+        case 3: self = .receive(try reader.readValue(), offset: try reader.readCount(), bytes: try reader.readArray())
         case 4: self = .unpack(try ParcelLabel(from: &reader))
-        case 5:
-            self = .relay(
-                try ParcelLabel(from: &reader), offset: try reader.readCount(atMost: 1 << 40),
-                bytes: Array(try reader.readRun()))
+        case 5: self = .relay(try reader.readValue(), offset: try reader.readCount(), bytes: try reader.readArray())
         default: throw .invalid("kind of move")
         }
     }

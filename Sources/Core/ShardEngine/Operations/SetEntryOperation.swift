@@ -15,12 +15,6 @@ struct SetEntryOperation {
     var member: UnsafeRawBufferPointer
     var bits: UInt64
 
-    init(leaderboard: UInt32, member: UnsafeRawBufferPointer, bits: UInt64) {
-        self.leaderboard = leaderboard
-        self.member = member
-        self.bits = bits
-    }
-
     @inline(__always)
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
@@ -29,16 +23,18 @@ struct SetEntryOperation {
     }
 
     @inline(__always)
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
-        member = try reader.readRun()
-        bits = try Self.readBits(from: &reader)
-    }
-
-    @inline(__always)
     static func readBits(from reader: inout ByteReader) throws(ByteReader.Problem) -> UInt64 {
         let bits: UInt64 = try reader.read()
         guard !Double(bitPattern: bits).isNaN, bits != (-0.0).bitPattern else { throw .invalid("score") }
         return bits
+    }
+}
+
+extension SetEntryOperation {
+    @inline(__always)
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
+        member = try reader.readRun()
+        bits = try Self.readBits(from: &reader)
     }
 }

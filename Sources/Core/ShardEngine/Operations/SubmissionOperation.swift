@@ -73,17 +73,9 @@ struct SubmissionOperation {
         if !terms.isEmpty { writer.writeRun(terms) }
         if !lateSeasons.isEmpty { writer.writeRun(lateSeasons) }
     }
+}
 
-    init(
-        leaderboard: UInt32, version: UInt32, at: Timestamp, user: UnsafeRawBufferPointer, score: Score
-    ) {
-        self.leaderboard = leaderboard
-        self.version = version
-        self.at = at
-        self.user = user
-        self.score = score
-    }
-
+extension SubmissionOperation {
     /// - Parameter types: returns the column types of a leaderboard
     init(
         from reader: inout ByteReader, types: (UInt32) throws(ReplayError) -> [Column.ValueType]

@@ -2,18 +2,9 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// A step of a partial restore. `key` is any key in that shard.
+/// A step of a partial restore. `key` is any key in its shard. Returns the step's encoded result.
 package struct RestoreStepRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "restore-step"
-
-    /// The step's encoded result.
-    package struct Answer: FieldCoded {
-        package let bytes: [UInt8]
-
-        init(_ bytes: [UInt8]) { self.bytes = bytes }
-
-        package static let layout = Layout(Self.init, .bytes(\.bytes))
-    }
 
     package var key: LeaderboardKey
     package var step: RestoreStep
@@ -36,9 +27,9 @@ package struct RestoreStepRequest: LeaderboardChange, FieldCoded {
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> Answer
+        -> PeerBytes
     {
-        Answer(try shard.partialRestore.perform(step, of: key, unpacked: unpacked, seed: random(), into: &record))
+        PeerBytes(try shard.partialRestore.perform(step, of: key, unpacked: unpacked, seed: random(), into: &record))
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .value(\.step))

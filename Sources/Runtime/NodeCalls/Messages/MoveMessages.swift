@@ -2,8 +2,6 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-extension MoveOperation: PeerMessage {}
-
 /// A step of a division, for the owner of a shard.
 package struct DivisionRequest: Hashable, FieldCoded {
     package var shard: Int

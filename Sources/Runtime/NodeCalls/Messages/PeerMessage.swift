@@ -43,6 +43,15 @@ package struct PeerNothing: PeerMessage, Hashable {
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {}
 }
 
+/// Opaque bytes.
+package struct PeerBytes: Hashable, FieldCoded {
+    package let bytes: [UInt8]
+
+    package init(_ bytes: [UInt8]) { self.bytes = bytes }
+
+    package static let layout = Layout(Self.init, .bytes(\.bytes))
+}
+
 /// A list:
 ///
 ///   varint  how many, then each

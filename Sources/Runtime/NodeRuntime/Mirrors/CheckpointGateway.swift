@@ -59,7 +59,7 @@ package final class CheckpointGateway: Sendable {
         return PeerList(Array(offers.prefix(Self.offerCountMax)))
     }
 
-    package func chunk(_ question: OriginChunkQuestion) async throws(ServiceError) -> ChunkBytes {
+    package func chunk(_ question: OriginChunkQuestion) async throws(ServiceError) -> PeerBytes {
         let reading = Reading(
             node: question.node, shard: question.chunk.shard, generation: question.chunk.generation)
         try begin(reading)
@@ -73,7 +73,7 @@ package final class CheckpointGateway: Sendable {
         }
     }
 
-    private func fetch(_ question: OriginChunkQuestion) async throws(ServiceError) -> ChunkBytes {
+    private func fetch(_ question: OriginChunkQuestion) async throws(ServiceError) -> PeerBytes {
         if question.node == node.configuration.node { return try await node.chunk(question.chunk) }
         return try await routing.ask(question.node, .checkpointChunk, question.chunk, within: Self.chunkTime)
     }

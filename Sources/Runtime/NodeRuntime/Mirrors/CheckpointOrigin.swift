@@ -30,7 +30,7 @@ package struct CheckpointOrigin: Sendable {
     func chunk(_ question: ChunkQuestion, of node: NodeID) async throws(ServiceError) -> [UInt8] {
         let question = OriginChunkQuestion(node: node.number, chunk: question)
         let bytes = try await links.call(.originChunk, question.encoded, to: region, within: Self.chunkTime)
-        return try (decodeAnswer(bytes) as ChunkBytes).bytes
+        return try (decodeAnswer(bytes) as PeerBytes).bytes
     }
 }
 

@@ -23,20 +23,15 @@ struct UserOperation {
     let kind: Kind
     let isTold: Bool
 
-    init(project: String, user: UnsafeRawBufferPointer, kind: Kind, isTold: Bool) {
-        self.project = project
-        self.user = user
-        self.kind = kind
-        self.isTold = isTold
-    }
-
     func write(to writer: inout ByteWriter) {
         writer.writeRun(project)
         writer.writeRun(user)
         writer.write(kind.rawValue)
         writer.write(UInt8(isTold ? 1 : 0))
     }
+}
 
+extension UserOperation {
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         project = try reader.readString()
         user = try reader.readRun()

@@ -10,16 +10,13 @@ struct UploadOperation: Hashable {
     var upload: String
     var line: UInt64
 
-    init(upload: String, line: UInt64) {
-        self.upload = upload
-        self.line = line
-    }
-
     func write(to writer: inout ByteWriter) {
         writer.writeRun(upload)
         writer.write(line)
     }
+}
 
+extension UploadOperation {
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         upload = try reader.readString()
         line = try reader.read()

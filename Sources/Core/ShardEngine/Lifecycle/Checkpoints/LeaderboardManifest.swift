@@ -171,6 +171,10 @@ struct LeaderboardManifest: Hashable {
         if version >= 6 { attachments = try readSerials(&reader) }
     }
 
+    var entryChunks: [UInt64] { seasons.reduce(into: allTime.chunks) { $0 += $1.board.chunks } + noteChunks }
+}
+
+extension LeaderboardManifest {
     init(_ bytes: UnsafeRawBufferPointer) throws(ByteReader.Problem) {
         var reader = ByteReader(bytes)
         let version: UInt8 = try reader.read()
@@ -200,27 +204,6 @@ struct LeaderboardManifest: Hashable {
         deadline = version < 2 ? nil : try reader.readOptionalTime()
         if version > Self.plainVersion { try readLastPart(from: &reader, version) }
     }
-
-    init(
-        number: UInt32, key: LeaderboardKey, seed: UInt64, createdAt: Timestamp, updatedAt: Timestamp,
-        definition: LeaderboardDefinition, values: [[[UInt8]]], memberSlots: Int, memberChunks: [UInt64],
-        allTime: StoredBoard, seasons: [StoredSeason], deadline: Timestamp? = nil
-    ) {
-        self.number = number
-        self.key = key
-        self.seed = seed
-        self.createdAt = createdAt
-        self.updatedAt = updatedAt
-        self.definition = definition
-        self.values = values
-        self.memberSlots = memberSlots
-        self.memberChunks = memberChunks
-        self.allTime = allTime
-        self.seasons = seasons
-        self.deadline = deadline
-    }
-
-    var entryChunks: [UInt64] { seasons.reduce(into: allTime.chunks) { $0 += $1.board.chunks } + noteChunks }
 }
 
 extension LeaderboardManifest.StoredBoard {

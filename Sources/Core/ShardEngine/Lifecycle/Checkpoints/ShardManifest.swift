@@ -74,7 +74,9 @@ package struct ShardManifest: Sendable {
         writer.write(seal.high)
         return writer.bytes
     }
+}
 
+extension ShardManifest {
     package init(_ bytes: UnsafeRawBufferPointer) throws(ByteReader.Problem) {
         guard bytes.count > ChainHash.byteCount else { throw .ended }
         let body = UnsafeRawBufferPointer(rebasing: bytes[..<(bytes.count - ChainHash.byteCount)])
@@ -105,26 +107,6 @@ package struct ShardManifest: Sendable {
         self.version = version
         guard hasArchive else { return }
         for _ in try reader.readIndices() { requestSerials.append(try reader.readVarint()) }
-    }
-
-    init(
-        generation: UInt64, position: LogPosition, number: UInt64, hash: ChainHash, epoch: UInt64, time: Timestamp,
-        nextNumber: UInt32, nextSerial: UInt64, leaderboards: [StoredLeaderboard], retired: [StoredPiece],
-        tables: [UInt8], requestSerials: [UInt64] = [], version: UInt8
-    ) {
-        self.generation = generation
-        self.position = position
-        self.number = number
-        self.hash = hash
-        self.epoch = epoch
-        self.time = time
-        self.nextNumber = nextNumber
-        self.nextSerial = nextSerial
-        self.leaderboards = leaderboards
-        self.retired = retired
-        self.tables = tables
-        self.requestSerials = requestSerials
-        self.version = version
     }
 }
 

@@ -27,12 +27,12 @@ final class CheckpointDesk: Sendable {
     init(_ store: any CheckpointStore) { self.store = store }
 
     /// Blocks.
-    func chunk(_ question: ChunkQuestion, at now: Duration) throws(ServiceError) -> ChunkBytes {
+    func chunk(_ question: ChunkQuestion, at now: Duration) throws(ServiceError) -> PeerBytes {
         let key = CheckpointKey(manifest: question.generation, of: ShardID(UInt16(truncatingIfNeeded: question.shard)))
         do throws(CheckpointTransferError) {
             let chunk = try reader(key, at: now).chunk(at: question.place)
             if chunk.isLast { readings.withLock { $0[key] = nil } }
-            return ChunkBytes(chunk.encoded)
+            return PeerBytes(chunk.encoded)
         } catch {
             readings.withLock { $0[key] = nil }
             throw .unavailable("checkpoint \(key.serial) of shard \(key.shard): \(error)", retryAfter: 1)

@@ -121,7 +121,7 @@ final class CheckpointExchange: Sendable {
 
     func chunk(_ question: ChunkQuestion, of node: NodeID) async throws(ServiceError) -> [UInt8] {
         if isMirror { return try await requireOrigin().chunk(question, of: node) }
-        let answer: ChunkBytes = try await ask(node, .checkpointChunk, question, within: Self.chunkTime)
+        let answer: PeerBytes = try await ask(node, .checkpointChunk, question, within: Self.chunkTime)
         return answer.bytes
     }
 

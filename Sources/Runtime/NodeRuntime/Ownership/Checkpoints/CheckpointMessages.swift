@@ -52,7 +52,7 @@ extension ShardPoint: FieldCoded {
         Self.init, .fixedPosition(\.position), .fixed(\.number), .value(\.hash), .fixed(\.epoch))
 }
 
-/// Asks for a chunk of a checkpoint.
+/// Asks for a chunk of a checkpoint. The answer is an encoded `CheckpointChunk`.
 package struct ChunkQuestion: Hashable, FieldCoded {
     package var shard: Int
     package var generation: UInt64
@@ -61,13 +61,4 @@ package struct ChunkQuestion: Hashable, FieldCoded {
     package static let layout = Layout(
         { Self(shard: $0, generation: $1, place: CheckpointPlace(pieces: $2, bytes: $3)) },
         .count(\.shard, atMost: 1 << 16), .fixed(\.generation), .count(\.place.pieces), .count(\.place.bytes))
-}
-
-/// A chunk as `CheckpointChunk` writes it.
-package struct ChunkBytes: Hashable, FieldCoded {
-    package var bytes: [UInt8]
-
-    package init(_ bytes: [UInt8]) { self.bytes = bytes }
-
-    package static let layout = Layout(Self.init, .bytes(\.bytes))
 }

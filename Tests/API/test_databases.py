@@ -89,6 +89,19 @@ class Databases(SessionTest):
             self.assertNotIn("code", http.ask("DELETE /v1/users/ann"))
         self.assertEqual(client("ZRANGE b 0 -1"), ["bob"])
 
+    def test_a_key_named_like_a_part_is_listed_erased_and_flushed(self) -> None:
+        key = "lb:\x01\x01\x00\x00"
+        for restarts in (False, True):
+            self.assertEqual(self.connect().ask("ZADD", key, "1", "ann", "2", "bob"), 2)
+            if restarts:
+                self.servers.restart()
+            client = self.connect()
+            self.assertEqual((client("KEYS *"), client.scan(""), client("DBSIZE")), ([key], [key], 1))
+            with contextlib.closing(Client(self.servers.ports[0], self.key)) as http:
+                self.assertNotIn("code", http.ask("DELETE /v1/users/ann"))
+            self.assertEqual(client.ask("ZRANGE", key, "0", "-1"), ["bob"])
+            self.assertEqual((client("FLUSHALL"), client.ask("EXISTS", key)), ("OK", 0))
+
     def test_databases_survive_restarts_and_restores(self) -> None:
         def restore_project() -> None:
             self.connect()("FLUSHALL")

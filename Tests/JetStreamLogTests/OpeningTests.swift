@@ -1,3 +1,4 @@
+import Formats
 import JetStreamSupport
 import Leaderboards
 import NIOCore
@@ -78,18 +79,18 @@ struct OpeningDecisionTests {
     func drift() {
         #expect(Self.fields() == [])
         #expect(Self.fields { $0["max_age"] = nil } == [])
-        #expect(Self.fields { $0["max_age"] = .number(60) } == ["max_age is 60 instead of 0"])
+        #expect(Self.fields { $0["max_age"] = .integer(60) } == ["max_age is 60 instead of 0"])
         #expect(Self.fields { $0["deny_delete"] = nil } == ["deny_delete is missing instead of true"])
         #expect(
-            Self.fields { $0["subjects"] = .list([.text("lrl.c.1.*"), .text("x")]) }
-                == [#"subjects is ["lrl.c.1.*", "x"] instead of ["lrl.c.1.*"]"#])
+            Self.fields { $0["subjects"] = .strings(["lrl.c.1.*", "x"]) }
+                == [#"subjects is ["lrl.c.1.*","x"] instead of ["lrl.c.1.*"]"#])
         #expect(
-            Self.fields { $0["persist_mode"] = .text("async") } == [#"persist_mode is "async" but must not be set"#])
-        #expect(Self.fields { $0["discard"] = .text("old") } == [#"discard is "old" instead of "new""#])
-        for quiet: JSONValue in [.null, .truth(false), .number(0), .text(""), .list([]), .object(["a": .number(0)])] {
+            Self.fields { $0["persist_mode"] = .string("async") } == [#"persist_mode is "async" but must not be set"#])
+        #expect(Self.fields { $0["discard"] = .string("old") } == [#"discard is "old" instead of "new""#])
+        for quiet: JSONValue in [.null, .boolean(false), .integer(0), .string(""), .array([]), ["a": .integer(0)]] {
             #expect(Self.fields { $0["something_new"] = quiet } == [])
         }
-        #expect(Self.fields { $0["placement"] = .object(["tags": .list([.text("zone:a")])]) } == [])
+        #expect(Self.fields { $0["placement"] = ["tags": .strings(["zone:a"])] } == [])
     }
 
     @Test("Groups, streams and subjects")
@@ -197,8 +198,8 @@ extension RealServers {
             #expect(await problem(cluster, absent) == .noStream(absent.group.stream))
             let operation = Operator(cluster)
             var changed = StreamConfiguration(options).fields
-            changed["max_age"] = .number(3_600_000_000_000)
-            changed["discard"] = .text("old")
+            changed["max_age"] = .integer(3_600_000_000_000)
+            changed["discard"] = .string("old")
             try await operation.update(options.group, changed)
             await operation.close()
             #expect(
@@ -253,7 +254,7 @@ struct Operator {
     }
 
     func update(_ group: LogGroup, _ fields: [String: JSONValue]) async throws {
-        try await ask("$JS.API.STREAM.UPDATE." + group.stream, JetStreamAPI.encode(fields))
+        try await ask("$JS.API.STREAM.UPDATE." + group.stream, JetStreamAPI.encode(fields: fields))
     }
 
     func purge(_ group: LogGroup, subject: String) async throws {

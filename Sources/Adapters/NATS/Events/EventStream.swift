@@ -49,9 +49,9 @@ package final class EventStream: EventOutlet {
     package func place(of project: String) async throws(FeedError) -> OutletPlace? {
         _ = try await lastSequence()
         let request = "{\"last_by_subj\":\"\(subject).\(project).>\"}"
-        let reply: StoredReply = try await ask("STREAM.MSG.GET.\(name)", request)
+        let reply: JetStreamAPI.GetReply = try await ask("STREAM.MSG.GET.\(name)", request)
         guard let message = reply.message else {
-            if reply.error?.err_code == Problem.messageNotFound { return nil }
+            if reply.error?.err_code == JetStreamAPI.Problem.messageNotFound { return nil }
             throw .unavailable(reply.error?.text ?? "the stream of events doesn't answer")
         }
         // Only the last message of a batch has it, and batches are stored as a whole.
@@ -96,9 +96,9 @@ package final class EventStream: EventOutlet {
             switch outcome {
             case .reply(let message) where message.payload.readableBytes == 0 && !isLast: continue
             case .reply(let message):
-                let reply = decode(PublishReply.self, message.payload)
+                let reply = JetStreamAPI.decode(JetStreamAPI.PublishReply.self, message.payload)
                 if let error = reply?.error {
-                    if error.err_code == Problem.wrongLastSequence { return false }
+                    if error.err_code == JetStreamAPI.Problem.wrongLastSequence { return false }
                     throw .unavailable("the stream of events refuses them: \(error.text)")
                 }
                 guard isLast, let sequence = reply?.seq else { throw .unavailable("an unknown answer of JetStream") }
@@ -137,8 +137,9 @@ package final class EventStream: EventOutlet {
         guard isDue else { return }
         do throws(FeedError) {
             for _ in 0..<16 {
-                let info: StreamReply = try await ask("STREAM.INFO.\(name)", "")
-                guard let used = info.state?.bytes, used + byteCount > byteCountMax / 8 * 7, try await trim() else {
+                let info: JetStreamAPI.StreamInfo = try await ask("STREAM.INFO.\(name)", "")
+                guard let used = info.state?.bytes, Int(used) + byteCount > byteCountMax / 8 * 7, try await trim()
+                else {
                     return
                 }
             }
@@ -149,7 +150,8 @@ package final class EventStream: EventOutlet {
 
     /// Removes the oldest quarter of the largest subjects. Returns false if there are none.
     private func trim() async throws(FeedError) -> Bool {
-        let info: StreamReply = try await ask("STREAM.INFO.\(name)", "{\"subjects_filter\":\"\(subject).>\"}")
+        let info: JetStreamAPI.StreamInfo = try await ask(
+            "STREAM.INFO.\(name)", "{\"subjects_filter\":\"\(subject).>\"}")
         // A subject's last message stays, because it may have the project's place.
         var counts = (info.state?.subjects ?? [:]).filter { $0.value > 1 }
         let suffixes = EventType.bulk.map { ".\($0.name)" }
@@ -159,7 +161,7 @@ package final class EventStream: EventOutlet {
         guard let largest = counts.values.max() else { return false }
         for (subject, count) in counts.sorted(by: { $0.value > $1.value }).prefix(64) where 2 * count >= largest {
             let request = "{\"filter\":\"\(subject)\",\"keep\":\(count * 3 / 4)}"
-            let reply: StreamReply = try await ask("STREAM.PURGE.\(name)", request)
+            let reply: JetStreamAPI.ChangeReply = try await ask("STREAM.PURGE.\(name)", request)
             if let error = reply.error { throw .unavailable(error.text) }
         }
         return true
@@ -170,8 +172,8 @@ package final class EventStream: EventOutlet {
     private func lastSequence() async throws(FeedError) -> UInt64 {
         if let known = last.withLock({ $0 }) { return known }
         let payload = try await reply(to: "STREAM.INFO.\(name)", "")
-        var info: StreamReply = try decoded(payload)
-        if info.error?.err_code == Problem.streamNotFound {
+        var info: JetStreamAPI.StreamInfo = try decoded(payload)
+        if info.error?.err_code == JetStreamAPI.Problem.streamNotFound {
             info = try await ask("STREAM.CREATE.\(name)", configuration)
         } else if let size = info.config?.max_bytes, size != Int64(byteCountMax) {
             info = try await ask("STREAM.UPDATE.\(name)", resized(payload))
@@ -185,9 +187,9 @@ package final class EventStream: EventOutlet {
 
     /// The oldest events go when the stream is full.
     private var configuration: String {
-        let json: Formats.JSONValue = [
-            "name": .string(name), "subjects": .strings(["\(subject).>"]), "storage": "file".json,
-            "num_replicas": .integer(replicaCount), "retention": "limits".json, "discard": "old".json,
+        let json: JSONValue = [
+            "name": .string(name), "subjects": .strings(["\(subject).>"]), "storage": .string("file"),
+            "num_replicas": .integer(replicaCount), "retention": .string("limits"), "discard": .string("old"),
             "max_bytes": .integer(byteCountMax), "allow_atomic": .boolean(true), "allow_direct": .boolean(true),
         ]
         return json.description
@@ -195,7 +197,7 @@ package final class EventStream: EventOutlet {
 
     /// An update replaces the whole configuration, so it repeats what the operator has set.
     private func resized(_ info: ByteBuffer) throws(FeedError) -> String {
-        guard let current = info.withUnsafeReadableBytes({ try? Formats.JSONValue($0) })?["config"] else {
+        guard let current = info.withUnsafeReadableBytes({ try? JSONValue($0) })?["config"] else {
             throw .unavailable("the configuration of the stream of events can't be read")
         }
         return current.merged(with: ["max_bytes": .integer(byteCountMax)]).description
@@ -206,7 +208,9 @@ package final class EventStream: EventOutlet {
     }
 
     private func decoded<Reply: Decodable>(_ payload: ByteBuffer) throws(FeedError) -> Reply {
-        guard let reply = decode(Reply.self, payload) else { throw .unavailable("an unknown answer of JetStream") }
+        guard let reply = JetStreamAPI.decode(Reply.self, payload) else {
+            throw .unavailable("an unknown answer of JetStream")
+        }
         return reply
     }
 
@@ -218,51 +222,6 @@ package final class EventStream: EventOutlet {
         }
         return message.payload
     }
-
-    private func decode<Reply: Decodable>(_ type: Reply.Type, _ payload: ByteBuffer) -> Reply? {
-        try? JSONDecoder().decode(type, from: Data(payload.readableBytesView))
-    }
-}
-
-// Replies of JetStream's API, with its names.
-
-private struct Problem: Decodable {
-    static let streamNotFound = 10059
-    static let messageNotFound = 10037
-    static let wrongLastSequence = 10071
-
-    var code: Int
-    var err_code: Int?
-    var description: String?
-
-    var text: String { "\(description ?? "no description") (\(err_code ?? code))" }
-}
-
-private struct StreamReply: Decodable {
-    struct State: Decodable {
-        var last_seq: UInt64
-        var bytes: Int?
-        var subjects: [String: Int]?
-    }
-    struct Configuration: Decodable { var max_bytes: Int64? }
-    var error: Problem?
-    var state: State?
-    var config: Configuration?
-}
-
-private struct StoredReply: Decodable {
-    struct Stored: Decodable { var hdrs: Data? }
-    var error: Problem?
-    var message: Stored?
-}
-
-private struct PublishReply: Decodable {
-    var error: Problem?
-    var seq: UInt64?
-}
-
-extension String {
-    fileprivate var json: Formats.JSONValue { .string(self) }
 }
 
 extension EventDocument {

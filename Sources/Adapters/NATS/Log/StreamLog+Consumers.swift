@@ -63,11 +63,7 @@ extension StreamLog {
         let outcome = await replicas.main.request(
             Request(
                 subject: "\(JetStreamAPI.deleteConsumer)\(group.stream).\(name)", timeout: Self.listingTimeout))
-        struct Reply: Decodable {
-            var error: JetStreamAPI.Problem?
-            var success: Bool?
-        }
-        if case .reply(let message) = outcome, let reply = JetStreamAPI.decode(Reply.self, message.payload) {
+        if let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) {
             if reply.success == true { return true }
             if reply.error?.err_code == JetStreamAPI.Problem.consumerNotFound { return false }
             throw .failed(reply.error?.text ?? "the server reported neither success nor an error")

@@ -35,9 +35,9 @@ extension StreamLog {
                 Request(
                     subject: JetStreamAPI.purge + group.stream, payload: JetStreamAPI.encode(request),
                     timeout: .seconds(5)))
-            guard case .reply(let message) = outcome,
-                let reply = JetStreamAPI.decode(JetStreamAPI.PurgeReply.self, message.payload)
-            else { throw LogReader.Trouble(outcome) }
+            guard let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) else {
+                throw LogReader.Trouble(outcome)
+            }
             guard reply.success == true else { throw LogReader.Trouble(reason: reply.error?.text ?? "no success") }
         }
     }

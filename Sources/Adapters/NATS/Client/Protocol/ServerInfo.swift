@@ -3,17 +3,14 @@ internal import NIOCore
 
 /// The parts of a server's INFO that the client needs.
 package struct ServerInfo: Hashable, Sendable {
-    package var serverID = ""
     package var serverName = ""
     package var version = ""
-    package var cluster: String?
     /// Size limit for a message with its headers.
     package var payloadByteCountMax = 1 << 20
     package var hasHeaders = false
     package var hasJetStream = false
     package var requiresTLS = false
     package var offersTLS = false
-    package var requiresAuthentication = false
     /// The challenge to sign with an nkey.
     package var nonce: String?
     /// Other servers of its cluster, `host:port`.
@@ -24,16 +21,13 @@ package struct ServerInfo: Hashable, Sendable {
 
 extension ServerInfo {
     private struct Wire: Decodable {
-        var server_id: String?
         var server_name: String?
         var version: String?
-        var cluster: String?
         var max_payload: Int?
         var headers: Bool?
         var jetstream: Bool?
         var tls_required: Bool?
         var tls_available: Bool?
-        var auth_required: Bool?
         var nonce: String?
         var connect_urls: [String]?
         var ldm: Bool?
@@ -43,16 +37,13 @@ extension ServerInfo {
         guard let wire = try? JSONDecoder().decode(Wire.self, from: Data(json.readableBytesView)),
             let version = wire.version, wire.max_payload ?? 1 > 0
         else { return nil }
-        serverID = wire.server_id ?? ""
         serverName = wire.server_name ?? ""
         self.version = version
-        cluster = wire.cluster
         payloadByteCountMax = wire.max_payload ?? payloadByteCountMax
         hasHeaders = wire.headers ?? false
         hasJetStream = wire.jetstream ?? false
         requiresTLS = wire.tls_required ?? false
         offersTLS = requiresTLS || wire.tls_available ?? false
-        requiresAuthentication = wire.auth_required ?? false
         nonce = wire.nonce
         connectAddresses = wire.connect_urls ?? []
         isLeaving = wire.ldm ?? false

@@ -1,3 +1,4 @@
+internal import Formats
 internal import Foundation
 internal import NIOCore
 
@@ -20,13 +21,13 @@ enum JetStreamAPI {
         static let streamNotFound = 10059
         static let messageNotFound = 10037
         static let consumerNotFound = 10014
+        static let wrongLastSequence = 10071
 
         var text: String { "\(description ?? "no description") (\(err_code ?? code))" }
     }
 
     struct PublishReply: Decodable {
         var error: Problem?
-        var stream: String?
         var seq: UInt64?
         var duplicate: Bool?
     }
@@ -37,6 +38,8 @@ enum JetStreamAPI {
             var bytes: UInt64
             var first_seq: UInt64
             var last_seq: UInt64
+            /// The number of messages, for the subjects that the request asked about.
+            var subjects: [String: Int]?
         }
         struct Config: Decodable {
             var max_bytes: Int64?
@@ -54,13 +57,20 @@ enum JetStreamAPI {
             var leader: String?
             var replicas: [Peer]?
         }
+        struct Mirror: Decodable {
+            /// Number of records that it has yet to copy.
+            var lag: UInt64?
+            /// Nanoseconds since it last heard from its origin; -1 if never.
+            var active: Int64?
+        }
         var error: Problem?
         var state: State?
         var cluster: Cluster?
         var config: Config?
+        var mirror: Mirror?
     }
 
-    struct PurgeReply: Decodable {
+    struct ChangeReply: Decodable {
         var error: Problem?
         var success: Bool?
     }
@@ -84,6 +94,7 @@ enum JetStreamAPI {
         struct Stored: Decodable {
             var subject: String
             var seq: UInt64
+            var hdrs: Data?
             var data: Data?
         }
         var error: Problem?
@@ -110,8 +121,24 @@ enum JetStreamAPI {
         try? JSONDecoder().decode(type, from: Data(payload.readableBytesView))
     }
 
+    /// The whole configuration in a stream's description. Nested members are sorted by name.
+    static func configuration(in payload: ByteBuffer) -> [String: JSONValue]? {
+        try? JSONValue(body: Array(buffer: payload))["config"]?.fields
+    }
+
+    static func encode(fields: [String: JSONValue]) -> ByteBuffer {
+        ByteBuffer(string: JSONValue(fields: fields).description)
+    }
+
     static func encode(_ value: some Encodable) -> ByteBuffer {
         // Requests are made of strings and numbers, which always encode.
         ByteBuffer(bytes: try! JSONEncoder().encode(value))
+    }
+}
+
+extension RequestOutcome {
+    /// Nil without a reply of this form.
+    func decoded<Value: Decodable>(as type: Value.Type) -> Value? {
+        if case .reply(let message) = self { JetStreamAPI.decode(type, message.payload) } else { nil }
     }
 }

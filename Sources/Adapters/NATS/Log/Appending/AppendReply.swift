@@ -31,7 +31,6 @@ extension AppendReply {
     /// JetStream's error codes that an append can get. No other code counts as final: 10063, for example, can come
     /// after a majority has stored the record.
     private enum Code {
-        static let wrongLastSequence = 10071
         /// Another append to the subject is in process, so the last sequence isn't known yet.
         static let wrongLastSequenceUnknown = 10164
         static let duplicateInProcess = 10158
@@ -93,9 +92,9 @@ extension AppendReply {
 
     init(_ error: JetStreamAPI.Problem) {
         switch error.err_code ?? 0 {
-        case Code.wrongLastSequence:
+        case JetStreamAPI.Problem.wrongLastSequence:
             let number = error.description.flatMap { $0.split(separator: " ").last }.flatMap { UInt64($0) }
-            self = number.map { .wrongLast($0) } ?? .busy(Code.wrongLastSequence)
+            self = number.map { .wrongLast($0) } ?? .busy(JetStreamAPI.Problem.wrongLastSequence)
         case Code.wrongLastSequenceUnknown, Code.duplicateInProcess, Code.notReady, Code.unavailable,
             Code.tooManyRequests:
             self = .busy(error.err_code!)

@@ -111,13 +111,10 @@ struct LogOpening {
     /// Creates the stream. Returns the reason if that failed. Several nodes may do this at once, with the same
     /// configuration.
     private func create(_ configuration: StreamConfiguration) async throws(StreamLogOpenError) -> String? {
-        struct Reply: Decodable { var error: JetStreamAPI.Problem? }
         let outcome = await main.request(
             Request(
                 subject: JetStreamAPI.create + log.group.stream, payload: configuration.request, timeout: .seconds(5)))
-        guard case .reply(let message) = outcome,
-            let reply = JetStreamAPI.decode(Reply.self, message.payload)
-        else { return "\(outcome)" }
+        guard let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) else { return "\(outcome)" }
         return reply.error?.text
     }
 

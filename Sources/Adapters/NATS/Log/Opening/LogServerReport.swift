@@ -55,8 +55,7 @@ package struct LogServerReport: Sendable {
         let outcome = await connection.request(
             Request(subject: JetStreamAPI.serverVariables, payload: JetStreamAPI.encode(Filter(server_name: name))))
         await connection.close()
-        guard case .reply(let message) = outcome,
-            let reply = JetStreamAPI.decode(JetStreamAPI.ServerVariables.self, message.payload), let data = reply.data
+        guard let reply = outcome.decoded(as: JetStreamAPI.ServerVariables.self), let data = reply.data
         else { return .unproven(servers: [name]) }
         let server = StartUpGate.Server(
             name: reply.server.name, version: reply.server.ver,

@@ -1,3 +1,4 @@
+internal import Formats
 package import Leaderboards
 internal import NIOCore
 package import StoragePorts
@@ -5,8 +6,8 @@ package import StoragePorts
 extension StreamLog: MirroredLog {
     package func mirrorState() async throws(PromotionProblem) -> MirrorState {
         let own = try await stream(in: nil)
-        guard let own, let state = own.state else { throw PromotionProblem("\(group.stream) doesn't answer") }
-        guard own.leader != nil else { throw PromotionProblem("\(group.stream) has no leader at the moment") }
+        guard let own, let state = own.info.state else { throw PromotionProblem("\(group.stream) doesn't answer") }
+        guard own.hasLeader else { throw PromotionProblem("\(group.stream) has no leader at the moment") }
         var found = MirrorState(name: group.stream, isMirror: own.mirroredAPI != nil, last: state.last_seq)
         found.note = PromotionNote(metadata: own.metadata)
         guard found.isMirror else { return found }
@@ -14,7 +15,7 @@ extension StreamLog: MirroredLog {
             throw PromotionProblem(
                 "\(group.stream) mirrors \(own.mirroredAPI ?? ""), which isn't the origin in the configured regions")
         }
-        if let mirror = own.mirror, let active = mirror.active, active >= 0, mirror.lag ?? 1 == 0 {
+        if let mirror = own.info.mirror, let active = mirror.active, active >= 0, mirror.lag ?? 1 == 0 {
             found.completeFor = .nanoseconds(active)
         }
         found.origin = try await origin(in: domain)
@@ -26,7 +27,7 @@ extension StreamLog: MirroredLog {
     private func origin(in domain: String) async throws(PromotionProblem) -> MirrorState.Origin? {
         for _ in 0..<Self.originAttempts {
             guard let origin = try await stream(in: domain) else { continue }
-            guard let state = origin.state, origin.leader != nil else {
+            guard let state = origin.info.state, origin.hasLeader else {
                 throw PromotionProblem("the origin of \(group.stream) has no leader at the moment")
             }
             return MirrorState.Origin(last: state.last_seq, isSealed: origin.isSealed)
@@ -37,24 +38,24 @@ extension StreamLog: MirroredLog {
     private static let originAttempts = 3
 
     package func sealOrigin() async throws(PromotionProblem) {
-        guard let domain = options.originDomain, var origin = try await stream(in: domain), origin.leader != nil else {
+        guard let domain = options.originDomain, var origin = try await stream(in: domain), origin.hasLeader else {
             throw PromotionProblem("the origin of \(group.stream) can't be reached")
         }
         if origin.isSealed { return }
-        origin.config["sealed"] = .truth(true)
+        origin.config["sealed"] = .boolean(true)
         try await update(origin.config, in: domain)
     }
 
     package func keep(_ note: PromotionNote) async throws(PromotionProblem) {
-        guard var own = try await stream(in: nil), own.state != nil, own.leader != nil else {
+        guard var own = try await stream(in: nil), own.info.state != nil, own.hasLeader else {
             throw PromotionProblem("\(group.stream) doesn't answer")
         }
-        own.config["metadata"] = .object(own.metadata.merging(note.metadata) { $1 }.mapValues { .text($0) })
+        own.config["metadata"] = JSONValue(fields: own.metadata.merging(note.metadata) { $1 }.mapValues { .string($0) })
         try await update(own.config, in: nil)
     }
 
     package func takeOver() async throws(PromotionProblem) {
-        guard let own = try await stream(in: nil), let state = own.state, own.leader != nil else {
+        guard let own = try await stream(in: nil), let state = own.info.state, own.hasLeader else {
             throw PromotionProblem("\(group.stream) doesn't answer")
         }
         guard own.mirroredAPI != nil else { return }
@@ -88,22 +89,22 @@ extension StreamLog: MirroredLog {
         let outcome = await replicas.main.request(
             Request(subject: Self.api(domain) + "STREAM.INFO." + group.stream, timeout: .seconds(2)))
         guard case .reply(let message) = outcome else { return nil }
-        guard let found = JetStreamAPI.decode(PromotedStream.Reply.self, message.payload) else {
+        guard let found = JetStreamAPI.decode(JetStreamAPI.StreamInfo.self, message.payload) else {
             throw PromotionProblem("\(group.stream): the server's answer can't be decoded")
         }
         if let error = found.error {
             throw PromotionProblem("\(group.stream)\(domain.map { " in domain \($0)" } ?? ""): \(error.text)")
         }
-        return PromotedStream(found)
+        return PromotedStream(info: found, config: JetStreamAPI.configuration(in: message.payload) ?? [:])
     }
 
     private func update(_ config: [String: JSONValue], in domain: String?) async throws(PromotionProblem) {
         let outcome = await replicas.main.request(
             Request(
-                subject: Self.api(domain) + "STREAM.UPDATE." + group.stream, payload: JetStreamAPI.encode(config),
+                subject: Self.api(domain) + "STREAM.UPDATE." + group.stream,
+                payload: JetStreamAPI.encode(fields: config),
                 timeout: .seconds(10)))
-        struct Reply: Decodable { var error: JetStreamAPI.Problem? }
-        guard case .reply(let message) = outcome, let reply = JetStreamAPI.decode(Reply.self, message.payload) else {
+        guard let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) else {
             throw PromotionProblem(
                 "\(group.stream): no answer to a change, which may or may not have been made: \(outcome)")
         }
@@ -115,48 +116,22 @@ extension StreamLog: MirroredLog {
 
 /// A stream with its whole configuration, which has to be sent back with every change.
 private struct PromotedStream {
-    struct Reply: Decodable {
-        struct Mirror: Decodable {
-            /// Number of records that it has yet to copy.
-            var lag: UInt64?
-            /// Nanoseconds since it last heard from its origin; -1 if never.
-            var active: Int64?
-        }
-        var error: JetStreamAPI.Problem?
-        var config: [String: JSONValue]?
-        var state: JetStreamAPI.StreamInfo.State?
-        var cluster: JetStreamAPI.StreamInfo.Cluster?
-        var mirror: Mirror?
-    }
-
+    let info: JetStreamAPI.StreamInfo
     var config: [String: JSONValue]
-    var state: JetStreamAPI.StreamInfo.State?
-    /// Nil if the server that answered knows no leader. Its answer may then be outdated.
-    var leader: String?
-    var mirror: Reply.Mirror?
 
-    init(_ reply: Reply) {
-        config = reply.config ?? [:]
-        state = reply.state
-        // A single server reports no cluster and is the leader.
-        leader = reply.cluster == nil ? "" : reply.cluster?.leader
-        mirror = reply.mirror
-    }
+    /// If the server that answered knows no leader, its answer may be outdated. A single server reports no cluster.
+    var hasLeader: Bool { info.cluster == nil || info.cluster?.leader != nil }
 
-    var isSealed: Bool { config["sealed"] == .truth(true) }
+    var isSealed: Bool { config["sealed"] == .boolean(true) }
 
     /// Nil if the stream isn't a mirror.
     var mirroredAPI: String? {
-        guard case .object(let mirror)? = config["mirror"] else { return nil }
-        guard case .object(let external)? = mirror["external"], case .text(let api)? = external["api"] else {
-            return ""
-        }
-        return api
+        guard let mirror = config["mirror"], mirror.kind == .object else { return nil }
+        return if case .string(let api)? = mirror["external"]?["api"] { api } else { "" }
     }
 
     var metadata: [String: String] {
-        guard case .object(let fields)? = config["metadata"] else { return [:] }
-        return fields.compactMapValues { if case .text(let text) = $0 { text } else { nil } }
+        (config["metadata"]?.fields ?? [:]).compactMapValues { if case .string(let text) = $0 { text } else { nil } }
     }
 }
 

@@ -49,9 +49,7 @@ extension LogReader {
     private func page(
         _ request: JetStreamAPI.GetRequest, _ choice: Int, within time: Duration
     ) async throws(Trouble) -> Page {
-        let (parts, outcome) = await replicas.connection(choice).requestMany(
-            Request(
-                subject: JetStreamAPI.directGet + group.stream, payload: JetStreamAPI.encode(request), timeout: time))
+        let (parts, outcome) = await replicas.connection(choice).requestMany(directGet(request, within: time))
         guard case .reply(let end) = outcome else { throw Trouble(outcome) }
         // A replica that can't read one of its messages also returns 404, with another text.
         if end.status == 404, end.headers.statusText == "No Results" { return Page() }

@@ -101,10 +101,7 @@ extension LogReader {
     private func askReplica(
         _ request: JetStreamAPI.GetRequest, choice: Int, within time: Duration
     ) async throws(Trouble) -> StoredMessage? {
-        let outcome = await replicas.connection(choice).request(
-            Request(
-                subject: JetStreamAPI.directGet + group.stream, payload: JetStreamAPI.encode(request),
-                timeout: time))
+        let outcome = await replicas.connection(choice).request(directGet(request, within: time))
         guard case .reply(let message) = outcome else { throw Trouble(outcome) }
         if message.status == 404 { return nil }
         guard let stored = StoredMessage(message) else { throw Trouble(outcome) }

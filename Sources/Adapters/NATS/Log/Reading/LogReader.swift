@@ -57,11 +57,12 @@ struct LogReader: Sendable {
     func askMany(
         _ request: JetStreamAPI.GetRequest, _ choice: Int
     ) async -> (messages: [StoredMessage], outcome: RequestOutcome) {
-        let (parts, outcome) = await replicas.connection(choice).requestMany(
-            Request(
-                subject: JetStreamAPI.directGet + group.stream, payload: JetStreamAPI.encode(request),
-                timeout: Self.timeout))
+        let (parts, outcome) = await replicas.connection(choice).requestMany(directGet(request))
         return (parts.compactMap { StoredMessage($0) }, outcome)
+    }
+
+    func directGet(_ request: JetStreamAPI.GetRequest, within time: Duration = LogReader.timeout) -> Request {
+        Request(subject: JetStreamAPI.directGet + group.stream, payload: JetStreamAPI.encode(request), timeout: time)
     }
 
     /// The leader's record. Nil if it has none.
@@ -69,9 +70,7 @@ struct LogReader: Sendable {
         let outcome = await replicas.main.request(
             Request(
                 subject: JetStreamAPI.get + group.stream, payload: JetStreamAPI.encode(request), timeout: Self.timeout))
-        guard case .reply(let message) = outcome,
-            let reply = JetStreamAPI.decode(JetStreamAPI.GetReply.self, message.payload)
-        else { throw Trouble(outcome) }
+        guard let reply = outcome.decoded(as: JetStreamAPI.GetReply.self) else { throw Trouble(outcome) }
         if let stored = reply.message { return StoredMessage(stored) }
         if reply.error?.err_code == JetStreamAPI.Problem.messageNotFound { return nil }
         throw Trouble(reason: reply.error?.text ?? "the reply has no message")
@@ -88,9 +87,7 @@ struct LogReader: Sendable {
         let api = domain.map { JetStreamAPI.info.replacing("$JS.API.", with: "$JS.\($0).API.") } ?? JetStreamAPI.info
         let outcome = await (connection ?? replicas.main).request(
             Request(subject: api + group.stream, timeout: time))
-        guard case .reply(let message) = outcome,
-            let info = JetStreamAPI.decode(JetStreamAPI.StreamInfo.self, message.payload)
-        else { throw Trouble(outcome) }
+        guard let info = outcome.decoded(as: JetStreamAPI.StreamInfo.self) else { throw Trouble(outcome) }
         if let error = info.error { throw Trouble(reason: error.text) }
         return info
     }

@@ -76,22 +76,20 @@ struct RocksDBOpeningTests {
         store.close()
     }
 
-    @Test func `Statistics count pieces and bytes, shard by shard`() throws {
+    @Test func `Verification counts pieces and bytes, shard by shard`() throws {
         let place = try RocksDBPlace()
         let store = try place.openRocksDB()
-        #expect(try store.statistics().pieceCount == 0)
+        #expect(try store.verify().pieceCount == 0)
         for shard: UInt16 in [0, 7, 255, 256, .max] {
             var batch = CheckpointBatch.chunks(0..<20, byteCount: 3000, shard: shard)
             batch.write([1, 2, 3], to: .manifest(1, shard: shard))
             try store.commit(batch)
         }
-        let statistics = try store.statistics()
-        #expect(statistics.pieceCounts == [.entryChunk: 100, .shardManifest: 5])
-        #expect(statistics.pieceBytes == 5 * (20 * 3000 + 3))
-        #expect((300_000...400_000).contains(statistics.diskBytes))
+        #expect((300_000...400_000).contains(try store.diskByteCount()))
         let verification = try store.verify()
         #expect(verification.problems.isEmpty)
         #expect(verification.pieceCount == 105)
+        #expect(verification.byteCount == 5 * (20 * 3000 + 3))
         store.close()
     }
 }

@@ -137,7 +137,7 @@ private func store(
             try store.serials(of: .entryChunk, shard: shard).count * 8
         })
     rows.append(try timed("RocksDB, \(content), verify", chunkCount) { Int(try store.verify().byteCount) })
-    let diskBytes = try store.statistics().diskBytes
+    let diskBytes = try store.diskByteCount()
     store.close()
     forget(path)
     store = try RocksDBCheckpointStore(.init(directory: path))

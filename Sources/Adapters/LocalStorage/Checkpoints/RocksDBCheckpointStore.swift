@@ -99,6 +99,11 @@ package final class RocksDBCheckpointStore: CheckpointStore {
         }
     }
 
+    /// The size of RocksDB's tables, after compression.
+    package func diskByteCount() throws(CheckpointStoreError) -> UInt64 {
+        try reading { $0.property("rocksdb.total-sst-files-size") }
+    }
+
     deinit { close() }
 }
 

@@ -16,11 +16,11 @@ package struct PieceListingKey: Hashable {
 
     package init(_ piece: CheckpointKey) { self.piece = piece }
 
-    package var encoded: [UInt8] { KeyLayout(.listing, piece.kind, piece.shard, piece.serial).encoded }
+    package var encoded: [UInt8] { piece.encoded(as: .listing) }
 
     package init?(decoding bytes: [UInt8]) {
         guard let layout = KeyLayout(decoding: bytes), layout.role == .listing else { return nil }
-        piece = CheckpointKey(kind: layout.kind, shard: layout.shard, serial: layout.serial)
+        piece = layout.piece
     }
 
     /// Prefix of a shard's listing keys of one kind.

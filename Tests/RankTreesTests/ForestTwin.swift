@@ -24,9 +24,6 @@ struct ForestTwin {
 
     func count(below key: UInt64, in tree: Int) -> Int { trees[tree].count { $0.key < key } }
     func count(upTo key: UInt64, in tree: Int) -> Int { trees[tree].count { $0.key <= key } }
-    func distinctCount(below key: UInt64, in tree: Int) -> Int {
-        Set(trees[tree].filter { $0.key < key }.map(\.key)).count
-    }
 
     mutating func insert(_ slot: UInt32, key: UInt64, in tree: Int, _ placement: RankForest.Placement) -> Int {
         let rank = placement == .afterEqual ? count(upTo: key, in: tree) : count(below: key, in: tree)
@@ -85,11 +82,8 @@ struct ForestPair: ~Copyable {
     let keys: Int
     let seed: UInt64
 
-    init(
-        seed: UInt64, limits: RankForest.Limits = .tiny, trees: Int = 2, slots: Int = 60, keys: Int = 20,
-        countsDistinct: Bool = false
-    ) {
-        forest = RankForest(countsDistinct: countsDistinct, limits: limits)
+    init(seed: UInt64, limits: RankForest.Limits = .tiny, trees: Int = 2, slots: Int = 60, keys: Int = 20) {
+        forest = RankForest(limits: limits)
         twin = ForestTwin(trees: trees)
         random = SplitMix64(seed: seed)
         self.slots = slots

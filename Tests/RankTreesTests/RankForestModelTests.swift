@@ -28,13 +28,10 @@ import Testing
             let key = pair.randomKey()
             if pair.forest.contains(slot) {
                 let removed = pair.twin.remove(slot)!
-                if pair.random.chance(3) {
-                    #expect(pair.forest.remove(slot) == removed)
-                } else {
+                #expect(pair.forest.remove(slot) == removed)
+                if !pair.random.chance(3) {
                     let newRank = pair.twin.insertByPriority(slot, key: key, in: Int(removed.tree))
-                    #expect(
-                        pair.forest.reposition(slot, key: key, orderedBy: precedes)
-                            == .init(oldRank: removed.rank, newRank: newRank))
+                    #expect(pair.forest.insert(slot, key: key, in: removed.tree, orderedBy: precedes) == newRank)
                 }
             } else {
                 let rank = pair.twin.insertByPriority(slot, key: key, in: 0)
@@ -80,23 +77,6 @@ import Testing
             if step % 10 == 0 { try pair.forest.checkInvariants { priority[$0]! <= priority[$1]! } }
         }
         for tree in pair.twin.trees.indices { #expect(pair.forest.entries(in: tree) == pair.twin.trees[tree]) }
-    }
-
-    @Test("Distinct keys are counted for dense ranks", arguments: 0..<20 as Range<UInt64>)
-    func distinctKeys(seed: UInt64) throws {
-        var pair = ForestPair(seed: seed, keys: 12, countsDistinct: true)
-        for step in 0..<150 {
-            try pair.randomCommand(growing: step < 80)
-            let key = pair.randomKey()
-            let tree = pair.randomTree()
-            #expect(
-                pair.forest.distinctCount(below: key, in: UInt32(tree))
-                    == pair.twin.distinctCount(below: key, in: tree))
-            if step % 20 == 0 { try pair.forest.checkInvariants() }
-        }
-        pair.forest.removeAll(in: 0)
-        #expect(pair.forest.distinctCount(in: 0) == 0)
-        try pair.forest.checkInvariants()
     }
 
     @Test("A batch gives the same results as its commands one by one", arguments: 0..<20 as Range<UInt64>)
@@ -155,8 +135,8 @@ extension ForestPair {
         case 2:
             let removed = twin.remove(slot)!
             let newRank = twin.insert(slot, key: key, in: old.tree, placement)
-            let move = forest.reposition(slot, key: key, placing: placement)
-            #expect(move == .init(oldRank: removed.rank, newRank: newRank), "seed \(seed)")
+            #expect(forest.remove(slot) == removed, "seed \(seed)")
+            #expect(forest.insert(slot, key: key, in: removed.tree, placing: placement) == newRank, "seed \(seed)")
         default:
             let isSame = twin.trees[old.tree][old.rank].key == key
             if !isSame { _ = twin.remove(slot) }
@@ -202,7 +182,7 @@ extension ForestPair {
                 }
                 #expect(visited == expected.reversed())
                 visited = []
-                forest.forEachDescending(in: number) { entry in
+                forest.forEachDescending(in: number, at: 0..<entries.count) { entry in
                     visited.append(entry)
                     return visited.count < 3
                 }

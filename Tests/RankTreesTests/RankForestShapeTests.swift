@@ -21,7 +21,11 @@ import Testing
         var random = SplitMix64(seed: 1)
         for slot in 0..<UInt32(6000) { forest.insert(slot, key: UInt64(random.below(keys)), in: 0) }
         #expect(forest.leafFill > 0.8)
-        for _ in 0..<12_000 { forest.reposition(UInt32(random.below(6000)), key: UInt64(random.below(keys))) }
+        for _ in 0..<12_000 {
+            let slot = UInt32(random.below(6000))
+            forest.remove(slot)
+            forest.insert(slot, key: UInt64(random.below(keys)), in: 0)
+        }
         #expect(forest.leafFill > 0.8)
         try forest.checkInvariants()
     }
@@ -55,11 +59,10 @@ import Testing
     func bulkBuild(count: Int) throws {
         let entries = (0..<count).map { RankForest.Entry(key: UInt64($0 / 4), slot: UInt32($0)) }
         for limits in [RankForest.Limits.tiny, .small, .full] {
-            var forest = RankForest(countsDistinct: true, limits: limits)
+            var forest = RankForest(limits: limits)
             forest.append(entries.prefix(count / 3), to: 2)
             forest.append(entries.dropFirst(count / 3), to: 2)
             #expect(forest.entries(in: 2) == entries)
-            #expect(forest.distinctCount(in: 2) == (count + 3) / 4)
             try forest.checkInvariants()
         }
     }

@@ -11,8 +11,6 @@ extension MemberTable {
         package let isDirty: Bool
     }
 
-    package var isSnapshotActive: Bool { snapshot.isActive }
-
     /// Fixes the contents of a snapshot and returns its chunks in slot order. All chunks are clean afterwards.
     /// O(chunks).
     package mutating func beginSnapshot() -> [ChunkReference] { snapshot.begin() }

@@ -215,6 +215,4 @@ struct NameArena: ~Copyable {
         unsafe usedBytes -= chunks[index].used
         freeChunks.append(index)
     }
-
-    func isFree(chunk index: Int) -> Bool { freeChunks.contains(index) }
 }

@@ -48,7 +48,6 @@ extension RankForest {
         makeTree(tree)
         unsafe requireOrder(of: keys, behind: lastEntry(in: tree)?.key ?? 0)
         unsafe reserve(slots)
-        let previousKey = lastEntry(in: tree)?.key
         let node = makeTwig(parent: none, tree: tree)
         try unsafe fill(node, keys: keys.baseAddress!, slots: slots.baseAddress!, count: keys.count, tree: tree)
         attach(node, entries: keys.count, to: tree)
@@ -56,14 +55,6 @@ extension RankForest {
         if let tag {
             twig(node).flags = []
             twig(node).tag = tag
-        }
-        if let distinctKeys {
-            var previous = previousKey
-            for index in keys.indices where unsafe keys[index] != previous {
-                let key = unsafe keys[index]
-                distinctKeys.insert(key, in: tree)
-                previous = key
-            }
         }
         return node
     }

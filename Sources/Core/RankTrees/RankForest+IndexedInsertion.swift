@@ -16,7 +16,6 @@ extension RankForest {
                 guard makeRoom(for: key, slot, at: place) else { continue }
             }
             trees[Int(tree)].count &+= 1
-            if distinctKeys != nil { noteInsertion(of: slot, key: key, in: tree) }
             return place.rank
         }
     }

@@ -40,7 +40,6 @@ extension RankForest {
                 guard makeRoom(for: key, slot, at: place) else { continue }
             }
             trees[Int(tree)].count &+= 1
-            if distinctKeys != nil { noteInsertion(of: slot, key: key, in: tree) }
             return place.rank
         }
     }
@@ -70,12 +69,6 @@ extension RankForest {
         twig(twigNode).insert(child: leafNode, entries: 1, key: key, slot: slot, at: 0)
         leafOf[slot] = leafNode
         trees[Int(tree)] = Tree(root: twigNode, height: 1, count: 1)
-        distinctKeys?.insert(key, in: tree)
-    }
-
-    @inline(never)
-    func noteInsertion(of slot: UInt32, key: UInt64, in tree: UInt32) {
-        if entry(before: slot)?.key != key && entry(after: slot)?.key != key { distinctKeys?.insert(key, in: tree) }
     }
 
     mutating func makeTwig(parent: UInt32, tree: UInt32) -> UInt32 {

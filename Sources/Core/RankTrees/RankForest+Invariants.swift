@@ -28,7 +28,6 @@ extension RankForest {
         var slots: Set<UInt32> = []
         var lastLeaf = none
         var lastEntry: Entry?
-        var keys: [UInt64] = []
     }
 
     private func check(
@@ -41,14 +40,10 @@ extension RankForest {
         let root = branch(tree.root, level: tree.height)
         try require(root.parent == none && root.tree == number, "root of tree \(number) does not know it is")
         try require(tree.height == 1 || root.count > 1, "root of tree \(number) has one child")
-        (seen.lastLeaf, seen.lastEntry, seen.keys) = (none, nil, [])
+        (seen.lastLeaf, seen.lastEntry) = (none, nil)
         let entries = try check(tree.root, level: tree.height, precedes: precedes, seen: &seen)
         try require(entries == tree.count, "tree \(number) has \(entries) entries and counts \(tree.count)")
         try require(leaf(seen.lastLeaf).next == none, "the last leaf of tree \(number) has a next one")
-        if let distinctKeys {
-            try require(distinctKeys.keys(in: number) == seen.keys, "distinct keys of tree \(number) are wrong")
-            try distinctKeys.checkInvariants()
-        }
     }
 
     /// Checks a branch and everything beneath it. Returns the number of entries.
@@ -110,7 +105,6 @@ extension RankForest {
                         precedes(last.slot, entry.slot), "slots \(last.slot) and \(entry.slot) are in the wrong order")
                 }
             }
-            if seen.lastEntry?.key != entry.key { seen.keys.append(entry.key) }
             seen.lastEntry = entry
         }
         for place in leaf.count..<Leaf.capacity {

@@ -45,11 +45,6 @@ extension RankForest {
             place = self.leaf(node).count - 1
         }
     }
-
-    /// Calls `body` for all entries of a tree in descending order, until it returns false.
-    package func forEachDescending(in tree: UInt32, _ body: (Entry) -> Bool) {
-        forEachDescending(in: tree, at: 0..<count(in: tree), body)
-    }
 }
 
 extension RankForest {

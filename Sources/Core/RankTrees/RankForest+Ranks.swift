@@ -34,19 +34,6 @@ extension RankForest {
         return place.rank
     }
 
-    /// Number of distinct keys in a tree that are less than `key`. O(log n). Precondition: the forest counts distinct
-    /// keys.
-    package func distinctCount(below key: UInt64, in tree: UInt32) -> Int {
-        guard let distinctKeys else { preconditionFailure("the forest doesn't count distinct keys") }
-        return distinctKeys.count(below: key, in: tree)
-    }
-
-    /// Number of distinct keys in a tree. O(1). Precondition: the forest counts distinct keys.
-    package func distinctCount(in tree: UInt32) -> Int {
-        guard let distinctKeys else { preconditionFailure("the forest doesn't count distinct keys") }
-        return distinctKeys.count(in: tree)
-    }
-
     /// The entry at an index of a tree; nil past its end. O(log n).
     package func entry(at index: Int, in tree: UInt32) -> Entry? {
         guard index >= 0, index < count(in: tree) else { return nil }

@@ -29,7 +29,6 @@ extension RankForest {
         guard count(in: tree) > 0 else { return }
         removeBranch(trees[Int(tree)].root, level: trees[Int(tree)].height)
         trees[Int(tree)] = Tree()
-        distinctKeys?.removeAll(in: tree)
     }
 
     private mutating func removeBranch(_ node: UInt32, level: Int) {
@@ -53,9 +52,7 @@ extension RankForest {
         let leaf = leaf(node)
         let twigNode = leaf.twig
         willChange(twig: twigNode)
-        let isLastOfKey = distinctKeys != nil && isOnlyOfItsKey(at: place, in: leaf)
         let (tree, rank) = uncount(leafNode: node, twigNode: twigNode)
-        if isLastOfKey { distinctKeys?.remove(leaf.key(at: place), in: tree) }
         trees[Int(tree)].count &-= 1
         leaf.remove(at: place)
         leafOf[slot] = none
@@ -84,11 +81,6 @@ extension RankForest {
             branch = parent
         }
         return (branch.tree, rank)
-    }
-
-    private func isOnlyOfItsKey(at place: Int, in leaf: Leaf) -> Bool {
-        let key = leaf.key(at: place)
-        return entry(before: place, in: leaf)?.key != key && entry(at: place + 1, in: leaf)?.key != key
     }
 
     /// Merges leaves after a removal from one that is getting empty.

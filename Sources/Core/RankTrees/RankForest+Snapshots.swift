@@ -18,8 +18,6 @@ extension RankForest {
         package let isDirty: Bool
     }
 
-    package var isSnapshotActive: Bool { snapshot.isActive }
-
     /// Fixes the contents of a snapshot and returns its twigs, by tree and in order. All twigs are clean afterwards.
     /// O(twigs): about 0.1 ms per million entries.
     package mutating func beginSnapshot() -> [TwigReference] {

@@ -53,36 +53,4 @@ extension RankForest {
         let newRank = insert(slot, key: key, in: tree, by: .ordered, precedes: precedes)
         return Placed(oldKey: oldKey, outcome: Outcome(oldRank: oldRank, newRank: newRank))
     }
-
-    /// As above, but the caller decides the order among equal keys (see `insert`).
-    @discardableResult
-    package mutating func update(
-        _ slot: UInt32, key: UInt64, orderedBy precedes: (_ existing: UInt32) -> Bool
-    ) -> Move? {
-        guard let old = self.key(of: slot) else { return nil }
-        guard old != key else { return rank(of: slot).map { Move(oldRank: $0, newRank: $0) } }
-        return reposition(slot, key: key, orderedBy: precedes)
-    }
-
-    /// Removes and reinserts the entry of a slot, even if the key is the same: it moves to the end or the beginning of
-    /// its equals. Nil if the slot has no entry. O(log n).
-    @discardableResult
-    package mutating func reposition(
-        _ slot: UInt32, key: UInt64, placing placement: Placement = .afterEqual
-    ) -> Move? {
-        guard let removed = remove(slot) else { return nil }
-        let rank = insert(slot, key: key, in: removed.tree, placing: placement)
-        return Move(oldRank: removed.rank, newRank: rank)
-    }
-
-    /// As above, but the caller decides the order among equal keys (see `insert`). `precedes` isn't called for the slot
-    /// itself.
-    @discardableResult
-    package mutating func reposition(
-        _ slot: UInt32, key: UInt64, orderedBy precedes: (_ existing: UInt32) -> Bool
-    ) -> Move? {
-        guard let removed = remove(slot) else { return nil }
-        let rank = insert(slot, key: key, in: removed.tree, orderedBy: precedes)
-        return Move(oldRank: removed.rank, newRank: rank)
-    }
 }

@@ -19,16 +19,10 @@ package struct RankForest: ~Copyable {
     var leafOf = SlotIndex()
     var trees: [Tree] = []
     var snapshot = SnapshotState()
-    let distinctKeys: DistinctKeys?
     private let inPlace = BorrowedInPlace()
 
-    /// - Parameters:
-    ///   - countsDistinct: enables `distinctCount(below:in:)`. Costs memory and time for each distinct key.
-    ///   - limits: maximum sizes of nodes; smaller ones make small tests split and merge them
-    package init(countsDistinct: Bool = false, limits: Limits = .full) {
-        self.limits = limits
-        distinctKeys = countsDistinct ? DistinctKeys(limits: limits) : nil
-    }
+    /// - Parameter limits: maximum sizes of nodes; smaller ones make small tests split and merge them
+    package init(limits: Limits = .full) { self.limits = limits }
 
     package struct Entry: Hashable, Sendable {
         package let key: UInt64
@@ -124,7 +118,7 @@ extension RankForest {
     /// Memory in use, in bytes: nodes, slot index, and copies for a snapshot.
     package var memoryBytes: Int {
         leaves.memoryBytes + twigs.memoryBytes + inners.memoryBytes + leafOf.memoryBytes
-            + trees.capacity * MemoryLayout<Tree>.stride + snapshot.memoryBytes + (distinctKeys?.memoryBytes ?? 0)
+            + trees.capacity * MemoryLayout<Tree>.stride + snapshot.memoryBytes
     }
 
     /// How full the leaves are on average, up to 1.

@@ -128,7 +128,6 @@ package actor GossipService: Service {
     /// This node and all present ones.
     package var profiles: [NodeProfile] { membership?.profiles ?? [] }
     package var pieces: [Piece] { membership?.knownPieces ?? [] }
-    package var healthScore: Int { membership?.healthScore ?? 0 }
 
     package var currentCounters: UDPGossipCounters {
         var counters = counters

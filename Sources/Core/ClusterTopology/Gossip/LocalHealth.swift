@@ -15,6 +15,4 @@ struct LocalHealth: Hashable, Sendable {
     }
 
     mutating func improve() { score = Swift.max(score - 1, 0) }
-
-    private func min(_ left: Int, _ right: Int) -> Int { left < right ? left : right }
 }

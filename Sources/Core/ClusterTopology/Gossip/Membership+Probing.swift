@@ -35,7 +35,6 @@ extension Membership {
         if let ended, !ended.isAnswered { conclude(ended, at: now, effects: &effects) }
         probeDue = now.advanced(by: settings.probeInterval * health.multiplier)
         guard let target = ring.advance(random: &random), let member = known[target] else { return }
-        counters.probes += 1
         let probe = Probe(
             target: target, sequence: nextSequence(),
             timeout: now.advanced(by: settings.probeTimeout * health.multiplier))
@@ -61,7 +60,6 @@ extension Membership {
         let relays = ring.pick(settings.indirectProbes, excluding: probe.target, random: &random)
         probe.asked = relays.count
         self.probe = probe
-        counters.indirectProbes += relays.count
         for relay in relays {
             send(
                 .pingRequest(
@@ -80,7 +78,6 @@ extension Membership {
             health.worsen(by: probe.asked - probe.nacks)
         }
         guard let member = known[probe.target], member.isPresent else { return }
-        counters.suspicionsRaised += 1
         suspect(member.id, incarnation: member.incarnation, accuser: id, at: now, effects: &effects)
     }
 

@@ -25,7 +25,6 @@ extension Membership {
     }
 
     mutating func offerSync(to endpoint: Endpoint, effects: inout [Effect]) {
-        counters.syncsOffered += 1
         send(.syncOffer(digest), to: endpoint, effects: &effects)
     }
 
@@ -57,7 +56,6 @@ extension Membership {
         _ sections: SyncSections, to endpoint: Endpoint, wanting wanted: SyncSections, effects: inout [Effect]
     ) {
         guard !sections.isEmpty else { return }
-        counters.syncsSent += 1
         var packets: [[UInt8]] = []
         if sections.contains(.members) { packets += pack([ownUpdate], then: memberUpdates()) }
         if sections.contains(.pieces) { packets += pack([], then: knownPieces.map(Update.piece)) }

@@ -184,7 +184,6 @@ package struct Membership: Sendable {
     }
 
     private mutating func receive(_ bytes: [UInt8], from endpoint: Endpoint, at now: Instant, effects: inout [Effect]) {
-        counters.packetsReceived += 1
         let packet: Packet
         do throws(PacketProblem) {
             packet = try Packet(bytes)

@@ -67,12 +67,6 @@ package struct NodeDescription: Hashable, Sendable {
         return changed
     }
 
-    package func with(weight: Int) -> NodeDescription {
-        var changed = self
-        changed.weight = min(max(weight, 0), NodeProfile.weightMax)
-        return changed
-    }
-
     /// The same node at other addresses. Those that are too long stay as they are.
     package func at(_ endpoint: Endpoint, services: [Service: String]) -> NodeDescription {
         var changed = self

@@ -33,12 +33,8 @@ enum Rendezvous {
 
     /// Nodes of different versions must agree, so this is never changed.
     static func hash(_ shard: ShardID, _ node: NodeID) -> UInt64 {
-        mixed(mixed(node.number &+ 0x9E37_79B9_7F4A_7C15) ^ mixed(UInt64(shard.number) &+ 0xD1B5_4A32_D192_ED03))
-    }
-
-    /// The finalizer of SplitMix64: each input bit changes about half of the output bits.
-    private static func mixed(_ value: UInt64) -> UInt64 {
-        SplitMix64.mixed(value)
+        let key = SplitMix64.mixed(UInt64(shard.number) &+ 0xD1B5_4A32_D192_ED03)
+        return SplitMix64.mixed(SplitMix64.mixed(node.number &+ 0x9E37_79B9_7F4A_7C15) ^ key)
     }
 
     /// log₂ in units of 2⁻³², rounded down. Squaring the mantissa yields one bit of the logarithm at a time.

@@ -36,6 +36,7 @@ package enum TextFile {
                 "\(source), line \(line): isn't UTF-8. Save the file as UTF-8; it may be in an older encoding, such as Windows-1252"
             )
         }
+        guard text.utf8.contains(0x0D) else { return text }
         // \r\n is a single Character in Swift, so splitting at \n wouldn't find it.
         return text.replacing("\r\n", with: "\n").replacing("\r", with: "\n")
     }

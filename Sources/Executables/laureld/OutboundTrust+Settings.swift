@@ -10,6 +10,8 @@ extension OutboundTrust {
         guard let path = chosen ?? ProcessInfo.processInfo.environment["SSL_CERT_FILE"], !path.isEmpty else {
             return .system
         }
+        // Many container images set the variable to the system's bundle, which needn't be parsed at the start.
+        if path == systemBundles.first(where: FileManager.default.isReadableFile), chosen == nil { return .system }
         if let trust = OutboundTrust(addingFile: path) { return trust }
         let problem = "\(path) isn't a readable PEM file with certificates"
         if chosen != nil { throw StartError("outbound-authority: \(problem)") }

@@ -360,9 +360,9 @@ let staticLibraries: [String] = [
 for target in modules + loadTools + tests {
     // Checks of exclusive access cost a twentieth of a command's time, so only debug builds have them. Tests link the
     // same modules as the programs, so that everything is compiled once.
-    var release: [String] = ["-enforce-exclusivity=unchecked", "-enable-testing"]
+    var release: [String] = ["-enforce-exclusivity=unchecked"] + (target.type == .executable ? [] : ["-enable-testing"])
     var settings: [SwiftSetting] = features + strict
-    if cold.contains(target.name) { release.append("-Onone") }
+    if cold.contains(target.name) { release += ["-Onone", "-no-emit-module-separately-wmo"] }
     if rawMemory.contains(target.name) { settings.append(.strictMemorySafety()) }
     if simulated.contains(target.name), !strict.isEmpty {
         let flags = ["-O", "-wmo", "-disable-batch-mode", "-num-threads", "2", "-assert-config", "Debug"]

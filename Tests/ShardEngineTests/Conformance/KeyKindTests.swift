@@ -1,0 +1,48 @@
+import Leaderboards
+import ShardModel
+import Testing
+
+@testable import ShardEngine
+
+@Suite("Kinds of keys")
+struct KeyKindTests {
+    private static let definition = LeaderboardDefinition(
+        columns: [Examples.column()], dimensions: ["car"], runDimensions: ["car"])
+    private static let lookalikes = ["lb:\u{1}\u{1}\0\0", "a\u{1}car\u{1}red", "a\u{1}\u{1}draft"].map {
+        LeaderboardKey(project: "p", id: $0)
+    }
+
+    @Test("Stored names keep their kinds")
+    func decoding() {
+        let (key, part) = (Examples.key, Self.lookalikes[1])
+        func deleted(_ count: Int) -> DeletedLeaderboard {
+            DeletedLeaderboard(key, deletedAt: Examples.start, expiresAt: .never, entryCount: count)
+        }
+        let kinds: [KeyKind] = [
+            KeyKind(key, Self.definition), KeyKind(part, .plainSet), KeyKind(part, .valueStore), key.kind,
+            KeyKind(part, Self.definition), KeyKind(key.draft, Self.definition), KeyKind(key.shelf, .valueStore),
+            LeaderboardKey(rosterOf: "p").kind, KeyKind(part.hidden(.staged, 1), .plainSet), deleted(0).trashKey.kind,
+            deleted(0).trashKey(of: part).kind, deleted(-1).trashKey.kind,
+        ]
+        #expect(kinds == KeyKind.allCases)
+    }
+
+    @Test("A sorted set that is named like a part is a client's key", arguments: lookalikes, [false, true])
+    func lookalike(key: LeaderboardKey, isRecovered: Bool) throws {
+        let harness = Examples.harness(Self.definition, settings: TestCluster.settings)
+        try harness.enter("ann", 1, attributes: [("car", "blue")])
+        for member in ["ann", "bob"] { _ = try harness.zadd(key, member, 1) }
+        if isRecovered {
+            harness.checkpoint()
+            try harness.restart()
+        }
+        #expect(harness.shard.keys(of: "p", at: harness.now) == [Examples.key, key])
+        #expect(harness.shard.usage(of: "p").holdings.leaderboards == 2)
+        try harness.loading { $0.missing(for: Examples.key) }.commit { try $0.delete(Examples.key, into: &$1) }
+        try harness.loading { $0.missing(for: key) }.commit { try $0.erase(key, user: Array("ann".utf8), into: &$1) }
+        #expect(try harness.top(BoardSelector(), key) == ["1 bob"])
+        try harness.commit { $0.keyspace.deletePlainSets(of: "p", database: nil, .init(), into: &$1) }
+        #expect(harness.shard.usage(of: "p").holdings == Holdings())
+        #expect(try harness.replayed().stateHash() == harness.stateHash())
+    }
+}

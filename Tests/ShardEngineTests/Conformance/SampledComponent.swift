@@ -1,0 +1,86 @@
+@testable import ShardEngine
+
+/// Every component joins the suite by conforming.
+protocol SampledComponent {
+    static var samples: [any StateSample] { get }
+}
+
+extension Adoptions: SampledComponent {
+    static var samples: [any StateSample] { [AdoptionSample()] }
+}
+
+extension AtomicSubmissions: SampledComponent {
+    static var samples: [any StateSample] { [TransactionSample()] }
+}
+
+extension Attachments: SampledComponent {
+    static var samples: [any StateSample] { [AttachmentSample()] }
+}
+
+extension Bans: SampledComponent {
+    static var samples: [any StateSample] { [LeaderboardBanSample(), ProjectBanSample()] }
+}
+
+extension CrossShardTransactions: SampledComponent {
+    static var samples: [any StateSample] { [CrossShardTransactionSample()] }
+}
+
+extension Drafts: SampledComponent {
+    static var samples: [any StateSample] { [DraftSample()] }
+}
+
+extension ErasureLog: SampledComponent {
+    static var samples: [any StateSample] { [ErasureLogSample()] }
+}
+
+extension Exports: SampledComponent {
+    static var samples: [any StateSample] { [RankingExportSample()] }
+}
+
+extension Groups: SampledComponent {
+    static var samples: [any StateSample] { [ClanSample()] }
+}
+
+extension IdempotencyKeys: SampledComponent {
+    static var samples: [any StateSample] { [false, true].map(IdempotencyKeySample.init) }
+}
+
+extension PlayerAccounts: SampledComponent {
+    static var samples: [any StateSample] { [AccountSample()] }
+}
+
+extension Profiles: SampledComponent {
+    static var samples: [any StateSample] { [ProfileSample()] }
+}
+
+extension RedisValues: SampledComponent {
+    static var samples: [any StateSample] { [RedisValueSample()] }
+}
+
+extension Results: SampledComponent {
+    static var samples: [any StateSample] { [ResultSample()] }
+}
+
+extension Reviews: SampledComponent {
+    static var samples: [any StateSample] { [ReviewSample()] }
+}
+
+extension Strikes: SampledComponent {
+    static var samples: [any StateSample] { [StrikeSample()] }
+}
+
+extension Tombstones: SampledComponent {
+    static var samples: [any StateSample] { [TombstoneSample()] }
+}
+
+extension Tournaments: SampledComponent {
+    static var samples: [any StateSample] { [TournamentSample()] }
+}
+
+extension Trash: SampledComponent {
+    static var samples: [any StateSample] { [TrashSample()] }
+}
+
+extension Uploads: SampledComponent {
+    static var samples: [any StateSample] { [UploadSample()] }
+}

@@ -35,7 +35,7 @@ extension Board {
 
     /// How many entries with the same score and time arrived before a user's.
     func earlierTieCount(of user: [UInt8]) -> Int {
-        user.withUnsafeBytes { members.table.find($0) }.flatMap(ties).map { abs($0.own - $0.earliest) } ?? 0
+        members.find(user).flatMap(ties).map { abs($0.own - $0.earliest) } ?? 0
     }
 
     /// Moves a member's entry as if `count` of those with its score and time had arrived before it.

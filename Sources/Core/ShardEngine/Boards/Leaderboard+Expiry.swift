@@ -22,7 +22,7 @@ extension Leaderboard {
 
     /// The day of a player's last score, unless they have been idle for too long.
     func lastDay(ofActive user: [UInt8], at now: Timestamp) -> UInt16? {
-        guard form.expires, let member = user.withUnsafeBytes({ members.table.find($0) }),
+        guard form.expires, let member = members.find(user),
             allTime.slot(of: member) != nil, idleDeadline(of: member) > now
         else { return nil }
         return members.days[Int(member)]

@@ -23,7 +23,7 @@ extension Leaderboard {
     }
 
     func localMarks(of user: [UInt8]) -> UInt8 {
-        user.withUnsafeBytes { members.table.find($0) }.map(members.localMarks(of:)) ?? 0
+        members.find(user).map(members.localMarks(of:)) ?? 0
     }
 
     /// Sets all reasons but the project's. Adds an unknown player, so that their first entry is hidden.

@@ -39,7 +39,7 @@ extension Leaderboard {
 
     /// Empty for none.
     func value(of user: [UInt8], dimension: String) -> [UInt8] {
-        guard let member = user.withUnsafeBytes({ members.table.find($0) }),
+        guard let member = members.find(user),
             let index = form.definition.dimensions.firstIndex(of: dimension)
         else { return [] }
         return members.valueName(of: member, dimension: index)

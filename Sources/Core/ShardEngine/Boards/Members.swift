@@ -86,6 +86,9 @@ final class Members {
         return table.name(of: member).precedes(name)
     }
 
+    @inline(__always)
+    func find(_ name: [UInt8]) -> UInt32? { name.withUnsafeBytes { table.find($0) } }
+
     /// The member with this name. Adds them if they are new.
     func member(named name: UnsafeRawBufferPointer) -> UInt32 {
         let (member, isNew) = table.insert(name)

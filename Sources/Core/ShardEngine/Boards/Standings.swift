@@ -139,7 +139,7 @@ final class Standings {
     // MARK: Counting kept places
 
     private func slot(of user: [UInt8]) -> UInt32? {
-        user.withUnsafeBytes { board.members.table.find($0) }.flatMap(board.slot)
+        board.members.find(user).flatMap(board.slot)
     }
 
     private func position(of slot: UInt32) -> Position? {

@@ -31,10 +31,7 @@ extension Shard {
         into record: inout RecordBuilder
     ) {
         user.withUnsafeBytes { user in
-            let operation = UserOperation(project: project, user: user, kind: kind, isTold: isTold)
-            begin(.user, in: &record)
-            operation.write(to: &record.writer)
-            apply(operation)
+            apply(log(UserOperation(project: project, user: user, kind: kind, isTold: isTold), into: &record))
         }
     }
 

@@ -19,10 +19,8 @@ extension Shard {
         definition.version = 1
         definition.expiry.idleSince = 0
         definition.clockOffsetMilliseconds = 0
-        let operation = DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: definition)
-        begin(.define, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
+        apply(
+            log(DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: definition), into: &record))
         return try resident(key, at: record.time).description
     }
 
@@ -67,7 +65,7 @@ extension Shard {
         _ record: inout RecordBuilder
     ) throws(Refusal) {
         if moved.isEmpty { return }
-        var count = record.measure { RedefineOperation(leaderboard: .max, definition: definition).write(to: &$0) }
+        var count = record.measure(RedefineOperation(leaderboard: .max, definition: definition))
         for event in moved {
             guard let slot = leaderboard.seasons.first(where: { $0.window == event.name }) else { continue }
             count += byteCount(toSetEndOf: slot.name, in: leaderboard, &record)
@@ -209,5 +207,11 @@ extension Shard {
                 throw .immutable(field: "windows.\(window.name)")
             }
         }
+    }
+}
+
+extension Refusal {
+    static func invalid(_ field: String, _ code: String, _ message: String) -> Refusal {
+        .invalidDefinition([DefinitionProblem(field: field, code: code, message: message)])
     }
 }

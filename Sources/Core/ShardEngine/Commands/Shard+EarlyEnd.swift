@@ -15,7 +15,9 @@ extension Shard {
         guard let window = leaderboard.definition.windows.first(where: { $0.name == name }) else {
             throw .unknownWindow
         }
-        if window.snapshotsKept != nil { throw Self.cannotEnd("Snapshots are taken when their time has come.") }
+        if window.snapshotsKept != nil {
+            throw .invalid("window", "upgrade", "Snapshots are taken when their time has come.")
+        }
         guard let index = leaderboard.index(ofSeasonAt: leaderboard.time(at: record.time), window: name),
             !leaderboard.seasons[index].isClosed, id.map({ $0 == leaderboard.seasons[index].season.id }) ?? true
         else { throw .unknownSeason }
@@ -38,7 +40,7 @@ extension Shard {
         let count = partNumbers(of: whole).count {
             residentLeaderboard($0).index(ofSeason: name.id, window: name.window) != nil
         }
-        return (1 + count) * record.measure { operation.write(to: &$0) }
+        return (1 + count) * record.measure(operation)
     }
 
     /// Changes the end of an open season, also in the parts and the draft.
@@ -54,9 +56,7 @@ extension Shard {
             let operation = EndSeasonOperation(
                 leaderboard: number, window: window.name, season: id, end: end,
                 closesAt: end.advanced(by: window.grace))
-            begin(.endSeason, in: &record)
-            operation.write(to: &record.writer)
-            _ = apply(operation)
+            _ = apply(log(operation, into: &record))
         }
     }
 
@@ -70,10 +70,6 @@ extension Shard {
         changed(leaderboard)
         leaderboard.enlist()
         return true
-    }
-
-    private static func cannotEnd(_ message: String) -> Refusal {
-        .invalidDefinition([DefinitionProblem(field: "window", code: "upgrade", message: message)])
     }
 }
 

@@ -17,11 +17,11 @@ extension Shard {
         if adoptions.moderation(of: key) != nil { return try adoptions.setHidden(isHidden, user, inSet: key, &record) }
         let leaderboard = try resident(key, at: record.time)
         if leaderboard.isPlainSet {
-            throw Self.cannotHide("The members of a sorted set can't be hidden until you adopt it.")
+            throw .invalid("hidden", "upgrade", "The members of a sorted set can't be hidden until you adopt it.")
         }
         let (marks, ban) = (leaderboard.localMarks(of: user), HidingReason.leaderboard.rawValue)
         if isHidden, marks == 0, leaderboard.members.marks.count >= Self.hiddenCountMax { throw Self.tooManyHidden }
-        if user.withUnsafeBytes({ leaderboard.members.table.find($0) }) == nil {
+        if leaderboard.members.find(user) == nil {
             // A removal forgets the name, and the ban must still cover the player's next score.
             guard isHidden, 1...LeaderboardDefinition.userByteCountMax ~= user.count else {
                 throw .unknownUser
@@ -52,7 +52,7 @@ extension Shard {
             user.withUnsafeBytes { part.banDiffers(from: isHidden, of: $0) }
         }
         let each = user.withUnsafeBytes { name in
-            record.measure { MarkOperation(leaderboard: .max, user: name, mark: 0).write(to: &$0) }
+            record.measure(MarkOperation(leaderboard: .max, user: name, mark: 0))
         }
         try spread(over: parts, each: each, rest: each, &record) { part, record in
             user.withUnsafeBytes { hide(isHidden, $0, on: part, into: &record) }
@@ -91,9 +91,7 @@ extension Shard {
         let operation = HidingOperation(
             leaderboard: leaderboard.number, user: user, marks: marks, includesParts: includingParts,
             isAnnounced: (old == 0) != (marks == 0))
-        begin(.hiding, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
+        apply(log(operation, into: &record))
     }
 
     /// Hides a player in a part for the same reasons as in the whole.
@@ -127,9 +125,7 @@ extension Shard {
     ) {
         guard leaderboard.banDiffers(from: isHidden, of: user) else { return }
         let operation = MarkOperation(leaderboard: leaderboard.number, user: user, mark: isHidden ? 1 : 0)
-        begin(.mark, in: &record)
-        operation.write(to: &record.writer)
-        _ = apply(operation)
+        _ = apply(log(operation, into: &record))
     }
 
     /// False if nothing changes, which is never recorded.
@@ -152,10 +148,6 @@ extension Shard {
             }
         return Array(
             names.lazy.filter { other in name.map { $0.lexicographicallyPrecedes(other) } ?? true }.prefix(limit))
-    }
-
-    static func cannotHide(_ message: String) -> Refusal {
-        .invalidDefinition([DefinitionProblem(field: "hidden", code: "upgrade", message: message)])
     }
 
     /// Returns the review afterwards, or nil if there is none with the id. Settles the results that waited for it.

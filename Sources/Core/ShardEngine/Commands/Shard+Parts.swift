@@ -69,14 +69,8 @@ extension Shard {
         _ part: LeaderboardPart, of whole: Leaderboard, into record: inout RecordBuilder
     ) throws(Refusal) -> Leaderboard {
         guard let number = numbers[part.key] else {
-            let operation = DefineOperation(
-                leaderboard: nextNumber, key: part.key, seed: whole.seed &+ UInt64(nextNumber) &* 0x9E37_79B9_7F4A_7C15,
-                definition: whole.definition.definitionOfPart(version: 1))
             record.work += RecordBuilder.Work.newPart
-            begin(.define, in: &record)
-            operation.write(to: &record.writer)
-            apply(operation)
-            return residentLeaderboard(operation.leaderboard)
+            return define(part.key, whole.definition.definitionOfPart(version: 1), seed: whole.seed, into: &record)
         }
         let leaderboard = residentLeaderboard(number)
         let current = leaderboard.definition
@@ -98,10 +92,7 @@ extension Shard {
     ) {
         var definition = definition
         definition.version = leaderboard.definition.version + 1
-        let operation = RedefineOperation(leaderboard: leaderboard.number, definition: definition)
-        begin(.redefine, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
+        apply(log(RedefineOperation(leaderboard: leaderboard.number, definition: definition), into: &record))
     }
 
     /// Opens or closes the part's seasons at `instant`, so that they match those of the whole.
@@ -121,9 +112,7 @@ extension Shard {
                     leaderboard: part.number, window: window.name, season: slot.season.id, start: slot.season.start,
                     end: slot.season.end ?? .never, closesAt: slot.closesAt)
                 record.work += RecordBuilder.Work.newSeason
-                begin(.openSeason, in: &record)
-                operation.write(to: &record.writer)
-                apply(operation)
+                apply(log(operation, into: &record))
             }
         }
     }

@@ -41,7 +41,7 @@ extension Leaderboard {
 
     fileprivate func hiddenMember(named user: [UInt8]) -> UInt32? {
         if let overlay { return user.withUnsafeBytes { overlay.hides($0) ? members.table.find($0) : nil } }
-        guard members.hasMarks, let member = user.withUnsafeBytes({ members.table.find($0) }) else { return nil }
+        guard members.hasMarks, let member = members.find(user) else { return nil }
         return members.isHidden(member) ? member : nil
     }
 }

@@ -26,8 +26,7 @@ extension Shard {
         _ page: inout Page, _ key: LeaderboardKey, _ selector: BoardSelector, _ request: PageRequest,
         seenBy viewer: [UInt8]? = nil, metadata: Bool, now: Timestamp
     ) throws(Refusal) {
-        let leaderboard = try resident(key, at: max(now, time))
-        leaderboard.lastUse = max(now, time)
+        let leaderboard = try use(key, now: now)
         let cover = leaderboard.overlay?.cover()
         defer { cover?.lift() }
         var view = try view(of: leaderboard, selector, now: now)
@@ -59,8 +58,7 @@ extension Shard {
     package func entries(
         _ key: LeaderboardKey, _ selector: BoardSelector, users: [[UInt8]], metadata: Bool, now: Timestamp
     ) throws(Refusal) -> (entries: [Entry?], total: Int, season: Season?) {
-        let leaderboard = try resident(key, at: max(now, time))
-        leaderboard.lastUse = max(now, time)
+        let leaderboard = try use(key, now: now)
         let cover = leaderboard.overlay?.cover()
         defer { cover?.lift() }
         let view = try view(of: leaderboard, selector, now: now)
@@ -154,9 +152,7 @@ struct BoardView {
     func isHidden(_ slot: UInt32) -> Bool { board.map { ranking(in: $0).isHidden(slot) } ?? false }
 
     func slot(of user: [UInt8]) -> UInt32? {
-        guard let board, let member = user.withUnsafeBytes({ board.members.table.find($0) }),
-            let slot = board.slot(of: member)
-        else { return nil }
+        guard let board, let member = board.members.find(user), let slot = board.slot(of: member) else { return nil }
         guard dimension != nil else { return slot }
         return ranking(in: board).forest.tree(of: slot) == tree ? slot : nil
     }

@@ -15,12 +15,7 @@ extension Shard {
                 : removeFromOpenBoards(bytes, of: leaderboard, into: &record)
         }
         for number in partNumbers(of: leaderboard) {
-            do throws(Refusal) {
-                try removeEntry(residentLeaderboard(number).key, user: user, into: &record)
-                wasThere = true
-            } catch {
-                continue
-            }
+            if (try? removeEntry(residentLeaderboard(number).key, user: user, into: &record)) != nil { wasThere = true }
         }
         if !wasThere { throw .unknownUser }
         // A plain set is deleted with its last entry, as over the Redis protocol.
@@ -36,26 +31,20 @@ extension Shard {
         // Finding the sealed seasons of a member would mean reading all of them. So anyone with a name counts as a
         // member of one.
         if !leaderboard.hasClosedSeasons, !leaderboard.isInOpenBoard(member) { return false }
-        let leaders = leaders(of: leaderboard, watching: user)
-        defer { announceLeaders(since: leaders, into: &record) }
-        let operation = WithdrawalOperation(
-            leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member))
-        begin(.withdraw, in: &record)
-        operation.write(to: &record.writer)
-        return apply(operation)
+        return erase(user, from: leaderboard, reach: .leaderboard, into: &record)
     }
 
     /// Withdraws a member even if only the name is left. False if there is none.
-    func erase(_ user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Bool
-    {
+    func erase(
+        _ user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, reach: WithdrawalOperation.Reach = .person,
+        into record: inout RecordBuilder
+    ) -> Bool {
         guard let member = leaderboard.findMember(user) else { return false }
         let leaders = leaders(of: leaderboard, watching: user)
         defer { announceLeaders(since: leaders, into: &record) }
         let operation = WithdrawalOperation(
-            leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), .person)
-        begin(.withdraw, in: &record)
-        operation.write(to: &record.writer)
-        return apply(operation)
+            leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), reach)
+        return apply(log(operation, into: &record))
     }
 
     /// Removes entries of members who have sent no score for long, until the record is large enough. Returns how many.
@@ -91,9 +80,7 @@ extension Shard {
             name.withUnsafeBytes { user in
                 let operation = WithdrawalOperation(
                     leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), .expired)
-                begin(.withdraw, in: &record)
-                operation.write(to: &record.writer)
-                _ = apply(operation)
+                _ = apply(log(operation, into: &record))
             }
         }
         leaderboard.findNextExpiry()
@@ -114,10 +101,7 @@ extension Shard {
         }
         let leaders = leaders(of: leaderboard, watching: user)
         defer { announceLeaders(since: leaders, into: &record) }
-        let operation = RemovalOperation(leaderboard: leaderboard.number, user: user)
-        begin(.removeEntry, in: &record)
-        operation.write(to: &record.writer)
-        return apply(operation)
+        return apply(log(RemovalOperation(leaderboard: leaderboard.number, user: user), into: &record))
     }
 
     /// Removes a member from the open boards only, for the Redis protocol and for records of older versions.

@@ -25,23 +25,21 @@ extension Shard {
     /// Throws if the new dates would reopen a final season, or could leave out one of its scores.
     func checkDates(of event: MovedEvent, in leaderboard: Leaderboard, at time: Timestamp) throws(Refusal) {
         let (field, now, end) = ("windows.\(event.name)", leaderboard.time(at: time), event.new.season.end ?? .never)
-        func refusal(_ code: String, _ message: String) -> Refusal {
-            .invalidDefinition([DefinitionProblem(field: field, code: code, message: message)])
-        }
         let isFinal = event.old.window.isFinal(event.old.season, at: now)
         for slot in leaderboard.seasons where slot.window == event.name {
             let isOver = isFinal || slot.isClosed || slot.closesAt <= now || slot.season.end != event.old.season.end
             if isOver || slot.season.start != event.new.season.start { throw .immutable(field: field) }
             // Scores may be dated a little ahead.
             if end < slot.season.end ?? .never, end <= now.advanced(by: settings.futureTolerance) {
-                throw refusal("range", "An earlier end must be more than five minutes away. End the season instead.")
+                throw .invalid(
+                    field, "range", "An earlier end must be more than five minutes away. End the season instead.")
             }
         }
-        if isFinal { throw refusal("immutable_field", "The event is over, so its dates are final.") }
-        if end <= now { throw refusal("range", "The new end must be in the future.") }
+        if isFinal { throw .invalid(field, "immutable_field", "The event is over, so its dates are final.") }
+        if end <= now { throw .invalid(field, "range", "The new end must be in the future.") }
         // Undoing the replay of an older version would bring the old dates back.
         if partNumber(leaderboard.key.draft) != nil {
-            throw refusal("immutable_field", "Drop the leaderboard's replay before you move an event.")
+            throw .invalid(field, "immutable_field", "Drop the leaderboard's replay before you move an event.")
         }
     }
 
@@ -55,9 +53,7 @@ extension Shard {
                 end > max(stored, leaderboard.time(at: time))
             else { continue }
             let message = "The removed event of this name takes no scores after \(stored). Use that end or a new name."
-            throw .invalidDefinition([
-                DefinitionProblem(field: "windows.\(window.name)", code: "immutable_field", message: message)
-            ])
+            throw .invalid("windows.\(window.name)", "immutable_field", message)
         }
     }
 
@@ -68,9 +64,7 @@ extension Shard {
                 continue
             }
             let message = "The claims of season \(slot.season.id) are held. Settle it before you remove its window."
-            throw .invalidDefinition([
-                DefinitionProblem(field: "windows.\(name)", code: "immutable_field", message: message)
-            ])
+            throw .invalid("windows.\(name)", "immutable_field", message)
         }
     }
 
@@ -78,8 +72,7 @@ extension Shard {
     func reschedule(_ event: MovedEvent, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let id = leaderboard.asJoined(event.old.season, of: event.old.window).id
         if id != event.new.season.id, leaderboard[SeasonNote(window: event.name, season: id).field] != nil {
-            let key = Note.seasonID(ofEvent: event.name)
-            carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: Array(id.utf8)), into: &record)
+            setNote(Note.seasonID(ofEvent: event.name), Array(id.utf8), in: leaderboard, &record)
         }
         if let slot = leaderboard.seasons.first(where: { $0.window == event.name }), let end = event.new.season.end {
             setEnd(end, ofSeason: slot.season.id, of: event.new.window, in: leaderboard, into: &record)

@@ -78,9 +78,7 @@ extension Leaderboard {
 
     /// Precondition: the ranking is in memory.
     func storedEntry(of user: [UInt8], in season: SeasonName?) -> StoredEntry? {
-        guard let member = user.withUnsafeBytes({ members.table.find($0) }), let board = board(named: season) else {
-            return nil
-        }
+        guard let member = members.find(user), let board = board(named: season) else { return nil }
         return board.slot(of: member).map(board.storedEntry)
     }
 

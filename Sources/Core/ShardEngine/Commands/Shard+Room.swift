@@ -90,13 +90,13 @@ extension Shard {
         let wanted = whole.definition.definitionOfPart(version: part?.definition.version ?? 1)
         if part?.definition == wanted { return 0 }
         let operation = DefineOperation(leaderboard: .max, key: key, seed: 0, definition: wanted)
-        return record.measure { operation.write(to: &$0) } * (part == nil ? 1 : 2)
+        return record.measure(operation) * (part == nil ? 1 : 2)
     }
 
     private func byteCount(toOpen name: SeasonName, _ record: inout RecordBuilder) -> Int {
         let operation = OpenSeasonOperation(
             leaderboard: .max, window: name.window, season: name.id, start: .never, end: .never, closesAt: .never)
-        return record.measure { operation.write(to: &$0) }
+        return record.measure(operation)
     }
 
     /// Reserves the room to remove or erase a player everywhere in a leaderboard.
@@ -110,7 +110,7 @@ extension Shard {
         for type in whole.form.columnTypes { score.append(bits: 0, type: type) }
         let loss = WithdrawalOperation.Loss(score: score, rank: Rank(Int(UInt32.max)))
         let each = user.withUnsafeBytes { name in
-            record.measure { WithdrawalOperation(leaderboard: .max, user: name, loss: loss).write(to: &$0) }
+            record.measure(WithdrawalOperation(leaderboard: .max, user: name, loss: loss))
         }
         let parts = partNumbers(of: whole).map(residentLeaderboard).filter { part in
             user.withUnsafeBytes { part.findMember($0) } != nil

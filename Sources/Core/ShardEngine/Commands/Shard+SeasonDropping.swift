@@ -45,9 +45,7 @@ extension Shard {
             let cause = EventCause(
                 .dropping, in: leaderboard, number: slot.closesAt.milliseconds, name: slot.name.encoded)
             let outer = setCause(cause, &record)
-            begin(operation.tag, in: &record)
-            operation.write(to: &record.writer)
-            if apply(operation) { dropped.append(slot.name) }
+            if apply(log(operation, into: &record)) { dropped.append(slot.name) }
             setCause(outer, &record)
         }
         return dropped

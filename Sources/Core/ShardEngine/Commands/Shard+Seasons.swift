@@ -28,9 +28,7 @@ extension Shard {
             operation.first = board.map(leaderboard.firstEntries) ?? []
             (operation.isBackfill, operation.identity) = (isBackfill, leaderboard.identity(of: slot))
         }
-        begin(operation.tag, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
+        apply(log(operation, into: &record))
         if !isBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) {
             results.storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
         }
@@ -107,9 +105,7 @@ extension Shard {
             end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && !leaderboard.kind.isPart)
         let name = SeasonName(window: window.name, id: season.id).encoded
         let outer = setCause(EventCause(.opening, in: leaderboard, number: closesAt.milliseconds, name: name), &record)
-        begin(operation.tag, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
+        apply(log(operation, into: &record))
         setCause(outer, &record)
         groups.lockGroups(afterOpening: season, of: window.name, in: leaderboard, into: &record)
     }

@@ -154,13 +154,11 @@ extension Shard {
             return try submit(&operation, to: leaderboard, known: known, passage, outcome: &outcome, into: &record)
         }
         let late = leaderboard.limitTime(of: &operation, toSecondsAgo: offlineSecondsMax, now: now)
-        return try late.withUnsafeBytes { late in
+        return try late.withBytes { late throws(Refusal) in
             var operation = operation
             operation.lateSeasons = late
-            return Result { () throws(Refusal) in
-                try submit(&operation, to: leaderboard, known: known, passage, outcome: &outcome, into: &record)
-            }
-        }.get()
+            try submit(&operation, to: leaderboard, known: known, passage, outcome: &outcome, into: &record)
+        }
     }
 
     /// Checks and enters a submission whose time is settled.

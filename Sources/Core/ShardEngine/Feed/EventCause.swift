@@ -60,7 +60,7 @@ extension Shard {
         let step = Int64(bitPattern: crossing &+ UInt64(number))
         var cause: EventCause?
         for key in keys where cause == nil {
-            guard let found = numbers[key], case .resident(let leaderboard)? = leaderboards[found] else { continue }
+            guard let leaderboard = inMemory(key) else { continue }
             cause = EventCause(.crossing, in: leaderboard, number: step)
         }
         let outer = setCause(cause, &record)

@@ -83,10 +83,8 @@ package struct EventDecoder: Sendable {
             } catch let error as ReplayError {
                 events.removeSubrange(countBefore...)
                 throw error
-            } catch let problem as ByteReader.Problem {
-                throw .malformed(problem)
             } catch {
-                throw .malformed(.invalid("\(error)"))
+                throw ReplayError(error)
             }
             offset = start + reader.offset
             operation += 1

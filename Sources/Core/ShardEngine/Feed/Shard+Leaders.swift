@@ -113,8 +113,7 @@ extension Board {
 
     /// Nil unless the user is visible at rank 1.
     fileprivate func leadingSlot(of user: [UInt8]) -> UInt32? {
-        guard !user.isEmpty, let member = user.withUnsafeBytes({ members.table.find($0) }), let slot = slot(of: member)
-        else { return nil }
+        guard !user.isEmpty, let member = members.find(user), let slot = slot(of: member) else { return nil }
         return !ranking.isHidden(slot) && rank(of: slot).number == 1 ? slot : nil
     }
 }

@@ -1,4 +1,10 @@
 extension [UInt8] {
+    /// Like `withUnsafeBytes`, but keeps the type of the error.
+    @inline(__always)
+    func withBytes<Value, Failure>(_ body: (UnsafeRawBufferPointer) throws(Failure) -> Value) throws(Failure) -> Value {
+        try withUnsafeBufferPointer { bytes throws(Failure) in try body(UnsafeRawBufferPointer(bytes)) }
+    }
+
     /// Replaces the contents, and keeps the memory.
     @inline(__always)
     mutating func overwrite(with bytes: UnsafeRawBufferPointer) {

@@ -37,7 +37,7 @@ package struct PlayerDirectory {
         try shard.requireUnusedNumber()
         // FLUSHALL would delete a plain set.
         let column = Column(name: "roster", type: .integer, order: .ascending, operator: .latest)
-        return shard.definePlain(
+        return shard.define(
             LeaderboardKey(rosterOf: project), LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
     }
 
@@ -47,7 +47,7 @@ package struct PlayerDirectory {
     ) {
         let before = roster.members.notes.content
         for note in notes where note.value != nil || roster.members.notes[note.key] != nil {
-            shard.carryOut(NoteOperation(leaderboard: roster.number, key: note.key, value: note.value), into: &record)
+            shard.setNote(note.key, note.value, in: roster, &record)
         }
         let journal = roster.members.renames ?? RenameJournal()
         roster.members.renames = journal

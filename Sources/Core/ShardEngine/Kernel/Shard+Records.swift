@@ -11,6 +11,14 @@ extension Shard {
         isDirty = true
     }
 
+    /// Writes an operation, and returns it for the caller to apply.
+    @discardableResult @inline(__always)
+    func log<Operation: LoggedOperation>(_ operation: Operation, into record: inout RecordBuilder) -> Operation {
+        begin(operation.tag, in: &record)
+        operation.write(to: &record.writer)
+        return operation
+    }
+
     func advanceTime(to now: Timestamp) {
         guard now > time else { return }
         time = now
@@ -44,21 +52,26 @@ extension Shard {
     }
 
     /// Logs and applies an operation.
-    func carryOut<Operation: SimpleOperation>(_ operation: Operation, into record: inout RecordBuilder) {
-        begin(Operation.tag, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
+    func carryOut(_ operation: some SimpleOperation, into record: inout RecordBuilder) {
+        apply(log(operation, into: &record))
     }
 
     func apply(_ operation: some SimpleOperation) {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         operation.apply(to: leaderboard)
         mayHaveNotes = true
-        if type(of: operation).tag == .reviewRules || type(of: operation).tag == .review {
-            reviews.listAsReviewed(leaderboard.key)
-        }
+        if operation.tag == .reviewRules || operation.tag == .review { reviews.listAsReviewed(leaderboard.key) }
         changed(leaderboard)
         leaderboard.enlist()
+    }
+
+    /// Nil removes all notes whose keys begin with `key`.
+    func setNote(_ key: [UInt8], _ value: [UInt8]?, in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: value), into: &record)
+    }
+
+    func removeNotes(_ prefix: [UInt8], of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        if leaderboard.members.notes.contains(prefix: prefix) { setNote(prefix, nil, in: leaderboard, &record) }
     }
 
     /// Writes a note, or removes it.
@@ -66,6 +79,6 @@ extension Shard {
         _ key: NoteKey<Value>, _ value: Value?, in leaderboard: Leaderboard, _ record: inout RecordBuilder
     ) {
         if value == nil, leaderboard.members.notes[key.bytes] == nil { return }
-        carryOut(NoteOperation(leaderboard: leaderboard.number, key: key.bytes, value: value?.encoded), into: &record)
+        setNote(key.bytes, value?.encoded, in: leaderboard, &record)
     }
 }

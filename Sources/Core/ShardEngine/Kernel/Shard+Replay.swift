@@ -31,12 +31,8 @@ extension Shard {
                 guard let tag = OperationTag(rawValue: tag) else { throw ReplayError.unknownOperation(tag) }
                 try apply(tag, from: &reader, load, list, read)
             }
-        } catch let error as ReplayError {
-            throw error
-        } catch let problem as ByteReader.Problem {
-            throw .malformed(problem)
         } catch {
-            throw .malformed(.invalid("\(error)"))
+            throw ReplayError(error)
         }
     }
 
@@ -56,15 +52,11 @@ extension Shard {
             }
             apply(operation)
         case .redefine, .reschedule:
-            let operation = try RedefineOperation(from: &reader)
-            try require(operation.leaderboard, load)
+            let operation = try prepare(RedefineOperation(from: &reader), load)
             try checkRedefinition(operation, tag)
             apply(operation)
         case .deleteLeaderboard: try replayDeletion(from: &reader, list)
-        case .openSeason, .openBackfill:
-            let operation = try OpenSeasonOperation(from: &reader, tag)
-            try require(operation.leaderboard, load)
-            apply(operation)
+        case .openSeason, .openBackfill: apply(try prepare(OpenSeasonOperation(from: &reader, tag), load))
         case .submit: try replaySubmission(from: &reader, goesByTime: false, load)
         case .submitByTime, .submitLate: try replaySubmission(from: &reader, goesByTime: true, load)
         case .orderByTime:
@@ -79,24 +71,20 @@ extension Shard {
             try require(operation.leaderboard, load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("withdrawal of a member") }
         case .mark:
-            let operation = try MarkOperation(from: &reader)
-            try require(operation.leaderboard, load)
+            let operation = try prepare(MarkOperation(from: &reader), load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("mark of a member") }
-        case .reviewRules: try replay(try ReviewRulesOperation(from: &reader), load)
-        case .review: try replay(try ReviewOperation(from: &reader), load)
+        case .reviewRules: apply(try prepare(ReviewRulesOperation(from: &reader), load))
+        case .review: apply(try prepare(ReviewOperation(from: &reader), load))
         case .hiding:
-            let operation = try HidingOperation(from: &reader)
-            try require(operation.leaderboard, load)
+            let operation = try prepare(HidingOperation(from: &reader), load)
             for number in partNumbers(changedBy: operation) { try require(number, load) }
             apply(operation)
         case .leader: _ = try LeaderOperation(from: &reader)
         case .removeEntry:
-            let operation = try RemovalOperation(from: &reader)
-            try require(operation.leaderboard, load)
+            let operation = try prepare(RemovalOperation(from: &reader), load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("removal of an unknown member") }
         case .closeSeason, .sealSeason, .sealBackfill, .sealWithIdentity:
-            var operation = try CloseSeasonOperation(from: &reader)
-            try require(operation.leaderboard, load)
+            var operation = try prepare(CloseSeasonOperation(from: &reader), load)
             if tag != .closeSeason {
                 let columns = residentLeaderboard(operation.leaderboard).definition.columns
                 try operation.readRest(of: tag, from: &reader, columns.map(\.type))
@@ -112,26 +100,20 @@ extension Shard {
                 throw ReplayError.outcomeDiffers("entry of set \(operation.leaderboard)")
             }
         case .setEvent: _ = try (reader.readKey(), SetEvent(from: &reader))
-        case .unmark: try replay(try UnmarkOperation(from: &reader), load)
+        case .unmark: apply(try prepare(UnmarkOperation(from: &reader), load))
         case .setDeadline:
-            let operation = try DeadlineOperation(from: &reader)
-            try require(operation.leaderboard, load)
+            let operation = try prepare(DeadlineOperation(from: &reader), load)
             guard residentLeaderboard(operation.leaderboard).definition.isPlainSet else {
                 throw ReplayError.outcomeDiffers("deadline of a leaderboard that is no plain set")
             }
             keyspace.apply(operation)
         case .dropSnapshot, .dropSeason:
-            let operation = try DropSeasonOperation(from: &reader, tag)
-            try require(operation.leaderboard, load)
+            let operation = try prepare(DropSeasonOperation(from: &reader, tag), load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("removal of season \(operation.season)") }
         case .endSeason:
-            let operation = try EndSeasonOperation(from: &reader)
-            try require(operation.leaderboard, load)
+            let operation = try prepare(EndSeasonOperation(from: &reader), load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("end of season \(operation.season)") }
-        case .draft:
-            let operation = try DraftOperation(from: &reader)
-            try require(operation.leaderboard, load)
-            try drafts.replay(operation, reading: read)
+        case .draft: try drafts.replay(prepare(DraftOperation(from: &reader), load), reading: read)
         case .exchange:
             let operation = try ExchangeOperation(from: &reader)
             try require(operation.leaderboard, load)
@@ -153,27 +135,21 @@ extension Shard {
                 throw ReplayError.outOfOrder("renaming of set \(operation.leaderboard)")
             }
         case .trash:
-            let operation = try TrashOperation(from: &reader)
-            try require(operation.leaderboard, load)
+            let operation = try prepare(TrashOperation(from: &reader), load)
             guard trash.apply(operation) else { throw ReplayError.outOfOrder("trashing of \(operation.leaderboard)") }
         case .derive: try replay(try DeriveOperation(from: &reader), load)
-        case .strike: try replay(try StrikeOperation(from: &reader), load)
-        case .postponeExpiry: try replay(try PostponeExpiryOperation(from: &reader), load)
+        case .strike: apply(try prepare(StrikeOperation(from: &reader), load))
+        case .postponeExpiry: apply(try prepare(PostponeExpiryOperation(from: &reader), load))
         case .feedBarrier: break
         case .attach:
-            let operation = try AttachOperation(from: &reader)
-            try require(operation.leaderboard, load)
+            let operation = try prepare(AttachOperation(from: &reader), load)
             for target in operation.targets { try require(target.leaderboard, load) }
             guard attachments.apply(operation) else { throw ReplayError.outcomeDiffers("entries of an attachment") }
         case .tie: _ = try TieOperation(from: &reader)
         case .cause: _ = try EventCause(from: &reader)
-        case .rewrite:
-            let operation = try RewriteOperation(from: &reader)
-            try require(operation.leaderboard, load)
-            try replay(operation, reading: read)
+        case .rewrite: try replay(prepare(RewriteOperation(from: &reader), load), reading: read)
         case .trim:
-            let operation = try TrimOperation(from: &reader)
-            try require(operation.leaderboard, load)
+            let operation = try prepare(TrimOperation(from: &reader), load)
             guard keyspace.apply(operation) else {
                 throw ReplayError.outcomeDiffers("range of set \(operation.leaderboard)")
             }
@@ -184,11 +160,11 @@ extension Shard {
                 throw ReplayError.outcomeDiffers("value in a leaderboard that isn't a shelf")
             }
             values.apply(operation)
-        case .note: try replay(try NoteOperation(from: &reader), load)
-        case .settle: try replay(try SettleOperation(from: &reader), load)
-        case .upgradeClaim: try replay(try UpgradeOperation(from: &reader), load)
-        case .claim: try replay(try ClaimOperation(from: &reader), load)
-        case .membership: try replay(try MembershipOperation(from: &reader), load)
+        case .note: apply(try prepare(NoteOperation(from: &reader), load))
+        case .settle: apply(try prepare(SettleOperation(from: &reader), load))
+        case .upgradeClaim: apply(try prepare(UpgradeOperation(from: &reader), load))
+        case .claim: apply(try prepare(ClaimOperation(from: &reader), load))
+        case .membership: apply(try prepare(MembershipOperation(from: &reader), load))
         case .user: apply(try UserOperation(from: &reader))
         case .requestArchive: idempotencyKeys.apply(try RequestArchiveOperation(from: &reader))
         case .advanceUpload: uploads.apply(try UploadOperation(from: &reader))
@@ -196,9 +172,11 @@ extension Shard {
         }
     }
 
-    private func replay(_ operation: some SimpleOperation, _ load: Load) throws {
+    /// Loads the operation's leaderboard, and returns the operation.
+    @inline(__always)
+    private func prepare<Operation: LeaderboardOperation>(_ operation: Operation, _ load: Load) throws -> Operation {
         try require(operation.leaderboard, load)
-        apply(operation)
+        return operation
     }
 
     private func replay(_ operation: DeriveOperation, _ load: Load) throws {

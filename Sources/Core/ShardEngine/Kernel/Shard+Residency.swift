@@ -90,9 +90,7 @@ extension Shard {
     }
 
     private func missingParts(of key: LeaderboardKey, for attributes: [UInt8]) -> [MissingPiece] {
-        guard let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number],
-            !leaderboard.definition.runDimensions.isEmpty
-        else { return [] }
+        guard let leaderboard = inMemory(key), !leaderboard.definition.runDimensions.isEmpty else { return [] }
         return attributes.withUnsafeBytes { missingParts(of: leaderboard, for: $0) }
     }
 

@@ -83,6 +83,8 @@ package final class Shard {
             }
         }
 
+        var stored: StoredLeaderboard? { if case .stored(let stored) = self { stored } else { nil } }
+
         var kind: KeyKind {
             switch self {
             case .resident(let leaderboard): leaderboard.kind
@@ -125,6 +127,14 @@ package final class Shard {
         return leaderboard
     }
 
+    /// Like `resident`, for a query that keeps the leaderboard in memory.
+    @inline(__always)
+    func use(_ key: LeaderboardKey, now: Timestamp) throws(Refusal) -> Leaderboard {
+        let leaderboard = try resident(key, at: max(now, time))
+        leaderboard.lastUse = max(now, time)
+        return leaderboard
+    }
+
     /// Like `resident`, for an id in a request's bytes.
     func target(_ id: UnsafeRawBufferPointer, project: String, at now: Timestamp) throws(Refusal) -> Leaderboard {
         if let known = recent.find(id, project: project), !known.isExpired(at: now) { return known }
@@ -144,6 +154,13 @@ package final class Shard {
             preconditionFailure("the pieces returned by `missing` must be loaded first")
         }
         return leaderboard
+    }
+
+    /// Enters a leaderboard into the index, under its number and key.
+    func register(_ leaderboard: Leaderboard) {
+        leaderboards[leaderboard.number] = .resident(leaderboard)
+        numbers.insert(leaderboard.key, leaderboard.kind, number: leaderboard.number)
+        deadlines[leaderboard.number] = leaderboard.deadline
     }
 
     /// Call this after every change of a leaderboard.
@@ -179,7 +196,7 @@ package struct StoredLeaderboard: Hashable, Sendable {
     /// Checkpoints don't store it. See `Shard.identifyParts`.
     var kind: KeyKind
     /// Serial of its manifest.
-    package let manifest: UInt64
+    package internal(set) var manifest: UInt64
     /// When a season may be sealed or an entry expires.
     package let nextDue: Timestamp?
     package let deadline: Timestamp?

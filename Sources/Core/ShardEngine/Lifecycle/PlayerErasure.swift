@@ -22,15 +22,13 @@ final class PlayerErasure {
 
     /// Plans the removal of all notes whose keys have a prefix.
     func removeNotes(_ prefix: [UInt8]) {
-        guard leaderboard.members.notes.firstKey(from: prefix)?.starts(with: prefix) == true else { return }
+        guard leaderboard.members.notes.contains(prefix: prefix) else { return }
         removals.append(NoteOperation(leaderboard: leaderboard.number, key: prefix, value: nil))
     }
 
     /// An upper bound for what the components log.
     func byteCount(in record: inout RecordBuilder) -> Int {
-        removals.reduce(shard.settings.records.scoreByteCountMax) { sum, removal in
-            sum + record.measure { removal.write(to: &$0) }
-        }
+        removals.reduce(shard.settings.records.scoreByteCountMax) { $0 + record.measure($1) }
     }
 
     /// Returns false if the leaderboard doesn't know the player. Precondition: its parts are in memory.

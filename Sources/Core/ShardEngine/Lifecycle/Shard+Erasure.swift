@@ -31,7 +31,7 @@ extension Shard {
         let erasure = PlayerErasure(of: user, from: leaderboard, kind, in: self, &record)
         try reserveRoom(toWithdraw: user, from: leaderboard, extra: erasure.byteCount(in: &record), &record)
         if kind == .complete { return erasure.run(&record) }
-        let member = user.withUnsafeBytes { leaderboard.members.table.find($0) }
+        let member = leaderboard.members.find(user)
         let hadEntry = member.flatMap { leaderboard.allTime.slot(of: $0) } != nil
         let wasHidden = leaderboard.localMarks(of: user) != 0
         erasure.run(&record)

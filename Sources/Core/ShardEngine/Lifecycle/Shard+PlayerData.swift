@@ -26,7 +26,7 @@ extension Shard {
             return PlayerData()
         }
         var data = PlayerData()
-        if let member = user.withUnsafeBytes({ leaderboard.members.table.find($0) }) {
+        if let member = leaderboard.members.find(user) {
             leaderboard.add(member, in: source.board, to: &data)
         }
         if source.board.window == nil {

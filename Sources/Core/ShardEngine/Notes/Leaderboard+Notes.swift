@@ -2,17 +2,9 @@ import Leaderboards
 import ShardModel
 
 extension Leaderboard {
-    subscript<Value: ByteCoded>(key: NoteKey<Value>) -> Value? {
-        members.notes[key.bytes].map { Note.value(validated: $0) }
-    }
+    subscript<Value: ByteCoded>(key: NoteKey<Value>) -> Value? { members.notes.decoded(key.bytes) }
 
-    /// Notes count as stored bytes.
-    func changeNotes(_ change: (inout Notes) -> Void) {
-        let members = members
-        members.size.storedBytes -= members.notes.byteCount
-        change(&members.notes)
-        members.size.storedBytes += members.notes.byteCount
-    }
+    func changeNotes(_ change: (inout Notes) -> Void) { members.changeNotes(change) }
 
     /// Notes belong to the name: a reward stays claimed when a draft is adopted.
     func takeNotes(of other: Leaderboard) {
@@ -20,5 +12,14 @@ extension Leaderboard {
         for leaderboard in [self, other] { leaderboard.findNextSettling() }
         other.indexReviews()
         adoptReviews()
+    }
+}
+
+extension Members {
+    /// Notes count as stored bytes.
+    func changeNotes(_ change: (inout Notes) -> Void) {
+        size.storedBytes -= notes.byteCount
+        change(&notes)
+        size.storedBytes += notes.byteCount
     }
 }

@@ -15,9 +15,7 @@ extension Note {
 
     /// Throws unless the value has the type that its component declares for the key.
     static func validate(_ value: [UInt8], forKey key: [UInt8]) throws(ByteReader.Problem) {
-        let letter = try key.withUnsafeBytes { key in
-            Result { () throws(ByteReader.Problem) in try kind(of: key) }
-        }.get()
+        let letter = try key.withBytes { key throws(ByteReader.Problem) in try kind(of: key) }
         // A note with an unknown letter was written by a newer version, and is never read by this one.
         _ = try types[Int(letter.value)]?.decode(value)
     }

@@ -77,15 +77,30 @@ struct Notes {
         }
     }
 
-    func values(withPrefix prefix: [UInt8]) -> [[UInt8]] {
-        var values: [[UInt8]] = []
+    func forEachNote(withPrefix prefix: [UInt8], _ body: (_ key: Bytes, _ value: Bytes) -> Void) {
         forEach(from: prefix) { key, value in
             guard key.starts(with: prefix) else { return false }
-            values.append(Array(value))
+            body(key, value)
             return true
         }
+    }
+
+    func values(withPrefix prefix: [UInt8]) -> [[UInt8]] {
+        var values: [[UInt8]] = []
+        forEachNote(withPrefix: prefix) { _, value in values.append(Array(value)) }
         return values
     }
+
+    func contains(prefix: [UInt8]) -> Bool {
+        var isFound = false
+        forEach(from: prefix) { key, _ in
+            isFound = key.starts(with: prefix)
+            return false
+        }
+        return isFound
+    }
+
+    func decoded<Value: ByteCoded>(_ key: [UInt8]) -> Value? { self[key].map { Note.value(validated: $0) } }
 
     /// A page at a time.
     mutating func removeAll(withPrefix prefix: [UInt8]) {

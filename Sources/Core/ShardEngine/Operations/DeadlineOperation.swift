@@ -7,7 +7,8 @@ import ShardModel
 //   deadline u8 1 and an i64, milliseconds since 1970; or u8 0, for none
 //
 /// Expiry itself isn't an operation: any command that finds an expired set deletes it (operation 3).
-struct DeadlineOperation: Hashable {
+struct DeadlineOperation: LeaderboardOperation, Hashable {
+    var tag: OperationTag { .setDeadline }
     var leaderboard: UInt32
     var deadline: Timestamp?
 

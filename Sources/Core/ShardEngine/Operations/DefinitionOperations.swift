@@ -9,7 +9,8 @@ import ShardModel
 //   delete: nothing more
 //
 // Operation 38 is like operation 2, and may change the dates of events.
-struct DefineOperation: Hashable {
+struct DefineOperation: LoggedOperation, Hashable {
+    var tag: OperationTag { .define }
     var leaderboard: UInt32
     var key: LeaderboardKey
     /// Seed for the hash of the leaderboard's member table, so that clients can't create collisions.
@@ -33,7 +34,8 @@ extension DefineOperation {
     }
 }
 
-struct RedefineOperation: Hashable, FieldCoded {
+struct RedefineOperation: LeaderboardOperation, Hashable, FieldCoded {
+    var tag: OperationTag { .redefine }
     var leaderboard: UInt32
     var definition: LeaderboardDefinition
 

@@ -5,7 +5,8 @@ import ShardModel
 //   varint  leaderboard number
 //   run     user
 //   u8      0 to show them; 1 to hide them on this leaderboard. Other bits are reserved
-struct MarkOperation {
+struct MarkOperation: LeaderboardOperation {
+    var tag: OperationTag { .mark }
     let leaderboard: UInt32
     /// Belongs to the request or record that it came from.
     let user: UnsafeRawBufferPointer

@@ -67,6 +67,17 @@ enum OperationTag: UInt8 {
     case setEntries = 80
 }
 
+/// An operation that a record holds as its tag, followed by what `write` writes.
+protocol LoggedOperation {
+    var tag: OperationTag { get }
+    func write(to writer: inout ByteWriter)
+}
+
+/// An operation that needs a leaderboard in memory.
+protocol LeaderboardOperation: LoggedOperation {
+    var leaderboard: UInt32 { get }
+}
+
 /// The start of a data record's payload.
 struct PayloadHeader {
     static let version: UInt8 = 1

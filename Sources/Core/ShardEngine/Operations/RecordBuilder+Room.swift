@@ -45,6 +45,8 @@ extension RecordBuilder {
         return 1 + writer.count - start
     }
 
+    mutating func measure(_ operation: some LoggedOperation) -> Int { measure { operation.write(to: &$0) } }
+
     /// Throws unless `count` more bytes fit. If they would fit another record, the command is put off.
     mutating func reserve(_ count: Int) throws(Refusal) {
         try requireCapacity(count)

@@ -5,7 +5,8 @@ import ShardModel
 //   varint  leaderboard number
 //   run     user
 //
-struct RemovalOperation {
+struct RemovalOperation: LeaderboardOperation {
+    var tag: OperationTag { .removeEntry }
     var leaderboard: UInt32
     var user: UnsafeRawBufferPointer
 

@@ -17,6 +17,10 @@ package enum ReplayError: Error, Hashable, Sendable {
     /// The record doesn't follow the previous one.
     case outOfOrder(String)
 
+    init(_ error: any Error) {
+        self = error as? ReplayError ?? .malformed(error as? ByteReader.Problem ?? .invalid("\(error)"))
+    }
+
     /// The record was written by a newer version, and isn't damaged.
     package var isOfNewerVersion: Bool {
         switch self {

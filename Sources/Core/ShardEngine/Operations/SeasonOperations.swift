@@ -20,7 +20,7 @@ import ShardModel
 //
 /// A season starts accepting scores. The record includes its start and end, because nodes may have different time zone
 /// data.
-struct OpenSeasonOperation: Hashable {
+struct OpenSeasonOperation: LeaderboardOperation, Hashable {
     var leaderboard: UInt32
     var window: String
     var season: String
@@ -56,7 +56,7 @@ extension OpenSeasonOperation {
 }
 
 /// A season is sealed: its board never changes again.
-struct CloseSeasonOperation: Hashable {
+struct CloseSeasonOperation: LeaderboardOperation, Hashable {
     var leaderboard: UInt32
     var window: String
     var season: String
@@ -121,7 +121,7 @@ extension CloseSeasonOperation {
 }
 
 /// A sealed season that isn't kept any longer.
-struct DropSeasonOperation: Hashable {
+struct DropSeasonOperation: LeaderboardOperation, Hashable {
     var leaderboard: UInt32
     var window: String
     var season: String
@@ -148,7 +148,8 @@ extension DropSeasonOperation {
 }
 
 /// A season ends earlier than the calendar says.
-struct EndSeasonOperation: Hashable, FieldCoded {
+struct EndSeasonOperation: LeaderboardOperation, Hashable, FieldCoded {
+    var tag: OperationTag { .endSeason }
     var leaderboard: UInt32
     var window: String
     var season: String

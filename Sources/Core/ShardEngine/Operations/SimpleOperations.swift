@@ -2,15 +2,13 @@ import Leaderboards
 import ShardModel
 
 /// An operation that begins with u32 the number of a leaderboard, can't fail and has no outcome.
-protocol SimpleOperation: ByteCoded {
-    static var tag: OperationTag { get }
-    var leaderboard: UInt32 { get }
+protocol SimpleOperation: LeaderboardOperation, ByteCoded {
     func apply(to leaderboard: Leaderboard)
 }
 
 /// Operation 28, changes notes: run key, u8 1 and the value as a run; or 0, to remove all whose keys begin so.
 struct NoteOperation: SimpleOperation {
-    static let tag = OperationTag.note
+    var tag: OperationTag { .note }
 
     let leaderboard: UInt32
     let key: [UInt8]

@@ -106,12 +106,8 @@ extension SubmissionOperation {
                 _ = try SubmissionTerms.decode(Array(terms))
             }
             if flags & 16 != 0 { lateSeasons = try reader.readRun() }
-        } catch let problem as ByteReader.Problem {
-            throw .malformed(problem)
-        } catch let error as ReplayError {
-            throw error
         } catch {
-            throw .malformed(.invalid("\(error)"))
+            throw ReplayError(error)
         }
     }
 }

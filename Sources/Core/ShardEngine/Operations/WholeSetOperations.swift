@@ -5,7 +5,8 @@ package import ShardModel
 // Operation 32, gives a plain sorted set another key and the next number:
 //
 //   varint  its number, varint the new one, run the new id
-struct RenameOperation: Hashable {
+struct RenameOperation: LeaderboardOperation, Hashable {
+    var tag: OperationTag { .rename }
     let leaderboard: UInt32
     let newNumber: UInt32
     let id: String
@@ -95,7 +96,8 @@ extension Recipe: ByteCoded {
 //
 //   varint  the number of the set or shelf, run the id of its key, the recipe
 //   u64 × 2 the content hash of the set or shelf afterwards
-struct DeriveOperation: Hashable {
+struct DeriveOperation: LeaderboardOperation, Hashable {
+    var tag: OperationTag { .derive }
     let leaderboard: UInt32
     let id: String
     let recipe: Recipe
@@ -122,7 +124,8 @@ extension DeriveOperation: ByteCoded {
 // Operation 34, removes neighbouring entries of a plain sorted set:
 //
 //   varint  its number, varint the first place in ascending order, varint places, varint entries afterwards
-struct TrimOperation: Hashable {
+struct TrimOperation: LeaderboardOperation, Hashable {
+    var tag: OperationTag { .trim }
     let leaderboard: UInt32
     let places: Range<Int>
     let countLeft: Int

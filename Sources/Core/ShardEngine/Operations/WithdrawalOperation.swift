@@ -8,7 +8,8 @@ import ShardModel
 //   u8      reach: 1, all boards, including sealed seasons; 2, the same as a part of erasing the person, who is forgotten
 //           even if hidden; 3, open boards, because the entries have expired
 //   u8      1 if there was an all-time entry: then 8 bytes for each column and varint rank
-struct WithdrawalOperation {
+struct WithdrawalOperation: LeaderboardOperation {
+    var tag: OperationTag { .withdraw }
     /// Stored, so never reuse a number.
     enum Reach: UInt8 {
         case leaderboard = 1
@@ -61,12 +62,8 @@ struct WithdrawalOperation {
             var score = Score()
             for type in try types(leaderboard) { score.append(bits: try reader.read(), type: type) }
             loss = Loss(score: score, rank: Rank(try reader.readCount(atMost: Int(UInt32.max))))
-        } catch let problem as ByteReader.Problem {
-            throw .malformed(problem)
-        } catch let error as ReplayError {
-            throw error
         } catch {
-            throw .malformed(.invalid("\(error)"))
+            throw ReplayError(error)
         }
     }
 }

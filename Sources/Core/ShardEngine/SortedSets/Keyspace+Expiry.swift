@@ -8,10 +8,7 @@ extension Keyspace {
     /// Sets or removes the deadline of a plain set. If the deadline has passed, delete the set instead.
     package func setDeadline(_ deadline: Timestamp?, of set: SortedSet, into record: inout RecordBuilder) {
         precondition(set.isPlain, "only plain sets have deadlines")
-        let operation = DeadlineOperation(leaderboard: set.leaderboard.number, deadline: deadline)
-        shard.begin(.setDeadline, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
+        apply(shard.log(DeadlineOperation(leaderboard: set.leaderboard.number, deadline: deadline), into: &record))
     }
 
     func apply(_ operation: DeadlineOperation) {
@@ -61,11 +58,7 @@ extension Keyspace {
     /// Up to `countMax` expired sets. Read the manifests of those in `stored` before deleting them.
     package func expiredSets(at now: Timestamp, countMax: Int) -> (numbers: [UInt32], stored: [StoredLeaderboard]) {
         let numbers = shard.deadlines.due(at: now, countMax: countMax)
-        let stored = numbers.compactMap { number -> StoredLeaderboard? in
-            if case .stored(let stored)? = shard.leaderboards[number] { return stored }
-            return nil
-        }
-        return (numbers, stored)
+        return (numbers, numbers.compactMap { shard.leaderboards[$0]?.stored })
     }
 
     /// Deletes those of the sets that are still expired. A set on disk is skipped unless `pieces` includes its pieces.

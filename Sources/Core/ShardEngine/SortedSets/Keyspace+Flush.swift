@@ -26,8 +26,7 @@ extension Keyspace {
                 definedManifests.insert(stored.manifest)
                 return
             }
-            pieces[stored.manifest] = StoredPieces(
-                manifest: stored.manifest, memberChunks: manifest.memberChunks, entryChunks: manifest.entryChunks)
+            pieces[stored.manifest] = manifest.pieces(serial: stored.manifest)
         }
 
         fileprivate func has(_ stored: StoredLeaderboard) -> Bool {
@@ -40,14 +39,8 @@ extension Keyspace {
         -> [StoredLeaderboard]
     {
         guard shard.hasStored else { return [] }
-        return flushedKeys(of: project, database: database, at: now).compactMap { key in
-            guard let number = shard.numbers[key], case .stored(let stored)? = shard.leaderboards[number],
-                !kinds.has(stored)
-            else {
-                return nil
-            }
-            return stored
-        }
+        let numbers = flushedKeys(of: project, database: database, at: now).compactMap { shard.numbers[$0] }
+        return numbers.compactMap { shard.leaderboards[$0]?.stored }.filter { !kinds.has($0) }
     }
 
     /// With the shelf in place of its values, and sets on their way between shards.

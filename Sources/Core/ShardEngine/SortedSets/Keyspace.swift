@@ -17,9 +17,7 @@ package struct Keyspace {
         if let set = shard.sortedSet(key, at: record.time) {
             let operation = RenameOperation(
                 leaderboard: set.leaderboard.number, newNumber: shard.nextNumber, id: new.id)
-            shard.begin(.rename, in: &record)
-            operation.write(to: &record.writer)
-            _ = apply(operation)
+            _ = apply(shard.log(operation, into: &record))
             shard.adoptions.announce(.deleted, of: key, &record)
             shard.adoptions.announce(.created, of: new, &record)
         } else if shard.values.value(key, at: record.time) != nil {
@@ -46,7 +44,7 @@ package struct Keyspace {
     ) {
         // The key may be one of the sources.
         let staged = key.hidden(.staged, 0)
-        let set = shard.definePlain(staged, .plainSet, seed: seed, into: &record)
+        let set = shard.define(staged, .plainSet, seed: seed, into: &record)
         fill(set, with: members)
         log(recipe, of: staged, in: set, &record)
         rename(staged, to: key, seed: seed, into: &record)
@@ -73,9 +71,7 @@ package struct Keyspace {
         let leader = set.leaderboard.adopted?.leader?.user
         let operation = TrimOperation(
             leaderboard: set.leaderboard.number, places: places, countLeft: set.count - places.count)
-        shard.begin(.trim, in: &record)
-        operation.write(to: &record.writer)
-        _ = apply(operation)
+        _ = apply(shard.log(operation, into: &record))
         shard.adoptions.announce(.trimmed, of: set.leaderboard.key, &record)
         shard.adoptions.announceLeader(of: set.leaderboard, replacing: leader, &record)
         if set.count == 0 { shard.delete(set, into: &record) }
@@ -89,9 +85,9 @@ package struct Keyspace {
     }
 
     private func log(_ recipe: Recipe, of key: LeaderboardKey, in target: Leaderboard, _ record: inout RecordBuilder) {
-        shard.begin(.derive, in: &record)
-        DeriveOperation(leaderboard: target.number, id: key.id, recipe: recipe, content: target.plainContent)
-            .write(to: &record.writer)
+        let operation = DeriveOperation(
+            leaderboard: target.number, id: key.id, recipe: recipe, content: target.plainContent)
+        shard.log(operation, into: &record)
     }
 
     private func fill(_ set: Leaderboard, with members: [ScoredMember]) {
@@ -121,9 +117,7 @@ package struct Keyspace {
         set.rename(to: new, createdAt: shard.time)
         set.number = shard.nextNumber
         shard.nextNumber += 1
-        shard.leaderboards[set.number] = .resident(set)
-        shard.numbers.insert(new, set.kind, number: set.number)
-        shard.deadlines[set.number] = set.deadline
+        shard.register(set)
         account.countCreation(of: new, set.kind)
         shard.recent.removeAll()
         shard.changed(set)

@@ -162,9 +162,7 @@ extension Shard {
 
     /// The inverse of `applyDeletion`.
     fileprivate func reinstate(_ set: Leaderboard) {
-        leaderboards[set.number] = .resident(set)
-        numbers.insert(set.key, set.kind, number: set.number)
-        deadlines[set.number] = set.deadline
+        register(set)
         set.account?.count(set.kind)
         set.account?.count(set.countedSize, insteadOf: LeaderboardSize())
         set.hasLeft = false

@@ -155,17 +155,16 @@ extension Shard {
         if numbers[key] != nil { throw .leaderboardExists }
         try requireRoomForLeaderboard()
         adoptions.announce(.created, of: key, &record)
-        return SortedSet(leaderboard: definePlain(key, .plainSet, seed: seed, into: &record))
+        return SortedSet(leaderboard: define(key, .plainSet, seed: seed, into: &record))
     }
 
-    /// Creates a plain set or a shelf.
-    func definePlain(
+    /// Creates a key without any checks. Its number varies the seed.
+    func define(
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition, seed: UInt64, into record: inout RecordBuilder
     ) -> Leaderboard {
         let seed = seed &+ UInt64(nextNumber) &* 0x9E37_79B9_7F4A_7C15
         let operation = DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: definition)
-        begin(.define, in: &record)
-        operation.write(to: &record.writer)
+        log(operation, into: &record)
         apply(operation)
         return residentLeaderboard(operation.leaderboard)
     }

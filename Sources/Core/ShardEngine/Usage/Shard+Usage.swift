@@ -18,9 +18,7 @@ extension Shard {
                 ReportedUsage(
                     project: report.project, reads: min(report.reads, ReportedUsage.countMax),
                     requests: min(report.requests, ReportedUsage.countMax)))
-            begin(.reportUsage, in: &record)
-            operation.write(to: &record.writer)
-            apply(operation)
+            apply(log(operation, into: &record))
         }
     }
 

@@ -10,7 +10,8 @@ import ShardModel
 ///   5   run project
 ///   6   run project, run id, varint users, a run for each
 ///   7   run project, run id
-enum AdoptionOperation: Hashable, ByteCoded {
+enum AdoptionOperation: LoggedOperation, Hashable, ByteCoded {
+    var tag: OperationTag { .adoption }
     case adopt(project: String, SetAdoption)
     case release(project: String, pattern: String)
     case moderate(LeaderboardKey, PlayerCase)
@@ -172,7 +173,7 @@ enum SetEvent: Hashable, ByteCoded {
 
 /// Operation 79, removes the marks that operation 5 gives a plain set's banned members, and that no pardon would lift.
 struct UnmarkOperation: SimpleOperation, FieldCoded {
-    static let tag = OperationTag.unmark
+    var tag: OperationTag { .unmark }
     let leaderboard: UInt32
 
     func apply(to set: Leaderboard) {

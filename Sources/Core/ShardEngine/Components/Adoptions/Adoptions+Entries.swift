@@ -67,7 +67,7 @@ extension Adoptions {
         if let pace = set.adopted?.checker?.pace, let slot = set.members.table.find(member) {
             if let savepoint = shard.savepoint {
                 savepoint.deferred.append { [name = Array(member), time = shard.time] in
-                    if name.withUnsafeBytes({ set.members.table.find($0) }) == slot { pace.add(slot, at: time) }
+                    if set.members.find(name) == slot { pace.add(slot, at: time) }
                 }
             } else {
                 pace.add(slot, at: record.time)

@@ -42,7 +42,7 @@ extension Adoptions {
         player.replace(review)
         try store(player, in: key, &record)
         if review.rule.kind == .pace, let set = shard.inMemory(key),
-            let slot = review.user.withUnsafeBytes({ set.members.table.find($0) })
+            let slot = set.members.find(review.user)
         {
             set.adopted?.checker?.pace?.reset(slot)
         }

@@ -24,9 +24,7 @@ package struct Adoptions {
     }
 
     func carryOut(_ operation: AdoptionOperation, into record: inout RecordBuilder) {
-        shard.begin(.adoption, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
+        apply(shard.log(operation, into: &record))
     }
 
     func apply(_ operation: AdoptionOperation) {
@@ -82,7 +80,7 @@ package struct Adoptions {
         var found: [(set: Leaderboard, leader: [UInt8]?)] = []
         for case .resident(let set) in shard.leaderboards.values where set.isPlainSet && set.key.project == project {
             guard patterns.adoption(of: set.key.id) != nil, !set.isExpired(at: now), !shard.moves.isAway(set.key),
-                user.withUnsafeBytes({ set.members.table.find($0) }) != nil
+                set.members.find(user) != nil
             else { continue }
             found.append((set, set.adopted?.leader?.user))
         }

@@ -99,7 +99,7 @@ package final class SetOverlay {
             return Array(0..<UInt32(members.table.slotCapacity))
         }
         let names: [[UInt8]] = account.bannedNames + cases.keys
-        return names.compactMap { name in name.withUnsafeBytes { members.table.find($0) } }
+        return names.compactMap { name in members.find(name) }
     }
 }
 

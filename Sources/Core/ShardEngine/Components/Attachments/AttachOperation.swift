@@ -2,7 +2,8 @@ import ShardModel
 
 /// Operation 69, which follows a submission and gives its attachment to the entries that it has set. The attachment is
 /// the staged parts of `upload`, if there are any, and then `rest`. A target is the leaderboard or a part.
-struct AttachOperation: FieldCoded {
+struct AttachOperation: LeaderboardOperation, FieldCoded {
+    var tag: OperationTag { .attach }
     struct Target: FieldCoded {
         let leaderboard: UInt32
         let rankings: [SeasonName]

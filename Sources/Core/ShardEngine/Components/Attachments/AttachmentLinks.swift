@@ -18,7 +18,7 @@ extension Members {
         setTag(tag, of: ranking)
         if let link { size.storedBytes += store.retain(link) }
         if let old { size.storedBytes -= store.release(old) }
-        changeCountedNotes { $0[AttachmentNote.link(tag, user)] = link?.encoded }
+        changeNotes { $0[AttachmentNote.link(tag, user)] = link?.encoded }
     }
 
     func removeAttachments(of user: UnsafeRawBufferPointer) {
@@ -34,7 +34,7 @@ extension Members {
             freed += store.release(AttachmentNote.value(AttachmentLink.self, in: value))
         }
         size.storedBytes -= freed
-        changeCountedNotes { $0.removeAll(withPrefix: AttachmentNote.linkPrefix(tag)) }
+        changeNotes { $0.removeAll(withPrefix: AttachmentNote.linkPrefix(tag)) }
         setTag(nil, of: ranking)
     }
 
@@ -42,13 +42,7 @@ extension Members {
         guard let store = attachments, store.tags[ranking] != tag else { return }
         store.tags[ranking] = tag
         let value = tag.map { RankingTag(ranking: ranking, tag: $0).encoded }
-        changeCountedNotes { $0[AttachmentNote.tag(of: ranking)] = value }
-    }
-
-    private func changeCountedNotes(_ change: (inout Notes) -> Void) {
-        size.storedBytes -= notes.byteCount
-        change(&notes)
-        size.storedBytes += notes.byteCount
+        changeNotes { $0[AttachmentNote.tag(of: ranking)] = value }
     }
 }
 

@@ -76,13 +76,3 @@ struct StagedPart: FieldCoded {
 
     static let layout = Layout(Self.init, .time(\.time), .bytes(\.bytes))
 }
-
-extension Notes {
-    func forEachNote(withPrefix prefix: [UInt8], _ body: (_ key: Bytes, _ value: Bytes) -> Void) {
-        forEach(from: prefix) { key, value in
-            guard key.starts(with: prefix) else { return false }
-            body(key, value)
-            return true
-        }
-    }
-}

@@ -8,8 +8,7 @@ extension Attachments {
     package func attachment(of user: [UInt8], in key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp)
         throws(Refusal) -> EntryAttachment
     {
-        let leaderboard = try shard.resident(key, at: max(now, shard.time))
-        leaderboard.lastUse = max(now, shard.time)
+        let leaderboard = try shard.use(key, now: now)
         let view = try shard.view(of: leaderboard, selector, now: now)
         guard let board = view.board, let slot = view.slot(of: user), !(shard.isReadByPlayer && view.isHidden(slot))
         else {

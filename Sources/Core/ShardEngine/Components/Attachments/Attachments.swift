@@ -38,7 +38,7 @@ package struct Attachments {
             outcome = record.isPutOff ? nil : SubmissionOutcome(status: .refused(error))
         }
         if outcome != nil {
-            removeStaged(AttachmentNote.upload(upload, of: Array(batch.text(submission.user))), of: whole, &record)
+            shard.removeNotes(AttachmentNote.upload(upload, of: Array(batch.text(submission.user))), of: whole, &record)
         }
         return outcome
     }
@@ -52,8 +52,7 @@ package struct Attachments {
         for target in operation.targets {
             let leaderboard = shard.residentLeaderboard(target.leaderboard)
             let members = leaderboard.members
-            guard let member = operation.user.withUnsafeBytes({ members.table.find($0) }), !target.rankings.isEmpty
-            else { return false }
+            guard let member = members.find(operation.user), !target.rankings.isEmpty else { return false }
             let link = AttachmentLink(
                 slot: members.attachmentStore().add(bytes), byteCount: bytes.count, digest: digest)
             for ranking in target.rankings {
@@ -69,12 +68,6 @@ package struct Attachments {
         return true
     }
 
-    /// Removes the staged parts whose keys have a prefix.
-    func removeStaged(_ prefix: [UInt8], of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        guard leaderboard.members.notes.firstKey(from: prefix)?.starts(with: prefix) == true else { return }
-        shard.carryOut(NoteOperation(leaderboard: leaderboard.number, key: prefix, value: nil), into: &record)
-    }
-
     private func advance(_ batch: SubmissionBatch, in whole: Leaderboard, upload: UInt64, _ record: inout RecordBuilder)
         throws(Refusal) -> SubmissionOutcome?
     {
@@ -88,10 +81,8 @@ package struct Attachments {
 
         let next = Array(attachment.dropFirst(stagedCount).prefix(shard.settings.records.attachmentPartByteCount))
         if stagedCount + next.count < attachment.count {
-            let (key, part) = (
-                AttachmentNote.part(of: prefix, at: stagedCount), StagedPart(time: record.time, bytes: next)
-            )
-            shard.carryOut(NoteOperation(leaderboard: whole.number, key: key, value: part.encoded), into: &record)
+            let part = StagedPart(time: record.time, bytes: next)
+            shard.setNote(AttachmentNote.part(of: prefix, at: stagedCount), part.encoded, in: whole, &record)
             return nil
         }
 
@@ -111,22 +102,20 @@ package struct Attachments {
         if targets.isEmpty { return outcome }
         let operation = AttachOperation(
             leaderboard: whole.number, user: user, upload: upload, rest: next, targets: targets)
-        shard.begin(.attach, in: &record)
-        operation.write(to: &record.writer)
-        guard apply(operation) else { preconditionFailure("the attachment's entries were just written") }
+        guard apply(shard.log(operation, into: &record)) else {
+            preconditionFailure("the attachment's entries were just written")
+        }
         return outcome
     }
 
     private func submitOnlyScore(
         of batch: SubmissionBatch, project: String, _ passage: Shard.Passage, _ record: inout RecordBuilder
     ) throws(Refusal) -> SubmissionOutcome {
-        try batch.bytes.withUnsafeBytes { bytes in
-            Result { () throws(Refusal) -> SubmissionOutcome in
-                try shard.submit(
-                    batch.submissions[0], in: bytes, project: project, offlineSecondsMax: batch.offlineSecondsMax,
-                    passage, into: &record)
-            }
-        }.get()
+        try batch.bytes.withBytes { bytes throws(Refusal) in
+            try shard.submit(
+                batch.submissions[0], in: bytes, project: project, offlineSecondsMax: batch.offlineSecondsMax,
+                passage, into: &record)
+        }
     }
 
     private func existingLeaderboards(_ whole: Leaderboard, _ parts: [LeaderboardPart]) -> [Leaderboard] {
@@ -142,7 +131,7 @@ package struct Attachments {
             latest.append((upload, Timestamp(milliseconds: Int64(littleEndian: value.loadUnaligned(as: Int64.self)))))
         }
         let limit = record.time.advanced(by: .zero - Self.stagingTimeout)
-        for part in latest where part.time < limit { removeStaged(part.upload, of: leaderboard, &record) }
+        for part in latest where part.time < limit { shard.removeNotes(part.upload, of: leaderboard, &record) }
     }
 }
 
@@ -164,7 +153,7 @@ extension Leaderboard {
     }
 
     fileprivate func attachmentTarget(for user: [UInt8]) -> AttachOperation.Target {
-        let member = user.withUnsafeBytes { members.table.find($0) }
+        let member = members.find(user)
         // Without a list, this is a part that the score has created, so it has set every entry.
         let boards: [Board] = members.attachments?.recipients ?? ([allTime] + seasons.compactMap(\.board))
         let rankings = boards.filter { board in member.flatMap { board.slot(of: $0) } != nil }.map(\.rankingName)

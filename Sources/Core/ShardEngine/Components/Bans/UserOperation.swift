@@ -6,7 +6,8 @@ import ShardModel
 //   run     user
 //   u8      what happens
 //   u8      1 if this shard's record tells the event; others have the same operation
-struct UserOperation {
+struct UserOperation: LoggedOperation {
+    var tag: OperationTag { .user }
     /// Stored, so never reuse a number.
     enum Kind: UInt8 {
         /// No longer hidden because of the project.

@@ -37,9 +37,7 @@ final class Draft {
     func abandonFill() { (fill, isInUse) = (nil, false) }
 
     /// The draft's name for a real ranking.
-    static func name(of ranking: SeasonName?) -> SeasonName {
-        ranking.map { SeasonName(window: $0.window.otherSide, id: $0.id) } ?? allTime
-    }
+    static func name(of ranking: SeasonName?) -> SeasonName { ranking?.counterpart ?? allTime }
 }
 
 extension Leaderboard {

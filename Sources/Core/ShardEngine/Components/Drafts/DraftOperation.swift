@@ -11,7 +11,8 @@ import ShardModel
 //           5 reorder: varint slot, run user, varint index
 //           6 add a member: run user
 //           7 exchange: the new definition, a `ReplayRecord`, i64 growth of the counted metadata
-struct DraftOperation {
+struct DraftOperation: LeaderboardOperation {
+    var tag: OperationTag { .draft }
     enum Change {
         case store(ReplayRecord)
         case open(window: String, Season, closesAt: Timestamp)

@@ -87,7 +87,7 @@ extension Drafts {
         if draft.state.isFilled { return beginRefresh(of: leaderboard, draft, into: &record) }
         guard importMembers(of: leaderboard, draft, into: &record) else { return }
         let usesHistory = try layOutDraft(draft, of: leaderboard, into: &record)
-        if !draft.state.isAdopted { removeNotes(Note.staleUsers, of: leaderboard, &record) }
+        if !draft.state.isAdopted { shard.removeNotes(Note.staleUsers.bytes, of: leaderboard, &record) }
         updateDraft(of: leaderboard, &record) { $0?.usesHistory = usesHistory }
         let hasWork = usesHistory || leaderboard.seasons.contains(where: \.isDraft)
         if hasWork, !leaderboard.isOrderedByTime { shard.orderByTime(leaderboard, into: &record) }
@@ -129,8 +129,7 @@ extension Drafts {
         of user: [UInt8], _ recount: Recount, _ fill: DraftFill, limit: Int, into record: inout RecordBuilder
     ) throws(Refusal) -> Bool {
         let leaderboard = recount.leaderboard
-        guard var tally = fill.tallies[user], let member = user.withUnsafeBytes({ leaderboard.members.table.find($0) })
-        else { return true }
+        guard var tally = fill.tallies[user], let member = leaderboard.members.find(user) else { return true }
         for score in fill.heldScores(of: user) { tally.add(score, recount) }
         let verdict = recount.verdict(on: member, tally)
         for row in verdict.rows {

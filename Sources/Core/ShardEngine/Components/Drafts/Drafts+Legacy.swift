@@ -14,8 +14,7 @@ extension Drafts {
     }
 
     func deleteLegacyDraft(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        guard let number = shard.partNumber(leaderboard.key.draft) else { return }
-        shard.discard(number, into: &record)
+        if let number = shard.partNumber(leaderboard.key.draft) { shard.discard(number, into: &record) }
     }
 
     /// Adds some of the members that only the legacy draft has. Returns whether all are there.
@@ -29,7 +28,7 @@ extension Drafts {
                 return false
             }
             let user = old.name(of: member)
-            guard user.withUnsafeBytes({ leaderboard.members.table.find($0) }) == nil else { continue }
+            guard leaderboard.members.find(user) == nil else { continue }
             changeDraft(.addMember(user), of: leaderboard, &record)
             if old.isHiddenHere(member) {
                 user.withUnsafeBytes { shard.hide(true, $0, on: leaderboard, into: &record) }

@@ -5,8 +5,7 @@ import ShardModel
 extension Drafts {
     /// Logs and applies a change.
     func changeDraft(_ change: DraftOperation.Change, of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        shard.begin(.draft, in: &record)
-        DraftOperation(leaderboard: leaderboard.number, change: change).write(to: &record.writer)
+        shard.log(DraftOperation(leaderboard: leaderboard.number, change: change), into: &record)
         guard apply(change, to: leaderboard) else { preconditionFailure("the change doesn't fit the draft") }
     }
 
@@ -67,7 +66,7 @@ extension Leaderboard {
 
     fileprivate func find(_ user: [UInt8], inDraftSlot index: Int) -> (Board, member: UInt32)? {
         guard isDraftSlot(index), let board = seasons[index].board else { return nil }
-        return user.withUnsafeBytes { members.table.find($0) }.map { (board, $0) }
+        return members.find(user).map { (board, $0) }
     }
 
     fileprivate func openDraftSlot(window: String, _ season: Season, closesAt: Timestamp) {

@@ -45,8 +45,7 @@ extension Drafts {
             let isNew = leaderboard.draftIndex(of: name) == nil
             let slot = draftSlot(season, of: window.name, closesAt: closesAt, in: leaderboard, &record)
             if isNew, window.isFinal(season, at: now) {
-                let key = leaderboard.seasons[slot].note.backfill
-                shard.carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: []), into: &record)
+                shard.setNote(leaderboard.seasons[slot].note.backfill, [], in: leaderboard, &record)
             }
             slots.append(slot)
         }
@@ -136,11 +135,11 @@ extension Drafts {
         for (slot, scoring) in (copied + legacy).prefix(Draft.rankingCountMax) {
             let open = DraftOperation.Change.open(window: slot.window.otherSide, slot.season, closesAt: .never)
             for change in [open, .seal(slot: Int(UInt32.max))] {
-                count += record.measure { DraftOperation(leaderboard: 0, change: change).write(to: &$0) }
+                count += record.measure(DraftOperation(leaderboard: 0, change: change))
             }
             guard let scoring else { continue }
             let operation = NoteOperation(leaderboard: 0, key: slot.draftNote.scoring.bytes, value: scoring.encoded)
-            count += record.measure { operation.write(to: &$0) }
+            count += record.measure(operation)
         }
         try record.reserve(count)
     }

@@ -32,10 +32,10 @@ package struct Drafts {
             state.hasExclusion = true
         }
         if let conflict = leaderboard.conflict(with: Draft(state)), !state.isAdopted {
-            throw .invalidDefinition([DefinitionProblem(field: "", code: "immutable_field", message: conflict)])
+            throw .invalid("", "immutable_field", conflict)
         }
         replays.draft = state
-        var count = record.measure { DraftOperation(leaderboard: 0, change: .store(replays)).write(to: &$0) }
+        var count = record.measure(DraftOperation(leaderboard: 0, change: .store(replays)))
         // Other steps store the state too, and have only this much room for it.
         guard count <= shard.settings.records.commandByteCountMax else { throw shard.settings.records.refusal }
         count = 2 * count + byteCount(toNote: plan.users, under: Note.leftOut, &record)
@@ -68,13 +68,13 @@ package struct Drafts {
         replays.draft = nil
         let users = draft.state.isAdopted ? leaderboard.users(in: Note.leftOutUsers) : []
         var count = 256 + byteCount(toNote: users, under: Note.cutoff, &record)
-        count += record.measure { DraftOperation(leaderboard: 0, change: .store(replays)).write(to: &$0) }
+        count += record.measure(DraftOperation(leaderboard: 0, change: .store(replays)))
         return count + byteCount(toDiscardDraftSlotsOf: leaderboard, &record)
     }
 
     func byteCount(toDiscardDraftSlotsOf leaderboard: Leaderboard, _ record: inout RecordBuilder) -> Int {
         let operation = DraftOperation(leaderboard: 0, change: .discard(slot: leaderboard.seasons.count))
-        return leaderboard.draftSlotCount * record.measure { operation.write(to: &$0) }
+        return leaderboard.draftSlotCount * record.measure(operation)
     }
 
     private func byteCount(
@@ -83,20 +83,20 @@ package struct Drafts {
         var count = 0
         for user in users {
             let value = ReplayedUser(user: user, time: record.time).encoded
-            count += record.measure { NoteOperation(leaderboard: 0, key: key(user).bytes, value: value).write(to: &$0) }
+            count += record.measure(NoteOperation(leaderboard: 0, key: key(user).bytes, value: value))
         }
         return count
     }
 
     func removeDraft(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        removeNotes(Note.staleUsers, of: leaderboard, &record)
+        shard.removeNotes(Note.staleUsers.bytes, of: leaderboard, &record)
         guard let draft = leaderboard.draft else { return }
         if let time = draft.state.adoptedAt {
             for user in leaderboard.users(in: Note.leftOutUsers) {
                 shard.note(Note.cutoff(of: user), ReplayedUser(user: user, time: time), in: leaderboard, &record)
             }
         }
-        removeNotes(Note.leftOutUsers, of: leaderboard, &record)
+        shard.removeNotes(Note.leftOutUsers.bytes, of: leaderboard, &record)
         discardDraftSlots(of: leaderboard, into: &record)
         updateDraft(of: leaderboard, &record) { $0 = nil }
     }
@@ -181,7 +181,7 @@ package struct Drafts {
 
     func eraseReplayNotes(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
         if let fill = leaderboard.draft?.fill {
-            if fill.tallies[user] != nil, let member = user.withUnsafeBytes({ leaderboard.members.table.find($0) }) {
+            if fill.tallies[user] != nil, let member = leaderboard.members.find(user) {
                 fill.erased.append(member)
             }
             fill.forget(user)
@@ -206,11 +206,6 @@ package struct Drafts {
         defer { shard.setCause(outer, &record) }
         shard.redefine(leaderboard, leaderboard.definition, into: &record)
         return (leaderboard.definition.version, record.time)
-    }
-
-    func removeNotes(_ prefix: NoteKey<ReplayedUser>, of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        if leaderboard.users(in: prefix, limit: 1).isEmpty { return }
-        shard.carryOut(NoteOperation(leaderboard: leaderboard.number, key: prefix.bytes, value: nil), into: &record)
     }
 }
 

@@ -70,10 +70,8 @@ extension Leaderboard {
             new.takeEntries(of: old)
             seasonSlots[index] = new
             let (prefix, newPrefix) = (old.note.prefix, new.note.prefix)
-            members.notes.forEach(from: prefix) { key, value in
-                guard key.starts(with: prefix) else { return false }
+            members.notes.forEachNote(withPrefix: prefix) { key, value in
                 moved.append((newPrefix + key.dropFirst(prefix.count), Array(value)))
-                return true
             }
             changeNotes { $0.removeAll(withPrefix: prefix) }
         }

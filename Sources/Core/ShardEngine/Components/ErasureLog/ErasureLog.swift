@@ -24,17 +24,14 @@ struct ErasureLog {
         let number = try unlockedHead(of: project, at: record.time).count
         let memo = store(ErasureList.Head(count: number + 1), of: project, &record)
         let new = ErasureList.Entry(player: IDHash(of: user), at: record.time)
-        shard.carryOut(
-            NoteOperation(leaderboard: memo.number, key: ErasureList.entryNote(number), value: new.encoded),
-            into: &record)
+        shard.setNote(ErasureList.entryNote(number), new.encoded, in: memo, &record)
         // More than one, so that the list can shrink. The new entry ends the loop at the latest.
         for _ in 0..<16 {
             guard let key = memo.members.notes.firstKey(from: ErasureList.entryPrefix),
-                let bytes = memo.members.notes[key]
+                let oldest: ErasureList.Entry = memo.members.notes.decoded(key)
             else { return }
-            let oldest: ErasureList.Entry = Note.value(validated: bytes)
             guard oldest.at.advanced(by: Tombstones.memoRetention) < record.time else { return }
-            shard.carryOut(NoteOperation(leaderboard: memo.number, key: key, value: nil), into: &record)
+            shard.setNote(key, nil, in: memo, &record)
         }
     }
 
@@ -57,10 +54,7 @@ struct ErasureLog {
     }
 
     private func erasureHead(of project: String) -> ErasureList.Head {
-        guard let bytes = erasureMemo(of: project)?.members.notes[ErasureList.headNote] else {
-            return ErasureList.Head()
-        }
-        return Note.value(validated: bytes)
+        erasureMemo(of: project)?.members.notes.decoded(ErasureList.headNote) ?? ErasureList.Head()
     }
 
     private func unlockedHead(of project: String, at now: Timestamp) throws(Refusal) -> ErasureList.Head {
@@ -71,8 +65,7 @@ struct ErasureLog {
 
     private func store(_ head: ErasureList.Head, of project: String, _ record: inout RecordBuilder) -> Leaderboard {
         let memo = erasureMemo(of: project) ?? shard.tombstones.makeMemo(ErasureList.memo(of: project), into: &record)
-        shard.carryOut(
-            NoteOperation(leaderboard: memo.number, key: ErasureList.headNote, value: head.encoded), into: &record)
+        shard.setNote(ErasureList.headNote, head.encoded, in: memo, &record)
         return memo
     }
 }

@@ -63,7 +63,7 @@ package struct Groups {
             !definition.isCohort(dimension)
         else { throw .unknownDimension }
         if leaderboard.value(of: membership.user, dimension: dimension) == membership.group { return }
-        if !leaderboard.kind.isPart, membership.user.withUnsafeBytes({ leaderboard.members.table.find($0) }) == nil {
+        if !leaderboard.kind.isPart, leaderboard.members.find(membership.user) == nil {
             try leaderboard.account?.require(
                 Holdings(storedBytes: StoredBytes.ofMember(nameByteCount: membership.user.count)))
         }
@@ -75,7 +75,7 @@ package struct Groups {
                 at: membership.at ?? leaderboard.time(at: record.time)),
             into: &record)
         // An expired player who joins a group is back, and must not be forgotten with their last season.
-        guard let member = membership.user.withUnsafeBytes({ leaderboard.members.table.find($0) }),
+        guard let member = leaderboard.members.find(membership.user),
             leaderboard.allTime.slot(of: member) == nil, leaderboard.members.days[Int(member)] != 0
         else { return }
         // One whom a replay leaves out hasn't expired, and needs their day after an undo.
@@ -122,7 +122,7 @@ package struct Groups {
             if let end = slot.season.end, end > now { checked.until = min(checked.until, end) }
             guard leaderboard.lacksGroupLock(slot, at: record.time) else { continue }
             if record.isFull { throw record.putOff() }
-            lockGroups(of: slot, in: leaderboard, &record)
+            shard.setNote(slot.note.groupLock, [], in: leaderboard, &record)
         }
         leaderboard.seasonIndex?.checkedLocks = (slots.count, checked.until)
     }
@@ -135,14 +135,10 @@ package struct Groups {
         for instant in [leaderboard.time(at: record.time), season.start] {
             guard let index = leaderboard.index(ofSeasonAt: instant, window: window) else { continue }
             let slot = leaderboard.seasons[index]
-            if leaderboard.lacksGroupLock(slot, at: record.time) { lockGroups(of: slot, in: leaderboard, &record) }
+            if leaderboard.lacksGroupLock(slot, at: record.time) {
+                shard.setNote(slot.note.groupLock, [], in: leaderboard, &record)
+            }
         }
-    }
-
-    private func lockGroups(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, _ record: inout RecordBuilder)
-    {
-        shard.carryOut(
-            NoteOperation(leaderboard: leaderboard.number, key: slot.note.groupLock, value: []), into: &record)
     }
 }
 
@@ -181,7 +177,6 @@ extension Leaderboard {
         }
         return kept
     }
-
 }
 
 extension Board {

@@ -3,7 +3,7 @@ import ShardModel
 
 /// Operation 30, a user joins a group, or leaves theirs if `group` is empty. The time is by the leaderboard's clock.
 struct MembershipOperation: SimpleOperation, FieldCoded {
-    static let tag = OperationTag.membership
+    var tag: OperationTag { .membership }
 
     let leaderboard: UInt32
     let user: [UInt8]

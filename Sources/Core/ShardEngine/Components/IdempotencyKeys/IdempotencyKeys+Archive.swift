@@ -15,9 +15,7 @@ extension IdempotencyKeys {
     }
 
     func changeArchive(_ operation: RequestArchiveOperation, into record: inout RecordBuilder) {
-        shard.begin(.requestArchive, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
+        apply(shard.log(operation, into: &record))
     }
 
     func apply(_ operation: RequestArchiveOperation) {

@@ -55,9 +55,7 @@ package struct IdempotencyKeys {
     private func knownRequest(_ key: [UInt8], in leaderboard: Leaderboard, at now: Timestamp) throws(Refusal)
         -> KnownRequest?
     {
-        try key.withUnsafeBytes { key in
-            Result { () throws(Refusal) in try knownRequest(key, in: leaderboard, at: now) }
-        }.get()
+        try key.withBytes { key throws(Refusal) in try knownRequest(key, in: leaderboard, at: now) }
     }
 
     /// Looks a key up among those of the leaderboard's project. The leaderboard's own use of it comes first.

@@ -5,7 +5,8 @@ import ShardModel
 ///   1   varint bytes
 ///   2   run project
 ///   3   nothing
-enum RequestArchiveOperation {
+enum RequestArchiveOperation: LoggedOperation {
+    var tag: OperationTag { .requestArchive }
     /// Sets each project's limit. From the first one on, new request keys go to the archive.
     case limit(byteCount: Int)
     /// Drops the keys of a deleted project.

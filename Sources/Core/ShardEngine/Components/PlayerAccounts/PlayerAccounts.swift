@@ -140,16 +140,11 @@ package struct PlayerAccounts {
     }
 
     private func playerAccount(of user: [UInt8], in project: String) -> PlayerAccount {
-        guard let bytes = shard.directory.rosterNote(AccountNote.player.key(user), of: project) else {
-            return PlayerAccount()
-        }
-        return Note.value(validated: bytes)
+        shard.directory.roster(of: project)?.members.notes.decoded(AccountNote.player.key(user)) ?? PlayerAccount()
     }
 
     private func pendingTransfer(at key: [UInt8], in project: String) -> PendingTransfer? {
-        guard let bytes = shard.directory.rosterNote(key, of: project) else { return nil }
-        let transfer: PendingTransfer = Note.value(validated: bytes)
-        return transfer
+        shard.directory.roster(of: project)?.members.notes.decoded(key)
     }
 }
 

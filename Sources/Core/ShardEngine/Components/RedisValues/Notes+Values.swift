@@ -38,10 +38,7 @@ extension Notes {
     var valueIDs: [String] {
         var ids: [String] = []
         for prefix in [ValueNote.hiddenHeads, ValueNote.heads] {
-            forEach(from: prefix) { key, _ in
-                if key.starts(with: prefix) { ids.append(ValueNote.id(ofHead: key)) }
-                return key.starts(with: prefix)
-            }
+            forEachNote(withPrefix: prefix) { key, _ in ids.append(ValueNote.id(ofHead: key)) }
         }
         return ids
     }

@@ -63,7 +63,7 @@ package struct RedisValues {
     /// The project's shelf. Creates it if necessary.
     func makeShelf(of project: String, seed: UInt64, into record: inout RecordBuilder) -> Leaderboard {
         let key = LeaderboardKey(project: project, id: LeaderboardKey.shelfID)
-        return residentShelf(key) ?? shard.definePlain(key, .valueStore, seed: seed, into: &record)
+        return residentShelf(key) ?? shard.define(key, .valueStore, seed: seed, into: &record)
     }
 
     func residentShelf(_ key: LeaderboardKey) -> Leaderboard? {

@@ -8,7 +8,7 @@ extension Results {
     /// Call this before erasing a member and their reviews. It loads no season.
     func keepPlaces(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
         let members = leaderboard.members
-        guard let member = user.withUnsafeBytes({ members.table.find($0) }),
+        guard let member = members.find(user),
             leaderboard.seasons.contains(where: leaderboard.keepsPlaces)
         else { return }
         let erased = ErasedMember(hiddenSince: leaderboard.hidingByOpenReviews(of: member))
@@ -49,12 +49,9 @@ extension Members {
 
     fileprivate func erased(_ member: UInt32) -> ErasedMember? {
         if let known = erasedCache[member] { return known }
-        guard withdrawn[member] != nil, let bytes = notes[Note.erasedMember(named: name(of: member)).bytes] else {
-            return nil
-        }
-        let erased: ErasedMember = Note.value(validated: bytes)
-        erasedCache[member] = erased
-        return erased
+        guard withdrawn[member] != nil else { return nil }
+        erasedCache[member] = notes.decoded(Note.erasedMember(named: name(of: member)).bytes)
+        return erasedCache[member]
     }
 
     /// Call this before the slot of a withdrawn member is freed.
@@ -62,9 +59,7 @@ extension Members {
         guard keepsPlaces(member) else { return }
         let key = Note.erasedMember(named: name(of: member)).bytes
         erasedCache[member] = nil
-        size.storedBytes -= notes.byteCount
-        notes[key] = nil
-        size.storedBytes += notes.byteCount
+        changeNotes { $0[key] = nil }
     }
 }
 

@@ -10,7 +10,7 @@ extension Leaderboard {
         let last = slot.isClosed ? self[slot.note.closing]?.reviewCount ?? 0 : .max
         var count = 0
         for (user, reviews) in openReviews {
-            guard user.withUnsafeBytes({ members.table.find($0) }).flatMap(board.slot) != nil else { continue }
+            guard members.find(user).flatMap(board.slot) != nil else { continue }
             count += reviews.count { $0.number <= last }
             if count >= limit { return limit }
         }

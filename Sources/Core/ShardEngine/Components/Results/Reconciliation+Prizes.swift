@@ -65,7 +65,7 @@ extension Reconciliation {
     func withdrawRewards(of name: SeasonName, _ record: inout RecordBuilder) {
         let note = SeasonNote(window: name.window, season: name.id)
         guard whole.members.notes[note.paidElsewhere] == nil || whole[note.rewards] != nil else { return }
-        shard.carryOut(NoteOperation(leaderboard: whole.number, key: note.paidElsewhere, value: []), into: &record)
+        shard.setNote(note.paidElsewhere, [], in: whole, &record)
         shard.note(note.rewards, nil, in: whole, &record)
         warnings.append(
             "season \(name.id) of \(name.window) pays no more rewards, because the backup lacks its final result or claims"
@@ -99,7 +99,7 @@ extension Reconciliation {
     {
         var players: [[UInt8]] = []
         for prefix in slot.note.claimPrefixes {
-            copy.notes?.forEach(withPrefix: prefix) { key, value in
+            copy.notes?.forEachNote(withPrefix: prefix) { key, value in
                 let operation = NoteOperation(leaderboard: whole.number, key: Array(key), value: Array(value))
                 guard whole.members.notes[operation.key] != operation.value else { return }
                 shard.carryOut(operation, into: &record)

@@ -3,7 +3,7 @@ import ShardModel
 
 /// Operation 44, settles a season's result.
 struct SettleOperation: SimpleOperation, FieldCoded {
-    static let tag = OperationTag.settle
+    var tag: OperationTag { .settle }
 
     let leaderboard: UInt32
     let identity: String
@@ -21,7 +21,7 @@ struct SettleOperation: SimpleOperation, FieldCoded {
 
 /// Operation 45, upgrades a claim.
 struct UpgradeOperation: SimpleOperation, FieldCoded {
-    static let tag = OperationTag.upgradeClaim
+    var tag: OperationTag { .upgradeClaim }
 
     let leaderboard: UInt32
     let season: String
@@ -39,7 +39,7 @@ struct UpgradeOperation: SimpleOperation, FieldCoded {
 
 /// Operation 29, a reward is claimed.
 struct ClaimOperation: SimpleOperation, FieldCoded {
-    static let tag = OperationTag.claim
+    var tag: OperationTag { .claim }
 
     let leaderboard: UInt32
     let season: String

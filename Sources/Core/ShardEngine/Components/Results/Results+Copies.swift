@@ -12,8 +12,7 @@ extension Results {
         let paid = played.filter { whole.hasNotes && whole.members.notes[$0.note.rewards.bytes] != nil }
         for deleted in shard.numbers.trash.copies(of: whole.key) where !displaced.contains(deleted) {
             guard let other = shard.numbers[deleted.trashKey].map(shard.residentLeaderboard) else { continue }
-            var notes: [(key: [UInt8], value: [UInt8])] = []
-            for slot in seasons(among: paid, closableBy: other) { notes.append((slot.note.paidElsewhere, [])) }
+            var notes = seasons(among: paid, closableBy: other).map { ($0.note.paidElsewhere, [UInt8]()) }
             let closed = Set(other.seasons.filter(\.isClosed).map(\.name))
             for slot in seasons(among: played, closableBy: other) where !closed.contains(slot.name) {
                 notes.append((slot.note.identity, Array(whole.identity(of: slot).utf8)))
@@ -46,7 +45,7 @@ extension Leaderboard {
         guard slot.isClosed, let rewards = members.notes[slot.note.rewards.bytes] else { return nil }
         var sum: UInt64 = 0
         for prefix in slot.note.claimPrefixes {
-            members.notes.forEach(withPrefix: prefix) { key, value in
+            members.notes.forEachNote(withPrefix: prefix) { key, value in
                 var hasher = ContentHasher(seed: checksum(ofBuffer: key))
                 hasher.combine(checksum(ofBuffer: value))
                 sum &+= hasher.finalize().low

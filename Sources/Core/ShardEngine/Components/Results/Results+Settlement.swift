@@ -76,10 +76,7 @@ extension Leaderboard {
     }
 
     /// The next season that `settleResults` needs from disk.
-    var missingSeasonToCheck: MissingPiece? {
-        seasonsToCheck.map { seasons[$0] }.first { $0.board == nil }
-            .map { .season(leaderboard: number, window: $0.window, season: $0.season.id) }
-    }
+    var missingSeasonToCheck: MissingPiece? { missingBoards(of: seasonsToCheck.map { seasons[$0] }).first }
 
     /// Changes when a review opens or is decided, or a player leaves the season. O(1), and needs no board.
     fileprivate func reviewProgress(of slot: SeasonSlot) -> [UInt8] {

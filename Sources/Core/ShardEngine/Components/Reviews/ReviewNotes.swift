@@ -13,11 +13,7 @@ enum ReviewNote {
     static let reviews = [UInt8(ascii: "B")]
     static let count = [UInt8(ascii: "E")]
 
-    static func reviews(of user: [UInt8]) -> [UInt8] {
-        var writer = ByteWriter()
-        writer.writeRun(user)
-        return reviews + writer.bytes
-    }
+    static func reviews(of user: [UInt8]) -> [UInt8] { NoteKey<ScoreReview>("B", user).bytes }
 
     static func queue(_ state: ScoreReview.State) -> [UInt8] { [UInt8(ascii: "C"), UInt8(state.index)] }
     static func lookup(_ id: String) -> [UInt8] { [UInt8(ascii: "D")] + id.utf8 }
@@ -49,7 +45,7 @@ extension Notes {
     /// Nil if they were never set.
     var reviewRules: [ReviewRule]? { decoded(ReviewNote.rules) }
     var reviewCount: Int { (decoded(ReviewNote.count) as ReviewNote.Count?)?.value ?? 0 }
-    var hasReviews: Bool { firstKey(from: ReviewNote.reviews)?.starts(with: ReviewNote.reviews) ?? false }
+    var hasReviews: Bool { contains(prefix: ReviewNote.reviews) }
 
     func review(_ id: String) -> ScoreReview? { self[ReviewNote.lookup(id)].flatMap { decoded($0) } }
 
@@ -97,6 +93,4 @@ extension Notes {
         self[ReviewNote.queue(review.state) + ReviewNote.place(review.at, id)] = isStored ? key : nil
         if review.number > reviewCount { self[ReviewNote.count] = ReviewNote.Count(review.number).encoded }
     }
-
-    private func decoded<Value: ByteCoded>(_ key: [UInt8]) -> Value? { self[key].map { Note.value(validated: $0) } }
 }

@@ -3,7 +3,7 @@ import ShardModel
 
 /// Operation 39, sets the review rules.
 struct ReviewRulesOperation: SimpleOperation, FieldCoded {
-    static let tag = OperationTag.reviewRules
+    var tag: OperationTag { .reviewRules }
 
     let leaderboard: UInt32
     let rules: [ReviewRule]
@@ -18,7 +18,7 @@ struct ReviewRulesOperation: SimpleOperation, FieldCoded {
 
 /// Operation 40, changes a review. Operation 41 hides or shows its player.
 struct ReviewOperation: SimpleOperation, FieldCoded {
-    static let tag = OperationTag.review
+    var tag: OperationTag { .review }
 
     /// Stored, so never reuse a number.
     enum Change: UInt8 {
@@ -48,7 +48,8 @@ struct ReviewOperation: SimpleOperation, FieldCoded {
 
 /// Operation 41, sets the reasons why a leaderboard hides a player, as the bits of `HidingReason`. It may also apply to
 /// all parts that have the player, and makes an event if it is announced.
-struct HidingOperation: FieldCoded {
+struct HidingOperation: LeaderboardOperation, FieldCoded {
+    var tag: OperationTag { .hiding }
     let leaderboard: UInt32
     let user: [UInt8]
     let marks: UInt8

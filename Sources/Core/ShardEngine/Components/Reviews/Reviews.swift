@@ -73,7 +73,7 @@ package struct Reviews {
         }
         log(.store, review, in: leaderboard, &record)
         shard.updateHiding(of: review.user, in: leaderboard, &record)
-        if review.rule.kind == .pace, let member = review.user.withUnsafeBytes({ members.table.find($0) }) {
+        if review.rule.kind == .pace, let member = members.find(review.user) {
             members.reviews?.checker?.pace?.reset(member)
         }
         return review
@@ -116,8 +116,7 @@ package struct Reviews {
     }
 
     private func reviewable(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
-        let leaderboard = try shard.resident(key, at: now)
-        if leaderboard.isPlainSet { throw .objection(.plainSet) }
+        let leaderboard = try shard.defined(key, at: now)
         if leaderboard.kind.isPart { throw .unknownLeaderboard }
         return leaderboard
     }

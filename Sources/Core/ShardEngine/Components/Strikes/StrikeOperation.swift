@@ -3,7 +3,7 @@ import ShardModel
 
 /// Operation 53, a score is struck or restored. The entries change by operations of their own.
 struct StrikeOperation: SimpleOperation, FieldCoded {
-    static let tag = OperationTag.strike
+    var tag: OperationTag { .strike }
 
     let leaderboard: UInt32
     let result: StrikeResult
@@ -40,11 +40,9 @@ extension Note {
 
 // The notes that the operation writes.
 extension Leaderboard {
-    var hasStrikes: Bool { hasNote(startingWith: Note.struckScores.bytes) }
+    var hasStrikes: Bool { members.notes.contains(prefix: Note.struckScores.bytes) }
 
-    func struckScore(_ id: String) -> PlayerScore? {
-        members.notes[Note.struckScores.bytes + Array(id.utf8)].map { Note.value(validated: $0) }
-    }
+    func struckScore(_ id: String) -> PlayerScore? { members.notes.decoded(Note.struckScores.bytes + Array(id.utf8)) }
 
     func isStruck(_ id: String) -> Bool {
         members.notes.read(Note.struckScores.bytes + Array(id.utf8)) { _ in true } != nil
@@ -52,9 +50,9 @@ extension Leaderboard {
 
     /// Whether a submission repeats a struck score.
     func isStruck(_ operation: SubmissionOperation) -> Bool {
-        hasNotes && hasNote(startingWith: Note.allStruckSubmissions)
-            && hasNote(
-                startingWith: Note.struckSubmissions(of: Array(operation.user))
+        hasNotes && members.notes.contains(prefix: Note.allStruckSubmissions)
+            && members.notes.contains(
+                prefix: Note.struckSubmissions(of: Array(operation.user))
                     + Note.suffix(for: operation.score, at: operation.at))
     }
 
@@ -78,15 +76,6 @@ extension Leaderboard {
     func strikeResults(of user: [UInt8]) -> [StrikeResult] {
         members.notes.values(withPrefix: Note.strikes(of: user).bytes).map { Note.value(validated: $0) }
     }
-
-    fileprivate func hasNote(startingWith prefix: [UInt8]) -> Bool {
-        var isFound = false
-        members.notes.forEach(from: prefix) { key, _ in
-            isFound = key.starts(with: prefix)
-            return false
-        }
-        return isFound
-    }
 }
 
 extension Strikes {
@@ -100,5 +89,4 @@ extension Strikes {
             leaderboard.changeNotes { $0[Note.struckScores.bytes + Array(strike.score.id.utf8)] = strike.encoded }
         }
     }
-
 }

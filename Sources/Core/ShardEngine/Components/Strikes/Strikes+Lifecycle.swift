@@ -52,7 +52,7 @@ extension Reconciliation {
             // It can't be sent again, and undoing the strike doesn't bring it back.
             struck.score.noteRemoval(at: nil)
             let key = Note.struckScores.bytes + Array(struck.score.id.utf8)
-            shard.carryOut(NoteOperation(leaderboard: whole.number, key: key, value: struck.encoded), into: &record)
+            shard.setNote(key, struck.encoded, in: whole, &record)
         }
     }
 

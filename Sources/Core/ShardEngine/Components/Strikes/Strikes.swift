@@ -13,13 +13,9 @@ package struct Strikes {
 
     /// The pieces to load for a strike.
     package func missing(for command: StrikeCommand, on key: LeaderboardKey) -> [MissingPiece] {
-        guard let number = shard.numbers[key], case .resident(let whole)? = shard.leaderboards[number] else {
-            return shard.missing(for: key, withParts: false)
-        }
+        guard let whole = shard.inMemory(key) else { return shard.missing(for: key, withParts: false) }
         let target = whole.struckScore(command.target.id)?.score ?? command.target
-        let stored = parts(of: target, in: whole).compactMap {
-            shard.leaderboards[$0.number].flatMap { shard.missingWhole($0.key) }
-        }
+        let stored = parts(of: target, in: whole).compactMap { shard.missing(numbered: $0.number) }
         guard stored.isEmpty else { return stored }
         if case let parts = shard.reviews.missingForRules(of: whole), !parts.isEmpty { return parts }
         let rankings = rankings(affectedBy: target, of: whole)
@@ -95,19 +91,19 @@ package struct Strikes {
     private func reserveRoom(for result: StrikeResult, _ record: inout RecordBuilder) throws(Refusal) {
         // The player's reviews take no more than those of a score.
         var count = shard.settings.records.scoreByteCountMax
-        count += record.measure { StrikeOperation(leaderboard: 0, result: result).write(to: &$0) }
+        count += record.measure(StrikeOperation(leaderboard: 0, result: result))
         for change in result.changes {
             let operation = RewriteOperation(
                 leaderboard: 0, season: change.season, user: result.subject.user, entry: change.after,
                 earlierTieCount: Int(UInt32.max), content: .zero)
-            count += record.measure { operation.write(to: &$0) }
+            count += record.measure(operation)
         }
         try record.reserve(count)
     }
 
     private func requireRoom(forStrikeOf user: [UInt8], in leaderboard: Leaderboard) throws(Refusal) {
         // The history may still have the scores of a player who is being erased.
-        guard user.withUnsafeBytes({ leaderboard.members.table.find($0) }) != nil else { throw .unknownUser }
+        guard leaderboard.members.find(user) != nil else { throw .unknownUser }
         guard leaderboard.strikes(of: user).count < PlayerScore.strikeCountMax else {
             throw .limitReached(what: "struck scores of a player", limit: PlayerScore.strikeCountMax)
         }

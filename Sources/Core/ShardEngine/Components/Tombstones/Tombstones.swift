@@ -38,7 +38,7 @@ package struct Tombstones {
     func makeMemo(_ memo: DeletedLeaderboard, into record: inout RecordBuilder) -> Leaderboard {
         // FLUSHALL and blocked clients would see a plain set.
         let column = Column(name: "memo", type: .integer, order: .ascending, operator: .latest)
-        return shard.definePlain(memo.trashKey, LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
+        return shard.define(memo.trashKey, LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
     }
 
     private func keepTombstone(of whole: Leaderboard, into record: inout RecordBuilder) {
@@ -61,7 +61,7 @@ package struct Tombstones {
         commitments.bannedNames = nil
         let bytes = commitments.encoded
         if isFull || bytes.count > shard.settings.records.tombstoneByteCountMax { return }
-        shard.carryOut(NoteOperation(leaderboard: memo.number, key: Self.commitmentsNote, value: bytes), into: &record)
+        shard.setNote(Self.commitmentsNote, bytes, in: memo, &record)
     }
 
     /// The pieces to load for `commitments`.
@@ -88,10 +88,7 @@ package struct Tombstones {
 
     func markReplacedCopies(of key: LeaderboardKey, into record: inout RecordBuilder) {
         for deleted in shard.numbers.trash.copies(of: key) {
-            guard let number = shard.numbers[deleted.trashKey], case .resident? = shard.leaderboards[number] else {
-                continue
-            }
-            shard.carryOut(NoteOperation(leaderboard: number, key: Self.replacedNote, value: []), into: &record)
+            if let copy = shard.inMemory(deleted.trashKey) { shard.setNote(Self.replacedNote, [], in: copy, &record) }
         }
     }
 
@@ -141,11 +138,7 @@ package struct Tombstones {
     }
 
     private func commitments(in tombstone: DeletedLeaderboard) -> Commitments? {
-        guard let number = shard.numbers[tombstone.trashKey],
-            let bytes = shard.residentLeaderboard(number).members.notes[Self.commitmentsNote]
-        else { return nil }
-        let stored: Commitments = Note.value(validated: bytes)
-        return stored
+        shard.numbers[tombstone.trashKey].map(shard.residentLeaderboard)?.members.notes.decoded(Self.commitmentsNote)
     }
 
     func undeletionMemos(of project: String) -> Set<DeletedLeaderboard> {

@@ -48,14 +48,11 @@ package struct Tournaments {
     ) throws(Refusal) {
         let round = try Round(of: leaderboard, at: leaderboard.time(at: record.time))
         let seating = try round.seat(for: operation)
-        try attributes(operation.attributes, inCohort: seating.seat.cohort).withUnsafeBytes {
-            attributes in
+        try attributes(operation.attributes, inCohort: seating.seat.cohort).withBytes { attributes throws(Refusal) in
             var operation = operation
             operation.attributes = attributes
-            return Result { () throws(Refusal) in
-                try shard.admit(&operation, to: leaderboard, outcome: &outcome, into: &record)
-            }
-        }.get()
+            try shard.admit(&operation, to: leaderboard, outcome: &outcome, into: &record)
+        }
         store(seating, of: Array(operation.user), in: round, &record)
     }
 

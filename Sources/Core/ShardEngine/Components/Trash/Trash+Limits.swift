@@ -23,10 +23,8 @@ extension Trash {
     /// displace an accident. The limits of bytes and parts apply to the others.
     func displaced(by whole: Leaderboard) -> [DeletedLeaderboard] {
         var kept = shard.numbers.trash.all(of: whole.key.project).map(item)
-        kept.sort { left, right in
-            if left.byteCount != right.byteCount { return left.byteCount < right.byteCount }
-            if left.deleted.deletedAt == right.deleted.deletedAt { return left.deleted.key < right.deleted.key }
-            return left.deleted.deletedAt < right.deleted.deletedAt
+        kept.sort {
+            ($0.byteCount, $0.deleted.deletedAt, $0.deleted.key) < ($1.byteCount, $1.deleted.deletedAt, $1.deleted.key)
         }
         let copies: [DeletedLeaderboard] = kept.map(\.deleted).filter { $0.key == whole.key }
         var displaced = Array(copies.dropLast(TrashLimits.copyCountMax - 1))

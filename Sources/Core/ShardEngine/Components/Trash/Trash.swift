@@ -47,8 +47,8 @@ package struct Trash {
         let moved = shard.partNumbers(of: whole) + [whole.number]
         var count = shard.settings.records.tombstoneByteCountMax + 1024
         count += discarded.count * record.measure { $0.writeVarint(UInt64(shard.nextNumber)) }
-        count += moved.count * record.measure { TrashOperation(leaderboard: 0, prefix: deleted.prefix).write(to: &$0) }
-        for note in notes { count += record.measure { note.write(to: &$0) } }
+        count += moved.count * record.measure(TrashOperation(leaderboard: 0, prefix: deleted.prefix))
+        for note in notes { count += record.measure(note) }
         try record.reserve(count)
         for number in discarded { shard.discard(number, into: &record) }
         for note in notes { shard.carryOut(note, into: &record) }
@@ -115,10 +115,8 @@ package struct Trash {
     }
 
     private func trashable(_ key: LeaderboardKey) -> Leaderboard? {
-        guard shard.settings.trashRetention > .zero, let number = shard.numbers[key],
-            case .resident(let whole)? = shard.leaderboards[number], whole.kind == .leaderboard
-        else { return nil }
-        return whole
+        guard shard.settings.trashRetention > .zero, let whole = shard.inMemory(key) else { return nil }
+        return whole.kind == .leaderboard ? whole : nil
     }
 
 }

@@ -5,7 +5,8 @@ import ShardModel
 /// `DeletedLeaderboard`, and is empty on the way out.
 ///
 /// The number stays, so remembered requests still refer to it.
-struct TrashOperation: FieldCoded {
+struct TrashOperation: LeaderboardOperation, FieldCoded {
+    var tag: OperationTag { .trash }
     let leaderboard: UInt32
     let prefix: String
 
@@ -18,9 +19,7 @@ struct TrashOperation: FieldCoded {
 
 extension Trash {
     func log(_ operation: TrashOperation, into record: inout RecordBuilder) {
-        shard.begin(.trash, in: &record)
-        operation.write(to: &record.writer)
-        let isApplied = apply(operation)
+        let isApplied = apply(shard.log(operation, into: &record))
         precondition(isApplied, "the new key must be free")
     }
 

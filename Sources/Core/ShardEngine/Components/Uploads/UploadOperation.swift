@@ -6,7 +6,8 @@ import ShardModel
 //   u64     the last line processed by this shard
 //
 // If the name ends with a line feed and a number n, bit i of the u64 instead says that line 64 n + i was refused.
-struct UploadOperation: Hashable {
+struct UploadOperation: LoggedOperation, Hashable {
+    var tag: OperationTag { .advanceUpload }
     var upload: String
     var line: UInt64
 

@@ -19,9 +19,7 @@ struct Uploads {
 
     func finish(_ attempt: UploadAttempt, into record: inout RecordBuilder) {
         for operation in attempt.operations(for: table) {
-            shard.begin(.advanceUpload, in: &record)
-            operation.write(to: &record.writer)
-            apply(operation)
+            apply(shard.log(operation, into: &record))
         }
     }
 

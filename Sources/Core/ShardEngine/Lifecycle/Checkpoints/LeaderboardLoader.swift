@@ -172,7 +172,7 @@ package struct LeaderboardLoader: Sendable {
 }
 
 extension LeaderboardManifest {
-    fileprivate func pieces(serial: UInt64) -> StoredPieces {
+    func pieces(serial: UInt64) -> StoredPieces {
         StoredPieces(manifest: serial, memberChunks: memberChunks, entryChunks: entryChunks, attachments: attachments)
     }
 }

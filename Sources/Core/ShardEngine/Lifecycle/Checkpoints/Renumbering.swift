@@ -13,19 +13,14 @@ extension ShardManifest {
     ) throws(ByteReader.Problem) -> ShardManifest {
         // Only the older version could write such a manifest.
         guard hasUsage else { throw .invalid("a checkpoint of an older version is not handed over") }
-        var leaderboards: [StoredLeaderboard] = []
-        for stored in self.leaderboards {
-            leaderboards.append(
-                StoredLeaderboard(
-                    number: stored.number, key: stored.key, kind: stored.kind,
-                    manifest: try raise(stored.manifest, below: nextSerial, by: offset),
-                    nextDue: stored.nextDue, deadline: stored.deadline, size: stored.size, reviews: stored.reviews))
+        var copy = self
+        for (index, stored) in leaderboards.enumerated() {
+            copy.leaderboards[index].manifest = try raise(stored.manifest, below: nextSerial, by: offset)
         }
-        return ShardManifest(
-            generation: generation, position: position, number: number, hash: hash, epoch: epoch, time: time,
-            nextNumber: nextNumber, nextSerial: try raise(nextSerial, below: .max, by: offset),
-            leaderboards: leaderboards, retired: retired, tables: tables,
-            requestSerials: try raise(requestSerials, by: offset), version: version)
+        (copy.generation, copy.retired) = (generation, retired)
+        copy.nextSerial = try raise(nextSerial, below: .max, by: offset)
+        copy.requestSerials = try raise(requestSerials, by: offset)
+        return copy
     }
 }
 
@@ -68,10 +63,7 @@ package struct PieceList: Sendable {
 }
 
 private func raise(_ serials: [UInt64], by offset: UInt64) throws(ByteReader.Problem) -> [UInt64] {
-    var raised: [UInt64] = []
-    raised.reserveCapacity(serials.count)
-    for serial in serials { raised.append(try raise(serial, below: .max, by: offset)) }
-    return raised
+    try serials.map { serial throws(ByteReader.Problem) in try raise(serial, below: .max, by: offset) }
 }
 
 private func raise(_ serial: UInt64, below bound: UInt64, by offset: UInt64) throws(ByteReader.Problem) -> UInt64 {

@@ -46,10 +46,8 @@ extension LeaderboardLoader {
         _ body: (UnsafeRawBufferPointer) throws(ByteReader.Problem) -> Value
     ) throws(LoadError) -> Value {
         let piece = StoredPiece(kind: kind, serial: serial)
-        let result = try bytes(of: piece).withUnsafeBytes { bytes in
-            Result { () throws(ByteReader.Problem) in try body(bytes) }
-        }
-        return try result.mapError { LoadError.malformed(piece, $0) }.get()
+        let bytes = try bytes(of: piece)
+        do { return try bytes.withBytes(body) } catch { throw .malformed(piece, error) }
     }
 }
 

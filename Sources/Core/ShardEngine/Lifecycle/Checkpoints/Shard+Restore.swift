@@ -24,18 +24,12 @@ extension Shard {
         }
         bookkeeping.storedCount = manifest.leaderboards.count
         if !manifest.hasUsage { usage.countedSince = manifest.number }
-        let problem = manifest.tables.withUnsafeBytes { bytes -> ByteReader.Problem? in
+        try manifest.tables.withBytes { bytes throws(ReplayError) in
             var reader = ByteReader(bytes)
-            do throws(ByteReader.Problem) {
-                for table in tables where table.section.version <= manifest.version {
-                    try table.read(from: &reader, of: manifest)
-                }
-                return nil
-            } catch {
-                return error
+            for table in tables where table.section.version <= manifest.version {
+                do { try table.read(from: &reader, of: manifest) } catch { throw ReplayError(error) }
             }
         }
-        if let problem { throw .malformed(problem) }
     }
 
     /// Finds the Redis keys among the stored keys that are named like parts, which takes their definitions. Call this
@@ -77,9 +71,7 @@ extension Shard {
     /// Whether a piece is still only on disk. It may have been loaded or deleted in the meantime.
     package func isMissing(_ piece: MissingPiece) -> Bool {
         switch piece {
-        case .leaderboard(let stored):
-            guard case .stored(stored)? = leaderboards[stored.number] else { return false }
-            return true
+        case .leaderboard(let stored): return leaderboards[stored.number]?.stored == stored
         case .season(let number, let window, let id): return season(id, of: window, leaderboard: number) != nil
         case .requests(let lookup): return idempotencyKeys.isCurrent(lookup)
         case .hold(let number, let user):

@@ -36,12 +36,8 @@ extension Shard {
                 return done
             }
         }
-        let unlisted = dropped(by: operation, done).compactMap { number -> StoredLeaderboard? in
-            guard case .stored(let stored)? = leaderboards[number], done.pieces[stored.manifest] == nil else {
-                return nil
-            }
-            return stored
-        }
+        let unlisted = dropped(by: operation, done).compactMap { leaderboards[$0]?.stored }
+            .filter { done.pieces[$0.manifest] == nil }
         if unlisted.isEmpty { return nil }
         return { list throws(LoadError) in
             var done = done
@@ -268,10 +264,8 @@ extension Shard {
         account.count(leaderboard.kind)
         leaderboard.join(account)
         leaderboard.followBans()
-        leaderboards[number] = .resident(leaderboard)
-        numbers.insert(leaderboard.key, leaderboard.kind, number: number)
+        register(leaderboard)
         if leaderboard.reviewSummary != nil { reviews.listAsReviewed(leaderboard.key) }
-        deadlines[number] = leaderboard.deadline
         if leaderboard.hasNotes { mayHaveNotes = true }
         changed(leaderboard)
     }

@@ -88,13 +88,3 @@ extension Commitments {
         }
     }
 }
-
-extension Notes {
-    func forEach(withPrefix prefix: [UInt8], _ body: (_ key: Bytes, _ value: Bytes) -> Void) {
-        forEach(from: prefix) { key, value in
-            guard key.starts(with: prefix) else { return false }
-            body(key, value)
-            return true
-        }
-    }
-}

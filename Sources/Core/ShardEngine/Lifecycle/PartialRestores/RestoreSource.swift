@@ -175,7 +175,7 @@ package struct RestoreSource {
             limits: shard.limits,
             reading: { [pieces] piece, body throws(LoadError) in
                 guard let bytes = pieces[piece] else { throw .missing(piece) }
-                try bytes.withUnsafeBytes { bytes in Result { () throws(LoadError) in try body(bytes) } }.get()
+                try bytes.withBytes(body)
             })
         return (try values.encoded + parcel.pack(with: stored), staged)
     }

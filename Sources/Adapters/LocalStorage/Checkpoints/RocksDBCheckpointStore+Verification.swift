@@ -36,7 +36,7 @@ extension RocksDBCheckpointStore {
         var next: ShardID? = ShardID(0)
         while let start = next, let shard = try firstShard(from: start, &found) {
             try verify(shard, &found)
-            next = shard.next
+            next = shard.number == .max ? nil : ShardID(shard.number + 1)
         }
         return found
     }
@@ -150,22 +150,10 @@ extension Database {
     func listing(of piece: CheckpointKey) throws(CheckpointStoreError) -> PieceListing? {
         let key = PieceListingKey(piece).encoded
         guard let value = try value(key, .listing) else { return nil }
-        return try unsafe value.withBytes { stored throws(CheckpointStoreError) in
-            try unsafe PieceListing(stored, key: key)
-        }
-    }
-}
-
-extension PieceListing {
-    init(_ stored: UnsafeRawBufferPointer, key: [UInt8]) throws(CheckpointStoreError) {
-        let bytes = try unsafe Envelope.open(stored, key: key)
-        guard let listing = unsafe PieceListing(decoding: [UInt8](bytes)) else {
+        return try unsafe value.withBytes { stored throws(CheckpointStoreError) -> PieceListing in
+            let bytes = try unsafe [UInt8](Envelope.open(stored, key: key))
+            if let listing = PieceListing(decoding: bytes) { return listing }
             throw .corrupted("a listing has \(bytes.count) bytes")
         }
-        self = listing
     }
-}
-
-extension ShardID {
-    fileprivate var next: ShardID? { number == .max ? nil : ShardID(number + 1) }
 }

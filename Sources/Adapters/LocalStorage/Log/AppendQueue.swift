@@ -15,14 +15,8 @@ struct DecidedAppend {
 /// to the same shard waits and is then checked against that result. Records collect in `filling` while the writer works
 /// on the previous group. If `filling` is full, appends wait in order.
 struct AppendQueue {
-    enum Phase: Equatable {
-        case open
-        /// Rejects new appends and finishes accepted ones.
-        case closing
-        case closed
-    }
-
-    private(set) var phase = Phase.open
+    /// Once false, new appends are rejected and accepted ones are finished.
+    var isOpen = true
     /// Why the log accepts no more appends.
     private(set) var failure: String?
     private(set) var tails: ShardTails
@@ -51,7 +45,7 @@ struct AppendQueue {
 
     /// Accepts a request, or returns why not.
     mutating func enqueue(_ request: LogAppend) -> AppendError? {
-        guard phase == .open else { return .closed }
+        guard isOpen else { return .closed }
         if let failure { return .failed(failure) }
         let shard = request.record.shard
         if isHeld[Int(shard.number)] {
@@ -63,7 +57,7 @@ struct AppendQueue {
 
     /// Accepts all requests for one group, or returns why none is accepted.
     mutating func enqueue(together requests: [LogAppend]) -> AppendError? {
-        guard phase == .open else { return .closed }
+        guard isOpen else { return .closed }
         if let failure { return .failed(failure) }
         let byteCount = requests.reduce(0) { $0 + $1.record.bytes.count }
         guard byteCount <= togetherByteCountMax else {
@@ -151,9 +145,6 @@ struct AppendQueue {
         return release(group)
     }
 
-    /// Call when the group wasn't written. Returns the same as `complete`.
-    mutating func abandon(_ group: GroupBuffer) -> [DecidedAppend] { release(group) }
-
     /// Call when the group's callers have been told. The buffer is used again.
     mutating func recycle(_ group: GroupBuffer) {
         group.removeAll()
@@ -172,15 +163,13 @@ struct AppendQueue {
         return waiting.map { DecidedAppend(completion: $0, result: .failure(.failed(reason))) }
     }
 
-    mutating func beginClosing() { if phase == .open { phase = .closing } }
-    mutating func finishClosing() { phase = .closed }
-
     mutating func beginSegment(_ header: SegmentHeader) { segments.begin(header) }
     mutating func removeSegments(below position: UInt64) -> [SegmentIndex.Segment] {
         segments.removeSegments(below: min(position, tails.oldestPosition?.value ?? 0))
     }
 
-    private mutating func release(_ group: GroupBuffer) -> [DecidedAppend] {
+    /// Frees the shards of a group, written or not. Returns the same as `complete`.
+    mutating func release(_ group: GroupBuffer) -> [DecidedAppend] {
         for append in group.appends { isHeld[Int(append.shard.number)] = false }
         guard !waitingForShard.isEmpty else { return [] }
         var refused: [DecidedAppend] = []

@@ -83,13 +83,6 @@ enum TransferError: Error {
     /// Erases the header of a group whose sync found no space, since the group may still be on disk. Returns true if
     /// that is durable.
     private func isRevoked(in file: any LogFile) -> Bool {
-        let blank = [UInt8](repeating: 0, count: GroupHeader.byteCount)
-        let outcome = unsafe blank.withUnsafeBytes { blank in
-            Result { () throws(SystemError) in
-                try unsafe file.writeAll(blank, at: offset)
-                try file.syncData()
-            }
-        }
-        return (try? outcome.get()) != nil
+        (try? file.writeZeros(GroupHeader.byteCount, at: offset)) != nil && (try? file.syncData()) != nil
     }
 }

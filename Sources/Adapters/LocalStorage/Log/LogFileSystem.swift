@@ -51,6 +51,12 @@ extension LogFile {
         }
     }
 
+    func writeZeros(_ count: Int, at offset: Int) throws(SystemError) {
+        try unsafe [UInt8](repeating: 0, count: count).withUnsafeBufferPointer { zeros throws(SystemError) in
+            try unsafe writeAll(UnsafeRawBufferPointer(zeros), at: offset)
+        }
+    }
+
     /// Reads until the buffer is full or the file ends. Returns the number of bytes.
     func readAll(into buffer: UnsafeMutableRawBufferPointer, at offset: Int) throws(SystemError) -> Int {
         var filled = 0

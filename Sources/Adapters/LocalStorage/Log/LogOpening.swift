@@ -98,7 +98,7 @@ struct LogOpening {
         }
         let end = recovery.summary.endPosition
         let endOffset = header.offset(of: end.value)
-        try blank(file, from: endOffset, to: min(endOffset + 4096, header.fileByteCount))
+        try file.writeZeros(max(0, min(4096, header.fileByteCount - endOffset)), at: endOffset)
         try file.syncData()
         if recovery.summary.tornByteCount > 0 {
             notice(
@@ -109,15 +109,6 @@ struct LogOpening {
         return active
     }
 
-    private func blank(_ file: any LogFile, from start: Int, to end: Int) throws(SystemError) {
-        guard end > start else { return }
-        let zeros = [UInt8](repeating: 0, count: end - start)
-        let outcome = unsafe zeros.withUnsafeBytes { bytes in
-            Result { () throws(SystemError) in try unsafe file.writeAll(bytes, at: start) }
-        }
-        try outcome.get()
-    }
-
     /// Reuses a segment that an earlier run prepared but didn't begin, and removes unusable ones.
     private func adopt(_ blanks: [LogRecovery.Blank], next number: UInt64) throws(SystemError) -> PreparedSegment? {
         var ready: PreparedSegment?
@@ -126,7 +117,7 @@ struct LogOpening {
             if blank.number == number, blank.fileByteCount == options.segmentByteCount {
                 let file = try fileSystem.open(path, .readWrite)
                 // Its earlier syncs may have failed unnoticed.
-                try self.blank(file, from: 0, to: SegmentHeader.byteCount)
+                try file.writeZeros(SegmentHeader.byteCount, at: 0)
                 try file.sync()
                 ready = PreparedSegment(
                     file: file, number: number, byteCount: blank.fileByteCount, isRecycled: !blank.isAllZeros)

@@ -181,9 +181,7 @@ struct LogRecovery {
         let helpers = (1..<max(1, min(threads, segments.count))).map { _ in LogThread(name: "log-verify", work) }
         work()
         for helper in helpers { helper.join() }
-        var scans: [SegmentScan] = []
-        for result in results.withLock({ $0.scans[segments] }) { scans.append(try result!.get()) }
-        return scans
+        return try results.withLock { $0.scans[segments] }.map { result throws(SystemError) in try result!.get() }
     }
 
     private mutating func join(_ scans: [SegmentScan]) throws(SystemError) {

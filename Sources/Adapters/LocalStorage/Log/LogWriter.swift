@@ -76,7 +76,7 @@ final class LogWriter {
             let isNextWorthIt = untold >= Self.overlappedCountMin && queue.filling.appends.count * 2 >= untold
             if untold > 0, !isNextWorthIt { return .announce }
             if let group = queue.takeGroup() { return .write(group) }
-            return queue.phase == .open ? nil : .stop
+            return queue.isOpen ? nil : .stop
         }
     }
 
@@ -165,7 +165,7 @@ final class LogWriter {
         let answer: AppendError
         if error.isNoSpace {
             answer = .noSpace
-            refused = queue.withLock { $0.abandon(group) }
+            refused = queue.withLock { $0.release(group) }
         } else {
             answer = .failed(error.description)
             refused = queue.withLock { $0.fail(error.description) }

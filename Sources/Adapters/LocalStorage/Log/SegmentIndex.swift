@@ -52,25 +52,10 @@ struct SegmentIndex {
 
     /// Where to start reading for `position`: a segment, and a group at or below it. Nil below the first segment.
     func start(for position: UInt64) -> (segment: Segment, group: UInt64)? {
-        guard let index = segments.lastIndex(where: { $0.header.firstPosition <= position }) else { return nil }
-        let segment = segments[index]
-        let upper = segment.landmarks.partition { $0 > position }
-        return (segment, upper == 0 ? segment.header.firstPosition : segment.landmarks[upper - 1])
+        guard let segment = segments.last(where: { $0.header.firstPosition <= position }) else { return nil }
+        return (segment, segment.landmarks.last { $0 <= position } ?? segment.header.firstPosition)
     }
 
     func segment(after number: UInt64) -> Segment? { segments.first { $0.header.number > number } }
     func contains(segment number: UInt64) -> Bool { segments.contains { $0.header.number == number } }
-}
-
-extension Array {
-    /// The first index whose element satisfies `isUpper`, in an array where those come last.
-    fileprivate func partition(by isUpper: (Element) -> Bool) -> Int {
-        var low = 0
-        var high = count
-        while low < high {
-            let middle = (low + high) / 2
-            if isUpper(self[middle]) { high = middle } else { low = middle + 1 }
-        }
-        return low
-    }
 }

@@ -24,6 +24,8 @@ final class SegmentPreparer: Sendable {
         var isStopped = false
         /// Files of truncated segments.
         var spares: [String]
+        /// Nil if segments are prepared on demand.
+        var thread: LogThread?
     }
 
     /// Limit for truncated segments that are kept for reuse. More are removed.
@@ -34,7 +36,6 @@ final class SegmentPreparer: Sendable {
     private let byteCount: Int
     private let notice: @Sendable (LogNotice) -> Void
     private let state: Monitor<State>
-    private let thread: LogThread?
 
     init(
         fileSystem: any LogFileSystem, directory: String, options: SegmentedLogOptions, next number: UInt64,
@@ -44,22 +45,16 @@ final class SegmentPreparer: Sendable {
         self.directory = directory
         byteCount = options.segmentByteCount
         self.notice = notice
-        let state = Monitor(State(nextNumber: number, ready: ready, isWanted: ready == nil, spares: spares))
-        self.state = state
-        guard options.preparesAhead else {
-            thread = nil
-            return
-        }
-        let byteCount = byteCount
-        thread = LogThread(name: "log-prepare") {
-            Self.run(state, fileSystem: fileSystem, directory: directory, byteCount: byteCount, notice: notice)
-        }
+        state = Monitor(State(nextNumber: number, ready: ready, isWanted: ready == nil, spares: spares))
+        guard options.preparesAhead else { return }
+        let thread = LogThread(name: "log-prepare") { self.run() }
+        state.withLock { $0.thread = thread }
     }
 
     /// Returns the next segment, waiting for it if necessary, and begins to prepare the one after it.
     func take() throws(SystemError) -> PreparedSegment {
-        if thread == nil {
-            Self.prepare(state, fileSystem: fileSystem, directory: directory, byteCount: byteCount)
+        if state.withLock({ $0.thread == nil }) {
+            prepare()
         } else {
             state.withLock { state in
                 // Retry after an earlier failure in the background, since the segment is needed now.
@@ -76,7 +71,7 @@ final class SegmentPreparer: Sendable {
                 return .success(ready)
             }
             if let error = state.error { return .failure(error) }
-            return state.isStopped ? .failure(cancelled(directory)) : nil
+            return state.isStopped ? .failure(cancelled) : nil
         }
         state.signal()
         return try outcome.get()
@@ -94,23 +89,22 @@ final class SegmentPreparer: Sendable {
     func stop() {
         state.withLock { $0.isStopped = true }
         state.signal()
-        thread?.join()
+        state.withLock { $0.thread }?.join()
         state.withLock { state in
             state.ready?.file.close()
             state.ready = nil
         }
     }
 
-    private static func run(
-        _ state: Monitor<State>, fileSystem: any LogFileSystem, directory: String, byteCount: Int,
-        notice: @Sendable (LogNotice) -> Void
-    ) {
+    private var cancelled: SystemError { SystemError("prepare", directory, code: ECANCELED) }
+
+    private func run() {
         while true {
             let isStopped = state.wait { state in
                 state.isStopped ? true : state.isWanted && state.ready == nil && state.error == nil ? false : nil
             }
             if isStopped { return }
-            prepare(state, fileSystem: fileSystem, directory: directory, byteCount: byteCount)
+            prepare()
             // Ignore errors of a cancelled preparation.
             if let error = state.withLock({ $0.isStopped ? nil : $0.error }) { notice(.preparationFailed(error)) }
             state.signal()
@@ -118,44 +112,28 @@ final class SegmentPreparer: Sendable {
     }
 
     /// Prepares the next segment unless it is ready, and stores the result in `state`.
-    private static func prepare(
-        _ state: Monitor<State>, fileSystem: any LogFileSystem, directory: String, byteCount: Int
-    ) {
+    private func prepare() {
         let task: (number: UInt64, spare: String?)? = state.withLock { state in
             state.error = nil
             return state.ready == nil ? (state.nextNumber, state.spares.popLast()) : nil
         }
         guard let task else { return }
-        let work = Preparation(
-            fileSystem: fileSystem, directory: directory, number: task.number, byteCount: byteCount,
-            isStopped: { state.withLock { $0.isStopped } })
-        do {
-            let segment = try task.spare.map { spare throws(SystemError) in try work.recycle(spare) } ?? work.create()
+        do throws(SystemError) {
+            let segment =
+                if let spare = task.spare { try recycle(spare, as: task.number) } else { try create(task.number) }
             state.withLock { $0.ready = segment }
-        } catch let error as SystemError {
+        } catch {
             state.withLock { state in
                 state.error = error
                 state.isWanted = false
             }
-        } catch {
-            fatalError("unreachable: \(error)")
         }
     }
 }
 
-private func cancelled(_ path: String) -> SystemError { SystemError("prepare", path, code: ECANCELED) }
-
 /// Prepares one segment.
-private struct Preparation {
-    let fileSystem: any LogFileSystem
-    let directory: String
-    let number: UInt64
-    let byteCount: Int
-    let isStopped: () -> Bool
-
-    private var path: String { directory + "/" + SegmentHeader.fileName(number) }
-
-    func create() throws(SystemError) -> PreparedSegment {
+extension SegmentPreparer {
+    private func create(_ number: UInt64) throws(SystemError) -> PreparedSegment {
         let unfinished = directory + "/" + LogDirectory.unfinishedSegment
         let file = try fileSystem.open(unfinished, .create)
         do throws(SystemError) {
@@ -166,31 +144,28 @@ private struct Preparation {
             discard(file, unfinished)
             throw error
         }
-        return PreparedSegment(
-            file: try publish(file, from: unfinished), number: number, byteCount: byteCount, isRecycled: false)
+        return try publish(file, from: unfinished, as: number, isRecycled: false)
     }
 
-    func recycle(_ spare: String) throws(SystemError) -> PreparedSegment {
+    private func recycle(_ spare: String, as number: UInt64) throws(SystemError) -> PreparedSegment {
         let sparePath = directory + "/" + spare
         let file = try fileSystem.open(sparePath, .readWrite)
         do throws(SystemError) {
             // Erase the header before renaming: a header with another number would count as damage.
-            try unsafe zeros(SegmentHeader.byteCount) { zeros throws(SystemError) in
-                try unsafe file.writeAll(zeros, at: 0)
-            }
+            try file.writeZeros(SegmentHeader.byteCount, at: 0)
             try file.syncData()
         } catch {
             discard(file, sparePath)
             throw error
         }
-        return PreparedSegment(
-            file: try publish(file, from: sparePath), number: number, byteCount: byteCount, isRecycled: true)
+        return try publish(file, from: sparePath, as: number, isRecycled: true)
     }
 
     /// Renames a finished file and reopens it under its new name.
     private func publish(
-        _ file: any LogFile, from unfinished: String
-    ) throws(SystemError) -> any LogFile {
+        _ file: any LogFile, from unfinished: String, as number: UInt64, isRecycled: Bool
+    ) throws(SystemError) -> PreparedSegment {
+        let path = directory + "/" + SegmentHeader.fileName(number)
         do throws(SystemError) {
             try fileSystem.rename(unfinished, to: path)
         } catch {
@@ -201,7 +176,7 @@ private struct Preparation {
             try fileSystem.syncDirectory(directory)
             let published = try fileSystem.open(path, .readWrite)
             file.close()
-            return published
+            return PreparedSegment(file: published, number: number, byteCount: byteCount, isRecycled: isRecycled)
         } catch {
             discard(file, path)
             throw error
@@ -218,24 +193,16 @@ private struct Preparation {
         // The page cache keeps each piece as one folio, and ext4 visits all of its blocks at every append and sync.
         let pieceByteCount = 64 << 10
         let syncedPieces = 64
-        try unsafe zeros(min(pieceByteCount, byteCount)) { zeros throws(SystemError) in
+        try unsafe [UInt8](repeating: 0, count: pieceByteCount).withUnsafeBufferPointer { zeros throws(SystemError) in
             var piece = 0
             for offset in stride(from: 0, to: byteCount, by: pieceByteCount) {
-                guard !isStopped() else { throw cancelled(path) }
-                let rest = unsafe UnsafeRawBufferPointer(rebasing: zeros.prefix(byteCount - offset))
+                if state.withLock({ $0.isStopped }) { throw cancelled }
+                let rest = unsafe UnsafeRawBufferPointer(
+                    start: zeros.baseAddress, count: min(pieceByteCount, byteCount - offset))
                 try unsafe file.writeAll(rest, at: offset)
                 piece += 1
                 if piece % syncedPieces == 0 { try file.syncData() }
             }
         }
-    }
-
-    private func zeros(
-        _ count: Int, _ body: (UnsafeRawBufferPointer) throws(SystemError) -> Void
-    ) throws(SystemError) {
-        let zeros = UnsafeMutableRawBufferPointer.allocate(byteCount: count, alignment: 4096)
-        defer { unsafe zeros.deallocate() }
-        unsafe zeros.initializeMemory(as: UInt8.self, repeating: 0)
-        try unsafe body(UnsafeRawBufferPointer(zeros))
     }
 }

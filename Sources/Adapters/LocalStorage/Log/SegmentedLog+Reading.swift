@@ -30,26 +30,17 @@ extension SegmentedLog {
 }
 
 /// Entries that are read from the files on the log's reading thread.
-private struct SegmentedLogEntries: LogEntries {
+private struct SegmentedLogEntries: LogEntries, AsyncIteratorProtocol {
     let cursor: LogCursor
     let worker: BlockingWorker
 
-    struct AsyncIterator: AsyncIteratorProtocol {
-        let cursor: LogCursor
-        let worker: BlockingWorker
+    mutating func next() async throws(ReadError) -> [LogEntry]? { try await next(isolation: nil) }
 
-        mutating func next() async throws(ReadError) -> [LogEntry]? {
-            try await next(isolation: nil)
-        }
-
-        mutating func next(isolation actor: isolated (any Actor)?) async throws(ReadError) -> [LogEntry]? {
-            let cursor = cursor
-            let result = await worker.run { Result { () throws(ReadError) in try cursor.batch() } }
-            guard let result else { throw .failed("the log is closed") }
-            let batch = try result.get()
-            return batch.isEmpty ? nil : batch
-        }
+    mutating func next(isolation actor: isolated (any Actor)?) async throws(ReadError) -> [LogEntry]? {
+        let result = await worker.run { [cursor] in Result { () throws(ReadError) in try cursor.batch() } }
+        guard let batch = try result?.get() else { throw .failed("the log is closed") }
+        return batch.isEmpty ? nil : batch
     }
 
-    func makeAsyncIterator() -> AsyncIterator { AsyncIterator(cursor: cursor, worker: worker) }
+    func makeAsyncIterator() -> Self { self }
 }

@@ -13,7 +13,7 @@ extension SegmentedLog {
 
     private func truncateNow(_ position: LogPosition) throws(AppendError) {
         let removed = try queue.withLock { queue throws(AppendError) in
-            guard queue.phase == .open else { throw .closed }
+            guard queue.isOpen else { throw .closed }
             if let failure = queue.failure { throw .failed(failure) }
             // Remove them from the index first, so that readers don't mistake a reused file for the old segment.
             return queue.removeSegments(below: position.value)

@@ -22,9 +22,6 @@ extension SegmentedLog {
             fileSystem, directory, threads: threads, guards: .all, continuesAfterDamage: true)
         var summary = recovery.summary
         summary.duration = ContinuousClock.now - started
-        return LogVerification(
-            damages: recovery.damages, summary: summary,
-            lastPositions: Dictionary(
-                uniqueKeysWithValues: recovery.tails.all.map { ($0.shard, $0.tail.position) }))
+        return LogVerification(damages: recovery.damages, summary: summary, lastPositions: recovery.tails.positions)
     }
 }

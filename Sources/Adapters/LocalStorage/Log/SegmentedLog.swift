@@ -28,13 +28,8 @@ package final class SegmentedLog: CallableLog {
     let worker: BlockingWorker
     let segmentByteCount: Int
     private let lock: any LogLock
-    private let closing: Monitor<Closing>
-
-    private struct Closing {
-        var writer: LogThread?
-        var waiting: [CheckedContinuation<Void, Never>] = []
-        var isFinished = false
-    }
+    /// The callers of `close`. Nil once the log is closed.
+    private let closers = Monitor<[CheckedContinuation<Void, Never>]?>([])
 
     /// Opens the log in `directory`, which is created if missing. Blocks while every record is verified, at about 1
     /// GB/s.
@@ -79,7 +74,6 @@ package final class SegmentedLog: CallableLog {
             fileSystem: fileSystem, directory: directory, options: options, next: opened.nextNumber,
             ready: opened.ready, spares: opened.spares, notice: opening.notice)
         worker = BlockingWorker(name: "log-read")
-        closing = Monitor(Closing())
         let transfer = GroupTransfer(
             ring: opened.ring, ringByteCountMin: options.writeMethod == .ring ? 0 : options.ringByteCountMin,
             syncs: opening.guards.syncs)
@@ -87,11 +81,10 @@ package final class SegmentedLog: CallableLog {
         nonisolated(unsafe) let writer = LogWriter(
             queue: queue, preparer: preparer, transfer: transfer, identity: opened.identity, active: opened.active,
             end: opened.summary.endPosition.value, isOpenEnded: opened.isOpenEnded, notice: opening.notice)
-        let thread = LogThread(name: "log-write") { [self] in
+        _ = LogThread(name: "log-write") { [self] in
             unsafe writer.run()
             finishClosing()
         }
-        closing.withLock { $0.writer = thread }
     }
 
     // MARK: Appending
@@ -144,8 +137,7 @@ package final class SegmentedLog: CallableLog {
     // MARK: State
 
     package func lastPositions() async -> [ShardID: LogPosition] {
-        let tails = queue.withLock { $0.tails }
-        return Dictionary(uniqueKeysWithValues: tails.all.map { ($0.shard, $0.tail.position) })
+        queue.withLock { $0.tails }.positions
     }
 
     package func firstPosition() async -> LogPosition {
@@ -159,14 +151,10 @@ package final class SegmentedLog: CallableLog {
 
     /// Finishes accepted appends, then stops. May be called more than once; every call waits for the end.
     package func close() async {
-        queue.withLock { $0.beginClosing() }
+        queue.withLock { $0.isOpen = false }
         queue.signal()
         await withCheckedContinuation { continuation in
-            let isFinished = closing.withLock { closing in
-                if !closing.isFinished { closing.waiting.append(continuation) }
-                return closing.isFinished
-            }
-            if isFinished { continuation.resume() }
+            if closers.withLock({ $0?.append(continuation) == nil }) { continuation.resume() }
         }
     }
 
@@ -174,13 +162,7 @@ package final class SegmentedLog: CallableLog {
     private func finishClosing() {
         preparer.stop()
         worker.stop()
-        queue.withLock { $0.finishClosing() }
         lock.release()
-        let waiting = closing.withLock { closing in
-            closing.isFinished = true
-            defer { closing.waiting = [] }
-            return closing.waiting
-        }
-        for continuation in waiting { continuation.resume() }
+        for continuation in closers.withLock({ $0.take() }) ?? [] { continuation.resume() }
     }
 }

@@ -32,17 +32,12 @@ struct ShardTails: Equatable {
         }
     }
 
-    /// Ascending by shard.
-    var all: [(shard: ShardID, tail: ShardTail)] {
-        tails.indices.compactMap { index in tails[index].map { (ShardID(UInt16(index)), $0) } }
+    var positions: [ShardID: LogPosition] {
+        tails.indices.reduce(into: [:]) { $0[ShardID(UInt16($1))] = tails[$1]?.position }
     }
 
     /// The oldest of the last records. Everything from there on must be kept.
-    var oldestPosition: LogPosition? {
-        var oldest: LogPosition?
-        for case let tail? in tails where oldest.map({ tail.position < $0 }) ?? true { oldest = tail.position }
-        return oldest
-    }
+    var oldestPosition: LogPosition? { tails.lazy.compactMap { $0?.position }.min() }
 }
 
 /// The fields of a record that link it to the previous one.

@@ -15,8 +15,6 @@ internal import Synchronization
     private var isOpen = true
     private let pieceReads: ReadOptions
     private let listingReads: ReadOptions
-    private let writes = WriteOptions()
-    private let flushes = FlushOptions()
     private let compacts = Atomic(false)
     /// The last range of keys that was found empty in the snapshot. Recovery lists each kind of each shard, and most have none.
     let gap = Mutex<KeyGap?>(nil)
@@ -97,13 +95,20 @@ extension Database {
     /// Returns when the batch is on disk. After an error it may remain in memory until `close`.
     func writeAndFlush(_ batch: borrowing WriteBatch) throws(CheckpointStoreError) {
         try write(batch)
-        try unsafe rocksDB("flushing a batch") { unsafe rocksdb_flush(handle, flushes.handle, $0) }
+        let options = unsafe rocksdb_flushoptions_create()
+        defer { unsafe rocksdb_flushoptions_destroy(options) }
+        unsafe rocksdb_flushoptions_set_wait(options, 1)
+        try unsafe rocksDB("flushing a batch") { unsafe rocksdb_flush(handle, options, $0) }
     }
 
     /// Adds to the memtable. The batch is neither visible nor on disk before the next flush.
     func write(_ batch: borrowing WriteBatch) throws(CheckpointStoreError) {
+        let options = unsafe rocksdb_writeoptions_create()
+        defer { unsafe rocksdb_writeoptions_destroy(options) }
+        // No write-ahead log, since a flush follows.
+        unsafe rocksdb_writeoptions_disable_WAL(options, 1)
         let batchHandle = unsafe batch.handle
-        try unsafe rocksDB("writing a batch") { unsafe rocksdb_write(handle, writes.handle, batchHandle, $0) }
+        try unsafe rocksDB("writing a batch") { unsafe rocksdb_write(handle, options, batchHandle, $0) }
     }
 
     /// If compaction can't be resumed, the next call tries again.

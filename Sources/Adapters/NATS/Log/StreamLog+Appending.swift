@@ -27,12 +27,15 @@ extension StreamLog {
             signal.send(for: group, on: replicas.main)
             if decoded.kind == .claim || decoded.kind == .release { announce(record, at: position) }
             return position
-        case .refused(.quarantined(let reason)):
-            gates.quarantine(record.shard, reason)
-            notice(.quarantined(shard: record.shard.number, reason))
-            throw .quarantined(reason)
+        case .refused(.quarantined(let reason)): throw quarantine(record.shard, reason)
         case .refused(let error): throw error
         }
+    }
+
+    private func quarantine(_ shard: ShardID, _ reason: String) -> AppendError {
+        gates.quarantine(shard, reason)
+        notice(.quarantined(shard: shard.number, reason))
+        return .quarantined(reason)
     }
 
     // MARK: Before it is sent
@@ -100,16 +103,11 @@ extension StreamLog {
         do throws(ReadError) {
             return try await reader.tail(of: shard)
         } catch {
-            switch error {
-            case .corrupted(let position, let problem):
-                let reason = "at \(position): \(problem)"
-                gates.quarantine(shard, reason)
-                notice(.quarantined(shard: shard.number, reason))
-                throw .quarantined(reason)
-            case .truncated, .newer, .failed:
-                // Nothing was sent.
-                throw .conflict(last: witness[shard]?.position)
+            if case .corrupted(let position, let problem) = error {
+                throw quarantine(shard, "at \(position): \(problem)")
             }
+            // Nothing was sent.
+            throw .conflict(last: witness[shard]?.position)
         }
     }
 

@@ -9,10 +9,7 @@ extension StreamLog {
     }
 
     package func firstPosition() async -> LogPosition {
-        let bounds: (first: UInt64, last: UInt64)? = await reader.insist { () throws(LogReader.Trouble) in
-            try await reader.bounds()
-        }
-        return raiseFirst(to: bounds?.first ?? 0)
+        raiseFirst(to: await reader.state()?.first_seq ?? 0)
     }
 
     /// Notes the stream's first sequence. 0 (an empty stream) and 1 both count as the start.
@@ -24,14 +21,13 @@ extension StreamLog {
     }
 
     package func entries(from position: LogPosition) async throws(ReadError) -> any LogEntries {
-        let found: (first: UInt64, last: UInt64)? = await reader.insist { () throws(LogReader.Trouble) in
-            try await reader.bounds()
+        guard let state = await reader.state(), let lasts = await reader.lastPositions() else {
+            throw .failed("the log is closed")
         }
-        guard let bounds = found, let lasts = await reader.lastPositions() else { throw .failed("the log is closed") }
-        let first = raiseFirst(to: bounds.first)
+        let first = raiseFirst(to: state.first_seq)
         if position < first { throw .truncated(first: first) }
         // The server may be behind what was acknowledged, if it is no longer the leader or lost its last records.
-        let last = max(bounds.last, lasts.values.map(\.value).max() ?? 0)
+        let last = max(state.last_seq, lasts.values.map(\.value).max() ?? 0)
         return LogRunEntries(run: LogRun(reader, .everything, from: position, .through(last), following: nil))
     }
 

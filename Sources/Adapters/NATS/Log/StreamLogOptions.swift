@@ -19,8 +19,6 @@ package struct StreamLogOptions: Sendable {
     package var commonSettings: [String: Int] = [:]
     /// Use 1 only for tests with a single server.
     package var replicas = Replicas.three
-    /// Tags that a server must have to get a replica, such as `zone:a`.
-    package var placementTags: [String] = []
     /// Whether to create a missing stream. Only for setting up a cluster: if the stream of an existing one disappears,
     /// starting with an empty log would be wrong.
     package var createsStream = false

@@ -13,7 +13,7 @@ final class ClientShell {
     private let eventLoop: any EventLoop
     private let logger: Logger
     private let notice: @Sendable (ClientNotice) -> Void
-    private let tls: Result<NIOSSLContext, TLSProblem>?
+    private let tls: Result<NIOSSLContext, any Error>?
     private let clock = ContinuousClock()
     private var channels: [ConnectionID: any Channel] = [:]
     private var waiters: [WaiterBox] = []
@@ -27,7 +27,7 @@ final class ClientShell {
     private var unflushed: Set<ConnectionID> = []
     private var isClosed = false
 
-    private init(
+    init(
         _ options: ClientOptions, _ eventLoop: any EventLoop, _ logger: Logger,
         _ notice: @escaping @Sendable (ClientNotice) -> Void
     ) {
@@ -37,14 +37,7 @@ final class ClientShell {
         self.eventLoop = eventLoop
         self.logger = logger
         self.notice = notice
-        tls = options.tls.map { settings in Result { () throws(TLSProblem) in try settings.context() } }
-    }
-
-    static func bound(
-        _ options: ClientOptions, _ eventLoop: any EventLoop, _ logger: Logger,
-        _ notice: @escaping @Sendable (ClientNotice) -> Void
-    ) -> NIOLoopBoundBox<ClientShell> {
-        .makeBoxSendingValue(ClientShell(options, eventLoop, logger, notice), eventLoop: eventLoop)
+        tls = options.tls.map { settings in Result { try settings.context() } }
     }
 
     func handle(_ input: ClientCore.Input) {
@@ -219,24 +212,16 @@ final class WaiterBox: @unchecked Sendable {
 }
 
 extension TLSSettings {
-    fileprivate func context() throws(TLSProblem) -> NIOSSLContext {
-        do {
-            var configuration = TLSConfiguration.makeClientConfiguration()
-            configuration.minimumTLSVersion = .tlsv12
-            if let authorities { configuration.trustRoots = .file(authorities) }
-            if let certificate {
-                configuration.certificateChain = try NIOSSLCertificate.fromPEMFile(certificate).map {
-                    .certificate($0)
-                }
-                configuration.privateKey = .privateKey(try NIOSSLPrivateKey(file: key ?? certificate, format: .pem))
+    fileprivate func context() throws -> NIOSSLContext {
+        var configuration = TLSConfiguration.makeClientConfiguration()
+        configuration.minimumTLSVersion = .tlsv12
+        if let authorities { configuration.trustRoots = .file(authorities) }
+        if let certificate {
+            configuration.certificateChain = try NIOSSLCertificate.fromPEMFile(certificate).map {
+                .certificate($0)
             }
-            return try NIOSSLContext(configuration: configuration)
-        } catch {
-            throw TLSProblem(description: "\(error)")
+            configuration.privateKey = .privateKey(try NIOSSLPrivateKey(file: key ?? certificate, format: .pem))
         }
+        return try NIOSSLContext(configuration: configuration)
     }
-}
-
-private struct TLSProblem: Error, CustomStringConvertible {
-    let description: String
 }

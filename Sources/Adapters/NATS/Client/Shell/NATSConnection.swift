@@ -20,7 +20,7 @@ package final class NATSConnection: Sendable {
         logger: Logger, notice: @escaping @Sendable (ClientNotice) -> Void = { _ in }
     ) {
         self.eventLoop = eventLoop
-        shell = ClientShell.bound(options, eventLoop, logger, notice)
+        shell = .makeBoxSendingValue(ClientShell(options, eventLoop, logger, notice), eventLoop: eventLoop)
         onLoop { $0.handle(.start) }
     }
 

@@ -115,6 +115,11 @@ enum JetStreamAPI {
         }
         var server: Server
         var data: Variables?
+
+        var report: StartUpGate.Server {
+            let syncsAlways = data?.jetstream?.config.map { $0.sync_always ?? false }
+            return StartUpGate.Server(name: server.name, version: server.ver, syncsAlways: syncsAlways)
+        }
     }
 
     static func decode<Value: Decodable>(_ type: Value.Type, _ payload: ByteBuffer) -> Value? {

@@ -65,9 +65,7 @@ struct LogOpening {
     }
 
     private func connect(until deadline: ContinuousClock.Instant) async throws(StreamLogOpenError) -> ServerInfo {
-        let connection = main
-        let server = await within(deadline) { await connection.ready() }
-        guard let server else {
+        guard let server = await within(deadline, { await main.ready() }) else {
             throw .unreachable(options.client.servers.map(\.description).joined(separator: ", "))
         }
         return server.info
@@ -137,15 +135,9 @@ struct LogOpening {
         let end = min(deadline, ContinuousClock.now + .seconds(3))
         if let found = await within(end, { await connection.ready() }) {
             while ContinuousClock.now < end {
-                let parts = await replies(on: connection, names.count)
-                for part in parts {
-                    guard let variables = JetStreamAPI.decode(JetStreamAPI.ServerVariables.self, part.payload) else {
-                        continue
-                    }
-                    let configuration = variables.data?.jetstream?.config
-                    answers[variables.server.name] = StartUpGate.Server(
-                        name: variables.server.name, version: variables.server.ver,
-                        syncsAlways: configuration.map { $0.sync_always ?? false })
+                for part in await replies(on: connection, names.count) {
+                    let server = JetStreamAPI.decode(JetStreamAPI.ServerVariables.self, part.payload)?.report
+                    if let server { answers[server.name] = server }
                 }
                 if names.allSatisfy({ answers[$0] != nil }) { break }
                 // A server that is cut off from the others answers only for itself.
@@ -175,20 +167,5 @@ struct LogOpening {
         await connection.requestMany(
             Request(subject: JetStreamAPI.serverVariables, timeout: .milliseconds(300)), upTo: max(count, 3)
         ).parts
-    }
-
-    /// The result of `body`, or nil if the deadline comes first.
-    private func within<Value: Sendable>(
-        _ deadline: ContinuousClock.Instant, _ body: @escaping @Sendable () async -> Value?
-    ) async -> Value? {
-        await withTaskGroup(of: Value?.self) { group in
-            group.addTask { await body() }
-            group.addTask {
-                try? await Task.sleep(until: deadline, clock: .continuous)
-                return nil
-            }
-            defer { group.cancelAll() }
-            return await group.next() ?? nil
-        }
     }
 }

@@ -55,12 +55,9 @@ package struct LogServerReport: Sendable {
         let outcome = await connection.request(
             Request(subject: JetStreamAPI.serverVariables, payload: JetStreamAPI.encode(Filter(server_name: name))))
         await connection.close()
-        guard let reply = outcome.decoded(as: JetStreamAPI.ServerVariables.self), let data = reply.data
+        guard let reply = outcome.decoded(as: JetStreamAPI.ServerVariables.self), reply.data != nil
         else { return .unproven(servers: [name]) }
-        let server = StartUpGate.Server(
-            name: reply.server.name, version: reply.server.ver,
-            syncsAlways: data.jetstream?.config.map { $0.sync_always ?? false })
-        return StartUpGate.problem(of: server, isReplica: true)
+        return StartUpGate.problem(of: reply.report, isReplica: true)
     }
 
     /// Makes one attempt.

@@ -10,7 +10,7 @@ struct StreamConfiguration {
 
     init(_ options: StreamLogOptions) { self.options = options }
 
-    /// Without placement: with tags the stream is created where they say, and may be moved later.
+    /// Without placement, which the operator may choose.
     var fields: [String: JSONValue] {
         guard let originDomain = options.originDomain else { return originFields }
         var fields = originFields
@@ -56,8 +56,7 @@ struct StreamConfiguration {
 
     var request: ByteBuffer {
         var fields = fields
-        let (tags, settings) = (options.placementTags, options.commonSettings)
-        if !tags.isEmpty { fields["placement"] = ["tags": .strings(tags)] }
+        let settings = options.commonSettings
         if !settings.isEmpty { fields["metadata"] = JSONValue(fields: settings.mapValues { .string(String($0)) }) }
         return JetStreamAPI.encode(fields: fields)
     }

@@ -1,3 +1,4 @@
+import AsyncIO
 internal import Leaderboards
 internal import StoragePorts
 
@@ -5,35 +6,18 @@ internal import StoragePorts
 extension LogReader {
     /// The last position of each shard: the newest over many replies of replicas.
     func lastPositionsOfReplicas() async throws(Trouble) -> [ShardID: LogPosition] {
-        let results = await withTaskGroup(of: [Result<[ShardID: LogPosition], Trouble>].self) { group in
-            // One reply at a time on each connection, since appends share it and a server limits what it has yet to
-            // send.
-            for connection in 0..<min(replicas.count, askCount) {
-                group.addTask {
-                    var results: [Result<[ShardID: LogPosition], Trouble>] = []
-                    for choice in stride(from: connection, to: askCount, by: replicas.count) {
-                        do throws(Trouble) { results.append(.success(try await ends(choice: choice))) } catch {
-                            results.append(.failure(error))
-                        }
-                    }
-                    return results
-                }
+        // One reply at a time on each connection, since appends share it and a server limits what it has yet to
+        // send.
+        let results = await (0..<min(replicas.count, askCount)).concurrentMap { connection in
+            var (answers, trouble) = ([[ShardID: LogPosition]](), Trouble?.none)
+            for choice in stride(from: connection, to: askCount, by: replicas.count) {
+                do throws(Trouble) { answers.append(try await ends(choice: choice)) } catch { trouble = error }
             }
-            return await group.reduce(into: []) { $0 += $1 }
+            return (answers: answers, trouble: trouble)
         }
-        var positions = witness.all.mapValues(\.position)
-        var answerCount = 0
-        var trouble = Trouble(reason: "no server answers")
-        for result in results {
-            switch result {
-            case .failure(let problem): trouble = problem
-            case .success(let found):
-                answerCount += 1
-                positions.merge(found) { max($0, $1) }
-            }
-        }
-        if answerCount * 2 < askCount { throw trouble }
-        return positions
+        let answers = results.flatMap(\.answers)
+        if answers.count * 2 < askCount, let trouble = results.compactMap(\.trouble).last { throw trouble }
+        return answers.reduce(into: witness.all.mapValues(\.position)) { $0.merge($1, uniquingKeysWith: max) }
     }
 
     /// Like `lastPositionsOfReplicas`, but retries until it succeeds. Nil once the log is closed.

@@ -71,12 +71,8 @@ extension LogReader {
         let answers = await ways.map(\.1).concurrentMap { connection in
             await leadership(in: domain, by: connection, within: Self.shortTimeout)
         }
-        var best: (server: ServerAddress, leadership: Leadership)?
-        for case (let address, .success(let found)) in zip(ways.map(\.0), answers)
-        where found.age < best?.leadership.age ?? .seconds(3600) {
-            best = (address, found)
-        }
-        return best
+        return zip(ways, answers).compactMap { way, answer in (try? answer.get()).map { (way.0, $0) } }
+            .min { $0.1.age < $1.1.age }
     }
 }
 

@@ -35,14 +35,8 @@ struct LogReader: Sendable {
     func batch(
         from sequence: UInt64, subject: String, count: Int = LogReader.batchCount, choice: Int
     ) async throws(Trouble) -> [StoredMessage] {
-        try await messages(
-            JetStreamAPI.GetRequest(
-                seq: max(sequence, 1), next_by_subj: subject, batch: count, max_bytes: Self.batchByteCount), choice)
-    }
-
-    private func messages(
-        _ request: JetStreamAPI.GetRequest, _ choice: Int
-    ) async throws(Trouble) -> [StoredMessage] {
+        let request = JetStreamAPI.GetRequest(
+            seq: max(sequence, 1), next_by_subj: subject, batch: count, max_bytes: Self.batchByteCount)
         let (messages, outcome) = await askMany(request, choice)
         switch outcome {
         case .reply(let end) where end.status == 204: return messages
@@ -92,10 +86,9 @@ struct LogReader: Sendable {
         return info
     }
 
-    /// The stream's first and last sequence, according to its leader.
-    func bounds() async throws(Trouble) -> (first: UInt64, last: UInt64) {
-        let state = try await leadership().state
-        return (state.first_seq, state.last_seq)
+    /// The stream's state according to its leader. Retries like `insist`.
+    func state() async -> JetStreamAPI.StreamInfo.State? {
+        await insist { () throws(Trouble) in try await leadership().state }
     }
 
     // MARK: Asking again

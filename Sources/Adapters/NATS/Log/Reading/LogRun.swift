@@ -208,7 +208,7 @@ struct LogRun {
     /// The oldest sequence that is left for this run.
     private func firstSequence() async throws(LogReader.Trouble) -> UInt64 {
         switch scope {
-        case .everything: return try await reader.bounds().first
+        case .everything: return try await reader.leadership().state.first_seq
         case .shard(let shard):
             let request = JetStreamAPI.GetRequest(seq: 1, next_by_subj: reader.group.subject(of: shard))
             return try await reader.askLeader(request)?.sequence ?? 0

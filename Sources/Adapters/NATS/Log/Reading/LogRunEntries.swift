@@ -2,18 +2,14 @@ internal import Leaderboards
 internal import StoragePorts
 
 /// A run as a sequence of batches, read on demand. Stops when the reading task is cancelled.
-struct LogRunEntries: LogEntries {
-    let run: LogRun
+struct LogRunEntries: LogEntries, AsyncIteratorProtocol {
+    var run: LogRun
 
-    struct AsyncIterator: AsyncIteratorProtocol {
-        var run: LogRun
+    mutating func next() async throws(ReadError) -> [LogEntry]? { try await next(isolation: nil) }
 
-        mutating func next() async throws(ReadError) -> [LogEntry]? { try await next(isolation: nil) }
-
-        mutating func next(isolation actor: isolated (any Actor)?) async throws(ReadError) -> [LogEntry]? {
-            try await run.nextBatch()
-        }
+    mutating func next(isolation actor: isolated (any Actor)?) async throws(ReadError) -> [LogEntry]? {
+        try await run.nextBatch()
     }
 
-    func makeAsyncIterator() -> AsyncIterator { AsyncIterator(run: run) }
+    func makeAsyncIterator() -> Self { self }
 }

@@ -108,20 +108,17 @@ final class ReplicaSet: Sendable {
 
     /// Current and further requests end with `.closed`.
     func beginClosing() {
-        main.beginClosing()
-        let pinned = state.withLock { state in
-            state.isClosed = true
-            return Array(state.pinned.values)
-        }
-        for connection in pinned { connection.beginClosing() }
+        for connection in [main] + stopPinning() { connection.beginClosing() }
     }
 
     func close() async {
-        let pinned = state.withLock { state in
+        for connection in stopPinning() + [main] { await connection.close() }
+    }
+
+    private func stopPinning() -> [NATSConnection] {
+        state.withLock { state in
             state.isClosed = true
             return Array(state.pinned.values)
         }
-        for connection in pinned { await connection.close() }
-        await main.close()
     }
 }

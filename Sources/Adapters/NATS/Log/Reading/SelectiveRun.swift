@@ -138,19 +138,7 @@ struct SelectiveRun {
         guard let signals, ContinuousClock.now >= activeAt + AppendSignal.quietTime else {
             return await reader.waitForPoll(from: next, at: pace)
         }
-        let interval = log.options.quietPollInterval
-        let isSignalled = await withTaskGroup(of: Bool.self) { tasks in
-            tasks.addTask {
-                for await _ in signals { break }
-                return true
-            }
-            tasks.addTask {
-                try? await Task.sleep(for: interval)
-                return false
-            }
-            defer { tasks.cancelAll() }
-            return await tasks.next() == true
-        }
-        if isSignalled { activeAt = .now }
+        let signal = await within(.now + log.options.quietPollInterval) { await signals.first { _ in true } }
+        if signal != nil { activeAt = .now }
     }
 }

@@ -21,7 +21,8 @@ package struct MemoryLimit: Hashable, Sendable {
     ///
     /// - Parameter read: returns the text of a file, or nil if it doesn't exist
     package static func find(_ read: (_ path: String) -> String?) -> MemoryLimit? {
-        let machine = read("/proc/meminfo").flatMap(totalMemory)
+        // `MemTotal:       16314280 kB`
+        let machine = number(after: "MemTotal:", in: read("/proc/meminfo") ?? "").map { $0 * 1024 }
         var limits: [Int] = []
         for directory in ControlGroups(read).directories {
             // Above `high`, the kernel slows a process down until it is unusable.
@@ -56,9 +57,6 @@ package struct MemoryLimit: Hashable, Sendable {
     private static func hierarchicalLimit(_ text: String) -> Int? {
         number(after: "hierarchical_memory_limit", in: text)
     }
-
-    /// `MemTotal:       16314280 kB`
-    private static func totalMemory(_ text: String) -> Int? { number(after: "MemTotal:", in: text).map { $0 * 1024 } }
 
     private static func number(after name: String, in text: String) -> Int? {
         for line in text.split(whereSeparator: \.isNewline) where line.hasPrefix(name) {

@@ -46,10 +46,7 @@ package struct CertificateStore: Sendable {
 }
 
 func readCertificates(_ path: String) throws(CertificateError) -> [NIOSSLCertificate] {
-    let chain: [NIOSSLCertificate]
-    do {
-        chain = try NIOSSLCertificate.fromPEMFile(path)
-    } catch {
+    guard let chain = try? NIOSSLCertificate.fromPEMFile(path) else {
         throw CertificateError("\(path) has no readable certificate in PEM format")
     }
     guard !chain.isEmpty else { throw CertificateError("\(path) has no certificate") }

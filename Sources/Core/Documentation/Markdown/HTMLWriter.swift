@@ -32,9 +32,8 @@ private struct HTMLWriter {
             write(content)
             html += " <a class=\"here\" href=\"#\(anchor)\" aria-label=\"Link to this section\">#</a></h\(level)>\n"
         case .paragraph(let content):
-            html += "<p>"
-            write(content)
-            html += "</p>\n"
+            write(content, in: "p")
+            html += "\n"
         case .code(let language, let text):
             // Can be reached with the keyboard, to be moved sideways.
             html += "<pre tabindex=\"0\"><code\(language.isEmpty ? "" : " class=\"\(language.escapedForHTML)\"")>"

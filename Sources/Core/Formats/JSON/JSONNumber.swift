@@ -128,47 +128,25 @@ extension JSONScanner {
     private func exactDouble(_ mantissa: UInt64, _ exponent: Int) -> Double? {
         guard mantissa <= 1 << 53, (-22...22).contains(exponent) else { return nil }
         return exponent < 0
-            ? Double(mantissa) / powerOfTen(-exponent) : Double(mantissa) * powerOfTen(exponent)
+            ? Double(mantissa) / powersOfTen[-exponent] : Double(mantissa) * powersOfTen[exponent]
     }
 }
 
 extension Int64 {
     /// The value of a JSON number that has no fraction and fits, however it is written: `12e2`, `500e-2`, `7.000`.
     fileprivate init?(wholeNumber text: UnsafeRawBufferPointer) {
-        // The part read so far is `digits` followed by `zeroCount` zeros; its last `fractionCount` places are the
-        // fraction.
-        var digits: UInt64 = 0
-        var zeroCount = 0
-        var fractionCount = 0
-        var isFraction = false
-        var index = text.first == UInt8(ascii: "-") ? 1 : 0
-        while index < text.count, text[index] | 0x20 != UInt8(ascii: "e") {
-            let digit = text[index] &- UInt8(ascii: "0")
-            index += 1
-            if digit > 9 {
-                isFraction = true
-                continue
-            }
-            if isFraction { fractionCount += 1 }
-            if digit == 0 {
-                if digits != 0 { zeroCount += 1 }
-                continue
-            }
-            guard let shifted = digits.shifted(by: zeroCount + 1), let sum = shifted.adding(UInt64(digit)) else {
-                return nil
-            }
-            (digits, zeroCount) = (sum, 0)
+        let mantissa = text.prefix { $0 | 0x20 != UInt8(ascii: "e") }
+        let fractionCount = mantissa.drop { $0 != UInt8(ascii: ".") }.dropFirst().count
+        var digits = mantissa.filter(\.isDigit)
+        var scale = exponent(writtenIn: text[mantissa.endIndex...].dropFirst()) - fractionCount
+        while digits.last == UInt8(ascii: "0") {
+            digits.removeLast()
+            scale += 1
         }
-        let scale = zeroCount - fractionCount + exponent(writtenIn: text[Swift.min(index + 1, text.count)...])
-        guard digits != 0 else {
-            self = 0
-            return
-        }
-        let isNegative = text.first == UInt8(ascii: "-")
-        guard scale >= 0, let magnitude = digits.shifted(by: scale),
-            magnitude <= UInt64(Int64.max) + (isNegative ? 1 : 0)
-        else { return nil }
-        self = isNegative ? Int64(truncatingIfNeeded: 0 &- magnitude) : Int64(magnitude)
+        if digits.isEmpty { scale = 0 }
+        guard 0..<19 ~= scale else { return nil }
+        let start = text.first == UInt8(ascii: "-") ? "-0" : "0"
+        self.init(start + String(decoding: digits, as: UTF8.self) + String(repeating: "0", count: scale))
     }
 }
 
@@ -181,28 +159,7 @@ private func exponent(writtenIn text: Slice<UnsafeRawBufferPointer>) -> Int {
     return text.first == UInt8(ascii: "-") ? -exponent : exponent
 }
 
-extension UInt64 {
-    /// Multiplied `count` times by ten; nil if that overflows.
-    fileprivate func shifted(by count: Int) -> UInt64? {
-        var result = self
-        for _ in 0..<count where result != 0 {
-            let (product, overflow) = result.multipliedReportingOverflow(by: 10)
-            if overflow { return nil }
-            result = product
-        }
-        return result
-    }
-
-    fileprivate func adding(_ other: UInt64) -> UInt64? {
-        let (sum, overflow) = addingReportingOverflow(other)
-        return overflow ? nil : sum
-    }
-}
-
 /// 10^0 to 10^22, the powers that doubles hold exactly.
-@inline(__always)
-private func powerOfTen(_ exponent: Int) -> Double { powersOfTen[exponent] }
-
 private let powersOfTen: InlineArray<23, Double> = [
     1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18, 1e19, 1e20,
     1e21, 1e22,

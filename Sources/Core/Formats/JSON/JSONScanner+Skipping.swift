@@ -79,11 +79,7 @@ extension JSONScanner {
             }
             try copy.append(UInt8(ascii: "]"))
         case .string: try copy.append(quoted: string())
-        case .number:
-            let start = offset
-            try skipNumber()
-            try copy.append(bytes[start..<offset])
-        case .boolean, .null:
+        case .number, .boolean, .null:
             let start = offset
             try skipValue()
             try copy.append(bytes[start..<offset])

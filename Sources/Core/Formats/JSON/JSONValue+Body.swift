@@ -43,43 +43,30 @@ private struct DuplicateFields {
     private(set) var paths: [String] = []
     /// Further ones are left out: each may have a path as long as the body.
     static let countMax = 100
-    private var path: [PathPart] = []
-
-    private enum PathPart {
-        case name(String)
-        case index(Int)
-    }
+    /// Parts such as `.keys` and `[0]`.
+    private var path: [String] = []
 
     mutating func find(in value: JSONValue) {
         switch value {
         case .array(let elements):
-            for (index, element) in elements.enumerated() { find(in: element, at: .index(index)) }
+            for (index, element) in elements.enumerated() { find(in: element, at: "[\(index)]") }
         case .object(let members):
-            for member in members { find(in: member.value, at: .name(member.name)) }
+            for member in members { find(in: member.value, at: part(for: member.name)) }
             let names = members.map(\.name).sorted()
             var last: String?
             for (name, next) in zip(names, names.dropFirst()) where name == next && name != last {
                 last = name
-                if paths.count < Self.countMax { paths.append(text(of: path + [.name(name)])) }
+                if paths.count < Self.countMax { paths.append(path.joined() + part(for: name)) }
             }
         default: break
         }
     }
 
-    private mutating func find(in value: JSONValue, at part: PathPart) {
+    private func part(for name: String) -> String { path.isEmpty ? name : ".\(name)" }
+
+    private mutating func find(in value: JSONValue, at part: String) {
         path.append(part)
         find(in: value)
         path.removeLast()
-    }
-
-    private func text(of path: [PathPart]) -> String {
-        var text = ""
-        for (index, part) in path.enumerated() {
-            switch part {
-            case .name(let name): text += index == 0 ? name : ".\(name)"
-            case .index(let number): text += "[\(number)]"
-            }
-        }
-        return text
     }
 }

@@ -86,22 +86,7 @@ struct UTF16Decoder {
     }
 
     private func append(_ scalar: UInt32, to output: inout [UInt8]) {
-        func add(_ mark: UInt32, _ shift: UInt32) { output.append(UInt8(truncatingIfNeeded: mark | scalar >> shift)) }
-        func follow(_ shift: UInt32) { output.append(UInt8(truncatingIfNeeded: 0x80 | scalar >> shift & 0x3F)) }
-        switch scalar {
-        case ..<0x80: add(0, 0)
-        case ..<0x800:
-            add(0xC0, 6)
-            follow(0)
-        case ..<0x10000:
-            add(0xE0, 12)
-            follow(6)
-            follow(0)
-        default:
-            add(0xF0, 18)
-            follow(12)
-            follow(6)
-            follow(0)
-        }
+        if let whole = Unicode.Scalar(scalar) { return output.append(contentsOf: UTF8.encode(whole)!) }
+        output += [0xED, 0x80 | UInt8(scalar >> 6 & 0x3F), 0x80 | UInt8(scalar & 0x3F)]
     }
 }

@@ -4,11 +4,7 @@ import ShardModel
 extension Quotas {
     /// The boards of sealed seasons that are only on disk. Precondition: all leaderboards are in memory.
     package var missingSeasons: [MissingPiece] {
-        shard.sortedNumbers.flatMap { number in
-            shard.residentLeaderboard(number).seasons.filter { $0.board == nil }.map {
-                .season(leaderboard: number, window: $0.window, season: $0.season.id)
-            }
-        }
+        shard.sortedNumbers.map(shard.residentLeaderboard).flatMap { $0.missingBoards(of: $0.seasons) }
     }
 
     /// Recounts everything in the accounts, and returns the differences.

@@ -14,11 +14,10 @@ extension Shard {
     /// Adds the reports of gateways.
     package func report(_ reports: some Sequence<ReportedUsage>, into record: inout RecordBuilder) {
         for report in reports where report.reads > 0 || report.requests > 0 {
-            let operation = ReportOperation(
-                ReportedUsage(
-                    project: report.project, reads: min(report.reads, ReportedUsage.countMax),
-                    requests: min(report.requests, ReportedUsage.countMax)))
-            apply(log(operation, into: &record))
+            let limited = ReportedUsage(
+                project: report.project, reads: min(report.reads, ReportedUsage.countMax),
+                requests: min(report.requests, ReportedUsage.countMax))
+            apply(log(ReportOperation(limited), into: &record))
         }
     }
 
@@ -59,10 +58,7 @@ extension Shard {
 extension Shard {
     /// Leaderboards on disk with unknown sizes.
     package var unsized: [StoredLeaderboard] {
-        sortedNumbers.compactMap { number in
-            guard case .stored(let stored)? = leaderboards[number], !stored.size.isExact else { return nil }
-            return stored
-        }
+        sortedNumbers.compactMap { leaderboards[$0]?.stored }.filter { !$0.size.isExact }
     }
 
     /// Sets a size that was estimated from a leaderboard's manifest.

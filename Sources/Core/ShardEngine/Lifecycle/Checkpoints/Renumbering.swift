@@ -40,11 +40,7 @@ package struct PieceList: Sendable {
     }
 
     /// All pieces that it refers to.
-    package var pieces: [StoredPiece] {
-        manifest.memberChunks.map { StoredPiece(kind: .memberChunk, serial: $0) }
-            + manifest.entryChunks.map { StoredPiece(kind: .entryChunk, serial: $0) }
-            + StoredPieces.pieces(ofAttachments: manifest.attachments)
-    }
+    package var pieces: [StoredPiece] { manifest.pieces(serial: 0).all.filter { $0.kind != .leaderboardManifest } }
 
     /// The encoded manifest with increased serials.
     package func renumbered(by offset: UInt64) throws(ByteReader.Problem) -> [UInt8] {

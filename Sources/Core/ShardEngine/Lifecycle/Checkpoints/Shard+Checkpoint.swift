@@ -245,11 +245,7 @@ extension Leaderboard {
         for index in seasonSlots.indices { seasonSlots[index].isRewritten = false }
         isClean = true
         return ShardSnapshot.Part(
-            leaderboard: self, manifest: manifest,
-            pieces: StoredPieces(
-                manifest: manifestSerial, memberChunks: manifest.memberChunks, entryChunks: manifest.entryChunks,
-                attachments: manifest.attachments),
-            boards: boards)
+            leaderboard: self, manifest: manifest, pieces: manifest.pieces(serial: manifestSerial), boards: boards)
     }
 
     /// Takes the chunks written so far.

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Leaderboards
 
 /// A node's name: 1 to 64 letters, digits, `_`, `.` and `-`, so that it fits into log lines, file names and URLs.
 package enum NodeName {
@@ -19,12 +20,5 @@ package enum NodeName {
         return name.isEmpty ? "node" : String(name)
     }
 
-    private static func isAllowed(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "."), UInt8(ascii: "-"):
-            true
-        default: false
-        }
-    }
+    private static func isAllowed(_ byte: UInt8) -> Bool { byte.isNameByte || byte == UInt8(ascii: ".") }
 }

@@ -1,5 +1,6 @@
 import AsyncIO
 import BackupStorage
+import Leaderboards
 import StoragePorts
 
 /// A full backup from which the segments of a timeline are replayed. Times are milliseconds since 1970.
@@ -42,7 +43,7 @@ package struct ArchiveBase: Sendable, Codable {
     var isProvisional: Bool { inheritance != nil || historyFailure != nil }
     var isDamaged: Bool { check?.failure != nil }
 
-    static func name(_ timeline: Int, _ begun: Int64) -> String { "\(BackupArchive.padded(timeline, to: 6))-\(begun)" }
+    static func name(_ timeline: Int, _ begun: Int64) -> String { "\(zeroPadded(timeline, 6))-\(begun)" }
 }
 
 /// A period that can be restored.

@@ -1,6 +1,7 @@
 import BackupStorage
 import ControlPlane
 import EventHistories
+import Leaderboards
 import StoragePorts
 
 /// The changes of about one second: an `ArchiveDocument`, the history's changes, and records, each after its u64 position.
@@ -76,7 +77,7 @@ struct Installation: Hashable, Sendable, Codable {
 
 extension BackupArchive {
     static func key(ofSegment number: Int, in timeline: Int) -> String {
-        prefix(ofTimeline: timeline) + "log/\(padded(number / 1000, to: 7))/\(padded(number, to: 10))"
+        prefix(ofTimeline: timeline) + "log/\(zeroPadded(number / 1000, 7))/\(zeroPadded(number, 10))"
     }
 
     static func segmentNumber(of object: StoredObject) -> Int? { Int(object.key.suffix(10)) }

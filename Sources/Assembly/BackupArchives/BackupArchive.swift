@@ -2,6 +2,7 @@ import BackupStorage
 import Cryptography
 import Foundation
 import HostProcess
+import Leaderboards
 import StoragePorts
 
 /// A continuous backup in an object store:
@@ -70,11 +71,7 @@ package struct BackupArchive: Sendable {
         return try ArchiveDocument.decode(type, from: bytes, named: key).value
     }
 
-    static func prefix(ofTimeline number: Int) -> String { "timelines/\(padded(number, to: 6))/" }
-
-    static func padded(_ number: Int, to width: Int) -> String {
-        String(repeating: "0", count: max(0, width - String(number).count)) + String(number)
-    }
+    static func prefix(ofTimeline number: Int) -> String { "timelines/\(zeroPadded(number, 6))/" }
 }
 
 /// The first line of an archive's own objects: a SHA-256, and then the format's number and JSON, which it covers.

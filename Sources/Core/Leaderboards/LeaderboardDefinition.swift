@@ -172,22 +172,12 @@ extension LeaderboardDefinition {
     }
 
     func isName(_ name: String) -> Bool {
-        (1...Self.nameByteCountMax).contains(name.utf8.count) && name.utf8.allSatisfy(isNameByte)
+        (1...Self.nameByteCountMax).contains(name.utf8.count) && name.utf8.allSatisfy(\.isNameByte)
     }
 
     /// Whether `id` is valid for a leaderboard: 1 to 128 of the characters `A-Z a-z 0-9 _ - . :`.
     package static func isID(_ id: some Collection<UInt8>) -> Bool {
-        (1...idByteCountMax).contains(id.count)
-            && id.allSatisfy { isNameByte($0) || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: ":") }
-    }
-}
-
-private func isNameByte(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-        UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"):
-        true
-    default: false
+        (1...idByteCountMax).contains(id.count) && id.allSatisfy { $0.isIDByte }
     }
 }
 

@@ -121,11 +121,7 @@ final class WaitingList: BlockedClients {
 extension [WaitingList.Place] {
     /// Sorted by number.
     fileprivate mutating func remove(number: UInt64) {
-        var (low, high) = (0, count)
-        while low < high {
-            let middle = (low + high) / 2
-            if self[middle].number < number { low = middle + 1 } else { high = middle }
-        }
-        if low < count, self[low].number == number { remove(at: low) }
+        let index = partitioningIndex { $0.number >= number }
+        if index < count, self[index].number == number { remove(at: index) }
     }
 }

@@ -79,10 +79,7 @@ package struct BackupDirectory: Sendable {
         name.wholeMatch(of: /control(-[0-9a-f]{16})?\.jsonl|history-[0-9a-f]{16}\.bin|history\.partial/) != nil
     }
 
-    static func folder(of shard: ShardID) -> String {
-        let digits = String(shard.number)
-        return "shards/" + String(repeating: "0", count: max(0, 4 - digits.count)) + digits
-    }
+    static func folder(of shard: ShardID) -> String { "shards/" + zeroPadded(shard.number, 4) }
 
     package func path(of file: FileSeal) -> String { path + "/" + file.path }
 

@@ -1,3 +1,4 @@
+import Leaderboards
 import RedisProtocol
 
 /// Compares the types, deadlines and entries of keys in a copy's source and target, a page at a time.

@@ -1,3 +1,4 @@
+import Leaderboards
 import RedisProtocol
 
 // What the user should know before anything is written.

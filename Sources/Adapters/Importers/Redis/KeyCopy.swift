@@ -1,4 +1,5 @@
 import Foundation
+import Leaderboards
 import RedisProtocol
 
 /// Copies sorted sets, strings, hashes and sets with their expiry between a running Redis and Laurel's Redis port.

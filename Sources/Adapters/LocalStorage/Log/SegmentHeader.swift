@@ -1,4 +1,5 @@
 internal import CIntrinsics
+internal import Leaderboards
 
 // A segment is a file of fixed size, `00000001.log` and so on:
 //
@@ -82,10 +83,7 @@ struct SegmentHeader: Hashable {
     func position(at offset: Int) -> UInt64 { firstPosition + UInt64(offset - Self.byteCount) }
     func offset(of position: UInt64) -> Int { Int(position - firstPosition) + Self.byteCount }
 
-    static func fileName(_ number: UInt64) -> String {
-        let digits = String(number)
-        return String(repeating: "0", count: max(0, 8 - digits.count)) + digits + ".log"
-    }
+    static func fileName(_ number: UInt64) -> String { zeroPadded(number, 8) + ".log" }
 
     static func number(ofFile name: String) -> UInt64? {
         guard name.hasSuffix(".log"), name.count >= 12, let number = UInt64(name.dropLast(4)), number > 0,

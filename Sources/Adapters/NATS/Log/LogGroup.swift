@@ -12,13 +12,7 @@ package struct LogGroup: Hashable, Sendable {
 
     /// - Parameter cluster: 1 to 32 letters, digits, `-` and `_`, since it is part of subjects
     package init?(cluster: String, number: Int, count: Int) {
-        let isName = cluster.utf8.allSatisfy { byte in
-            switch byte {
-            case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"): true
-            case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "_"): true
-            default: false
-            }
-        }
+        let isName = cluster.utf8.allSatisfy(\.isNameByte)
         guard isName, 1...32 ~= cluster.utf8.count, 1...64 ~= count, 0..<count ~= number else { return nil }
         self.cluster = cluster
         self.number = number

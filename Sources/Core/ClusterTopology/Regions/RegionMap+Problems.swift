@@ -46,14 +46,7 @@ extension RegionMap {
     }
 
     static func isName(_ text: String) -> Bool {
-        1...32 ~= text.utf8.count
-            && text.utf8.allSatisfy { byte in
-                switch byte {
-                case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"): true
-                case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "_"): true
-                default: false
-                }
-            }
+        1...32 ~= text.utf8.count && text.utf8.allSatisfy(\.isNameByte)
     }
 }
 

@@ -29,17 +29,12 @@ package struct HTTPDate {
         guard parts.count == 6, parts[5] == "GMT", let month = months.firstIndex(of: String(parts[2])) else {
             return nil
         }
-        return Timestamp(rfc3339: "\(parts[3])-\(padded(month + 1))-\(parts[1])T\(parts[4])Z")
-    }
-
-    private static func padded(_ number: Int, _ width: Int = 2) -> String {
-        let digits = String(number)
-        return String(repeating: "0", count: max(0, width - digits.count)) + digits
+        return Timestamp(rfc3339: "\(parts[3])-\(zeroPadded(month + 1, 2))-\(parts[1])T\(parts[4])Z")
     }
 
     private static func text(of time: CivilTime) -> String {
-        let date = "\(padded(time.day)) \(months[time.month - 1]) \(padded(time.year, 4))"
-        let clock = "\(padded(time.hour)):\(padded(time.minute)):\(padded(time.second))"
+        let date = "\(zeroPadded(time.day, 2)) \(months[time.month - 1]) \(zeroPadded(time.year, 4))"
+        let clock = "\(zeroPadded(time.hour, 2)):\(zeroPadded(time.minute, 2)):\(zeroPadded(time.second, 2))"
         return "\(days[time.weekday.rawValue - 1]), \(date) \(clock) GMT"
     }
 }

@@ -1,4 +1,5 @@
 package import HTTPTypes
+import Leaderboards
 import Synchronization
 
 /// Gives each request an id, by which its answer is found in the logs: the client's own if it sent one in
@@ -14,7 +15,7 @@ package final class RequestIDs: Sendable {
 
     /// Whether a client's id is taken: it has 1 to 64 of the characters A-Z a-z 0-9 _ - . :
     package static func accepts(_ id: UnsafeRawBufferPointer) -> Bool {
-        (1...64).contains(id.count) && id.allSatisfy(isIDByte)
+        (1...64).contains(id.count) && id.allSatisfy { $0.isIDByte }
     }
 
     package func id(for headers: HTTPFields) -> String {
@@ -33,16 +34,6 @@ package final class RequestIDs: Sendable {
             for index in 0..<6 { buffer[index] = letter(run >> UInt64(5 * index)) }
             for index in 6..<15 { buffer[index] = letter(number >> UInt64(5 * (14 - index))) }
             return 15
-        }
-    }
-
-    private static func isIDByte(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"), UInt8(ascii: "."),
-            UInt8(ascii: ":"):
-            true
-        default: false
         }
     }
 }

@@ -75,7 +75,7 @@ extension CivilDate: Comparable {
 
 /// `2026-11-23`
 extension CivilDate: CustomStringConvertible {
-    package var description: String { "\(padded(year, 4))-\(padded(month, 2))-\(padded(day, 2))" }
+    package var description: String { "\(zeroPadded(year, 4))-\(zeroPadded(month, 2))-\(zeroPadded(day, 2))" }
 
     /// Parses exactly the format `2026-11-23`.
     package init?(_ text: String) {
@@ -134,7 +134,7 @@ package struct ISOWeek: Hashable, Sendable {
 }
 
 extension ISOWeek: CustomStringConvertible {
-    package var description: String { "\(padded(year, 4))-W\(padded(number, 2))" }
+    package var description: String { "\(zeroPadded(year, 4))-W\(zeroPadded(number, 2))" }
 }
 
 /// Quotient rounded towards negative infinity, for a positive divisor.
@@ -147,10 +147,4 @@ func flooredQuotient<Integer: BinaryInteger>(_ dividend: Integer, _ divisor: Int
 func flooredRemainder<Integer: BinaryInteger>(_ dividend: Integer, _ divisor: Integer) -> Integer {
     let remainder = dividend % divisor
     return remainder < 0 ? remainder + divisor : remainder
-}
-
-/// Decimal digits, padded with zeros to `width`.
-func padded(_ number: Int, _ width: Int) -> String {
-    let digits = String(number.magnitude)
-    return (number < 0 ? "-" : "") + String(repeating: "0", count: max(0, width - digits.count)) + digits
 }

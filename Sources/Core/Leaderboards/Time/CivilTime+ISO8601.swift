@@ -78,6 +78,6 @@ private struct DigitWriter {
 
     mutating func expandedYear(_ year: Int) {
         byte(year < 0 ? "-" : "+")
-        for digit in padded(Int(year.magnitude), 4).utf8 { self.digit(Int(digit) - Int(UInt8(ascii: "0"))) }
+        for digit in zeroPadded(Int(year.magnitude), 4).utf8 { self.digit(Int(digit) - Int(UInt8(ascii: "0"))) }
     }
 }

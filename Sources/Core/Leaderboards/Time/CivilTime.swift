@@ -98,7 +98,7 @@ extension TimeOfDay: Comparable {
 }
 
 extension TimeOfDay: CustomStringConvertible {
-    package var description: String { "\(padded(hour, 2)):\(padded(minute, 2))" }
+    package var description: String { "\(zeroPadded(hour, 2)):\(zeroPadded(minute, 2))" }
 
     /// Parses exactly the format `04:00`.
     package init?(_ text: String) {

@@ -39,7 +39,8 @@ package struct TimeZoneRules: Sendable {
             self = .utc
             return
         }
-        guard id.utf8.count <= Self.idByteCountMax, id.utf8.contains(UInt8(ascii: "/")), id.utf8.allSatisfy(isZoneByte),
+        guard id.utf8.count <= Self.idByteCountMax, id.utf8.contains(UInt8(ascii: "/")),
+            id.utf8.allSatisfy({ $0.isNameByte || "+/".utf8.contains($0) }),
             !id.hasPrefix("SystemV/"), id != "Etc/Unknown",
             let zone = TimeZone(identifier: id), zone.identifier == id
         else { return nil }
@@ -97,16 +98,6 @@ extension TimeZoneRules {
             }
         }
         return Timestamp(seconds: late)
-    }
-}
-
-private func isZoneByte(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-        UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"), UInt8(ascii: "+"),
-        UInt8(ascii: "/"):
-        true
-    default: false
     }
 }
 

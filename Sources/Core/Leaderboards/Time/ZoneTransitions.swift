@@ -29,13 +29,9 @@ package final class ZoneTransitions: Sendable {
 
     /// - Parameter second: since 1970
     package func offsetSeconds(at second: Int64) -> Int {
-        var (low, high) = (0, times.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if times[middle] <= second { low = middle + 1 } else { high = middle }
-        }
-        if low == times.count, let rule { return rule.offsetSeconds(at: Int(second)) }
-        return Int(offsets[low])
+        let index = times.partitioningIndex { $0 > second }
+        if index == times.count, let rule { return rule.offsetSeconds(at: Int(second)) }
+        return Int(offsets[index])
     }
 }
 

@@ -123,8 +123,8 @@ extension CalendarCycle {
         return switch period {
         case .day: date.description
         case .week: ISOWeek(containing: date.advanced(byDays: Self.daysToMiddleOfWeek)).description
-        case .month: "\(padded(date.year, 4))-\(padded(date.month, 2))"
-        case .year: padded(date.year, 4)
+        case .month: "\(zeroPadded(date.year, 4))-\(zeroPadded(date.month, 2))"
+        case .year: zeroPadded(date.year, 4)
         }
     }
 

@@ -43,7 +43,7 @@ extension WindowDefinition {
         func problem(_ name: String, _ code: String, _ message: String) {
             problems.append(DefinitionProblem(field: path(field, name), code: code, message: message))
         }
-        if !(1...Self.nameByteCountMax).contains(name.utf8.count) || !name.utf8.allSatisfy(isNameByte) {
+        if !(1...Self.nameByteCountMax).contains(name.utf8.count) || !name.utf8.allSatisfy(\.isNameByte) {
             problem("name", "name", "A name must have 1 to 64 of the characters A-Z a-z 0-9 _ -.")
         }
         if (name == Self.allTimeName) != (schedule == .allTime) {
@@ -103,13 +103,4 @@ extension WindowDefinition {
 
     /// The number of open seasons at which a backfill stops.
     package static let openSeasonCountMax = 1000
-}
-
-private func isNameByte(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-        UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"):
-        true
-    default: false
-    }
 }

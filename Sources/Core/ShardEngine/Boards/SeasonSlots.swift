@@ -1,3 +1,5 @@
+internal import Leaderboards
+
 /// A leaderboard's seasons in the order in which they were opened. Removing one doesn't move the others.
 ///
 /// An *index* counts the seasons before a slot, and is what records refer to. A *cell* is where the slot is kept, and
@@ -26,7 +28,7 @@ struct SeasonSlots: RandomAccessCollection, MutableCollection {
     func cell(at index: Int) -> Int { usedCells.map { Int($0[index]) } ?? index }
 
     /// Precondition: the cell isn't a gap.
-    func index(ofCell cell: Int) -> Int { usedCells?.firstPlace { $0 >= cell } ?? cell }
+    func index(ofCell cell: Int) -> Int { usedCells?.partitioningIndex { $0 >= cell } ?? cell }
 
     mutating func append(_ slot: Element) {
         let cell = Int32(cells.count)
@@ -42,17 +44,5 @@ struct SeasonSlots: RandomAccessCollection, MutableCollection {
         if count > SeasonIndex.scannedCountMax, 2 * count >= cells.count { return true }
         self = SeasonSlots(Array(self))
         return false
-    }
-}
-
-extension Array {
-    /// The first place at which `isReached` is true, by binary search. It must stay true from there on.
-    func firstPlace(where isReached: (Element) -> Bool) -> Int {
-        var (low, high) = (0, count)
-        while low < high {
-            let middle = (low + high) / 2
-            if isReached(self[middle]) { high = middle } else { low = middle + 1 }
-        }
-        return low
     }
 }

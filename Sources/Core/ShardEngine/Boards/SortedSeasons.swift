@@ -118,7 +118,7 @@ final class SortedSeasons {
     }
 
     private func firstPlace(in order: [Int], where isReached: (Int) -> Bool) -> Int {
-        order.firstPlace { cell in
+        order.partitioningIndex { cell in
             visitCount += 1
             return isReached(cell)
         }

@@ -183,8 +183,8 @@ final class Standings {
     }
 
     private func count(of slots: [UInt32], aheadOf slot: UInt32) -> Int {
-        partitionPoint(of: slots.indices) {
-            ranking.forest.rank(of: slots[$0])! < ranking.forest.rank(of: slot)! && !shareRank(slots[$0], slot)
+        slots.partitioningIndex {
+            ranking.forest.rank(of: $0)! >= ranking.forest.rank(of: slot)! || shareRank($0, slot)
         }
     }
 

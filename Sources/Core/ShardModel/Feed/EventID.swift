@@ -30,8 +30,8 @@ package struct EventID: Hashable, Sendable, CustomStringConvertible {
 
     package var description: String {
         if let seasonIdentity { return "evt_\(type.rawValue)_\(seasonIdentity)" }
-        if identity != 0 { return "evt_\(type.rawValue)_\(Self.hexadecimal(identity, digitCount: 16))" }
-        let digits = Self.hexadecimal(UInt64(chain), digitCount: 8)
+        if identity != 0 { return "evt_\(type.rawValue)_\(zeroPadded(identity, 16, radix: 16))" }
+        let digits = zeroPadded(UInt64(chain), 8, radix: 16)
         return "evt_\(shard)_\(record)_\(operation)_\(type.rawValue)\(board)_\(digits)"
     }
 
@@ -39,10 +39,5 @@ package struct EventID: Hashable, Sendable, CustomStringConvertible {
     package func hiddenMark(at time: Timestamp) -> LogMark? {
         guard identity != 0, seasonIdentity == nil else { return nil }
         return LogMark(shard: shard, record: record, operation: operation, time: time)
-    }
-
-    private static func hexadecimal(_ number: UInt64, digitCount: Int) -> String {
-        let digits = String(number, radix: 16)
-        return String(repeating: "0", count: digitCount - digits.count) + digits
     }
 }

@@ -1,4 +1,5 @@
 internal import Cryptography
+internal import Leaderboards
 
 /// The running fingerprint of a shard's log: the first 16 bytes of SHA-256 over the hash before and the record.
 ///
@@ -34,10 +35,7 @@ package struct ChainHash: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    package var description: String { hexadecimal(high.byteSwapped) + hexadecimal(low.byteSwapped) }
-
-    private func hexadecimal(_ word: UInt64) -> String {
-        let digits = String(word, radix: 16)
-        return String(repeating: "0", count: 16 - digits.count) + digits
+    package var description: String {
+        zeroPadded(high.byteSwapped, 16, radix: 16) + zeroPadded(low.byteSwapped, 16, radix: 16)
     }
 }

@@ -50,10 +50,7 @@ package struct DeletedLeaderboard: Hashable, Sendable {
     /// Its position in lists, which sorts the latest deletion first.
     package var cursor: String { Self.digits(~deletedAt.milliseconds) + key.id }
 
-    private static func digits(_ number: Int64) -> String {
-        let digits = String(UInt64(bitPattern: number), radix: 16)
-        return String(repeating: "0", count: 16 - digits.utf8.count) + digits
-    }
+    private static func digits(_ number: Int64) -> String { zeroPadded(UInt64(bitPattern: number), 16, radix: 16) }
 }
 
 extension DeletedLeaderboard: ByteCoded {

@@ -26,10 +26,8 @@ extension LeaderboardKey {
     private static let endingByteCount = 17 + shelfID.utf8.count
 
     package func hidden(_ purpose: Purpose, _ number: UInt64) -> LeaderboardKey {
-        let digits = String(number, radix: 16)
-        let padding = String(repeating: "0", count: 16 - digits.utf8.count)
-        return LeaderboardKey(
-            project: project, id: "\(visible.id)\(purpose.rawValue)\(padding)\(digits)\(Self.shelfID)")
+        let digits = zeroPadded(number, 16, radix: 16)
+        return LeaderboardKey(project: project, id: "\(visible.id)\(purpose.rawValue)\(digits)\(Self.shelfID)")
     }
 
     package var isHidden: Bool { Self.isHidden(id) }
@@ -57,10 +55,6 @@ extension LeaderboardKey {
     /// Where the same scores are ranked by other rules, in the same shard. It has the form of a part's key, so nobody
     /// reaches it by accident, and nobody is told of it.
     package var draft: LeaderboardKey { LeaderboardKey(project: project, id: id + Self.draftEnding) }
-    /// The leaderboard of which this is the draft.
-    package var drafted: LeaderboardKey {
-        LeaderboardKey(project: project, id: String(id.dropLast(Self.draftEnding.count)))
-    }
     package static let draftEnding = "\u{1}\u{1}draft"
 }
 

@@ -2,6 +2,7 @@ import AsyncIO
 import CurlClients
 import Formats
 import Foundation
+import Leaderboards
 
 /// A client of a node's admin API, or of its HTTP API.
 struct AdminClient {
@@ -164,17 +165,7 @@ enum Method: String {
 }
 
 /// A part of a path or a query, with everything but letters, digits, `-`, `_` and `.` escaped.
-func escaped(_ text: String) -> String {
-    text.utf8.map { byte in
-        let isPlain =
-            UInt8(ascii: "a")...UInt8(ascii: "z") ~= byte || UInt8(ascii: "A")...UInt8(ascii: "Z") ~= byte
-            || UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte || byte == UInt8(ascii: "-")
-            || byte == UInt8(ascii: "_") || byte == UInt8(ascii: ".")
-        if isPlain { return String(UnicodeScalar(byte)) }
-        let digits = String(byte, radix: 16, uppercase: true)
-        return "%" + (digits.count == 1 ? "0" + digits : digits)
-    }.joined()
-}
+func escaped(_ text: String) -> String { text.percentEncoded(keeping: ".") }
 
 func escaped(_ number: some BinaryInteger) -> String { String(number) }
 

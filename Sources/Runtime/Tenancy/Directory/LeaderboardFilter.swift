@@ -1,3 +1,5 @@
+internal import Leaderboards
+
 /// Selects leaderboards of a project by their ids. A pattern that ends in `*` selects all with this prefix.
 struct LeaderboardFilter: Sendable {
     /// The ids from a setting, which may list many.
@@ -32,12 +34,8 @@ struct LeaderboardFilter: Sendable {
     }
 
     func includes(_ id: UnsafeRawBufferPointer) -> Bool {
-        var (low, high) = (0, sortedIDs.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if sortedIDs[middle].lexicographicallyPrecedes(id) { low = middle + 1 } else { high = middle }
-        }
-        if low < sortedIDs.count, sortedIDs[low].withUnsafeBytes({ id.equals($0) }) { return true }
+        let index = sortedIDs.partitioningIndex { !$0.lexicographicallyPrecedes(id) }
+        if index < sortedIDs.count, sortedIDs[index].withUnsafeBytes({ id.equals($0) }) { return true }
         return contains { $0.last == star ? id.hasPrefix($0.part(0..<$0.count - 1)) : id.equals($0) }
     }
 

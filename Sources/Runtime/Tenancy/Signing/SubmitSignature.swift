@@ -44,7 +44,7 @@ struct SubmitSignature {
         }
         guard let time, let nonce, let code, code.count == SHA256.byteCount, (1...12).contains(time.utf8.count),
             time.utf8.allSatisfy({ UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 }), let seconds = Int64(time),
-            Self.nonceByteCounts.contains(nonce.utf8.count), nonce.utf8.allSatisfy(isNonceByte)
+            Self.nonceByteCounts.contains(nonce.utf8.count), nonce.utf8.allSatisfy(\.isNameByte)
         else { return nil }
         self.seconds = seconds
         self.time = time
@@ -67,14 +67,5 @@ struct SubmitSignature {
         let digest = SHA256.digest(of: "\(time).\(nonce)".utf8).bytes
         func word(_ bytes: ArraySlice<UInt8>) -> UInt64 { bytes.reduce(0) { $0 << 8 | UInt64($1) } }
         return Mark(high: word(digest[0..<8]), low: word(digest[8..<16]))
-    }
-}
-
-private func isNonceByte(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-        UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"):
-        true
-    default: false
     }
 }

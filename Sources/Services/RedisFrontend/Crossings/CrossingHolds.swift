@@ -1,4 +1,4 @@
-internal import Leaderboards
+import Leaderboards
 import NodeCalls
 internal import RedisProtocol
 internal import ShardEngine
@@ -103,10 +103,4 @@ struct CrossingHolds: Sendable {
 
 extension ServiceError {
     static let holdLost = ServiceError.unavailable("the keys weren't held to the end: try again", retryAfter: 1)
-}
-
-extension Array {
-    func chunks(of size: Int) -> [[Element]] {
-        stride(from: 0, to: count, by: size).map { Array(self[$0...].prefix(size)) }
-    }
 }

@@ -1,5 +1,6 @@
 internal import Admission
 internal import ControlPlane
+import Leaderboards
 import NodeCalls
 internal import Randomness
 internal import RedisProtocol
@@ -22,10 +23,7 @@ struct ClusterMap: Sendable {
         var pool = ""
 
         /// 40 hexadecimal digits, as clients expect.
-        var id: String {
-            let digits = String(number, radix: 16)
-            return String(repeating: "0", count: 40 - digits.count) + digits
-        }
+        var id: String { zeroPadded(number, 40, radix: 16) }
 
         /// A wildcard address to listen on, to which no client can connect.
         fileprivate var isWildcard: Bool { ["", "0.0.0.0", "::"].contains(host) }

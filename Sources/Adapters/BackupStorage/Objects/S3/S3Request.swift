@@ -48,18 +48,9 @@ struct S3Request: Sendable {
     }
 
     static func encode(query: [String: String]) -> String {
-        query.sorted { $0.key < $1.key }.map { "\($0.key)=\(encode($0.value, keeping: "-._~"))" }.joined(separator: "&")
+        query.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value.percentEncoded(keeping: ".~"))" }
+            .joined(separator: "&")
     }
 
-    static func encode(path: String) -> String { encode(path, keeping: "-._~/") }
-
-    private static func encode(_ text: String, keeping marks: String) -> String {
-        var encoded = ""
-        for byte in text.utf8 {
-            let character = Character(Unicode.Scalar(byte))
-            let isKept = character.isASCII && (character.isLetter || character.isNumber || marks.contains(character))
-            encoded += isKept ? String(character) : "%\([byte].hexadecimal.uppercased())"
-        }
-        return encoded
-    }
+    static func encode(path: String) -> String { path.percentEncoded(keeping: ".~/") }
 }

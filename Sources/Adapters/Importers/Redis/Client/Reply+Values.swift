@@ -11,12 +11,6 @@ extension Bytes {
     var text: String { String(decoding: self, as: UTF8.self) }
 }
 
-extension Array {
-    func chunks(of size: Int) -> [[Element]] {
-        stride(from: 0, to: count, by: size).map { Array(self[$0...].prefix(size)) }
-    }
-}
-
 extension Reply {
     var bytes: Bytes? { if case .bulk(let bytes) = self { Array(buffer: bytes) } else { nil } }
     var text: String? { if case .simpleString(let text) = self { text } else { bytes?.text } }

@@ -1,4 +1,5 @@
 import Foundation
+import Leaderboards
 import RedisProtocol
 
 /// Keeps a copy current while its source is written to (docs/internals/redis.md).

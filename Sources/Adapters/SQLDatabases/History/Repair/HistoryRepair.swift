@@ -45,12 +45,8 @@ package struct HistoryRepair: RepairProgress {
     /// Notes an event that isn't a duplicate.
     mutating func note(_ origin: EventOrigin, at place: EventPlace) {
         guard let own = gaps[origin.shard] else { return }
-        var (low, high) = (0, own.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if own[middle].turn < place.turn { low = middle + 1 } else { high = middle }
-        }
-        if low < own.count { lastEventRecords[own[low]] = max(lastEventRecords[own[low]] ?? -1, origin.record) }
+        let index = own.partitioningIndex { $0.turn >= place.turn }
+        if index < own.count { lastEventRecords[own[index]] = max(lastEventRecords[own[index]] ?? -1, origin.record) }
     }
 
     /// The passed gaps, each with the last record that had an event before it, or -1.

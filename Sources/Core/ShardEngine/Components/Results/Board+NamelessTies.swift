@@ -10,11 +10,11 @@ extension Board {
             return .after { self.ranking.forest.rank(of: $0)! < self.ranking.forest.rank(of: slot)! }
         }
         let equals = indices(of: key)
-        let index = partitionPoint(of: equals) { index in
+        let index = equals.partitioningIndex { index in
             let next = (index..<equals.upperBound).lazy.map(self.slot(at:)).first {
                 !isErased($0) || compareFurther($0, slot) != 0
             }
-            return next.map { precedes($0, slot) } ?? false
+            return next.map { !precedes($0, slot) } ?? true
         }
         return .index(index)
     }
@@ -25,9 +25,9 @@ extension Board {
         let index = ranking.forest.rank(of: slot)!
         var following = index + 1..<indices(of: ranking.forest.key(of: slot)!).upperBound
         if !isErased(slot) { following = following.prefix { isErased(self.slot(at: $0)) } }
-        let end = partitionPoint(of: following) {
+        let end = following.partitioningIndex {
             let other = self.slot(at: $0)
-            return compareFurther(other, slot) == 0 && model.arrival(of: self.member(of: other)) ?? .max < own
+            return compareFurther(other, slot) != 0 || model.arrival(of: self.member(of: other)) ?? .max >= own
         }
         return end - 1 == index ? nil : end - 1
     }
@@ -38,14 +38,4 @@ extension Board {
     private func indices(of key: UInt64) -> Range<Int> {
         ranking.forest.count(below: key, in: 0)..<ranking.forest.count(upTo: key, in: 0)
     }
-}
-
-/// The first index for which `isBefore` is false, by bisection.
-func partitionPoint(of range: Range<Int>, _ isBefore: (Int) -> Bool) -> Int {
-    var (low, high) = (range.lowerBound, range.upperBound)
-    while low < high {
-        let middle = (low + high) / 2
-        if isBefore(middle) { low = middle + 1 } else { high = middle }
-    }
-    return low
 }

@@ -1,6 +1,6 @@
 import Dispatch
 import Glibc
-import LocalStorage
+@testable import LocalStorage
 import Synchronization
 import TestSupport
 

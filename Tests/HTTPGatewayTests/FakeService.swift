@@ -1,5 +1,5 @@
 import Leaderboards
-import NodeCalls
+@testable import NodeCalls
 import ShardEngine
 import ShardModel
 import Synchronization

@@ -1,4 +1,4 @@
-import HostProcess
+@testable import HostProcess
 import Testing
 
 @Suite("The memory limit of a process")

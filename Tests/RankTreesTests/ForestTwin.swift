@@ -1,4 +1,4 @@
-import RankTrees
+@testable import RankTrees
 import TestSupport
 
 extension RankForest.Limits {

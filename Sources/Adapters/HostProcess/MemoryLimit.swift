@@ -12,11 +12,6 @@ package struct MemoryLimit: Hashable, Sendable {
     package var byteCount: Int
     package var source: Source
 
-    package init(byteCount: Int, source: Source) {
-        self.byteCount = byteCount
-        self.source = source
-    }
-
     /// Nil if the system doesn't report it.
     ///
     /// - Parameter read: returns the text of a file, or nil if it doesn't exist

@@ -4,12 +4,6 @@ extension RankForest {
         package let rank: Int
         package let key: UInt64
         package let tree: UInt32
-
-        package init(rank: Int, key: UInt64, tree: UInt32) {
-            self.rank = rank
-            self.key = key
-            self.tree = tree
-        }
     }
 
     /// Removes the entry of a slot; nil if it has none. O(log n).

@@ -103,13 +103,6 @@ package struct UserEntries: SeasonAnswer {
     package var season: String?
     package var nextReset: Timestamp?
     package var isOverByTestClock: Bool?
-
-    package init(entries: [Entry?], total: Int, season: String?, nextReset: Timestamp?) {
-        self.entries = entries
-        self.total = total
-        self.season = season
-        self.nextReset = nextReset
-    }
 }
 
 package struct ReadOptions: Sendable, Hashable {

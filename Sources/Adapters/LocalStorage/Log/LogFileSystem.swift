@@ -91,12 +91,6 @@ package struct RingCompletion: Sendable {
     package let body: Int32
     package let head: Int32
     package let synced: Int32
-
-    package init(body: Int32, head: Int32, synced: Int32) {
-        self.body = body
-        self.head = head
-        self.synced = synced
-    }
 }
 
 /// A failed system call.

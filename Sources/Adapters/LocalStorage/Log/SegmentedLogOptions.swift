@@ -113,13 +113,6 @@ package struct LogDamage: Error, Hashable, Sendable, CustomStringConvertible {
     package let position: LogPosition?
     package let problem: String
 
-    package init(file: String, offset: Int, position: LogPosition?, problem: String) {
-        self.file = file
-        self.offset = offset
-        self.position = position
-        self.problem = problem
-    }
-
     package var description: String {
         "\(file) at byte \(offset)\(position.map { ", position \($0)" } ?? ""): \(problem)"
     }

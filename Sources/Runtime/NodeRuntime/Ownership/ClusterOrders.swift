@@ -22,18 +22,11 @@ package protocol ClusterOrders: Sendable {
 package struct ShardOrders: Hashable, Sendable {
     package var placement: PlacementOrders
     /// Shards that no node touches, and why.
-    package var quarantines: [ShardID: String]
+    package var quarantines: [ShardID: String] = [:]
     /// Identifies the last release of each shard from a quarantine, as far as this node knows.
     package var releases: [ShardID: Int64] = [:]
     /// Records that the logs have lost and operators have given up.
-    package var losses: [ShardID: AcceptedLosses]
+    package var losses: [ShardID: AcceptedLosses] = [:]
 
-    package init(
-        placement: PlacementOrders = .none, quarantines: [ShardID: String] = [:],
-        losses: [ShardID: AcceptedLosses] = [:]
-    ) {
-        self.placement = placement
-        self.quarantines = quarantines
-        self.losses = losses
-    }
+    package init(placement: PlacementOrders = .none) { self.placement = placement }
 }

@@ -2,11 +2,9 @@ import Formats
 import Leaderboards
 
 /// Decodes `%2F` and the like (RFC 3986, 2.1). Throws if a % has no two hexadecimal digits, or the result isn't UTF-8.
-func percentDecoded(
-    _ text: Substring, plusIsSpace: Bool = false, _ code: ProblemCode = .invalidPath, at field: String = ""
-) throws(Problem) -> String {
+func percentDecoded(_ text: Substring, _ code: ProblemCode = .invalidPath) throws(Problem) -> String {
     try text.withBytes { bytes throws(Problem) in
-        try withPercentDecoded(bytes, plusIsSpace: plusIsSpace, code, at: field) { $0.text }
+        try withPercentDecoded(bytes, code) { $0.text }
     }
 }
 

@@ -89,7 +89,8 @@ private final class CountingReader: NameReader {
         var entries = [Entry(rank: Rank(1), user: [97], score: Score(), updatedAt: nil, metadata: nil)]
         let (fetch, shards) = (NameFetch(directory, on: loop), FailingShards(.noSpace, isSilent: true))
         func start() -> Bool {
-            fetch.start(entries, roster: LeaderboardKey(rosterOf: "p"), at: (shards, ShardPlace(index: 0)), for: reader)
+            fetch.start(
+                entries, roster: LeaderboardKey(directoryOf: "p"), at: (shards, ShardPlace(index: 0)), for: reader)
         }
         #expect(start())
         loop.advanceTime(by: .milliseconds(300))

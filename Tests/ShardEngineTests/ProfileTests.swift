@@ -48,7 +48,7 @@ struct ProfileTests {
         #expect(Set(found.map(\.user)) == Set(users.dropFirst()))
         _ = harness.command { shard, record in shard.profiles.resetName(of: users[1], in: "p", into: &record) }
         eraseAll()
-        #expect(harness.shard.directory.rosterNotes(withPrefix: [], of: "p", limit: 1).isEmpty)
+        #expect(harness.shard.directory.notes(withPrefix: [], of: "p", limit: 1).isEmpty)
     }
 
     @Test("Erasure removes index keys that today's rules wouldn't compute", arguments: ["Zoë", "OLD", "a\u{202E}b"])
@@ -57,15 +57,15 @@ struct ProfileTests {
             ProfileKey(user: users[0]), IndexedName(hash: [1, 0, 0, 1], searchKey: Array("old".utf8))
         )
         let name = StoredName(text: text, isFromMetadata: true, indexed: indexed)
-        let notes = [RosterNote(key.bytes, name.bytes)] + indexed.additions(key.stem)
+        let notes = [DirectoryNote(key.bytes, name.bytes)] + indexed.additions(key.stem)
         try harness.command { shard, record throws(Refusal) in
-            try shard.directory.writeRoster(notes, of: "p", into: &record)
+            try shard.directory.write(notes, of: "p", into: &record)
         }
         .get()
         try rename(users[1], "Léa")
         #expect(harness.shard.profiles.profiles(matching: "old", in: "p", limit: 9, seenBy: nil).map(\.name) == [text])
         eraseAll()
-        #expect(harness.shard.directory.rosterNotes(withPrefix: [], of: "p", limit: 1).isEmpty)
+        #expect(harness.shard.directory.notes(withPrefix: [], of: "p", limit: 1).isEmpty)
     }
 
     @Test("A cache learns who was renamed, unless it is too far behind")

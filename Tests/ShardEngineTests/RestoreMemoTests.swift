@@ -51,8 +51,8 @@ struct RestoreMemoTests {
         for number in 1..<Tombstones.tombstoneCountMax {
             let memo = DeletedLeaderboard(
                 LeaderboardKey(project: "p", id: "b\(number)"), deletedAt: Examples.start, expiresAt: .never,
-                entryCount: MemoKind.tombstone.rawValue)
-            _ = shard.tombstones.makeMemo(memo, into: &record)
+                entryCount: TombstoneKind.deletion.rawValue)
+            _ = shard.tombstones.create(memo, into: &record)
         }
         for _ in 0..<3 { try createBanAndDelete(&record) }
         #expect(shard.leaderboardCount == Tombstones.tombstoneCountMax + 1)

@@ -98,12 +98,12 @@ extension ShardActor {
             var isServed = true
             let shown = try await show(at: place) { shard in
                 isServed = place == nil || serves(project)
-                return shard.values.missingShelf(of: project).isEmpty ? body(shard) : nil
+                return shard.values.missingStore(of: project).isEmpty ? body(shard) : nil
             }
             guard isServed else { throw .divided }
             if let value = shown.value { return value }
             try await admitRead()
-            try await load(shard.values.missingShelf(of: project))
+            try await load(shard.values.missingStore(of: project))
         }
     }
 

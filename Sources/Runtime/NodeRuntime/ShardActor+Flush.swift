@@ -11,12 +11,12 @@ extension ShardActor {
         var kinds = Keyspace.StoredKinds()
         var areValuesLeft = false
         while true {
-            await outlastHold(on: LeaderboardKey(project: project, id: LeaderboardKey.shelfID))
+            await outlastHold(on: LeaderboardKey(project: project, id: LeaderboardKey.valueStoreID))
             try admitWrite()
             guard has(place), serves(project) else { throw .divided }
             try expectNoneLeaving(project)
-            if database != nil, case let shelf = shard.values.missingShelf(of: project), !shelf.isEmpty {
-                try await load(shelf)
+            if database != nil, case let store = shard.values.missingStore(of: project), !store.isEmpty {
+                try await load(store)
                 continue
             }
             if areValuesLeft, let database {

@@ -9,7 +9,7 @@ import ShardModel
 struct ConformanceRun {
     /// A project whose keys all leave the first shard in the first split.
     private static let name = (0...).lazy.map { "p\($0)" }.first { name in
-        let keys = ["a", "b"].map { LeaderboardKey(project: name, id: $0) } + [LeaderboardKey(rosterOf: name)]
+        let keys = ["a", "b"].map { LeaderboardKey(project: name, id: $0) } + [LeaderboardKey(directoryOf: name)]
         return keys.allSatisfy { ShardMap.place(of: $0, among: 2) == 1 }
     }!
 

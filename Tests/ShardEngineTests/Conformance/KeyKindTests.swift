@@ -20,8 +20,9 @@ struct KeyKindTests {
         }
         let kinds: [KeyKind] = [
             KeyKind(key, Self.definition), KeyKind(part, .plainSet), KeyKind(part, .valueStore), key.kind,
-            KeyKind(part, Self.definition), KeyKind(key.draft, Self.definition), KeyKind(key.shelf, .valueStore),
-            LeaderboardKey(rosterOf: "p").kind, KeyKind(part.hidden(.staged, 1), .plainSet), deleted(0).trashKey.kind,
+            KeyKind(part, Self.definition), KeyKind(key.draft, Self.definition), KeyKind(key.valueStore, .valueStore),
+            LeaderboardKey(directoryOf: "p").kind, KeyKind(part.hidden(.staged, 1), .plainSet),
+            deleted(0).trashKey.kind,
             deleted(0).trashKey(of: part).kind, deleted(-1).trashKey.kind,
         ]
         #expect(kinds == KeyKind.allCases)

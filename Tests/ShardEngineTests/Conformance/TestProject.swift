@@ -58,7 +58,7 @@ final class TestProject {
     }
 
     var board: LeaderboardKey { key("a") }
-    var directory: LeaderboardKey { LeaderboardKey(rosterOf: name) }
+    var directory: LeaderboardKey { LeaderboardKey(directoryOf: name) }
     var now: Timestamp { cluster.now }
     var hasBoard: Bool { cluster[board].shard.contains(board) }
     var listedKeys: [LeaderboardKey] {

@@ -39,7 +39,7 @@ struct UndecodableTests {
         var notes = Notes()
         notes[key] = [0xFF]
         let page = try #require(Array(notes.pages).first)
-        let problem = page.bytes.withUnsafeBytes { NotePage.problem(in: $0, isOfShelf: true) }
+        let problem = page.bytes.withUnsafeBytes { NotePage.problem(in: $0, holdsValues: true) }
         #expect(problem != nil)
     }
 

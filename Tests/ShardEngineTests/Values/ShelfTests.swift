@@ -89,7 +89,7 @@ struct ShelfTests {
     }
 
     @Test("A value on a shelf of its own is read, and joins the others with its next change")
-    func ownShelf() throws {
+    func ownStore() throws {
         // Defines the shelf `a` of project `p`, and sets its string and its deadline.
         let hex =
             "010036c86da1010000" + "0101017001611c7c4a7fb979379e01000401057368656c66010001000000" + "1f010161010101"

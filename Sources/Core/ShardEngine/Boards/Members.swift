@@ -37,7 +37,7 @@ final class Members {
     var reviews: ReviewIndex?
     /// Nil unless an entry has had an attachment.
     var attachments: AttachmentStore?
-    /// Nil unless this node has changed the notes of a roster.
+    /// Nil unless this node has changed the notes of a player directory.
     var renames: RenameJournal?
     /// The last result of `Leaderboard.openSeasons`, until seasons or windows change.
     var openSeasons: OpenSeasons?

@@ -123,7 +123,7 @@ package struct JointStepFinder: Sendable {
     /// Nil unless the id is that of a hidden key with this purpose.
     static func number(in id: String, _ purpose: LeaderboardKey.Purpose) -> UInt64? {
         guard LeaderboardKey(project: "", id: id).purpose == purpose else { return nil }
-        let digits = id.utf8.dropLast(LeaderboardKey.shelfID.utf8.count).suffix(16)
+        let digits = id.utf8.dropLast(LeaderboardKey.valueStoreID.utf8.count).suffix(16)
         return UInt64(String(decoding: digits, as: UTF8.self), radix: 16)
     }
 }

@@ -4,7 +4,7 @@ import ShardModel
 /// The keys that crossings have to themselves for a moment. Other commands wait for them.
 ///
 /// Only the owner's memory has holds, and they lapse: nothing that is stored depends on them. A hold on the key of a
-/// shelf covers all of the project's keys that nobody else has.
+/// value store covers all of the project's keys that nobody else has.
 package struct KeyHolds {
     /// How long a hold lasts unless it is renewed.
     private static let term = Duration.seconds(5)
@@ -43,13 +43,13 @@ package struct KeyHolds {
         if projects.contains(key.project) { return true }
         guard hasKeys else { return false }
         if let lock = locks[key] { return lock.crossing >> 32 != holder.map { $0 >> 32 } }
-        if let other = holds[key] ?? holds[key.shelf], other != holder { return true }
+        if let other = holds[key] ?? holds[key.valueStore], other != holder { return true }
         return isInterrupted(key.project, for: holder)
     }
 
     /// The upper half of whatever has the key, which stays the same from one attempt to the next.
     package func occupant(of key: LeaderboardKey) -> UInt64? {
-        let holder = locks[key]?.crossing ?? holds[key] ?? holds[key.shelf]
+        let holder = locks[key]?.crossing ?? holds[key] ?? holds[key.valueStore]
         return (holder ?? interruptions.filter { $0.value.project == key.project }.keys.min()).map { $0 >> 32 }
     }
 

@@ -1,83 +1,83 @@
 import Leaderboards
 package import ShardModel
 
-/// The notes of a project's roster. Precondition: it is in memory if it exists, as in any call with its key.
+/// The notes of a project's player directory. Precondition: it is in memory if it exists, as in any call with its key.
 package struct PlayerDirectory {
     let shard: Shard
 
-    package func rosterNote(_ key: [UInt8], of project: String) -> [UInt8]? { roster(of: project)?.members.notes[key] }
+    package func note(_ key: [UInt8], of project: String) -> [UInt8]? { leaderboard(of: project)?.members.notes[key] }
 
     /// In the order of their keys.
-    package func rosterNotes(withPrefix prefix: [UInt8], of project: String, limit: Int) -> [RosterNote] {
-        roster(of: project)?.members.notes.first(limit, withPrefix: prefix) ?? []
+    package func notes(withPrefix prefix: [UInt8], of project: String, limit: Int) -> [DirectoryNote] {
+        leaderboard(of: project)?.members.notes.first(limit, withPrefix: prefix) ?? []
     }
 
-    /// Writes all of the notes or none. Creates the roster if necessary.
-    package func writeRoster(
-        _ notes: [RosterNote], of project: String, ignoresPlan: Bool = false, into record: inout RecordBuilder
+    /// Writes all of the notes or none. Creates the player directory if necessary.
+    package func write(
+        _ notes: [DirectoryNote], of project: String, ignoresPlan: Bool = false, into record: inout RecordBuilder
     ) throws(Refusal) {
-        var roster = roster(of: project)
+        var directory = leaderboard(of: project)
         if notes.contains(where: { $0.value != nil }) {
             if !ignoresPlan {
-                try shard.account(of: project).require(Holdings(storedBytes: growth(by: notes, in: roster)))
+                try shard.account(of: project).require(Holdings(storedBytes: growth(by: notes, in: directory)))
             }
-            if roster == nil { roster = try makeRoster(of: project, into: &record) }
+            if directory == nil { directory = try create(for: project, into: &record) }
         }
-        if let roster { write(notes, to: roster, renaming: nil, into: &record) }
+        if let directory { write(notes, to: directory, renaming: nil, into: &record) }
     }
 
-    func roster(of project: String) -> Leaderboard? {
-        guard let number = shard.numbers[LeaderboardKey(rosterOf: project)] else { return nil }
-        let roster = shard.residentLeaderboard(number)
-        roster.lastUse = max(roster.lastUse, shard.time)
-        return roster
+    func leaderboard(of project: String) -> Leaderboard? {
+        guard let number = shard.numbers[LeaderboardKey(directoryOf: project)] else { return nil }
+        let directory = shard.residentLeaderboard(number)
+        directory.lastUse = max(directory.lastUse, shard.time)
+        return directory
     }
 
-    func makeRoster(of project: String, into record: inout RecordBuilder) throws(Refusal) -> Leaderboard {
+    func create(for project: String, into record: inout RecordBuilder) throws(Refusal) -> Leaderboard {
         try shard.requireUnusedNumber()
         // FLUSHALL would delete a plain set.
         let column = Column(name: "roster", type: .integer, order: .ascending, operator: .latest)
         return shard.define(
-            LeaderboardKey(rosterOf: project), LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
+            LeaderboardKey(directoryOf: project), LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
     }
 
     /// - Parameter user: the player whose name the notes change, if any
     func write(
-        _ notes: [RosterNote], to roster: Leaderboard, renaming user: [UInt8]?, into record: inout RecordBuilder
+        _ notes: [DirectoryNote], to directory: Leaderboard, renaming user: [UInt8]?, into record: inout RecordBuilder
     ) {
-        let before = roster.members.notes.content
-        for note in notes where note.value != nil || roster.members.notes[note.key] != nil {
-            shard.setNote(note.key, note.value, in: roster, &record)
+        let before = directory.members.notes.content
+        for note in notes where note.value != nil || directory.members.notes[note.key] != nil {
+            shard.setNote(note.key, note.value, in: directory, &record)
         }
-        let journal = roster.members.renames ?? RenameJournal()
-        roster.members.renames = journal
-        journal.add(user.map(Profile.cacheKey(of:)), from: before, to: roster.members.notes.content)
+        let journal = directory.members.renames ?? RenameJournal()
+        directory.members.renames = journal
+        journal.add(user.map(Profile.cacheKey(of:)), from: before, to: directory.members.notes.content)
     }
 
-    private func growth(by notes: [RosterNote], in roster: Leaderboard?) -> Int {
+    private func growth(by notes: [DirectoryNote], in directory: Leaderboard?) -> Int {
         var growth = 0
         for note in notes {
             if let value = note.value { growth += note.key.count + value.count + 2 }
-            if let old = roster?.members.notes[note.key] { growth -= note.key.count + old.count + 2 }
+            if let old = directory?.members.notes[note.key] { growth -= note.key.count + old.count + 2 }
         }
         return growth
     }
 }
 
 extension Notes {
-    func first(_ limit: Int, withPrefix prefix: [UInt8]) -> [RosterNote] {
-        var found: [RosterNote] = []
+    func first(_ limit: Int, withPrefix prefix: [UInt8]) -> [DirectoryNote] {
+        var found: [DirectoryNote] = []
         forEach(from: prefix) { key, value in
             guard found.count < limit, key.starts(with: prefix) else { return false }
-            found.append(RosterNote(Array(key), Array(value)))
+            found.append(DirectoryNote(Array(key), Array(value)))
             return true
         }
         return found
     }
 }
 
-/// The latest changes that this node has made to a roster, for caches of names. It isn't shard state: a cache whose
-/// revision is missing here starts again.
+/// The latest changes that this node has made to a player directory, for caches of names. It isn't shard state: a cache
+/// whose revision is missing here starts again.
 ///
 /// Invariant: each step begins at the revision where the previous one ended.
 final class RenameJournal {

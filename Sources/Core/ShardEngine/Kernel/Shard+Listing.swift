@@ -3,15 +3,16 @@ package import ShardModel
 
 // Listing of keys. The cost depends only on the number of listed keys.
 extension Shard {
-    /// All keys of a project, sorted by id. Precondition, here and below: `missingShelf` returns nothing.
+    /// All keys of a project, sorted by id. Precondition, here and below: `missingStore` returns nothing.
     package func keys(of project: String, at now: Timestamp) -> [LeaderboardKey] {
-        let shelved = values.shelvedKeys(of: project, from: 0, countMax: .max, at: max(now, time))
+        let valueKeys = values.listKeys(of: project, from: 0, countMax: .max, at: max(now, time))
         let others = keys(of: project, from: .behind(id: nil), countMax: .max, at: now)
-        return shelved.isEmpty ? others : (others + shelved).sorted()
+        return valueKeys.isEmpty ? others : (others + valueKeys).sorted()
     }
 
     /// The next page of a project's keys: up to `countMax`, and any others at the position of the last one. Fewer only
-    /// at the end. O(log n) to start, O(1) per key. Only a scan finds the values on a shelf: HTTP has no use for them.
+    /// at the end. O(log n) to start, O(1) per key. Only a scan finds the values in a value store: HTTP has no use for
+    /// them.
     package func keys(
         of project: String, from place: KeyPlace, countMax: Int, at now: Timestamp
     ) -> [LeaderboardKey] {
@@ -25,14 +26,14 @@ extension Shard {
             return true
         }
         guard case .hash(let first) = place else { return keys }
-        let shelved = values.shelvedKeys(of: project, from: first, countMax: countMax, at: now)
-        return shelved.isEmpty ? keys : place.page(of: keys + shelved, countMax: countMax)
+        let valueKeys = values.listKeys(of: project, from: first, countMax: countMax, at: now)
+        return valueKeys.isEmpty ? keys : place.page(of: keys + valueKeys, countMax: countMax)
     }
 
     /// Number of keys in a project. O(log n), plus O(1) for each set that has expired but isn't
     /// deleted yet.
     package func keyCounts(of project: String, at now: Timestamp) -> KeyCounts {
-        var counts = values.shelvedCounts(of: project, at: max(now, time))
+        var counts = values.keyCounts(of: project, at: max(now, time))
         for database in counts.byDatabase.indices {
             counts.byDatabase[database] += numbers.count(of: project, database: database)
         }

@@ -121,11 +121,11 @@ extension Shard {
             guard drafts.apply(operation) else { throw ReplayError.outcomeDiffers("exchange with another leaderboard") }
         case .move:
             let operation = try MoveOperation(from: &reader)
-            for number in values.shelvesSorted(by: operation) { try require(number, load) }
+            for number in values.storesSorted(by: operation) { try require(number, load) }
             try replayMove(operation, from: &reader, load, list, read)
         case .restore:
             let operation = try RestoreOperation(from: &reader)
-            if let key = operation.keys.first, let shelf = numbers[key.shelf] { try require(shelf, load) }
+            if let key = operation.keys.first, let store = numbers[key.valueStore] { try require(store, load) }
             try partialRestore.replayRestore(operation, from: &reader)
         case .rename:
             let operation = try RenameOperation(from: &reader)
@@ -155,9 +155,9 @@ extension Shard {
             }
         case .changeValue:
             let operation = try ValueOperation(from: &reader)
-            try require(operation.shelf, load)
-            guard residentLeaderboard(operation.shelf).kind.holdsValues else {
-                throw ReplayError.outcomeDiffers("value in a leaderboard that isn't a shelf")
+            try require(operation.store, load)
+            guard residentLeaderboard(operation.store).kind.holdsValues else {
+                throw ReplayError.outcomeDiffers("value in a leaderboard that isn't a value store")
             }
             values.apply(operation)
         case .note: apply(try prepare(NoteOperation(from: &reader), load))
@@ -182,7 +182,7 @@ extension Shard {
     private func replay(_ operation: DeriveOperation, _ load: Load) throws {
         try require(operation.leaderboard, load)
         let project = residentLeaderboard(operation.leaderboard).key.project
-        for id in operation.recipe.sources + [LeaderboardKey.shelfID] {
+        for id in operation.recipe.sources + [LeaderboardKey.valueStoreID] {
             if let number = numbers[LeaderboardKey(project: project, id: id)] { try require(number, load) }
         }
         guard keyspace.apply(operation) else {

@@ -82,7 +82,7 @@ extension Shard {
     ///   be thousands
     package func missing(for key: LeaderboardKey, withParts: Bool = true) -> [MissingPiece] {
         if let whole = missingWhole(key) { return [whole] }
-        if case let shelf = values.missingShelf(of: key.project), !shelf.isEmpty { return shelf }
+        if case let store = values.missingStore(of: key.project), !store.isEmpty { return store }
         guard hasStored, let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else {
             return []
         }
@@ -117,15 +117,15 @@ extension Shard {
 
     /// As `missing(for:withParts:)`, for the UTF-8 of a key's id.
     package func missing(for id: UnsafeRawBufferPointer, of project: String, withParts: Bool) -> [MissingPiece] {
-        guard numbers.number(of: id, project: project) != nil else { return values.missingShelf(of: project) }
+        guard numbers.number(of: id, project: project) != nil else { return values.missingStore(of: project) }
         return missing(
             for: LeaderboardKey(project: project, id: String(decoding: id, as: UTF8.self)), withParts: withParts)
     }
 
     /// The pieces to load before creating a leaderboard: an expired set with the same key, which is deleted first, and
-    /// the shelf that may have the key.
+    /// the value store that may have the key.
     package func missingForCreating(_ key: LeaderboardKey, at now: Timestamp) -> [MissingPiece] {
-        isExpired(key, at: max(now, time)) ? missing(for: key) : values.missingShelf(of: key.project)
+        isExpired(key, at: max(now, time)) ? missing(for: key) : values.missingStore(of: key.project)
     }
 }
 

@@ -4,13 +4,13 @@ import ShardModel
 /// The deleted leaderboards of a shard, each with the numbers of the whole and its parts. Derived from their keys.
 struct TrashIndex {
     private var projects: [String: [DeletedLeaderboard: Set<UInt32>]] = [:]
-    /// By project. See `MemoKind`.
-    private var memos: [String: Set<DeletedLeaderboard>] = [:]
+    /// By project. See `TombstoneKind`.
+    private var tombstones: [String: Set<DeletedLeaderboard>] = [:]
 
     mutating func insert(_ key: LeaderboardKey, _ kind: KeyKind, number: UInt32) {
         guard let deleted = DeletedLeaderboard(trashKey: key) else { return }
         if kind == .tombstone {
-            memos[key.project, default: []].insert(deleted)
+            tombstones[key.project, default: []].insert(deleted)
         } else {
             projects[key.project, default: [:]][deleted, default: []].insert(number)
         }
@@ -18,14 +18,14 @@ struct TrashIndex {
 
     mutating func remove(_ key: LeaderboardKey, number: UInt32) {
         guard let deleted = DeletedLeaderboard(trashKey: key) else { return }
-        memos[key.project]?.remove(deleted)
-        if memos[key.project]?.isEmpty == true { memos[key.project] = nil }
+        tombstones[key.project]?.remove(deleted)
+        if tombstones[key.project]?.isEmpty == true { tombstones[key.project] = nil }
         projects[key.project]?[deleted]?.remove(number)
         if projects[key.project]?[deleted]?.isEmpty == true { projects[key.project]?[deleted] = nil }
         if projects[key.project]?.isEmpty == true { projects[key.project] = nil }
     }
 
-    func memos(of project: String) -> Set<DeletedLeaderboard> { memos[project] ?? [] }
+    func tombstones(of project: String) -> Set<DeletedLeaderboard> { tombstones[project] ?? [] }
 
     /// In no order, including those that have expired but aren't removed yet.
     func all(of project: String) -> [DeletedLeaderboard] { projects[project].map { Array($0.keys) } ?? [] }

@@ -50,8 +50,8 @@ extension Shard {
     /// Erases a player from the player directory. Precondition: that is in memory, if it exists.
     package func eraseProfile(of user: [UInt8], in project: String, keepsResets: Bool, into record: inout RecordBuilder)
     {
-        guard let roster = directory.roster(of: project) else { return }
-        PlayerErasure(of: user, from: roster, keepsResets ? .keepingBans : .complete, in: self, &record).run(&record)
+        guard let directory = directory.leaderboard(of: project) else { return }
+        PlayerErasure(of: user, from: directory, keepsResets ? .keepingBans : .complete, in: self, &record).run(&record)
     }
 
     /// Ends an erasure in this shard: no list has the name any more, and readers of the log hear of it.

@@ -48,12 +48,12 @@ extension ValueNote {
 
 extension NotePage {
     /// Why a stored page can't be read. Nil if it can.
-    static func problem(in bytes: Bytes, isOfShelf: Bool) -> ByteReader.Problem? {
+    static func problem(in bytes: Bytes, holdsValues: Bool) -> ByteReader.Problem? {
         var reader = ByteReader(bytes)
         do throws(ByteReader.Problem) {
             while !reader.isAtEnd {
                 let (key, value) = try (reader.readRun(), reader.readRun())
-                if isOfShelf {
+                if holdsValues {
                     try ValueNote.validate(value, forKey: key)
                 } else {
                     try Note.validate(Array(value), forKey: Array(key))

@@ -92,10 +92,10 @@ extension Recipe: ByteCoded {
     }
 }
 
-// Operation 33, fills an empty plain sorted set, or makes a value on a shelf:
+// Operation 33, fills an empty plain sorted set, or makes a value in a value store:
 //
-//   varint  the number of the set or shelf, run the id of its key, the recipe
-//   u64 × 2 the content hash of the set or shelf afterwards
+//   varint  the number of the set or value store, run the id of its key, the recipe
+//   u64 × 2 the content hash of the set or value store afterwards
 struct DeriveOperation: LeaderboardOperation, Hashable {
     var tag: OperationTag { .derive }
     let leaderboard: UInt32

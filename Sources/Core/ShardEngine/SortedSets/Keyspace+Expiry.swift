@@ -30,22 +30,22 @@ extension Keyspace {
     }
 
     /// Removes a few. Returns how many.
-    func removeExpiredValues(from shelf: Leaderboard, into record: inout RecordBuilder) -> Int {
+    func removeExpiredValues(from store: Leaderboard, into record: inout RecordBuilder) -> Int {
         var ids: [String] = []
-        shelf.members.notes.forEachDeadline { deadline, id in
+        store.members.notes.forEachDeadline { deadline, id in
             if deadline <= record.time { ids.append(id) }
             return deadline <= record.time && ids.count < 256
         }
-        for key in ids.map({ LeaderboardKey(project: shelf.key.project, id: $0) }) {
+        for key in ids.map({ LeaderboardKey(project: store.key.project, id: $0) }) {
             if key.purpose == .intent {
                 shard.transactions.report(key, into: &record)
             } else if key.purpose == .footprint {
                 shard.transactions.expire(footprint: key, into: &record)
             } else {
-                shard.values.carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: .remove), into: &record)
+                shard.values.carryOut(ValueOperation(store: store.number, id: key.id, change: .remove), into: &record)
             }
         }
-        shelf.findNextExpiry()
+        store.findNextExpiry()
         return ids.count
     }
 }

@@ -43,7 +43,7 @@ extension Keyspace {
         return numbers.compactMap { shard.leaderboards[$0]?.stored }.filter { !kinds.has($0) }
     }
 
-    /// With the shelf in place of its values, and sets on their way between shards.
+    /// With the value store in place of its values, and sets on their way between shards.
     private func flushedKeys(of project: String, database: Int?, at now: Timestamp) -> [LeaderboardKey] {
         let unlisted = shard.leaderboards.values.filter {
             $0.kind.policy.isFlushed && !$0.kind.policy.isListed && $0.key.project == project
@@ -52,48 +52,48 @@ extension Keyspace {
             shard.keys(of: project, from: .behind(id: nil), countMax: .max, at: now) + unlisted.map(\.key).sorted()
         guard let database else { return all }
         return all.filter {
-            $0.kind == .valueStore ? sharedShelf(of: project, database) == nil : $0.database == database
+            $0.kind == .valueStore ? sharedStore(of: project, database) == nil : $0.database == database
         }
     }
 
-    /// The project's shelf if it has values of other databases, so that it can't be deleted whole.
-    private func sharedShelf(of project: String, _ database: Int) -> Leaderboard? {
-        guard let shelf = shard.values.shelf(ofProject: project) else { return nil }
+    /// The project's value store if it has values of other databases, so that it can't be deleted whole.
+    private func sharedStore(of project: String, _ database: Int) -> Leaderboard? {
+        guard let store = shard.values.valueStore(ofProject: project) else { return nil }
         let isShared = (0..<LeaderboardKey.databaseCount).contains {
-            $0 != database && !shelf.members.notes.valueIDs(inDatabase: $0, countMax: 1).isEmpty
+            $0 != database && !store.members.notes.valueIDs(inDatabase: $0, countMax: 1).isEmpty
         }
-        return isShared ? shelf : nil
+        return isShared ? store : nil
     }
 
     /// Removes a batch of a database's values. Returns whether that was all.
     private func removeValues(
-        of database: Int, from shelf: Leaderboard, byteCountMax: Int, into record: inout RecordBuilder
+        of database: Int, from store: Leaderboard, byteCountMax: Int, into record: inout RecordBuilder
     ) -> Bool {
         let countMax = 4096
-        let ids = shelf.members.notes.valueIDs(inDatabase: database, countMax: countMax)
+        let ids = store.members.notes.valueIDs(inDatabase: database, countMax: countMax)
         var room = byteCountMax
         for id in ids {
             room -= id.utf8.count + 12
             if room < 0 { return false }
-            shard.values.carryOut(ValueOperation(shelf: shelf.number, id: id, change: .remove), into: &record)
+            shard.values.carryOut(ValueOperation(store: store.number, id: id, change: .remove), into: &record)
         }
         return ids.count < countMax
     }
 
     /// Continues `deletePlainSets` with only the values, which needs no list of the sets. Returns whether that was all.
     package func removeValues(of project: String, database: Int, into record: inout RecordBuilder) -> Bool {
-        guard let shelf = sharedShelf(of: project, database) else { return true }
+        guard let store = sharedStore(of: project, database) else { return true }
         return removeValues(
-            of: database, from: shelf, byteCountMax: shard.settings.records.commandByteCountMax, into: &record)
+            of: database, from: store, byteCountMax: shard.settings.records.commandByteCountMax, into: &record)
     }
 
     /// Deletes the plain sets of a project, up to some hundred thousand per record. Returns whether that was all.
     ///
-    /// Precondition: `storedLeaderboards` returns none for `kinds`. One database needs the shelf in memory.
+    /// Precondition: `storedLeaderboards` returns none for `kinds`. One database needs the value store in memory.
     package func deletePlainSets(
         of project: String, database: Int?, _ kinds: StoredKinds, into record: inout RecordBuilder
     ) -> Bool {
-        guard database == nil || shard.values.missingShelf(of: project).isEmpty else { return false }
+        guard database == nil || shard.values.missingStore(of: project).isEmpty else { return false }
         // A tag and a number of at most five bytes.
         let countMax = shard.settings.records.commandByteCountMax / 6
         var count = 0
@@ -114,7 +114,7 @@ extension Keyspace {
             shard.adoptions.announce(.deleted, of: key, &record)
             shard.discard(number, into: &record)
         }
-        guard let database, let shelf = sharedShelf(of: project, database) else { return true }
-        return removeValues(of: database, from: shelf, byteCountMax: 6 * (countMax - count), into: &record)
+        guard let database, let store = sharedStore(of: project, database) else { return true }
+        return removeValues(of: database, from: store, byteCountMax: 6 * (countMax - count), into: &record)
     }
 }

@@ -57,12 +57,12 @@ package struct Keyspace {
         _ making: ValueChange, madeBy recipe: Recipe, in key: LeaderboardKey, seed: UInt64,
         into record: inout RecordBuilder
     ) {
-        let (staged, shelf) = (
-            key.hidden(.staged, 0), shard.values.makeShelf(of: key.project, seed: seed, into: &record)
+        let (staged, store) = (
+            key.hidden(.staged, 0), shard.values.makeStore(of: key.project, seed: seed, into: &record)
         )
         shard.advanceTime(to: record.time)
-        shard.values.apply(ValueOperation(shelf: shelf.number, id: staged.id, change: making))
-        log(recipe, of: staged, in: shelf, &record)
+        shard.values.apply(ValueOperation(store: store.number, id: staged.id, change: making))
+        log(recipe, of: staged, in: store, &record)
         rename(staged, to: key, seed: seed, into: &record)
     }
 
@@ -144,7 +144,7 @@ package struct Keyspace {
             if target.kind.holdsValues { making = .makingSet(of: members) }
         }
         if target.kind.holdsValues, let making {
-            shard.values.apply(ValueOperation(shelf: target.number, id: operation.id, change: making))
+            shard.values.apply(ValueOperation(store: target.number, id: operation.id, change: making))
         } else if target.kind.holdsSortedSet {
             fill(target, with: members)
         }
@@ -167,6 +167,6 @@ package struct Keyspace {
 }
 
 extension Leaderboard {
-    /// Of a plain set or a shelf.
+    /// Of a plain set or a value store.
     var plainContent: ContentHash { kind.holdsValues ? members.notes.content : allTime.content }
 }

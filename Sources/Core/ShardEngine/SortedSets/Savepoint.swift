@@ -13,7 +13,7 @@ final class Savepoint {
     /// They restore the bookkeeping, which the inverses change as well.
     private var resets: [() -> Void] = []
     private var changed: Set<ObjectIdentifier> = []
-    private var shelves: Set<ObjectIdentifier> = []
+    private var stores: Set<ObjectIdentifier> = []
     private var hasSavedAdoptions = false
     /// What can't be undone, and therefore waits until the changes are kept.
     var deferred: [() -> Void] = []
@@ -65,13 +65,13 @@ final class Savepoint {
         }
     }
 
-    func willChangeValues(on shelf: Leaderboard) {
-        guard shelves.insert(ObjectIdentifier(shelf)).inserted else { return }
-        let (notes, nextExpiry) = (shelf.members.notes, shelf.nextExpiry)
+    func willChangeValues(on store: Leaderboard) {
+        guard stores.insert(ObjectIdentifier(store)).inserted else { return }
+        let (notes, nextExpiry) = (store.members.notes, store.nextExpiry)
         inverses.append {
-            shelf.changeNotes { $0 = notes }
-            shelf.nextExpiry = nextExpiry
-            shelf.settle()
+            store.changeNotes { $0 = notes }
+            store.nextExpiry = nextExpiry
+            store.settle()
         }
     }
 

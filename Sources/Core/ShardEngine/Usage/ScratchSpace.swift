@@ -42,7 +42,7 @@ extension Quotas {
         noteScratch(Holdings(entries: set.members.size.entries, storedBytes: set.members.size.storedBytes), of: set.key)
     }
 
-    /// - Parameter growth: of the shelf, by this change
+    /// - Parameter growth: of the value store, by this change
     func noteScratch(after change: ValueChange, of key: LeaderboardKey, growth: Int) {
         if case .rename(let id) = change {
             let new = LeaderboardKey(project: key.project, id: id)
@@ -64,7 +64,7 @@ extension Quotas {
         guard let account = shard.usage[key.project], account.tally != nil else { return }
         switch key.purpose {
         case .staged, .leaving, .intent, .footprint, .lock: account.scratch.set(size, of: key.id, at: shard.time)
-        case .restored, .roster, nil: break
+        case .restored, .directory, nil: break
         }
     }
 }

@@ -5,7 +5,7 @@ package import Leaderboards
 /// It stays in its shard, with a prefix before its id and those of its parts. The prefix has everything that a list
 /// shows, so listing loads nothing:
 ///
-///   the id of shelves, "d", then 16 hexadecimal digits each: deleted at, expires at, entries
+///   the id of value stores, "d", then 16 hexadecimal digits each: deleted at, expires at, entries
 package struct DeletedLeaderboard: Hashable, Sendable {
     /// The key that it had.
     package let key: LeaderboardKey
@@ -15,7 +15,7 @@ package struct DeletedLeaderboard: Hashable, Sendable {
     /// The visible all-time entries when it was deleted.
     package let entryCount: Int
 
-    fileprivate static let marker = LeaderboardKey.shelfID + "d"
+    fileprivate static let marker = LeaderboardKey.valueStoreID + "d"
     package static let prefixByteCount = marker.utf8.count + 3 * 16
 
     package init(_ key: LeaderboardKey, deletedAt: Timestamp, expiresAt: Timestamp, entryCount: Int) {

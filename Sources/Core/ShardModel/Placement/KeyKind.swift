@@ -102,9 +102,9 @@ extension LeaderboardKey {
             if DeletedLeaderboard(trashKey: self)?.entryCount ?? 0 < 0 { return .tombstone }
             return untrashed.id.utf8.contains(1) ? .deletedPart : .deleted
         }
-        if isHidden { return isRoster ? .playerDirectory : .scratch }
+        if isHidden { return isDirectory ? .playerDirectory : .scratch }
         guard let end = id.utf8.firstIndex(of: 1) else {
-            return id.utf8.elementsEqual(Self.shelfID.utf8) ? .valueStore : .clientKey
+            return id.utf8.elementsEqual(Self.valueStoreID.utf8) ? .valueStore : .clientKey
         }
         let rest = id.utf8[end...]
         guard LeaderboardDefinition.isID(id.utf8[..<end]), rest.dropFirst().contains(1) else { return .clientKey }

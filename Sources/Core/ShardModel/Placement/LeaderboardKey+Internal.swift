@@ -3,7 +3,7 @@ package import Leaderboards
 // A *hidden* key has a sorted set or a value like any other, but no client can name it, and it is neither listed nor counted.
 // It lies beside a visible key, in whichever shard that is. Its id:
 //
-//   the visible key's id, a letter for the purpose, 16 hexadecimal digits, the id of shelves
+//   the visible key's id, a letter for the purpose, 16 hexadecimal digits, the id of value stores
 extension LeaderboardKey {
     /// Stored, so never reuse a letter.
     package enum Purpose: Character, Sendable {
@@ -19,22 +19,22 @@ extension LeaderboardKey {
         case lock = "k"
         /// Like `staged`, but from a backup, so its writes aren't billed.
         case restored = "b"
-        /// The project's roster, which has a definition.
-        case roster = "r"
+        /// The project's player directory, which has a definition.
+        case directory = "r"
     }
 
-    private static let endingByteCount = 17 + shelfID.utf8.count
+    private static let endingByteCount = 17 + valueStoreID.utf8.count
 
     package func hidden(_ purpose: Purpose, _ number: UInt64) -> LeaderboardKey {
         let digits = zeroPadded(number, 16, radix: 16)
-        return LeaderboardKey(project: project, id: "\(visible.id)\(purpose.rawValue)\(digits)\(Self.shelfID)")
+        return LeaderboardKey(project: project, id: "\(visible.id)\(purpose.rawValue)\(digits)\(Self.valueStoreID)")
     }
 
     package var isHidden: Bool { Self.isHidden(id) }
 
     package static func isHidden(_ id: String) -> Bool {
         id.utf8.last == 0x80 && id.utf8.count >= endingByteCount
-            && id.utf8.reversed().starts(with: shelfID.utf8.reversed())
+            && id.utf8.reversed().starts(with: valueStoreID.utf8.reversed())
     }
 
     /// The key beside which it lies, or itself.
@@ -59,9 +59,10 @@ extension LeaderboardKey {
 }
 
 extension LeaderboardKey {
-    /// The id of a project's shelf. No key of Redis has it: these two bytes would be a character (`KeyName.swift`).
-    package static let shelfID = "\u{10FEC2}\u{10FE80}"
+    /// The id of a project's value store. No key of Redis has it: these two bytes would be a character
+    /// (`KeyName.swift`).
+    package static let valueStoreID = "\u{10FEC2}\u{10FE80}"
 
     /// The leaderboard that has this key's value.
-    package var shelf: LeaderboardKey { LeaderboardKey(project: project, id: Self.shelfID) }
+    package var valueStore: LeaderboardKey { LeaderboardKey(project: project, id: Self.valueStoreID) }
 }

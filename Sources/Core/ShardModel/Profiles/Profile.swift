@@ -56,7 +56,7 @@ package enum NamingOutcome: UInt8, ByteCodedCase {
 
 /// Names, and what a cache of names must drop. Between nodes: the properties in order.
 package struct NameLookup: ByteCoded {
-    /// The hash of the roster's notes, which means the same on every replica and after a restore.
+    /// The hash of the player directory's notes, which means the same on every replica and after a restore.
     package var revision = ContentHash.zero
     /// Whether any player of the project has a name.
     package var hasNames = false
@@ -86,7 +86,7 @@ package struct NameLookup: ByteCoded {
     }
 }
 
-/// Everything that the roster's profile says about a player.
+/// Everything that the player directory's profile says about a player.
 package struct ProfileData: Hashable, FieldCoded {
     package var name: String?
     /// How many reset names the player can't use again.

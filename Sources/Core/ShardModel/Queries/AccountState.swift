@@ -1,4 +1,4 @@
-/// What a project's roster knows about a guest or a login.
+/// What a project's player directory knows about a guest or a login.
 package struct AccountState: Hashable, FieldCoded {
     /// The player. For a linked login, this is the guest.
     package var user: [UInt8]

@@ -14,7 +14,7 @@ package struct AccountQuestion: LeaderboardQuestion, Hashable, FieldCoded {
         self.id = id
     }
 
-    package var key: LeaderboardKey { LeaderboardKey(rosterOf: project) }
+    package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> AccountState {
         shard.accounts.accountState(of: id, in: project)
@@ -53,7 +53,7 @@ package struct AccountRequest: LeaderboardChange, Hashable, FieldCoded {
         self.generation = generation
     }
 
-    package var key: LeaderboardKey { LeaderboardKey(rosterOf: project) }
+    package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64

@@ -17,7 +17,7 @@ package struct NamingRequest: LeaderboardChange, FieldCoded {
         (self.project, self.changes, self.source, self.areUnique) = (project, changes, source, areUnique)
     }
 
-    package var key: LeaderboardKey { LeaderboardKey(rosterOf: project) }
+    package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> [NamingOutcome]
@@ -48,7 +48,7 @@ package struct NameRemovalRequest: LeaderboardChange, FieldCoded {
         (self.project, self.user, self.kind) = (project, user, kind)
     }
 
-    package var key: LeaderboardKey { LeaderboardKey(rosterOf: project) }
+    package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> PeerFlag
@@ -69,7 +69,7 @@ package struct ProfileQuestion: LeaderboardQuestion, FieldCoded {
     let project: String
     let user: [UInt8]
 
-    package var key: LeaderboardKey { LeaderboardKey(rosterOf: project) }
+    package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> ProfileData {
         shard.profiles.profileData(of: user, in: project)
@@ -87,7 +87,7 @@ package struct ProfileSearchQuestion: LeaderboardQuestion, FieldCoded {
     let limit: Int
     let viewer: [UInt8]?
 
-    package var key: LeaderboardKey { LeaderboardKey(rosterOf: project) }
+    package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
     package var cost: Int { 4 + limit }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [Profile] {
@@ -109,7 +109,7 @@ struct NamesQuestion: LeaderboardQuestion {
     /// Not sent to other nodes.
     var options = ReadOptions()
 
-    var key: LeaderboardKey { LeaderboardKey(rosterOf: project) }
+    var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
     var cost: Int { 1 + users.count / 2 }
 
     func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> NameLookup {

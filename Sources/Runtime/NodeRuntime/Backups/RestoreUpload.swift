@@ -33,7 +33,7 @@ package struct RestoreUpload {
     }
 
     /// The maximum age of the restored state.
-    package static let dayCountMax = Tombstones.memoDayCount
+    package static let dayCountMax = Tombstones.dayCount
     private static let partByteCount = 128 << 10
     private static let attemptCountMax = 8
 

@@ -12,11 +12,11 @@ import Tenancy
 final class AccountCheck: ShardWork, Deliverable, @unchecked Sendable {
     /// Set while the question is under way.
     private var request: (exchange: Exchange, caller: Caller, figures: RateFigures?)!
-    private var roster = LeaderboardKey(rosterOf: "")
+    private var roster = LeaderboardKey(directoryOf: "")
     private var state: AccountState?
 
     func start(for exchange: Exchange, _ caller: Caller, _ figures: RateFigures?) {
-        roster = LeaderboardKey(rosterOf: caller.project.text)
+        roster = LeaderboardKey(directoryOf: caller.project.text)
         request = (exchange, caller, figures)
         guard let (shards, place) = exchange.shard(of: roster) else { return deliver() }
         shards.enqueue(self, at: place)

@@ -127,7 +127,7 @@ extension Exchange: NameReader {
     func readDidRun() {
         read.page.position = position
         if addCachedNames() { return replyWithPage() }
-        let (roster, entries) = (LeaderboardKey(rosterOf: key.project), read.page.value.entries)
+        let (roster, entries) = (LeaderboardKey(directoryOf: key.project), read.page.value.entries)
         if let shard = shard(of: roster), nameFetch.start(entries, roster: roster, at: shard, for: self) {
             return
         }

@@ -231,38 +231,38 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
 
     /// Runs consecutive direct commands on values. False if the next one has declined.
     private func runValues(_ shard: Shard, _ record: inout RecordBuilder, since first: Int) -> Bool {
-        guard let shelf = OpenValueStore(of: project, in: shard, at: record.time) else { return false }
+        guard let store = OpenValueStore(of: project, in: shard, at: record.time) else { return false }
         let (bytes, contents) = (batch.bytes, batch.contents)
         var fetchedCount = doneCount
         repeat {
-            if doneCount == fetchedCount { fetchedCount += prefetchValues(on: shelf) }
-            guard runValue(on: shelf, bytes, contents, &record) else { return false }
+            if doneCount == fetchedCount { fetchedCount += prefetchValues(on: store) }
+            guard runValue(on: store, bytes, contents, &record) else { return false }
         } while mayContinue(replies.buffer.readableBytes, record, since: first) && commands[doneCount].kind == .value
         return true
     }
 
     @inline(__always)
     private func runValue(
-        on shelf: OpenValueStore, _ bytes: UnsafeRawBufferPointer, _ contents: BatchContents,
+        on store: OpenValueStore, _ bytes: UnsafeRawBufferPointer, _ contents: BatchContents,
         _ record: inout RecordBuilder
     ) -> Bool {
         let next = commands[doneCount]
         let command = DirectValueCommand(
             verb: next.verb, operand: next.operand, scanPlace: next.scanPlace, arguments: contents[Int(next.index)],
             bytes: bytes, replyByteCountMax: replyByteCountMax)
-        guard command.run(on: shelf, &replies, &record) else { return false }
+        guard command.run(on: store, &replies, &record) else { return false }
         doneCount += 1
         if keepsEnds { ends.append(replies.buffer.writerIndex) }
         return true
     }
 
     /// Returns how many of the next commands it has covered.
-    private func prefetchValues(on shelf: OpenValueStore) -> Int {
+    private func prefetchValues(on store: OpenValueStore) -> Int {
         var count = 1
         while doneCount + count < commands.count, count < ValueLookahead.groupSize,
             commands[doneCount + count].kind == .value
         { count += 1 }
-        if count > 1 { shelf.prefetch(count: count) { commands[doneCount + $0].scanPlace } }
+        if count > 1 { store.prefetch(count: count) { commands[doneCount + $0].scanPlace } }
         return count
     }
 
@@ -367,8 +367,8 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     /// Runs one command, and returns the place of its reply. Precondition: all are direct commands on values.
     func runNextValue(_ step: ShardStep, into record: inout RecordBuilder) -> Range<Int> {
         let start = replies.buffer.writerIndex
-        if let shelf = OpenValueStore(of: project, in: step.shard, at: record.time),
-            runValue(on: shelf, batch.bytes, batch.contents, &record)
+        if let store = OpenValueStore(of: project, in: step.shard, at: record.time),
+            runValue(on: store, batch.bytes, batch.contents, &record)
         {
             return start..<replies.buffer.writerIndex
         }

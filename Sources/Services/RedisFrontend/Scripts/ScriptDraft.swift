@@ -50,7 +50,7 @@ final class ScriptDraft {
         neededKeys = Array(Set(scripts.commands.flatMap(\.keys) + scripts.watched.keys))
     }
 
-    private var shelf: LeaderboardKey { neededKeys[0].shelf }
+    private var store: LeaderboardKey { neededKeys[0].valueStore }
 
     /// Runs one script, or one command of a transaction.
     func undoingIfStopped(_ body: () -> ScriptStop?) {
@@ -100,7 +100,7 @@ final class ScriptDraft {
     }
 
     private func release(_ shard: Shard) {
-        shard.holds.release([shelf], of: holder)
+        shard.holds.release([store], of: holder)
         isHolding = false
     }
 
@@ -152,11 +152,11 @@ final class ScriptDraft {
     private func resume(on shard: Shard, _ record: inout RecordBuilder) -> ScriptStop? {
         let now = record.time
         if isHolding {
-            if !shard.holds.has(shelf, for: holder) || expiry.map({ $0 <= now }) == true { problem = .outdated }
+            if !shard.holds.has(store, for: holder) || expiry.map({ $0 <= now }) == true { problem = .outdated }
         } else if scripts.watched.contains(where: { shard.keyspace.fingerprint(of: $0.key, at: now) != $0.value }) {
             problem = .watchedKeyChanged
         }
-        shard.holds.take([shelf], for: holder)
+        shard.holds.take([store], for: holder)
         isHolding = true
         return isPartial ? nil : repeatWrites(on: shard, &record)
     }

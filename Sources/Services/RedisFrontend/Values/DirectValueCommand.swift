@@ -3,7 +3,8 @@ internal import NIOCore
 internal import RedisProtocol
 internal import ShardEngine
 
-/// A direct command on a string, a hash or a set, which goes from the request's bytes to the shelf and the record.
+/// A direct command on a string, a hash or a set, which goes from the request's bytes to the value store and the
+/// record.
 ///
 /// It writes no errors. It declines whatever is wrong or unusual, and `CommandRunner` then runs the command.
 struct DirectValueCommand {
@@ -19,13 +20,13 @@ struct DirectValueCommand {
     private subscript(index: Int) -> Bytes { bytes[arguments[index]] }
 
     /// False if it declines. It has then changed and written nothing.
-    func run(on shelf: OpenValueStore, _ reply: inout ReplyWriter, _ record: inout RecordBuilder) -> Bool {
+    func run(on store: OpenValueStore, _ reply: inout ReplyWriter, _ record: inout RecordBuilder) -> Bool {
         withUnsafeTemporaryAllocation(byteCount: PreparedCommand.keyByteCountMax + 8, alignment: 8) { memory in
-            guard !record.isFull, let slot = shelf.slot(of: self[1], at: scanPlace, using: memory), suits(slot.kind)
+            guard !record.isFull, let slot = store.slot(of: self[1], at: scanPlace, using: memory), suits(slot.kind)
             else {
                 return false
             }
-            return verb.isWrite ? change(slot, shelf, &reply, &record) : read(slot, shelf, &reply)
+            return verb.isWrite ? change(slot, store, &reply, &record) : read(slot, store, &reply)
         }
     }
 
@@ -41,24 +42,24 @@ struct DirectValueCommand {
 
     // MARK: Reading
 
-    private func read(_ slot: OpenValueStore.Slot, _ shelf: OpenValueStore, _ reply: inout ReplyWriter) -> Bool {
+    private func read(_ slot: OpenValueStore.Slot, _ store: OpenValueStore, _ reply: inout ReplyWriter) -> Bool {
         switch verb {
         case .get: reply.bulkOrNull(slot.string)
-        case .hget: reply.bulkOrNull(shelf.field(self[2], in: slot))
-        case .hexists, .sismember: reply.integer(shelf.field(self[2], in: slot) == nil ? 0 : 1)
+        case .hget: reply.bulkOrNull(store.field(self[2], in: slot))
+        case .hexists, .sismember: reply.integer(store.field(self[2], in: slot) == nil ? 0 : 1)
         case .hlen, .scard: reply.integer(slot.fieldCount)
-        case .hmget: return readFields(slot, shelf, &reply)
+        case .hmget: return readFields(slot, store, &reply)
         case .hgetall: return readAll(slot, &reply)
         default: preconditionFailure("not a read")
         }
         return true
     }
 
-    private func readFields(_ slot: OpenValueStore.Slot, _ shelf: OpenValueStore, _ reply: inout ReplyWriter) -> Bool {
+    private func readFields(_ slot: OpenValueStore.Slot, _ store: OpenValueStore, _ reply: inout ReplyWriter) -> Bool {
         let start = reply.buffer.writerIndex
         reply.arrayHeader(arguments.count - 2)
         for index in 2..<arguments.count {
-            reply.bulkOrNull(shelf.field(self[index], in: slot))
+            reply.bulkOrNull(store.field(self[index], in: slot))
             guard reply.buffer.writerIndex - start <= min(replyByteCountMax, ShardBatch.roundByteCount) else {
                 reply.buffer.moveWriterIndex(to: start)
                 return false
@@ -80,36 +81,36 @@ struct DirectValueCommand {
     // MARK: Changing
 
     private func change(
-        _ slot: OpenValueStore.Slot, _ shelf: OpenValueStore, _ reply: inout ReplyWriter, _ record: inout RecordBuilder
+        _ slot: OpenValueStore.Slot, _ store: OpenValueStore, _ reply: inout ReplyWriter, _ record: inout RecordBuilder
     ) -> Bool {
         switch verb {
         case .setIfAbsent where slot.kind != nil, .setIfPresent where slot.kind == nil: reply.null()
         case .set, .setIfAbsent, .setIfPresent, .setex:
-            let deadline = operand == 0 ? nil : deadline(from: shelf.now)
-            guard shelf.set(slot, to: self[verb == .setex ? 3 : 2], until: deadline, into: &record) else {
+            let deadline = operand == 0 ? nil : deadline(from: store.now)
+            guard store.set(slot, to: self[verb == .setex ? 3 : 2], until: deadline, into: &record) else {
                 return false
             }
             reply.ok()
         case .expire:
-            if slot.kind != nil { shelf.expire(slot, at: deadline(from: shelf.now), into: &record) }
+            if slot.kind != nil { store.expire(slot, at: deadline(from: store.now), into: &record) }
             reply.integer(slot.kind == nil ? 0 : 1)
         case .hset, .hmset:
-            let added = shelf.put(.hash, in: slot, into: &record, count: arguments.count / 2 - 1) {
+            let added = store.put(.hash, in: slot, into: &record, count: arguments.count / 2 - 1) {
                 (self[2 * $0 + 2], self[2 * $0 + 3])
             }
             guard let added else { return false }
             if verb == .hset { reply.integer(added) } else { reply.ok() }
         case .sadd:
-            let added = shelf.put(.set, in: slot, into: &record, count: arguments.count - 2) {
+            let added = store.put(.set, in: slot, into: &record, count: arguments.count - 2) {
                 (self[$0 + 2], Bytes(start: nil, count: 0))
             }
             guard let added else { return false }
             reply.integer(added)
         case .incrby:
-            return add(to: slot.string, &reply) { shelf.set(slot, to: $0, until: slot.deadline, into: &record) }
+            return add(to: slot.string, &reply) { store.set(slot, to: $0, until: slot.deadline, into: &record) }
         case .hincrby:
-            return add(to: shelf.field(self[2], in: slot), &reply) { sum in
-                shelf.put(.hash, in: slot, into: &record, count: 1) { _ in (self[2], sum) } != nil
+            return add(to: store.field(self[2], in: slot), &reply) { sum in
+                store.put(.hash, in: slot, into: &record, count: 1) { _ in (self[2], sum) } != nil
             }
         default: preconditionFailure("not a write")
         }

@@ -39,13 +39,13 @@ extension CrossShardTransactions {
     /// For a new owner, which has none of the former one's holds: restores locks, and makes projects wait for their
     /// unfinished long crossings.
     ///
-    /// Only shelves in memory are searched. Call `holdIfInterrupted` for the others.
+    /// Only value stores in memory are searched. Call `holdIfInterrupted` for the others.
     package func holdInterruptedProjects() {
         shard.holds.releaseAll()
         holdInterrupted(shard.usage.all.map(\.project))
     }
 
-    /// Does nothing unless the key is a shelf's.
+    /// Does nothing unless the key is a value store's.
     package func holdIfInterrupted(afterLoading key: LeaderboardKey) {
         if key.kind == .valueStore { holdInterrupted([key.project]) }
     }
@@ -53,16 +53,16 @@ extension CrossShardTransactions {
     private func holdInterrupted(_ projects: [String]) {
         let latest = shard.time.advanced(by: Self.lockTerm)
         for project in projects {
-            guard let shelf = shard.values.shelf(ofProject: project) else { continue }
+            guard let store = shard.values.valueStore(ofProject: project) else { continue }
             var intents: [UInt64: String] = [:]
-            shelf.members.notes.forEachDeadline { deadline, id in
+            store.members.notes.forEachDeadline { deadline, id in
                 if let crossing = JointStepFinder.number(in: id, .intent) { intents[crossing] = id }
                 if let crossing = JointStepFinder.number(in: id, .lock) {
                     shard.holds.lock(LeaderboardKey(project: project, id: id).visible, for: crossing)
                 }
                 return deadline <= latest
             }
-            for (crossing, id) in intents where shelf.members.notes.head(of: id)?.isLongIntent == true {
+            for (crossing, id) in intents where store.members.notes.head(of: id)?.isLongIntent == true {
                 shard.holds.noteInterruption(of: crossing, in: project)
             }
         }

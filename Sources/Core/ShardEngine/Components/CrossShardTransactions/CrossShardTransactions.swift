@@ -77,16 +77,16 @@ package struct CrossShardTransactions {
     /// The beginning of a step's reply; nil if the step wasn't done.
     package func reply(toStep number: UInt32, of crossing: UInt64, at key: LeaderboardKey) -> [UInt8]? {
         let footprint = key.hidden(.footprint, crossing)
-        guard let shelf = shard.values.shelf(of: footprint), let head = head(footprint) else { return nil }
-        return StoredValue(shelf: shelf, head: head)[Self.fieldName(number)]
+        guard let store = shard.values.valueStore(of: footprint), let head = head(footprint) else { return nil }
+        return StoredValue(store: store, head: head)[Self.fieldName(number)]
     }
 
     /// The replies of the steps that were done, by their numbers.
     package func footprint(of crossing: UInt64, at key: LeaderboardKey) -> [UInt32: [UInt8]] {
         let footprint = key.hidden(.footprint, crossing)
-        guard let shelf = shard.values.shelf(of: footprint), let head = head(footprint) else { return [:] }
+        guard let store = shard.values.valueStore(of: footprint), let head = head(footprint) else { return [:] }
         var steps: [UInt32: [UInt8]] = [:]
-        StoredValue(shelf: shelf, head: head).forEach { name, reply in
+        StoredValue(store: store, head: head).forEach { name, reply in
             steps[UInt32(truncatingIfNeeded: ValueNote.number(in: name))] = Array(reply)
         }
         return steps
@@ -128,7 +128,7 @@ package struct CrossShardTransactions {
     static func fieldName(_ number: UInt32) -> [UInt8] { withUnsafeBytes(of: number.bigEndian) { Array($0) } }
 
     private func head(_ key: LeaderboardKey) -> ValueHead? {
-        shard.values.shelf(of: key)?.members.notes.head(of: key.id)
+        shard.values.valueStore(of: key)?.members.notes.head(of: key.id)
     }
 }
 

@@ -4,7 +4,7 @@ package import ShardModel
 /// The erasures of a project, which one of its shards lists so that a partial restore can repeat them.
 ///
 /// An erasure is listed before it visits leaderboards, and a restore locks the list while a leaderboard arrives. So
-/// either the restore knows the erasure, or the erasure finds the leaderboard. The notes of its memo:
+/// either the restore knows the erasure, or the erasure finds the leaderboard. The notes of its tombstone:
 ///
 ///   1, u64 big-endian number   an `Entry`
 ///   2                          the `Head`
@@ -69,9 +69,9 @@ package struct ErasureList: Sendable {
         entryPrefix + withUnsafeBytes(of: UInt64(number).bigEndian) { Array($0) }
     }
 
-    static func memo(of project: String) -> DeletedLeaderboard {
+    static func tombstone(of project: String) -> DeletedLeaderboard {
         DeletedLeaderboard(
             key(of: project), deletedAt: Timestamp(seconds: 0), expiresAt: Timestamp(seconds: 7_258_118_400),
-            entryCount: MemoKind.erasures.rawValue)
+            entryCount: TombstoneKind.erasures.rawValue)
     }
 }

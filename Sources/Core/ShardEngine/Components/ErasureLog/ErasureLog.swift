@@ -6,12 +6,12 @@ struct ErasureLog {
     let shard: Shard
 
     func missingErasures(of project: String) -> [MissingPiece] {
-        shard.missingWhole(ErasureList.memo(of: project).trashKey).map { [$0] } ?? []
+        shard.missingWhole(ErasureList.tombstone(of: project).trashKey).map { [$0] } ?? []
     }
 
     func erasures(of project: String, from number: Int) -> ErasureList.Page {
         var page = ErasureList.Page(next: number)
-        erasureMemo(of: project)?.members.notes.forEach(from: ErasureList.entryNote(number)) { key, value in
+        tombstone(of: project)?.members.notes.forEach(from: ErasureList.entryNote(number)) { key, value in
             guard key.starts(with: ErasureList.entryPrefix) else { return false }
             page.entries.append(Note.value(validated: Array(value)))
             page.next = Int(clamping: ValueNote.number(in: key.dropFirst()) &+ 1)
@@ -22,16 +22,16 @@ struct ErasureLog {
 
     func listErasure(of user: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
         let number = try unlockedHead(of: project, at: record.time).count
-        let memo = store(ErasureList.Head(count: number + 1), of: project, &record)
+        let tombstone = store(ErasureList.Head(count: number + 1), of: project, &record)
         let new = ErasureList.Entry(player: IDHash(of: user), at: record.time)
-        shard.setNote(ErasureList.entryNote(number), new.encoded, in: memo, &record)
+        shard.setNote(ErasureList.entryNote(number), new.encoded, in: tombstone, &record)
         // More than one, so that the list can shrink. The new entry ends the loop at the latest.
         for _ in 0..<16 {
-            guard let key = memo.members.notes.firstKey(from: ErasureList.entryPrefix),
-                let oldest: ErasureList.Entry = memo.members.notes.decoded(key)
+            guard let key = tombstone.members.notes.firstKey(from: ErasureList.entryPrefix),
+                let oldest: ErasureList.Entry = tombstone.members.notes.decoded(key)
             else { return }
-            guard oldest.at.advanced(by: Tombstones.memoRetention) < record.time else { return }
-            shard.setNote(key, nil, in: memo, &record)
+            guard oldest.at.advanced(by: Tombstones.retention) < record.time else { return }
+            shard.setNote(key, nil, in: tombstone, &record)
         }
     }
 
@@ -49,12 +49,12 @@ struct ErasureLog {
         if head.lockedUntil == end { _ = store(ErasureList.Head(count: head.count), of: project, &record) }
     }
 
-    private func erasureMemo(of project: String) -> Leaderboard? {
-        shard.numbers[ErasureList.memo(of: project).trashKey].map(shard.residentLeaderboard)
+    private func tombstone(of project: String) -> Leaderboard? {
+        shard.numbers[ErasureList.tombstone(of: project).trashKey].map(shard.residentLeaderboard)
     }
 
     private func erasureHead(of project: String) -> ErasureList.Head {
-        erasureMemo(of: project)?.members.notes.decoded(ErasureList.headNote) ?? ErasureList.Head()
+        tombstone(of: project)?.members.notes.decoded(ErasureList.headNote) ?? ErasureList.Head()
     }
 
     private func unlockedHead(of project: String, at now: Timestamp) throws(Refusal) -> ErasureList.Head {
@@ -64,9 +64,10 @@ struct ErasureLog {
     }
 
     private func store(_ head: ErasureList.Head, of project: String, _ record: inout RecordBuilder) -> Leaderboard {
-        let memo = erasureMemo(of: project) ?? shard.tombstones.makeMemo(ErasureList.memo(of: project), into: &record)
-        shard.setNote(ErasureList.headNote, head.encoded, in: memo, &record)
-        return memo
+        let tombstone =
+            tombstone(of: project) ?? shard.tombstones.create(ErasureList.tombstone(of: project), into: &record)
+        shard.setNote(ErasureList.headNote, head.encoded, in: tombstone, &record)
+        return tombstone
     }
 }
 

@@ -2,7 +2,8 @@ import Cryptography
 import Leaderboards
 import ShardModel
 
-/// The roster's notes about sign-in. A key is this byte and 16 bytes of SHA-256, so it can outlive an erasure.
+/// The player directory's notes about sign-in. A key is this byte and 16 bytes of SHA-256, so it can outlive an
+/// erasure.
 enum AccountNote: UInt8 {
     /// A `PlayerAccount`, by user id. A guest who was never linked, moved or erased has none.
     case player = 0x90
@@ -42,8 +43,8 @@ struct PlayerAccount: Hashable, FieldCoded {
     /// The key of the player's only `PendingTransfer`.
     var transferKey: [UInt8]?
 
-    func note(of user: [UInt8]) -> RosterNote {
-        RosterNote(AccountNote.player.key(user), self == PlayerAccount() ? nil : encoded)
+    func note(of user: [UInt8]) -> DirectoryNote {
+        DirectoryNote(AccountNote.player.key(user), self == PlayerAccount() ? nil : encoded)
     }
 
     static let layout = Layout(Self.init, .count(\.generation), .value(\.links), .optionalBytes(\.transferKey))

@@ -2,7 +2,7 @@ import Cryptography
 import Leaderboards
 package import ShardModel
 
-/// Links, transfer codes and revocations (docs/decisions/0069). Precondition: the project's roster is loaded.
+/// Links, transfer codes and revocations (docs/decisions/0069). Precondition: the project's player directory is loaded.
 package struct PlayerAccounts {
     let shard: Shard
 
@@ -11,7 +11,7 @@ package struct PlayerAccounts {
 
     /// The player whom the id of a guest or a login stands for.
     package func accountState(of id: [UInt8], in project: String) -> AccountState {
-        let target = shard.directory.rosterNote(AccountNote.login.key(id), of: project)
+        let target = shard.directory.note(AccountNote.login.key(id), of: project)
         var state = AccountState(user: target.flatMap { $0.isEmpty ? nil : $0 } ?? id)
         let account = playerAccount(of: state.user, in: project)
         state.generation = account.generation
@@ -23,13 +23,13 @@ package struct PlayerAccounts {
 
     /// False for most guests. Their state is then the initial one, except for their name.
     package func hasAccount(_ id: [UInt8], in project: String) -> Bool {
-        guard let notes = shard.directory.roster(of: project)?.members.notes else { return false }
+        guard let notes = shard.directory.leaderboard(of: project)?.members.notes else { return false }
         let digest = id.withUnsafeBytes { SHA256.digest(of: $0) }
         return AccountNote.player.exists(for: digest, in: notes) || AccountNote.login.exists(for: digest, in: notes)
     }
 
     package func signingKey(of project: String) -> [UInt8]? {
-        shard.directory.rosterNote(AccountNote.signingKey.key([]), of: project)
+        shard.directory.note(AccountNote.signingKey.key([]), of: project)
     }
 
     /// Stores a key for device secrets unless the project has one, and returns the stored key.
@@ -37,23 +37,23 @@ package struct PlayerAccounts {
         -> [UInt8]
     {
         if let stored = signingKey(of: project) { return stored }
-        try shard.directory.writeRoster(
-            [RosterNote(AccountNote.signingKey.key([]), new)], of: project, ignoresPlan: true, into: &record)
+        try shard.directory.write(
+            [DirectoryNote(AccountNote.signingKey.key([]), new)], of: project, ignoresPlan: true, into: &record)
         return new
     }
 
     /// Makes a login a player of its own, unless it has a player.
     package func register(login: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
         let key = AccountNote.login.key(login)
-        if let guest = shard.directory.rosterNote(key, of: project) {
+        if let guest = shard.directory.note(key, of: project) {
             // After a self-erasure, the link has no id until the login is used again.
             var account = playerAccount(of: guest, in: project)
             guard let index = account.links.firstIndex(of: PlayerAccount.Link(key: key, login: nil)) else { return }
             account.links[index].login = String(decoding: login, as: UTF8.self)
-            return try shard.directory.writeRoster(
+            return try shard.directory.write(
                 [account.note(of: guest)], of: project, ignoresPlan: true, into: &record)
         }
-        try shard.directory.writeRoster([RosterNote(key, [])], of: project, into: &record)
+        try shard.directory.write([DirectoryNote(key, [])], of: project, into: &record)
     }
 
     /// Links a login to a guest, unless it has a player. A banned one counts as that, even if it has never played.
@@ -62,13 +62,13 @@ package struct PlayerAccounts {
     ) throws(Refusal) {
         let key = AccountNote.login.key(login)
         let isBanned = shard.bans.hasBan(on: login, in: project)
-        guard shard.directory.rosterNote(key, of: project) == nil, !isBanned else { return }
+        guard shard.directory.note(key, of: project) == nil, !isBanned else { return }
         var account = playerAccount(of: guest, in: project)
         guard account.links.count < Self.linkCountMax else {
             throw .limitReached(what: "linked accounts of a player", limit: Self.linkCountMax)
         }
         account.links.append(PlayerAccount.Link(key: key, login: String(decoding: login, as: UTF8.self)))
-        try shard.directory.writeRoster([RosterNote(key, guest), account.note(of: guest)], of: project, into: &record)
+        try shard.directory.write([DirectoryNote(key, guest), account.note(of: guest)], of: project, into: &record)
     }
 
     /// Stores a transfer code in place of the guest's previous one.
@@ -76,15 +76,15 @@ package struct PlayerAccounts {
         of guest: [UInt8], code: [UInt8], in project: String, into record: inout RecordBuilder
     ) throws(Refusal) {
         let key = AccountNote.transfer.key(code)
-        guard shard.directory.rosterNote(key, of: project) == nil else { throw .objection(.busy) }
+        guard shard.directory.note(key, of: project) == nil else { throw .objection(.busy) }
         var account = playerAccount(of: guest, in: project)
-        var notes: [RosterNote] = account.transferKey.map { [RosterNote($0, nil)] } ?? []
+        var notes: [DirectoryNote] = account.transferKey.map { [DirectoryNote($0, nil)] } ?? []
         let transfer = PendingTransfer(user: guest, expiresAt: record.time.advanced(by: .seconds(Self.transferSeconds)))
         account.transferKey = key
-        notes += [RosterNote(key, transfer.encoded), account.note(of: guest)]
-        try shard.directory.writeRoster(notes, of: project, into: &record)
+        notes += [DirectoryNote(key, transfer.encoded), account.note(of: guest)]
+        try shard.directory.write(notes, of: project, into: &record)
         // Keys are random, so each new code clears the expired ones of a random 256th of them.
-        for note in shard.directory.rosterNotes(withPrefix: Array(key.prefix(2)), of: project, limit: 64) {
+        for note in shard.directory.notes(withPrefix: Array(key.prefix(2)), of: project, limit: 64) {
             guard let other = pendingTransfer(at: note.key, in: project), other.expiresAt <= record.time else {
                 continue
             }
@@ -112,39 +112,39 @@ package struct PlayerAccounts {
         try endTransfer(of: user, in: project, into: &record)
         let old = playerAccount(of: user, in: project)
         var account = PlayerAccount(generation: old.generation + 1)
-        var notes: [RosterNote] = []
+        var notes: [DirectoryNote] = []
         if keepsLogins {
             account.links = old.links.map { PlayerAccount.Link(key: $0.key, login: nil) }
         } else {
-            notes = old.links.map { RosterNote($0.key, nil) }
+            notes = old.links.map { DirectoryNote($0.key, nil) }
             notes += removal(ofLogin: user, in: project)
         }
-        try shard.directory.writeRoster(notes + [account.note(of: user)], of: project, ignoresPlan: true, into: &record)
+        try shard.directory.write(notes + [account.note(of: user)], of: project, ignoresPlan: true, into: &record)
     }
 
-    private func removal(ofLogin login: [UInt8], in project: String) -> [RosterNote] {
+    private func removal(ofLogin login: [UInt8], in project: String) -> [DirectoryNote] {
         let key = AccountNote.login.key(login)
-        guard let guest = shard.directory.rosterNote(key, of: project) else { return [] }
-        if guest.isEmpty { return [RosterNote(key, nil)] }
+        guard let guest = shard.directory.note(key, of: project) else { return [] }
+        if guest.isEmpty { return [DirectoryNote(key, nil)] }
         var account = playerAccount(of: guest, in: project)
         account.links.removeAll { $0.key == key }
-        return [RosterNote(key, nil), account.note(of: guest)]
+        return [DirectoryNote(key, nil), account.note(of: guest)]
     }
 
     private func endTransfer(of user: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
         var account = playerAccount(of: user, in: project)
         guard let key = account.transferKey else { return }
         account.transferKey = nil
-        try shard.directory.writeRoster(
-            [RosterNote(key, nil), account.note(of: user)], of: project, ignoresPlan: true, into: &record)
+        try shard.directory.write(
+            [DirectoryNote(key, nil), account.note(of: user)], of: project, ignoresPlan: true, into: &record)
     }
 
     private func playerAccount(of user: [UInt8], in project: String) -> PlayerAccount {
-        shard.directory.roster(of: project)?.members.notes.decoded(AccountNote.player.key(user)) ?? PlayerAccount()
+        shard.directory.leaderboard(of: project)?.members.notes.decoded(AccountNote.player.key(user)) ?? PlayerAccount()
     }
 
     private func pendingTransfer(at key: [UInt8], in project: String) -> PendingTransfer? {
-        shard.directory.roster(of: project)?.members.notes.decoded(key)
+        shard.directory.leaderboard(of: project)?.members.notes.decoded(key)
     }
 }
 

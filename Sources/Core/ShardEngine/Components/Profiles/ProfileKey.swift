@@ -99,8 +99,8 @@ struct IndexedName {
     private var searchPrefix: [UInt8] { [ProfileKey.searchTag] + searchKey + [0] }
     var uniquenessPrefix: [UInt8] { [0x89] + hash }
 
-    func additions(_ reference: [UInt8]) -> [RosterNote] { keys(reference).map { RosterNote($0, []) } }
-    func removals(_ reference: [UInt8]) -> [RosterNote] { keys(reference).map { RosterNote($0, nil) } }
+    func additions(_ reference: [UInt8]) -> [DirectoryNote] { keys(reference).map { DirectoryNote($0, []) } }
+    func removals(_ reference: [UInt8]) -> [DirectoryNote] { keys(reference).map { DirectoryNote($0, nil) } }
 
     private func keys(_ reference: [UInt8]) -> [[UInt8]] { [searchPrefix + reference, uniquenessPrefix + reference] }
 }

@@ -4,13 +4,13 @@ package import ShardModel
 
 extension Profiles {
     package func profileName(of user: [UInt8], in project: String) -> String? {
-        shard.directory.roster(of: project)?.members.notes.storedName(ProfileKey(user: user))?.text
+        shard.directory.leaderboard(of: project)?.members.notes.storedName(ProfileKey(user: user))?.text
     }
 
     package func profileData(of user: [UInt8], in project: String) -> ProfileData {
         var data = ProfileData()
         data.name = profileName(of: user, in: project)
-        let hashes = shard.directory.rosterNote(ProfileKey(user: user).resets, of: project) ?? []
+        let hashes = shard.directory.note(ProfileKey(user: user).resets, of: project) ?? []
         data.resetCount = hashes.count / IndexedName.hashByteCount
         return data
     }
@@ -19,12 +19,12 @@ extension Profiles {
         -> NameLookup
     {
         var lookup = NameLookup()
-        guard let roster = shard.directory.roster(of: project) else { return lookup }
-        roster.lastUse = max(now, shard.time)
-        let notes = roster.members.notes
+        guard let directory = shard.directory.leaderboard(of: project) else { return lookup }
+        directory.lastUse = max(now, shard.time)
+        let notes = directory.members.notes
         lookup.revision = notes.content
         lookup.hasNames = ProfileKey.tags.contains(notes.firstKey(from: [ProfileKey.tags.lowerBound])?.first ?? 0)
-        lookup.renamed = roster.members.renames?.renamed(from: revision, to: notes.content)
+        lookup.renamed = directory.members.renames?.renamed(from: revision, to: notes.content)
         lookup.profiles = users.compactMap { user in
             notes.storedName(ProfileKey(user: user)).map { Profile(user: user, name: $0.text) }
         }
@@ -36,7 +36,7 @@ extension Profiles {
     /// - Parameter viewer: the only banned player to include; nil includes all
     package func profiles(matching prefix: String, in project: String, limit: Int, seenBy viewer: [UInt8]?) -> [Profile]
     {
-        guard limit > 0, let notes = shard.directory.roster(of: project)?.members.notes else { return [] }
+        guard limit > 0, let notes = shard.directory.leaderboard(of: project)?.members.notes else { return [] }
         var (found, seen) = ([Profile](), Set<[UInt8]>())
         /// Returns whether there is room for more.
         func add(_ user: [UInt8], _ name: StoredName) -> Bool {

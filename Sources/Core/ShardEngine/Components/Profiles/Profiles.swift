@@ -20,18 +20,18 @@ package struct Profiles {
             growth += change.user.count + name.text.utf8.count + name.searchKey.count
         }
         try shard.account(of: project).require(Holdings(storedBytes: growth))
-        var found = shard.directory.roster(of: project)
-        if found == nil, growth > 0 { found = try shard.directory.makeRoster(of: project, into: &record) }
-        guard let roster = found else { return changes.map { _ in .done } }
+        var found = shard.directory.leaderboard(of: project)
+        if found == nil, growth > 0 { found = try shard.directory.create(for: project, into: &record) }
+        guard let directory = found else { return changes.map { _ in .done } }
         var outcomes: [NamingOutcome] = []
         for change in changes {
             let key = ProfileKey(user: change.user)
-            let outcome = roster.members.notes.outcome(of: change.name, for: key, source, isUnique: areUnique)
+            let outcome = directory.members.notes.outcome(of: change.name, for: key, source, isUnique: areUnique)
             outcomes.append(outcome)
             guard outcome == .done else { continue }
-            var notes = roster.members.notes.changes(naming: key, change.name, isFromMetadata: source == .metadata)
-            if source == .moderator { notes.append(RosterNote(key.resets, nil)) }
-            if !notes.isEmpty { shard.directory.write(notes, to: roster, renaming: change.user, into: &record) }
+            var notes = directory.members.notes.changes(naming: key, change.name, isFromMetadata: source == .metadata)
+            if source == .moderator { notes.append(DirectoryNote(key.resets, nil)) }
+            if !notes.isEmpty { shard.directory.write(notes, to: directory, renaming: change.user, into: &record) }
         }
         return outcomes
     }
@@ -39,23 +39,27 @@ package struct Profiles {
     /// Removes a player's name, and keeps them from using it again. Returns whether they had one.
     package func resetName(of user: [UInt8], in project: String, into record: inout RecordBuilder) -> Bool {
         let key = ProfileKey(user: user)
-        guard let roster = shard.directory.roster(of: project), let old = roster.members.notes.storedName(key) else {
+        guard let directory = shard.directory.leaderboard(of: project),
+            let old = directory.members.notes.storedName(key)
+        else {
             return false
         }
-        var hashes = roster.members.notes[key.resets] ?? []
+        var hashes = directory.members.notes[key.resets] ?? []
         if let name = old.nickname { hashes += IndexedName(name).hash }
-        let resets = RosterNote(key.resets, Array(hashes.suffix(Self.resetCountMax * IndexedName.hashByteCount)))
+        let resets = DirectoryNote(key.resets, Array(hashes.suffix(Self.resetCountMax * IndexedName.hashByteCount)))
         shard.directory.write(
-            roster.members.notes.changes(naming: key, nil) + [resets], to: roster, renaming: user, into: &record)
+            directory.members.notes.changes(naming: key, nil) + [resets], to: directory, renaming: user, into: &record)
         return true
     }
 
     /// - Parameter keepsResets: for players who erase themselves, which must not undo moderation
-    private func erase(_ user: [UInt8], from roster: Leaderboard, keepsResets: Bool, into record: inout RecordBuilder) {
+    private func erase(
+        _ user: [UInt8], from directory: Leaderboard, keepsResets: Bool, into record: inout RecordBuilder
+    ) {
         let key = ProfileKey(user: user)
-        var notes = roster.members.notes.changes(naming: key, nil)
-        if !keepsResets { notes.append(RosterNote(key.resets, nil)) }
-        shard.directory.write(notes, to: roster, renaming: user, into: &record)
+        var notes = directory.members.notes.changes(naming: key, nil)
+        if !keepsResets { notes.append(DirectoryNote(key.resets, nil)) }
+        shard.directory.write(notes, to: directory, renaming: user, into: &record)
     }
 }
 
@@ -96,11 +100,12 @@ extension Notes {
     }
 
     /// The notes that set or remove a name, in the order in which they must be written.
-    fileprivate func changes(naming key: ProfileKey, _ name: Nickname?, isFromMetadata: Bool = false) -> [RosterNote] {
+    fileprivate func changes(naming key: ProfileKey, _ name: Nickname?, isFromMetadata: Bool = false) -> [DirectoryNote]
+    {
         let (old, stem) = (storedName(key), key.stem)
         let new = name.map { StoredName(text: $0.text, isFromMetadata: isFromMetadata, indexed: IndexedName($0)) }
         if old?.bytes == new?.bytes { return [] }
-        var notes = [RosterNote(key.bytes, new?.bytes)]
+        var notes = [DirectoryNote(key.bytes, new?.bytes)]
         if let indexed = old?.indexed {
             notes += indexed.removals(key.bytes) + indexed.removals(stem)
         }
@@ -128,9 +133,9 @@ extension Profiles: ShardComponent {
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         case .erasure(let erasure), .selfErasure(let erasure):
-            let (roster, user, isOwn) = (erasure.leaderboard, erasure.user, erasure.kind != .complete)
-            guard roster.kind.policy.erased == .byProfile else { return }
-            erasure.changes.append { erase(user, from: roster, keepsResets: isOwn, into: &$0) }
+            let (directory, user, isOwn) = (erasure.leaderboard, erasure.user, erasure.kind != .complete)
+            guard directory.kind.policy.erased == .byProfile else { return }
+            erasure.changes.append { erase(user, from: directory, keepsResets: isOwn, into: &$0) }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
             break
         }

@@ -1,7 +1,7 @@
 import Leaderboards
 import ShardModel
 
-// The notes of a shelf, as values.
+// The notes of a value store, as values.
 extension Notes {
     func head(of id: String) -> ValueHead? { read(ValueNote.head(of: id), ValueHead.init) }
 

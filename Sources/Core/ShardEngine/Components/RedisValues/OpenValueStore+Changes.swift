@@ -1,7 +1,7 @@
 package import Leaderboards
 import ShardModel
 
-// Precondition: the record isn't full, and no argument points into the shelf.
+// Precondition: the record isn't full, and no argument points into the value store.
 extension OpenValueStore {
     package typealias Field = (name: Bytes, value: Bytes)
 
@@ -101,14 +101,14 @@ extension OpenValueStore {
     /// Whether the record and the plan have room even if all bytes are new.
     private func hasRoom(for byteCount: Int) -> Bool {
         guard byteCount + 32 <= shard.settings.records.commandByteCountMax,
-            let account = shelf.account
+            let account = store.account
         else { return false }
         return account.charged.storedBytes + byteCount + 16 <= account.ceiling.storedBytes
     }
 
     private func begin(_ tag: ValueOperation.Tag, of slot: Slot, _ record: inout RecordBuilder) {
         shard.begin(.changeValue, in: &record)
-        record.writer.writeVarint(UInt64(shelf.number))
+        record.writer.writeVarint(UInt64(store.number))
         record.writer.writeRun(slot.id)
         record.writer.write(tag.rawValue)
     }
@@ -123,17 +123,17 @@ extension OpenValueStore {
         begin(.setDeadline, of: slot, &record)
         record.writer.writeOptional(deadline)
         members.notes.moveDeadline(of: slot.id, from: slot.deadline, to: deadline)
-        if let deadline { shelf.nextExpiry = min(shelf.nextExpiry ?? deadline, deadline) }
+        if let deadline { store.nextExpiry = min(store.nextExpiry ?? deadline, deadline) }
     }
 
     private func finish(_ slot: Slot, entryCount: Int, byteCountBefore: Int) {
         if shard.values.watches.isWatching {
             let id = String(decoding: slot.id, as: UTF8.self)
-            shard.values.watches.noteChange(of: LeaderboardKey(project: shelf.key.project, id: id))
+            shard.values.watches.noteChange(of: LeaderboardKey(project: store.key.project, id: id))
         }
         members.size.storedBytes += members.notes.byteCount - byteCountBefore
-        shelf.account?.counters.setEntriesChanged &+= UInt64(entryCount)
-        shard.changed(shelf)
-        shelf.enlist()
+        store.account?.counters.setEntriesChanged &+= UInt64(entryCount)
+        shard.changed(store)
+        store.enlist()
     }
 }

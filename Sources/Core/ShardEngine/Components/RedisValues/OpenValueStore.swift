@@ -1,7 +1,7 @@
 package import Leaderboards
 import ShardModel
 
-/// A project's shelf during one step, for commands that work on a request's bytes (docs/internals/redis.md).
+/// A project's value store during one step, for commands that work on a request's bytes (docs/internals/redis.md).
 ///
 /// It handles only the usual cases. Where it declines, nothing has changed, and `Shard.value` and `Shard.change` decide.
 /// Invariant: both ways give the same records and the same state.
@@ -9,11 +9,11 @@ package struct OpenValueStore {
     package typealias Bytes = UnsafeRawBufferPointer
 
     let shard: Shard
-    let shelf: Leaderboard
+    let store: Leaderboard
     let members: Members
     package let now: Timestamp
 
-    /// A key's place on the shelf, with its value if it has one. Valid until the shelf changes.
+    /// A key's place in the value store, with its value if it has one. Valid until the value store changes.
     package struct Slot {
         let key: Bytes
         let location: Notes.Location
@@ -38,23 +38,23 @@ package struct OpenValueStore {
         }
     }
 
-    /// Nil if the project has no shelf in memory.
+    /// Nil if the project has no value store in memory.
     package init?(of project: String, in shard: Shard, at now: Timestamp) {
-        guard let shelf = shard.values.shelf(ofProject: project) else { return nil }
-        shelf.lastUse = now
+        guard let store = shard.values.valueStore(ofProject: project) else { return nil }
+        store.lastUse = now
         self.shard = shard
-        self.shelf = shelf
+        self.store = store
         self.now = now
-        members = shelf.members
+        members = store.members
     }
 
-    /// Declines if the key has a sorted set, a shelf of its own or an expired value.
+    /// Declines if the key has a sorted set, a value store of its own or an expired value.
     ///
     /// - Parameters:
     ///   - id: that of a visible key
     ///   - memory: 8 bytes more than the id, which the slot uses
     package func slot(of id: Bytes, at scanPlace: UInt64, using memory: UnsafeMutableRawBufferPointer) -> Slot? {
-        if shard.numbers.number(of: id, project: shelf.key.project) != nil { return nil }
+        if shard.numbers.number(of: id, project: store.key.project) != nil { return nil }
         var key = FixedWriter(memory)
         ValueNote.write(headOf: id, at: scanPlace, to: &key)
         let location = members.notes.locate(key.bytes)

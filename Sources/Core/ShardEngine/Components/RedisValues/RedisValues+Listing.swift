@@ -1,24 +1,24 @@
 import Leaderboards
 import ShardModel
 
-// The keys on a shelf. Precondition: `missingShelf` returns nothing.
+// The keys in a value store. Precondition: `missingStore` returns nothing.
 extension RedisValues {
-    package func missingShelf(of project: String) -> [MissingPiece] {
-        guard shard.hasStored, shelf(ofProject: project) == nil else { return [] }
-        return shard.missingWhole(LeaderboardKey(project: project, id: "").shelf).map { [$0] } ?? []
+    package func missingStore(of project: String) -> [MissingPiece] {
+        guard shard.hasStored, valueStore(ofProject: project) == nil else { return [] }
+        return shard.missingWhole(LeaderboardKey(project: project, id: "").valueStore).map { [$0] } ?? []
     }
 
     @inline(__always)
-    func shelf(ofProject project: String) -> Leaderboard? {
+    func valueStore(ofProject project: String) -> Leaderboard? {
         if let last = shard.states.values.lastStore, last.key.project == project { return last }
-        shard.states.values.lastStore = residentShelf(LeaderboardKey(project: project, id: LeaderboardKey.shelfID))
+        shard.states.values.lastStore = residentStore(LeaderboardKey(project: project, id: LeaderboardKey.valueStoreID))
         return shard.states.values.lastStore
     }
 
     /// As `keys(of:from:countMax:at:)`, in the order of a scan.
-    func shelvedKeys(of project: String, from place: UInt64, countMax: Int, at now: Timestamp) -> [LeaderboardKey] {
+    func listKeys(of project: String, from place: UInt64, countMax: Int, at now: Timestamp) -> [LeaderboardKey] {
         var keys: [LeaderboardKey] = []
-        shelf(ofProject: project)?.members.notes.forEach(from: ValueNote.heads(from: place)) { note, head in
+        valueStore(ofProject: project)?.members.notes.forEach(from: ValueNote.heads(from: place)) { note, head in
             guard note.starts(with: ValueNote.heads) else { return false }
             let key = LeaderboardKey(project: project, id: ValueNote.id(ofHead: note))
             if keys.count >= countMax, keys.last?.scanPlace != key.scanPlace { return false }
@@ -30,10 +30,10 @@ extension RedisValues {
         return keys
     }
 
-    func shelvedCounts(of project: String, at now: Timestamp) -> KeyCounts {
-        guard let shelf = shelf(ofProject: project) else { return KeyCounts() }
-        var counts = shelf.members.notes.valueCounts
-        shelf.members.notes.forEachDeadline { deadline, id in
+    func keyCounts(of project: String, at now: Timestamp) -> KeyCounts {
+        guard let store = valueStore(ofProject: project) else { return KeyCounts() }
+        var counts = store.members.notes.valueCounts
+        store.members.notes.forEachDeadline { deadline, id in
             if deadline <= now, !LeaderboardKey.isHidden(id) {
                 counts.byDatabase[LeaderboardKey.database(of: id.utf8)] -= 1
             }

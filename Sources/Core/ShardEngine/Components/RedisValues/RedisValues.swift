@@ -1,8 +1,9 @@
 package import Leaderboards
 package import ShardModel
 
-/// Strings, hashes and sets of the Redis protocol (docs/decisions/0047). They are the notes of a *shelf*: a leaderboard without
-/// entries, which is checkpointed, evicted and counted like any other. A project has one in each shard that has values of it.
+/// Strings, hashes and sets of the Redis protocol (docs/decisions/0047). They are the notes of a *value store*: a
+/// leaderboard without entries, which is checkpointed, evicted and counted like any other. A project has one in each
+/// shard that has values of it.
 ///
 /// Precondition: everything that `missing(for:)` returns is loaded.
 package struct RedisValues {
@@ -23,18 +24,19 @@ package struct RedisValues {
 
     /// The value of a key; nil if it has expired by `now`.
     package func value(_ key: LeaderboardKey, at now: Timestamp) -> StoredValue? {
-        guard let shelf = shelf(of: key), let head = shelf.members.notes.head(of: key.id), head.deadline ?? .never > now
+        guard let store = valueStore(of: key), let head = store.members.notes.head(of: key.id),
+            head.deadline ?? .never > now
         else { return nil }
-        shelf.lastUse = now
-        return StoredValue(shelf: shelf, head: head)
+        store.lastUse = now
+        return StoredValue(store: store, head: head)
     }
 
     /// Throws if the plan has no room for `byteCount` more bytes in a key's value.
     package func requireRoom(forValue key: LeaderboardKey, growingBy byteCount: Int) throws(Refusal) {
         var growth = Holdings(storedBytes: max(byteCount, 0))
-        if shard.numbers[key.shelf] == nil {
+        if shard.numbers[key.valueStore] == nil {
             try shard.requireRoomForLeaderboard()
-            growth.storedBytes += StoredBytes.ofLeaderboard(key.shelf)
+            growth.storedBytes += StoredBytes.ofLeaderboard(key.valueStore)
         }
         if growth.storedBytes > 0 { try shard.account(of: key.project).require(growth) }
     }
@@ -49,38 +51,38 @@ package struct RedisValues {
         if case .rename(let id) = change {
             shard.keyspace.deleteIfExpired(LeaderboardKey(project: key.project, id: id), into: &record)
         }
-        if let own = ownShelf(of: key) {
+        if let own = ownStore(of: key) {
             if change == .remove { return shard.delete(SortedSet(leaderboard: own), into: &record) }
-            moveToCommonShelf(key, seed: seed, into: &record)
+            moveToCommonStore(key, seed: seed, into: &record)
         }
-        let shelf = makeShelf(of: key.project, seed: seed, into: &record)
-        carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: change), into: &record)
+        let store = makeStore(of: key.project, seed: seed, into: &record)
+        carryOut(ValueOperation(store: store.number, id: key.id, change: change), into: &record)
     }
 
     /// Nil while it is only on disk.
-    func shelf(of key: LeaderboardKey) -> Leaderboard? { ownShelf(of: key) ?? shelf(ofProject: key.project) }
+    func valueStore(of key: LeaderboardKey) -> Leaderboard? { ownStore(of: key) ?? valueStore(ofProject: key.project) }
 
-    /// The project's shelf. Creates it if necessary.
-    func makeShelf(of project: String, seed: UInt64, into record: inout RecordBuilder) -> Leaderboard {
-        let key = LeaderboardKey(project: project, id: LeaderboardKey.shelfID)
-        return residentShelf(key) ?? shard.define(key, .valueStore, seed: seed, into: &record)
+    /// The project's value store. Creates it if necessary.
+    func makeStore(of project: String, seed: UInt64, into record: inout RecordBuilder) -> Leaderboard {
+        let key = LeaderboardKey(project: project, id: LeaderboardKey.valueStoreID)
+        return residentStore(key) ?? shard.define(key, .valueStore, seed: seed, into: &record)
     }
 
-    func residentShelf(_ key: LeaderboardKey) -> Leaderboard? {
-        guard let number = shard.numbers[key], case .resident(let shelf)? = shard.leaderboards[number],
-            shelf.kind.holdsValues
+    func residentStore(_ key: LeaderboardKey) -> Leaderboard? {
+        guard let number = shard.numbers[key], case .resident(let store)? = shard.leaderboards[number],
+            store.kind.holdsValues
         else {
             return nil
         }
-        return shelf
+        return store
     }
 
-    /// Older data has shelves of one value, under the value's key. They are listed and expire as plain sets do.
-    private func ownShelf(of key: LeaderboardKey) -> Leaderboard? {
-        key.liesTogether || key.isHidden ? nil : residentShelf(key)
+    /// Older data has value stores of one value, under the value's key. They are listed and expire as plain sets do.
+    private func ownStore(of key: LeaderboardKey) -> Leaderboard? {
+        key.liesTogether || key.isHidden ? nil : residentStore(key)
     }
 
-    private func moveToCommonShelf(_ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder) {
+    private func moveToCommonStore(_ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder) {
         guard let value = value(key, at: record.time) else { return }
         shard.keyspace.store(value.making, madeBy: .value(of: key.id), in: key, seed: seed, into: &record)
         if let deadline = value.deadline { change(key, .setDeadline(deadline), seed: seed, into: &record) }
@@ -93,8 +95,8 @@ package struct RedisValues {
     }
 
     func apply(_ operation: ValueOperation) {
-        let shelf = shard.residentLeaderboard(operation.shelf)
-        let key = LeaderboardKey(project: shelf.key.project, id: operation.id)
+        let store = shard.residentLeaderboard(operation.store)
+        let key = LeaderboardKey(project: store.key.project, id: operation.id)
         // Nobody can tell that a value which had expired is gone now.
         if shard.states.values.watches.isWatching, operation.change != .remove || value(key, at: shard.time) != nil {
             watches.noteChange(of: key)
@@ -102,30 +104,30 @@ package struct RedisValues {
         if case .rename(let id) = operation.change {
             watches.noteChange(of: LeaderboardKey(project: key.project, id: id))
         }
-        shard.savepoint?.willChangeValues(on: shelf)
-        let byteCount = shelf.members.notes.byteCount
-        shelf.changeNotes { $0.apply(operation.change, to: operation.id, listsDeadlines: shelf.kind == .valueStore) }
-        shard.quotas.noteScratch(after: operation.change, of: key, growth: shelf.members.notes.byteCount - byteCount)
-        if shelf.kind == .valueStore, case .setDeadline(let deadline?) = operation.change {
-            shelf.nextExpiry = min(shelf.nextExpiry ?? deadline, deadline)
+        shard.savepoint?.willChangeValues(on: store)
+        let byteCount = store.members.notes.byteCount
+        store.changeNotes { $0.apply(operation.change, to: operation.id, listsDeadlines: store.kind == .valueStore) }
+        shard.quotas.noteScratch(after: operation.change, of: key, growth: store.members.notes.byteCount - byteCount)
+        if store.kind == .valueStore, case .setDeadline(let deadline?) = operation.change {
+            store.nextExpiry = min(store.nextExpiry ?? deadline, deadline)
         }
         switch key.purpose {
         case .intent, .footprint, .lock, .restored: break
-        default: shelf.account?.counters.setEntriesChanged &+= UInt64(operation.change.entryCount)
+        default: store.account?.counters.setEntriesChanged &+= UInt64(operation.change.entryCount)
         }
-        shard.changed(shelf)
-        if key.isHidden, shelf.members.notes.head(of: key.id) == nil { shard.quotas.dropScratch(of: key) }
-        shelf.enlist()
+        shard.changed(store)
+        if key.isHidden, store.members.notes.head(of: key.id) == nil { shard.quotas.dropScratch(of: key) }
+        store.enlist()
     }
 
     // MARK: Expiry
 
     func removeValueIfExpired(_ key: LeaderboardKey, into record: inout RecordBuilder) {
-        guard let shelf = shelf(ofProject: key.project), shelf.nextExpiry ?? .never <= record.time,
+        guard let store = valueStore(ofProject: key.project), store.nextExpiry ?? .never <= record.time,
             key.purpose != .intent, key.purpose != .footprint,
-            shelf.members.notes.head(of: key.id)?.deadline ?? .never <= record.time
+            store.members.notes.head(of: key.id)?.deadline ?? .never <= record.time
         else { return }
-        carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: .remove), into: &record)
+        carryOut(ValueOperation(store: store.number, id: key.id, change: .remove), into: &record)
     }
 
 }

@@ -4,7 +4,7 @@ package import Leaderboards
 package struct StoredValue {
     package typealias Bytes = UnsafeRawBufferPointer
 
-    let shelf: Leaderboard
+    let store: Leaderboard
     let head: ValueHead
 
     package var kind: ValueKind { head.kind }
@@ -24,7 +24,7 @@ package struct StoredValue {
 
     /// The value of a field. O(log n).
     package subscript(name: [UInt8]) -> [UInt8]? {
-        if let large = head.large { return shelf.members.notes[ValueNote.field(name, of: large.number)] }
+        if let large = head.large { return store.members.notes[ValueNote.field(name, of: large.number)] }
         return head.packed.withUnsafeBytes { name.withUnsafeBytes(Runs($0).find).value.map { Array($0) } }
     }
 
@@ -48,7 +48,7 @@ package struct StoredValue {
         }
         let prefix = ValueNote.fields(of: large.number)
         var (count, last, next) = (0, cursor, UInt32?.none)
-        shelf.members.notes.forEach(from: ValueNote.fields(of: large.number, from: cursor)) { key, value in
+        store.members.notes.forEach(from: ValueNote.fields(of: large.number, from: cursor)) { key, value in
             guard key.starts(with: prefix) else { return false }
             let place = UInt32(ValueNote.number(in: key[prefix.count..<prefix.count + 4]))
             if count >= countMax, place != last {

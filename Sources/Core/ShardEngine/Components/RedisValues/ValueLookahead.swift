@@ -1,10 +1,11 @@
 /// A look-up of a value that is about to happen. Valid while its shard exists.
 ///
 /// A look-up follows a chain of references, and most of them miss the cache. Several look-ups take each step together,
-/// so that their misses overlap. This changes nothing, and is merely useless if the shard last used another shelf.
+/// so that their misses overlap. This changes nothing, and is merely useless if the shard last used another value
+/// store.
 package struct ValueLookahead {
     private let shard: Unmanaged<Shard>
-    private var shelf: Unmanaged<Leaderboard>?
+    private var store: Unmanaged<Leaderboard>?
     private var members: Unmanaged<Members>?
     private var probe: Notes.Probe
 
@@ -34,13 +35,13 @@ package struct ValueLookahead {
     private static func fetch(_ group: UnsafeMutableBufferPointer<ValueLookahead>) {
         for one in group { one.shard._withUnsafeGuaranteedRef { $0.values.prefetchForValues() } }
         for index in group.indices {
-            group[index].shelf = group[index].shard._withUnsafeGuaranteedRef {
+            group[index].store = group[index].shard._withUnsafeGuaranteedRef {
                 $0.states.values.lastStore.map(Unmanaged.passUnretained)
             }
-            if let shelf = group[index].shelf { Prefetch.bytes(at: shelf.toOpaque(), count: 320) }
+            if let store = group[index].store { Prefetch.bytes(at: store.toOpaque(), count: 320) }
         }
         for index in group.indices {
-            group[index].members = group[index].shelf?._withUnsafeGuaranteedRef {
+            group[index].members = group[index].store?._withUnsafeGuaranteedRef {
                 $0.isResting ? nil : .passUnretained($0.members)
             }
             group[index].members?._withUnsafeGuaranteedRef { members in
@@ -58,7 +59,7 @@ package struct ValueLookahead {
 }
 
 extension OpenValueStore {
-    /// As `ValueLookahead`, for up to a group of look-ups on this shelf.
+    /// As `ValueLookahead`, for up to a group of look-ups in this value store.
     package func prefetch(count: Int, scanPlace: (Int) -> UInt64) {
         let notes = members.notes
         withUnsafeTemporaryAllocation(of: Notes.Probe.self, capacity: count) { probes in

@@ -19,12 +19,12 @@ package struct ValueField: Hashable, Sendable {
     }
 }
 
-/// The keys of the notes in which a shelf has its values. Numbers are big-endian, so that they sort.
+/// The keys of the notes in which a value store has its values. Numbers are big-endian, so that they sort.
 ///
 ///   k  7 bytes the key's place in a scan, the key's id      its `ValueHead`
 ///   h  the same for a hidden key
 ///   e  varint a large value, u32 the field's place, its name   the field's value
-///   x  u64 a deadline, the key's id                            nothing; not on a shelf of one value
+///   x  u64 a deadline, the key's id                            nothing; not in a value store of one value
 ///   n                                                          varint visible keys, varint the next large value; 0 if absent
 ///   d  u8 a database from 1 on                                 u64 how many of the visible keys it has; 0 if absent
 enum ValueNote {
@@ -108,7 +108,7 @@ enum ValueNote {
     }
 }
 
-/// A shelf's note for a key:
+/// A value store's note for a key:
 ///
 ///   u8      the kind; plus 64 if it is large, and 128 if it has a deadline
 ///   i64     the deadline

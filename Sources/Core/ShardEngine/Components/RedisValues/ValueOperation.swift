@@ -12,18 +12,18 @@ package enum ValueChange: Hashable, Sendable {
     /// The value goes with its last field.
     case removeFields([[UInt8]])
     case setDeadline(Timestamp?)
-    /// To the id of a key on the same shelf, which has no value.
+    /// To the id of a key in the same value store, which has no value.
     case rename(to: String)
 }
 
 // Operation 31, changes a value:
 //
-//   varint  the number of the shelf
+//   varint  the number of the value store
 //   run     the key's id
 //   u8      0 remove; 1 set string: run; 2 patch: varint offset, run; 3 put fields: u8 kind, varint fields, two runs for each;
 //           4 remove fields: varint fields, a run for each; 5 set deadline: u8 1 and i64 milliseconds, or 0; 6 rename: run
 struct ValueOperation {
-    let shelf: UInt32
+    let store: UInt32
     let id: String
     let change: ValueChange
 
@@ -50,7 +50,7 @@ struct ValueOperation {
 
 extension ValueOperation: ByteCoded {
     func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(shelf))
+        writer.writeVarint(UInt64(store))
         writer.writeRun(id)
         switch change {
         case .remove: writer.write(Tag.remove.rawValue)
@@ -79,7 +79,7 @@ extension ValueOperation: ByteCoded {
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        shelf = UInt32(truncatingIfNeeded: try reader.readVarint())
+        store = UInt32(truncatingIfNeeded: try reader.readVarint())
         id = try reader.readString()
         switch Tag(rawValue: try reader.read()) {
         case .remove: change = .remove

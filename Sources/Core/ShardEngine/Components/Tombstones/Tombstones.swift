@@ -1,14 +1,14 @@
 import Leaderboards
 import ShardModel
 
-/// A *memo* is an empty leaderboard that remembers something for partial restores or erasures
+/// A *tombstone* is an empty leaderboard that remembers something for partial restores or erasures
 /// (`docs/internals/backups.md`).
 ///
 /// It has a key in the trash, so it counts towards no quota, moves with its id and expires. Its kind takes the place of
 /// the number of entries there. Stored, so never reuse a number.
-enum MemoKind: Int {
+enum TombstoneKind: Int {
     /// The `Commitments` of a deleted leaderboard. It has no note if they don't fit into a record.
-    case tombstone = -1
+    case deletion = -1
     /// The project has too many tombstones in this shard, so those of the next day are missing.
     case overflow = -2
     case erasures = -3
@@ -26,8 +26,8 @@ package struct Tombstones {
     let shard: Shard
 
     /// How long erasures and tombstones are kept, and so the maximum age of a backup for a partial restore.
-    package static let memoDayCount = 400
-    static let memoRetention = Duration.seconds(memoDayCount * 86_400)
+    package static let dayCount = 400
+    static let retention = Duration.seconds(dayCount * 86_400)
     /// For one project in one shard.
     static let tombstoneCountMax = 10_000
     private static let overflowPeriod = Duration.seconds(86_400)
@@ -35,33 +35,33 @@ package struct Tombstones {
     /// An empty note in a deleted leaderboard: a partial restore has taken its place.
     private static let replacedNote = [UInt8(ascii: "3")]
 
-    func makeMemo(_ memo: DeletedLeaderboard, into record: inout RecordBuilder) -> Leaderboard {
+    func create(_ tombstone: DeletedLeaderboard, into record: inout RecordBuilder) -> Leaderboard {
         // FLUSHALL and blocked clients would see a plain set.
         let column = Column(name: "memo", type: .integer, order: .ascending, operator: .latest)
-        return shard.define(memo.trashKey, LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
+        return shard.define(tombstone.trashKey, LeaderboardDefinition(columns: [column]), seed: 0, into: &record)
     }
 
     private func keepTombstone(of whole: Leaderboard, into record: inout RecordBuilder) {
         var commitments = Commitments(of: whole)
         if commitments.isEmpty { return }
         let key = whole.key.untrashed
-        let count = shard.numbers.trash.memos(of: key.project).count - undeletionMemos(of: key.project).count
+        let count = shard.numbers.trash.tombstones(of: key.project).count - undeletions(of: key.project).count
         let isFull = count >= Self.tombstoneCountMax
         if isFull, lacksTombstones(of: key.project, after: record.time) { return }
         var deletedAt = commitments.deletedAt ?? record.time
         if let last = tombstones(of: key, from: deletedAt).last {
             deletedAt = last.deletedAt.advanced(by: .milliseconds(1))
         }
-        let kind: MemoKind = isFull ? .overflow : .tombstone
-        let expiresAt = deletedAt.advanced(by: Self.memoRetention + Self.overflowPeriod)
-        let memo = makeMemo(
+        let kind: TombstoneKind = isFull ? .overflow : .deletion
+        let expiresAt = deletedAt.advanced(by: Self.retention + Self.overflowPeriod)
+        let tombstone = create(
             DeletedLeaderboard(key, deletedAt: deletedAt, expiresAt: expiresAt, entryCount: kind.rawValue),
             into: &record)
         commitments.deletedAt = deletedAt
         commitments.bannedNames = nil
         let bytes = commitments.encoded
         if isFull || bytes.count > shard.settings.records.tombstoneByteCountMax { return }
-        shard.setNote(Self.commitmentsNote, bytes, in: memo, &record)
+        shard.setNote(Self.commitmentsNote, bytes, in: tombstone, &record)
     }
 
     /// The pieces to load for `commitments`.
@@ -126,14 +126,14 @@ package struct Tombstones {
 
     /// The latest last.
     private func tombstones(of key: LeaderboardKey, from start: Timestamp) -> [DeletedLeaderboard] {
-        let kind = MemoKind.tombstone.rawValue
-        let own = shard.numbers.trash.memos(of: key.project).filter { $0.entryCount == kind && $0.key == key }
+        let kind = TombstoneKind.deletion.rawValue
+        let own = shard.numbers.trash.tombstones(of: key.project).filter { $0.entryCount == kind && $0.key == key }
         return own.filter { $0.deletedAt >= start }.sorted { $0.deletedAt < $1.deletedAt }
     }
 
     private func lacksTombstones(of project: String, after start: Timestamp) -> Bool {
-        shard.numbers.trash.memos(of: project).contains {
-            $0.entryCount == MemoKind.overflow.rawValue && $0.deletedAt.advanced(by: Self.overflowPeriod) > start
+        shard.numbers.trash.tombstones(of: project).contains {
+            $0.entryCount == TombstoneKind.overflow.rawValue && $0.deletedAt.advanced(by: Self.overflowPeriod) > start
         }
     }
 
@@ -141,8 +141,8 @@ package struct Tombstones {
         shard.numbers[tombstone.trashKey].map(shard.residentLeaderboard)?.members.notes.decoded(Self.commitmentsNote)
     }
 
-    func undeletionMemos(of project: String) -> Set<DeletedLeaderboard> {
-        shard.numbers.trash.memos(of: project).filter { $0.entryCount == MemoKind.undeletion.rawValue }
+    func undeletions(of project: String) -> Set<DeletedLeaderboard> {
+        shard.numbers.trash.tombstones(of: project).filter { $0.entryCount == TombstoneKind.undeletion.rawValue }
     }
 }
 

@@ -43,23 +43,23 @@ extension Trash {
         return key
     }
 
-    /// A memo lasts for twice `undeletionMemory`, so that one can stand for all undeletions of a key in that time.
+    /// A tombstone lasts for twice `undeletionMemory`, so that one can stand for all undeletions of a key in that time.
     func noteUndeletion(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
-        let (memos, needed) = (
-            shard.tombstones.undeletionMemos(of: key.project), record.time.advanced(by: Self.undeletionMemory)
+        let (tombstones, needed) = (
+            shard.tombstones.undeletions(of: key.project), record.time.advanced(by: Self.undeletionMemory)
         )
-        if memos.contains(where: { $0.key == key && $0.expiresAt >= needed }) { return }
-        guard memos.count < Self.undeletionCountMax else {
+        if tombstones.contains(where: { $0.key == key && $0.expiresAt >= needed }) { return }
+        guard tombstones.count < Self.undeletionCountMax else {
             throw .limitReached(what: "leaderboards undeleted in two days", limit: Self.undeletionCountMax)
         }
-        let memo = DeletedLeaderboard(
+        let tombstone = DeletedLeaderboard(
             key, deletedAt: record.time, expiresAt: needed.advanced(by: Self.undeletionMemory),
-            entryCount: MemoKind.undeletion.rawValue)
-        _ = shard.tombstones.makeMemo(memo, into: &record)
+            entryCount: TombstoneKind.undeletion.rawValue)
+        _ = shard.tombstones.create(tombstone, into: &record)
     }
 
     private func undeleted(in walk: TrashWalk, of project: String) -> [LeaderboardKey] {
-        walk.includesUndeleted ? shard.tombstones.undeletionMemos(of: project).map(\.key) : []
+        walk.includesUndeleted ? shard.tombstones.undeletions(of: project).map(\.key) : []
     }
 
     private func next(in walk: TrashWalk, of project: String) -> LeaderboardKey? {

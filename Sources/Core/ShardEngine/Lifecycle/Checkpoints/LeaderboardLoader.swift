@@ -92,7 +92,7 @@ package struct LeaderboardLoader: Sendable {
         for serial in manifest.noteChunks {
             let piece = StoredPiece(kind: .entryChunk, serial: serial)
             let page = try bytes(of: piece)
-            let problem = page.withUnsafeBytes { NotePage.problem(in: $0, isOfShelf: leaderboard.kind.holdsValues) }
+            let problem = page.withUnsafeBytes { NotePage.problem(in: $0, holdsValues: leaderboard.kind.holdsValues) }
             if let problem { throw .malformed(piece, problem) }
             leaderboard.members.notes.restore(page, serial: serial)
         }

@@ -27,7 +27,8 @@ package struct Division: Hashable, Sendable {
     package let start: ShardLayout
     package let stage: Stage
     package let mark: UInt64
-    /// Whether a filling child keeps its parent's leaderboard numbers and whole shelves, so that it can apply `Relay`s.
+    /// Whether a filling child keeps its parent's leaderboard numbers and whole value stores, so that it can apply
+    /// `Relay`s.
     let isRelayed: Bool
     /// Whether an earlier attempt may have given those numbers to other leaderboards. The child sets it.
     var reusesNumbers = false

@@ -34,7 +34,7 @@ package struct MigrationSet: Sendable {
         let goes: (String) -> Bool = { projects?.contains($0) ?? true }
         // Parts are adjacent, so that `ArrivedBoards` has their definition once.
         for stored in manifest.leaderboards.sorted(by: { $0.key < $1.key }) {
-            if stored.key.isSpreadShelf {
+            if stored.key.isSpreadValueStore {
                 for heir in heirs where goes(stored.key.project) {
                     shares[heir, default: Parcel()].leaderboards.append(stored)
                 }

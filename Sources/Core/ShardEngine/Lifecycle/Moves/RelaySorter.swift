@@ -12,7 +12,7 @@ package struct RelaySorter: Sendable {
     private let children: [Int]
     private let isSeparating: Bool
     private let checkpointNumber: UInt64
-    /// By leaderboard number. Only a shelf goes to several children.
+    /// By leaderboard number. Only a value store goes to several children.
     private var destinations: [UInt32: [Int]]
     private var changed: Set<UInt32> = []
     /// What children need before the first operation, and parcels lack.
@@ -107,7 +107,7 @@ package struct RelaySorter: Sendable {
     private func heirs(of project: String) -> [Int] { children.filter { layout.shard($0, serves: project) } }
 
     private func heirs(of key: LeaderboardKey, in parent: Shard) -> [Int] {
-        if key.isSpreadShelf { return heirs(of: key.project) }
+        if key.isSpreadValueStore { return heirs(of: key.project) }
         let shard = layout.shard(of: parent.whole(of: key))
         return shard == parent.id.number ? [] : [shard]
     }

@@ -166,7 +166,7 @@ extension Shard {
     }
 
     private func numbersOfWholes(where isMeant: (LeaderboardKey) -> Bool) -> [UInt32] {
-        leaderboards.filter { !$0.value.key.isSpreadShelf && isMeant(whole(of: $0.value.key)) }.keys.sorted()
+        leaderboards.filter { !$0.value.key.isSpreadValueStore && isMeant(whole(of: $0.value.key)) }.keys.sorted()
     }
 
     func keeps(_ key: LeaderboardKey, after division: Division) -> Bool {
@@ -186,9 +186,9 @@ extension Shard {
         untoldMove = recordInTheMaking
         switch operation {
         case .divide(let division):
-            for shelf in values.shelvesSorted(by: operation).map(residentLeaderboard) {
-                values.sortOut(shelf, in: division.inForce)
-                changed(shelf)
+            for store in values.storesSorted(by: operation).map(residentLeaderboard) {
+                values.sortOut(store, in: division.inForce)
+                changed(store)
             }
             enter(division)
         case .relay: preconditionFailure("a relay is applied separately")
@@ -243,7 +243,7 @@ extension Shard {
         let tables = tables
         for table in tables where table.section.precedesLeaderboards { table.admit(unpacked) }
         for leaderboard in unpacked.leaderboards {
-            if leaderboard.key.isSpreadShelf, let layout {
+            if leaderboard.key.isSpreadValueStore, let layout {
                 values.sortOut(leaderboard, in: layout)
                 if let number = numbers[leaderboard.key] {
                     values.take(valuesOf: leaderboard, onto: residentLeaderboard(number))
@@ -274,6 +274,6 @@ extension Shard {
     package func missing(for operation: MoveOperation) -> [MissingPiece] {
         guard hasStored else { return [] }
         let relayed = (try? relay(in: operation)).map { Set($0.named.keys).union($0.fingerprints.keys).sorted() }
-        return (relayed ?? values.shelvesSorted(by: operation)).compactMap(missing(numbered:))
+        return (relayed ?? values.storesSorted(by: operation)).compactMap(missing(numbered:))
     }
 }

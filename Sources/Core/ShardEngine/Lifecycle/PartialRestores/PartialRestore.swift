@@ -20,7 +20,7 @@ package struct PartialRestore {
             }
             return [piece]
         case .receive, .discard: return []
-        case .stage: return shard.values.missingShelf(of: key.project)
+        case .stage: return shard.values.missingStore(of: key.project)
         case .commit(let commit):
             if case let pieces = missing(toSurvey: commit.batch), !pieces.isEmpty { return pieces }
             if commit.batch.isDefined { return shard.trash.missing(toDelete: commit.batch.keys[0], at: now) }
@@ -110,7 +110,7 @@ package struct PartialRestore {
             operation.keys.append(key)
         }
         if let key = operation.keys.first {
-            if !parcel.values.isEmpty { _ = shard.values.makeShelf(of: key.project, seed: seed, into: &record) }
+            if !parcel.values.isEmpty { _ = shard.values.makeStore(of: key.project, seed: seed, into: &record) }
             if batch.isDefined { operation.announced = shard.nextNumber }
         }
         log(operation, parcel, into: &record)
@@ -135,7 +135,7 @@ package struct PartialRestore {
 
     private func missing(toSurvey batch: RestoreBatch) -> [MissingPiece] {
         let key = batch.keys[0]
-        return shard.values.missingShelf(of: key.project)
+        return shard.values.missingStore(of: key.project)
             + (batch.isDefined ? shard.tombstones.missingForCommitments(of: key, from: batch.moment) : [])
     }
 

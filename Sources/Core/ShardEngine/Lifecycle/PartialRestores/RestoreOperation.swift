@@ -16,7 +16,7 @@ struct RestoreOperation: FieldCoded {
 
 /// The parcel of a `RestoreBatch`, in memory and in no shard yet:
 ///
-///   varint  changes that create strings, hashes and sets, then each as a `ValueOperation` on shelf 0
+///   varint  changes that create strings, hashes and sets, then each as a `ValueOperation` in value store 0
 ///   then    a `Parcel`, with a leaderboard before its parts
 package struct RestoreParcel: Sendable {
     let values: [ValueOperation]
@@ -62,7 +62,7 @@ extension PartialRestore {
         record.writer.writeRun(apply(operation, parcel))
     }
 
-    /// Precondition: the project's shelf is in memory, if it exists.
+    /// Precondition: the project's value store is in memory, if it exists.
     func replayRestore(_ operation: RestoreOperation, from reader: inout ByteReader) throws {
         guard let received = shard.moves.parcel, received.label == operation.label,
             operation.keys.allSatisfy({ shard.numbers[$0] == nil })
@@ -91,12 +91,12 @@ extension PartialRestore {
         }
         let account = shard.usage.account(of: first.project)
         if operation.announced != 0 { account.counters.leaderboardsCreated &+= 1 }
-        if let shelf = shard.values.residentShelf(first.shelf) {
+        if let store = shard.values.residentStore(first.valueStore) {
             // The project isn't billed for these writes.
             let counters = account.counters
             for value in parcel.values where keys.contains(LeaderboardKey(project: first.project, id: value.id).visible)
             {
-                shard.values.apply(ValueOperation(shelf: shelf.number, id: value.id, change: value.change))
+                shard.values.apply(ValueOperation(store: store.number, id: value.id, change: value.change))
             }
             account.counters = counters
         }

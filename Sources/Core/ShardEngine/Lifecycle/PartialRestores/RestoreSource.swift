@@ -18,7 +18,7 @@ package struct RestoreSource {
 
     package init(_ shard: Shard, loader: LeaderboardLoader, project: String, destination: String) throws(LoadError) {
         (self.shard, self.loader, self.project, self.destination) = (shard, loader, project, destination)
-        try load(shard.values.missingShelf(of: project))
+        try load(shard.values.missingStore(of: project))
     }
 
     /// Adds the erasures that this shard lists.
@@ -149,13 +149,13 @@ package struct RestoreSource {
             if !pages.isEmpty {
                 staged[key] = pages
                 values.append(
-                    ValueOperation(shelf: 0, id: key.hidden(.restored, label.number).id, change: .rename(to: key.id)))
+                    ValueOperation(store: 0, id: key.hidden(.restored, label.number).id, change: .rename(to: key.id)))
             }
             if pages.isEmpty || !rest.isEmpty {
                 let change: ValueChange = pages.isEmpty ? value.making : .putFields(value.kind, rest)
-                values.append(ValueOperation(shelf: 0, id: key.id, change: change))
+                values.append(ValueOperation(store: 0, id: key.id, change: change))
             }
-            values.append(ValueOperation(shelf: 0, id: key.id, change: .setDeadline(value.deadline)))
+            values.append(ValueOperation(store: 0, id: key.id, change: .setDeadline(value.deadline)))
         }
         var parcel = Parcel()
         var pieces: [StoredPiece: [UInt8]] = [:]
@@ -195,7 +195,8 @@ package struct RestoreSource {
     private var allKeys: [LeaderboardKey] {
         let boards: [LeaderboardKey] = shard.leaderboards.values.map(\.key).filter { $0.project == project }
         let ids =
-            shard.values.residentShelf(LeaderboardKey(project: project, id: "").shelf)?.members.notes.valueIDs ?? []
+            shard.values.residentStore(LeaderboardKey(project: project, id: "").valueStore)?.members.notes.valueIDs
+            ?? []
         return Set(boards + ids.map { LeaderboardKey(project: project, id: $0) }).sorted()
     }
 

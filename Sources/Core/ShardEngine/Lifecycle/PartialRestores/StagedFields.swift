@@ -44,7 +44,7 @@ package struct StagedFields: FieldCoded {
 }
 
 extension PartialRestore {
-    /// Precondition: the project's shelf is in memory, if it exists.
+    /// Precondition: the project's value store is in memory, if it exists.
     func stage(_ page: StagedFields, for key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder)
         throws(Refusal)
     {

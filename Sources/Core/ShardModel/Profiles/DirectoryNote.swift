@@ -1,10 +1,10 @@
 package import Leaderboards
 
-/// A note of a project's *roster*: an empty, hidden leaderboard whose notes describe players
+/// A note of a project's *player directory*: an empty, hidden leaderboard whose notes describe players
 /// (`docs/internals/players.md`).
 ///
 /// Between nodes: run key, optional run value.
-package struct RosterNote: ByteCoded, Hashable {
+package struct DirectoryNote: ByteCoded, Hashable {
     /// No key may be a prefix of another. Those of profiles begin with 0x80 to 0x8F.
     package var key: [UInt8]
     /// Nil removes the note.
@@ -23,9 +23,9 @@ package struct RosterNote: ByteCoded, Hashable {
 }
 
 extension LeaderboardKey {
-    private static let rosterID = LeaderboardKey(project: "", id: "\u{2}players").hidden(.roster, 0).id
+    private static let directoryID = LeaderboardKey(project: "", id: "\u{2}players").hidden(.directory, 0).id
 
-    package init(rosterOf project: String) { self.init(project: project, id: Self.rosterID) }
+    package init(directoryOf project: String) { self.init(project: project, id: Self.directoryID) }
 
-    var isRoster: Bool { id.utf8.elementsEqual(Self.rosterID.utf8) }
+    var isDirectory: Bool { id.utf8.elementsEqual(Self.directoryID.utf8) }
 }

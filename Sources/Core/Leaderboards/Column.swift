@@ -78,7 +78,7 @@ extension Column {
         case (.integer, .integer(let integer)): UInt64(bitPattern: integer)
         case (.decimal, .decimal(let decimal)): decimal.isFinite ? (decimal == 0 ? 0 : decimal.bitPattern) : nil
         // Rounded to the nearest double like decimals, because JavaScript writes 2e17 as 200000000000000000.
-        case (.decimal, .integer(let integer)): Double(integer).normalizedBits
+        case (.decimal, .integer(let integer)): Double(integer).bitPattern
         case (.integer, .decimal): nil
         }
     }
@@ -129,8 +129,4 @@ extension Column {
     @inlinable @inline(__always) func mirrored(_ bits: UInt64) -> UInt64 {
         Int64(bitPattern: bits) < 0 ? bits ^ ifNegative : bits
     }
-}
-
-extension Double {
-    fileprivate var normalizedBits: UInt64 { self == 0 ? 0 : bitPattern }
 }

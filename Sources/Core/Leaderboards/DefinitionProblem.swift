@@ -17,3 +17,9 @@ package struct DefinitionProblem: Error, Hashable, Sendable, CustomStringConvert
 
     package var description: String { "\(field): \(message) (\(code))" }
 }
+
+extension [DefinitionProblem] {
+    mutating func add(_ field: String, _ code: String, _ message: String) {
+        append(DefinitionProblem(field: field, code: code, message: message))
+    }
+}

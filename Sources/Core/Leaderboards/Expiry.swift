@@ -21,16 +21,11 @@ package struct Expiry: Hashable, Sendable {
     func problems() -> [DefinitionProblem] {
         var problems: [DefinitionProblem] = []
         if let idleDays, !(1...Self.idleDaysMax).contains(idleDays) {
-            problems.append(
-                DefinitionProblem(
-                    field: "expire.idle_days", code: "range",
-                    message: "Entries expire after 1 to \(Self.idleDaysMax) days without a score."))
+            problems.add(
+                "expire.idle_days", "range", "Entries expire after 1 to \(Self.idleDaysMax) days without a score.")
         }
         if let seasonsKept, !(1...Self.seasonsKeptMax).contains(seasonsKept) {
-            problems.append(
-                DefinitionProblem(
-                    field: "expire.seasons_kept", code: "range",
-                    message: "A window keeps 1 to \(Self.seasonsKeptMax) ended seasons."))
+            problems.add("expire.seasons_kept", "range", "A window keeps 1 to \(Self.seasonsKeptMax) ended seasons.")
         }
         return problems
     }

@@ -117,58 +117,47 @@ package struct LeaderboardDefinition: Hashable, Sendable {
 extension LeaderboardDefinition {
     /// All problems of the definition.
     package func problems() -> [DefinitionProblem] {
-        var problems: [DefinitionProblem] = []
-        func problem(_ field: String, _ code: String, _ message: String) {
-            problems.append(DefinitionProblem(field: field, code: code, message: message))
-        }
+        var check = RuleCheck(definition: self)
         if columns.isEmpty || columns.count > Score.columnCountMax {
-            problem("columns", "column_count", "A leaderboard must have 1 to \(Score.columnCountMax) columns.")
+            check.fail("columns", "column_count", "A leaderboard must have 1 to \(Score.columnCountMax) columns.")
         }
         for (index, column) in columns.enumerated() {
-            if !isName(column.name) {
-                problem("columns[\(index)].name", "name", "A name must have 1 to 64 of the characters A-Z a-z 0-9 _ -.")
-            }
+            check.expectName(column.name, at: "columns[\(index)].name")
             if columns[..<index].contains(where: { $0.name == column.name }) {
-                problem("columns[\(index)].name", "duplicate", "Another column has the same name.")
+                check.fail("columns[\(index)].name", "duplicate", "Another column has the same name.")
             }
-            if let minimum = column.minimum, column.bits(of: minimum) == nil {
-                problem("columns[\(index)].min", "type", "The bound doesn't match the column's type.")
+            for case (let name, let bound?) in [("min", column.minimum), ("max", column.maximum)]
+            where column.bits(of: bound) == nil {
+                check.fail("columns[\(index)].\(name)", "type", "The bound doesn't match the column's type.")
             }
-            if let maximum = column.maximum, column.bits(of: maximum) == nil {
-                problem("columns[\(index)].max", "type", "The bound doesn't match the column's type.")
-            }
-            if let decimals = column.decimals, !(0...Column.decimalsMax).contains(decimals) {
-                problem("columns[\(index)].decimals", "range", "The number must be from 0 to \(Column.decimalsMax).")
-            }
+            check.expect(column.decimals, in: 0...Column.decimalsMax, at: "columns[\(index)].decimals")
             if column.decimals != nil, column.type != .decimal {
-                problem("columns[\(index)].decimals", "type", "Only a column of type decimal has decimals.")
+                check.fail("columns[\(index)].decimals", "type", "Only a column of type decimal has decimals.")
             }
             if column.boundsAreEmpty {
-                problem("columns[\(index)].min", "range", "The minimum is greater than the maximum.")
+                check.fail("columns[\(index)].min", "range", "The minimum is greater than the maximum.")
             }
         }
         if windows.count > Self.windowCountMax {
-            problem("windows", "window_count", "A leaderboard can have at most \(Self.windowCountMax) windows.")
+            check.fail("windows", "window_count", "A leaderboard can have at most \(Self.windowCountMax) windows.")
         }
         for (index, window) in windows.enumerated() {
-            problems += window.problems(at: "windows[\(index)]")
+            check.problems += window.problems(at: "windows[\(index)]")
             if windows[..<index].contains(where: { $0.name == window.name }) {
-                problem("windows[\(index)].name", "duplicate", "Another window has the same name.")
+                check.fail("windows[\(index)].name", "duplicate", "Another window has the same name.")
             }
         }
         if dimensions.count > Self.dimensionCountMax {
-            problem(
+            check.fail(
                 "dimensions", "dimension_count", "A leaderboard can have at most \(Self.dimensionCountMax) dimensions.")
         }
         for (index, dimension) in dimensions.enumerated() {
-            if !isName(dimension) {
-                problem("dimensions[\(index)]", "name", "A name must have 1 to 64 of the characters A-Z a-z 0-9 _ -.")
-            }
+            check.expectName(dimension, at: "dimensions[\(index)]")
             if dimensions[..<index].contains(dimension) {
-                problem("dimensions[\(index)]", "duplicate", "Another dimension has the same name.")
+                check.fail("dimensions[\(index)]", "duplicate", "Another dimension has the same name.")
             }
         }
-        return problems + expiry.problems() + contest.problems(in: self) + displayProblems()
+        return check.problems + expiry.problems() + contest.problems(in: self) + displayProblems()
     }
 
     func isName(_ name: String) -> Bool {

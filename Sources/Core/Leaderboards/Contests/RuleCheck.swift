@@ -1,10 +1,10 @@
 /// Collects the problems of a contest.
 struct RuleCheck {
     let definition: LeaderboardDefinition
-    private(set) var problems: [DefinitionProblem] = []
+    var problems: [DefinitionProblem] = []
 
     mutating func fail(_ field: String, _ code: String, _ message: String) {
-        problems.append(DefinitionProblem(field: field, code: code, message: message))
+        problems.add(field, code, message)
     }
 
     mutating func expect(_ number: Int?, in range: ClosedRange<Int> = 1...1_000_000_000, at field: String) {

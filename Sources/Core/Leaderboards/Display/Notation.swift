@@ -55,7 +55,7 @@ extension LeaderboardDefinition {
             guard isBlank || scalars.count > lengthMax || scalars.contains(where: \.breaksLayout) else { return }
             let message =
                 "A \(name) must have 1 to \(lengthMax) characters, not only spaces, and no control characters."
-            problems.append(DefinitionProblem(field: field, code: "invalid_value", message: message))
+            problems.add(field, "invalid_value", message)
         }
         check(title, "title", at: "title", lengthMax: Self.titleLengthMax)
         for index in columns.indices {

@@ -79,13 +79,7 @@ extension CivilDate: CustomStringConvertible {
 
     /// Parses exactly the format `2026-11-23`.
     package init?(_ text: String) {
-        var text = text
-        let date = text.withUTF8 { bytes -> CivilDate? in
-            var reader = DigitReader(UnsafeRawBufferPointer(bytes))
-            guard let date = reader.date(), reader.isAtEnd else { return nil }
-            return date
-        }
-        guard let date else { return nil }
+        guard let date = DigitReader.parse(text, { $0.date() }) else { return nil }
         self = date
     }
 }

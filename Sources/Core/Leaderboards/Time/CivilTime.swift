@@ -102,13 +102,7 @@ extension TimeOfDay: CustomStringConvertible {
 
     /// Parses exactly the format `04:00`.
     package init?(_ text: String) {
-        var text = text
-        let time = text.withUTF8 { bytes -> TimeOfDay? in
-            var reader = DigitReader(UnsafeRawBufferPointer(bytes))
-            guard let time = reader.timeOfDay(), reader.isAtEnd else { return nil }
-            return time
-        }
-        guard let time else { return nil }
+        guard let time = DigitReader.parse(text, { $0.timeOfDay() }) else { return nil }
         self = time
     }
 }

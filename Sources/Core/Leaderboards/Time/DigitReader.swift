@@ -10,6 +10,15 @@ struct DigitReader {
         self.offset = offset
     }
 
+    /// Nil unless `read` takes the whole text.
+    static func parse<Value>(_ text: String, _ read: (inout DigitReader) -> Value?) -> Value? {
+        var text = text
+        return text.withUTF8 { bytes in
+            var reader = DigitReader(UnsafeRawBufferPointer(bytes))
+            return read(&reader).flatMap { reader.isAtEnd ? $0 : nil }
+        }
+    }
+
     var isAtEnd: Bool { offset == bytes.count }
     var next: UInt8? { offset < bytes.count ? bytes[offset] : nil }
 

@@ -47,20 +47,16 @@ package struct CalendarCycle: Hashable, Sendable {
         var problems: [DefinitionProblem] = []
         func check(_ number: Int, in range: ClosedRange<Int>, _ name: String) {
             guard !range.contains(number) else { return }
-            problems.append(
-                DefinitionProblem(
-                    field: path(field, name), code: "range",
-                    message: "\(name) must be \(range.lowerBound) to \(range.upperBound), not \(number)."))
+            problems.add(
+                path(field, name), "range", "\(name) must be \(range.lowerBound) to \(range.upperBound), not \(number)."
+            )
         }
         check(count, in: 1...Self.countMax, "count")
         check(day, in: 1...Self.dayMax, "day")
         check(month, in: 1...12, "month")
         // Parsed dates are always in this range; calculated or decoded ones may not be.
         if let anchor, !(1...9999).contains(anchor.year) {
-            problems.append(
-                DefinitionProblem(
-                    field: path(field, "anchor"), code: "range",
-                    message: "The anchor must be in the years 0001 to 9999."))
+            problems.add(path(field, "anchor"), "range", "The anchor must be in the years 0001 to 9999.")
         }
         return problems
     }
@@ -130,13 +126,7 @@ extension CalendarCycle {
 
     /// The start of a season with this name.
     func step(ofSeason id: some StringProtocol) -> CivilTime? {
-        var id = String(id)
-        let date = id.withUTF8 { bytes in
-            var reader = DigitReader(UnsafeRawBufferPointer(bytes))
-            let date = firstDay(&reader)
-            return reader.isAtEnd ? date : nil
-        }
-        return date.map { CivilTime($0, at: time) }
+        DigitReader.parse(String(id), firstDay).map { CivilTime($0, at: time) }
     }
 
     private func firstDay(_ reader: inout DigitReader) -> CivilDate? {

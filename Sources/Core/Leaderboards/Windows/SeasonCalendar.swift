@@ -88,12 +88,8 @@ extension SeasonCalendar {
     }
 
     private func localMinute(ofID id: String) -> CivilTime? {
-        var id = id
-        return id.withUTF8 { bytes in
-            var reader = DigitReader(UnsafeRawBufferPointer(bytes))
-            guard let date = reader.date(), reader.skip("T"), let time = reader.timeOfDay(), reader.isAtEnd else {
-                return nil
-            }
+        DigitReader.parse(id) { reader in
+            guard let date = reader.date(), reader.skip("T"), let time = reader.timeOfDay() else { return nil }
             return CivilTime(date, at: time)
         }
     }

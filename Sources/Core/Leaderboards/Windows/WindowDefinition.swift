@@ -41,7 +41,7 @@ extension WindowDefinition {
     package func problems(at field: String) -> [DefinitionProblem] {
         var problems: [DefinitionProblem] = []
         func problem(_ name: String, _ code: String, _ message: String) {
-            problems.append(DefinitionProblem(field: path(field, name), code: code, message: message))
+            problems.add(path(field, name), code, message)
         }
         if !(1...Self.nameByteCountMax).contains(name.utf8.count) || !name.utf8.allSatisfy(\.isNameByte) {
             problem("name", "name", "A name must have 1 to 64 of the characters A-Z a-z 0-9 _ -.")
@@ -58,36 +58,18 @@ extension WindowDefinition {
         if grace < .zero || grace > Self.graceMax {
             problem("grace_seconds", "range", "The grace period must be 0 to 604800 seconds (7 days).")
         }
-        if let snapshotsKept { problems += snapshotProblems(keeping: snapshotsKept, at: field) }
+        guard let snapshotsKept else { return problems }
+        if !(1...Self.snapshotsMax).contains(snapshotsKept) {
+            problem("snapshots", "range", "A window keeps 1 to \(Self.snapshotsMax) snapshots.")
+        }
+        if grace != .zero { problem("grace_seconds", "range", "Snapshots are taken at once, without a grace period.") }
+        if case .every = schedule { return problems }
+        problem("every", "missing_field", "Snapshots are taken every day, week, month or year.")
         return problems
     }
 }
 
 extension WindowDefinition {
-    private func snapshotProblems(keeping count: Int, at field: String) -> [DefinitionProblem] {
-        var problems: [DefinitionProblem] = []
-        if !(1...Self.snapshotsMax).contains(count) {
-            problems.append(
-                DefinitionProblem(
-                    field: path(field, "snapshots"), code: "range",
-                    message: "A window keeps 1 to \(Self.snapshotsMax) snapshots."))
-        }
-        if grace != .zero {
-            problems.append(
-                DefinitionProblem(
-                    field: path(field, "grace_seconds"), code: "range",
-                    message: "Snapshots are taken at once, without a grace period."))
-        }
-        guard case .every = schedule else {
-            return problems + [
-                DefinitionProblem(
-                    field: path(field, "every"), code: "missing_field",
-                    message: "Snapshots are taken every day, week, month or year.")
-            ]
-        }
-        return problems
-    }
-
     /// Same as `SeasonCalendar.season(at:)`; nil if the definition is invalid.
     package func season(at instant: Timestamp) -> Season? { calendar?.season(at: instant) }
 

@@ -18,14 +18,10 @@ extension WindowSchedule {
         case .fixed(let from, let until):
             var problems: [DefinitionProblem] = []
             for (name, instant) in [("from", from), ("until", until)] where !Timestamp.accepted.contains(instant) {
-                problems.append(
-                    DefinitionProblem(
-                        field: path(field, name), code: "range", message: "\(name) must be in the years 0001 to 9999."))
+                problems.add(path(field, name), "range", "\(name) must be in the years 0001 to 9999.")
             }
             if until <= from {
-                problems.append(
-                    DefinitionProblem(
-                        field: path(field, "until"), code: "range", message: "The window ends before it starts."))
+                problems.add(path(field, "until"), "range", "The window ends before it starts.")
             }
             return problems
         }

@@ -4,8 +4,6 @@ struct ByteWriter {
 
     var count: Int { bytes.count }
 
-    mutating func reserve(_ count: Int) { bytes.reserveCapacity(count) }
-
     mutating func write<Number: FixedWidthInteger>(_ number: Number) {
         withUnsafeBytes(of: number.littleEndian) { bytes.append(contentsOf: $0) }
     }
@@ -31,49 +29,23 @@ package enum PacketProblem: Error, Hashable, Sendable {
 
 /// Reads what `ByteWriter` wrote. Never reads beyond the end, whatever the bytes are.
 struct ByteReader {
-    private let bytes: [UInt8]
-    private var index: Int
-    private let end: Int
-
-    init(_ bytes: [UInt8]) {
-        self.bytes = bytes
-        index = 0
-        end = bytes.count
-    }
-
-    private init(_ bytes: [UInt8], from index: Int, to end: Int) {
-        self.bytes = bytes
-        self.index = index
-        self.end = end
-    }
-
-    var isAtEnd: Bool { index == end }
+    var rest: ArraySlice<UInt8>
 
     mutating func read<Number: FixedWidthInteger>(_ type: Number.Type) throws(PacketProblem) -> Number {
-        let size = MemoryLayout<Number>.size
-        guard end - index >= size else { throw .truncated }
-        let start = index
-        index += size
-        return Number(littleEndian: bytes.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: start, as: Number.self) })
+        let bytes = try take(MemoryLayout<Number>.size)
+        return Number(littleEndian: bytes.withUnsafeBytes { $0.loadUnaligned(as: Number.self) })
     }
 
-    mutating func readBytes(_ count: Int) throws(PacketProblem) -> [UInt8] {
-        guard count >= 0, end - index >= count else { throw .truncated }
-        defer { index += count }
-        return Array(bytes[index..<index + count])
+    mutating func take(_ count: Int) throws(PacketProblem) -> ArraySlice<UInt8> {
+        guard rest.count >= count else { throw .truncated }
+        defer { rest = rest.dropFirst(count) }
+        return rest.prefix(count)
     }
 
     mutating func readText(bytesMax: Int) throws(PacketProblem) -> String {
         let count = Int(try read(UInt8.self))
         guard count <= bytesMax else { throw .tooLong }
-        guard let text = String(validating: try readBytes(count), as: UTF8.self) else { throw .badText }
+        guard let text = String(validating: try take(count), as: UTF8.self) else { throw .badText }
         return text
-    }
-
-    /// A reader for the next `count` bytes only.
-    mutating func slice(_ count: Int) throws(PacketProblem) -> ByteReader {
-        guard count >= 0, end - index >= count else { throw .truncated }
-        defer { index += count }
-        return ByteReader(bytes, from: index, to: index + count)
     }
 }

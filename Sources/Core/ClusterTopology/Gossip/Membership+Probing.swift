@@ -30,9 +30,7 @@ struct Relay: Hashable, Sendable {
 extension Membership {
     /// Concludes the last probe and begins the next one.
     mutating func beginProbe(at now: Instant, effects: inout [Effect]) {
-        let ended = probe
-        probe = nil
-        if let ended, !ended.isAnswered { conclude(ended, at: now, effects: &effects) }
+        if let ended = probe.take(), !ended.isAnswered { conclude(ended, at: now, effects: &effects) }
         probeDue = now.advanced(by: settings.probeInterval * health.multiplier)
         guard let target = ring.advance(random: &random), let member = known[target] else { return }
         let probe = Probe(
@@ -51,15 +49,11 @@ extension Membership {
     }
 
     mutating func askOthers(effects: inout [Effect]) {
-        guard var probe, let member = known[probe.target] else { return }
-        probe.isAskedIndirectly = true
-        guard !probe.isAnswered else {
-            self.probe = probe
-            return
-        }
+        guard let probe, let member = known[probe.target] else { return }
+        self.probe?.isAskedIndirectly = true
+        guard !probe.isAnswered else { return }
         let relays = ring.pick(settings.indirectProbes, excluding: probe.target, random: &random)
-        probe.asked = relays.count
-        self.probe = probe
+        self.probe?.asked = relays.count
         for relay in relays {
             send(
                 .pingRequest(

@@ -73,16 +73,13 @@ extension Membership {
     var ownUpdate: Update { .alive(id, incarnation: incarnation, description) }
 
     private func memberUpdates() -> [Update] {
-        members.flatMap { member -> [Update] in
-            switch member.state {
-            case .alive: [.alive(member.id, incarnation: member.incarnation, member.description)]
-            case .suspect:
-                [
-                    .suspect(
-                        member.id, incarnation: member.incarnation, accuser: suspicions[member.id]!.accusers[0])
-                ]
-            case .dead: [.dead(member.id, incarnation: member.incarnation, accuser: id)]
-            case .left: [.dead(member.id, incarnation: member.incarnation, accuser: member.id)]
+        members.map { member in
+            let (node, incarnation) = (member.id, member.incarnation)
+            return switch member.state {
+            case .alive: .alive(node, incarnation: incarnation, member.description)
+            case .suspect: .suspect(node, incarnation: incarnation, accuser: suspicions[node]!.accusers[0])
+            case .dead: .dead(node, incarnation: incarnation, accuser: id)
+            case .left: .dead(node, incarnation: incarnation, accuser: node)
             }
         }
     }
@@ -115,14 +112,8 @@ extension Membership {
 
     // MARK: Pieces
 
-    mutating func publish(_ piece: Piece) { _ = keep(piece) }
-
-    mutating func learn(_ piece: Piece, effects: inout [Effect]) {
-        if keep(piece) { effects.append(.learned(piece)) }
-    }
-
     /// - Returns: whether the piece is new
-    private mutating func keep(_ piece: Piece) -> Bool {
+    mutating func keep(_ piece: Piece) -> Bool {
         if let old = pieces[piece.key] {
             guard piece.isNewer(than: old) else { return false }
         } else if pieces.count >= settings.piecesMax {

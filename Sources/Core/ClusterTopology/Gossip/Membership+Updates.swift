@@ -19,7 +19,7 @@ extension Membership {
             } else {
                 dead(node, incarnation: incarnation, accuser: accuser, at: now, effects: &effects)
             }
-        case .piece(let piece): learn(piece, effects: &effects)
+        case .piece(let piece): if keep(piece) { effects.append(.learned(piece)) }
         }
     }
 
@@ -95,15 +95,11 @@ extension Membership {
         let bits = presentCount.bitWidth - presentCount.leadingZeroBitCount
         let scale = max(1000, (bits - 1) * 1000 * 100 / 332)
         let least = settings.suspicionMin * scale / 1000
-        guard settings.usesDynamicSuspicion else {
-            return Suspicion(
-                incarnation: incarnation, accuser: accuser, at: now, least: least, most: least, expected: 0)
-        }
         // All nodes but this one and the suspect can confirm.
-        let expected = min(settings.confirmationsMax, presentCount - 2)
+        let expected = settings.usesDynamicSuspicion ? min(settings.confirmationsMax, presentCount - 2) : 0
         return Suspicion(
             incarnation: incarnation, accuser: accuser, at: now, least: least,
-            most: settings.suspicionMax * scale / 1000, expected: expected)
+            most: settings.usesDynamicSuspicion ? settings.suspicionMax * scale / 1000 : least, expected: expected)
     }
 
     func nextStep(of suspicion: Suspicion) -> (due: Instant, isCall: Bool) {

@@ -101,7 +101,7 @@ package struct Membership: Sendable {
         case .tick: runTimers(at: now, effects: &effects)
         case .received(let bytes, let endpoint): receive(bytes, from: endpoint, at: now, effects: &effects)
         case .describe(let description): describe(description, at: now)
-        case .publish(let piece): publish(piece)
+        case .publish(let piece): _ = keep(piece)
         case .seeds(let endpoints): seeds = endpoints
         case .watch(let nodes): watch(nodes, at: now)
         case .leave: leave(effects: &effects)
@@ -243,13 +243,7 @@ package struct Membership: Sendable {
     /// `retransmissions` for each digit of the number of nodes, and once more. With λ of them, a node misses an update
     /// with a probability of about e^−λ.
     var retransmissionLimit: Int {
-        var limit = 2 * settings.retransmissions
-        var bound = 10
-        while bound <= presentCount {
-            limit += settings.retransmissions
-            bound *= 10
-        }
-        return limit
+        (String(presentCount).count + 1) * settings.retransmissions
     }
 
     private mutating func gossip(effects: inout [Effect]) {

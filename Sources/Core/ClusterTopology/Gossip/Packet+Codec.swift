@@ -58,16 +58,16 @@ extension Packet {
     }
 
     package init(_ bytes: [UInt8]) throws(PacketProblem) {
-        var reader = ByteReader(bytes)
+        var reader = ByteReader(rest: bytes[...])
         let version = try reader.read(UInt8.self)
         guard version == Self.formatVersion else { throw .unknownVersion(version) }
         let kind = try reader.read(UInt8.self)
         from = NodeID(try reader.read(UInt64.self))
         message = try Message(kind: kind, &reader)
         updates = []
-        while !reader.isAtEnd {
+        while !reader.rest.isEmpty {
             let kind = try reader.read(UInt8.self)
-            var body = try reader.slice(Int(try reader.read(UInt16.self)))
+            var body = ByteReader(rest: try reader.take(Int(reader.read(UInt16.self))))
             if let update = try Update(kind: kind, &body) { updates.append(update) }
         }
     }
@@ -117,13 +117,8 @@ extension Update {
             body.write(node.number)
             body.write(incarnation)
             body.write(description)
-        case .suspect(let node, let incarnation, let accuser):
-            kind = 2
-            body.write(node.number)
-            body.write(incarnation)
-            body.write(accuser.number)
-        case .dead(let node, let incarnation, let accuser):
-            kind = 3
+        case .suspect(let node, let incarnation, let accuser), .dead(let node, let incarnation, let accuser):
+            kind = if case .suspect = self { 2 } else { 3 }
             body.write(node.number)
             body.write(incarnation)
             body.write(accuser.number)
@@ -137,7 +132,6 @@ extension Update {
             body.append(piece.payload)
         }
         var writer = ByteWriter()
-        writer.reserve(body.count + 3)
         writer.write(kind)
         writer.write(UInt16(body.count))
         writer.append(body.bytes)
@@ -168,7 +162,7 @@ extension Update {
             guard count <= Piece.payloadBytesMax else { throw .tooLong }
             self = .piece(
                 Piece(
-                    Piece.Key(kind, shard), epoch: epoch, number: number, payload: try reader.readBytes(count)))
+                    Piece.Key(kind, shard), epoch: epoch, number: number, payload: Array(try reader.take(count))))
         default: return nil
         }
     }

@@ -73,7 +73,7 @@ package struct OwnerEntry: Hashable, Sendable {
 
     /// Nil if the piece is none of these.
     package init?(_ piece: Piece) {
-        var reader = ByteReader(piece.payload)
+        var reader = ByteReader(rest: piece.payload[...])
         guard piece.key.kind == .owner, let owner = try? reader.read(UInt64.self),
             let incarnation = try? reader.read(UInt64.self)
         else { return nil }
@@ -115,7 +115,7 @@ package struct HighWaterMark: Hashable, Sendable {
 
     /// Nil if the piece is none of these.
     package init?(_ piece: Piece) {
-        var reader = ByteReader(piece.payload)
+        var reader = ByteReader(rest: piece.payload[...])
         guard piece.key.kind == .highWaterMark, let sequence = try? reader.read(UInt64.self),
             let low = try? reader.read(UInt64.self), let high = try? reader.read(UInt64.self)
         else { return nil }

@@ -150,8 +150,6 @@ private struct Choice: Comparable {
     var taker: Int
 
     static func < (left: Choice, right: Choice) -> Bool {
-        if left.place != right.place { return left.place < right.place }
-        if left.hash != right.hash { return left.hash < right.hash }
-        return (left.index, left.taker) < (right.index, right.taker)
+        (left.place, left.hash, left.index, left.taker) < (right.place, right.hash, right.index, right.taker)
     }
 }

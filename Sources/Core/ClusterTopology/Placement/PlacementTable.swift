@@ -28,7 +28,7 @@ package struct PlacementTable: Hashable, Sendable {
         self.shards = shards
         self.orders = orders
         self.nodes = Self.canonical(orders.applied(to: nodes))
-        members = PoolMembers(of: self.nodes, for: shards)
+        members = PoolMembers(of: self.nodes)
         var balancing = Balancing(
             shards: shards, nodes: self.nodes, members: members, current: current, pins: orders.pins)
         let choice = FollowerChoice(shards: shards, nodes: self.nodes, members: members)

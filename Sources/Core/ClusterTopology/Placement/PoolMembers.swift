@@ -7,11 +7,9 @@ internal import Leaderboards
 struct PoolMembers: Hashable, Sendable {
     /// By pool, in the order of the nodes' ids.
     private let nodesOfPool: [Pool: [Int]]
-    /// The pool whose nodes and balance each pool uses.
-    private let effective: [Pool: Pool?]
     private let weights: [Int]
 
-    init(of nodes: [NodeProfile], for shards: ShardSet) {
+    init(of nodes: [NodeProfile]) {
         let takesAnything = nodes.contains { $0.weight > 0 }
         // If all nodes are being drained, they count the same.
         weights = nodes.map { takesAnything ? $0.weight : 1 }
@@ -19,17 +17,13 @@ struct PoolMembers: Hashable, Sendable {
         for (index, node) in nodes.enumerated() where weights[index] > 0 {
             for pool in node.pools { nodesOfPool[pool, default: []].append(index) }
         }
-        var effective: [Pool: Pool?] = [:]
-        for pool in Set(shards.pools.values).union([.common]) {
-            effective[pool] =
-                nodesOfPool[pool] != nil ? .some(pool) : nodesOfPool[.common] != nil ? .some(.common) : .some(nil)
-        }
         self.nodesOfPool = nodesOfPool
-        self.effective = effective
     }
 
     /// The pool that balances shards of `pool`; nil for all nodes.
-    func effectivePool(for pool: Pool) -> Pool? { effective[pool] ?? nil }
+    func effectivePool(for pool: Pool) -> Pool? {
+        nodesOfPool[pool] != nil ? pool : nodesOfPool[.common] != nil ? .common : nil
+    }
 
     /// The nodes that take shards, in order.
     func nodes(for pool: Pool) -> [Int] {

@@ -8,11 +8,7 @@ package struct LatencyEstimate: Hashable, Sendable {
 
     package mutating func measured(_ time: Duration, smoothing: Double) {
         failureCount = 0
-        guard let before = latency else {
-            latency = time
-            return
-        }
-        latency = before + (time - before) * smoothing
+        latency = latency.map { $0 + (time - $0) * smoothing } ?? time
     }
 
     /// Notes an unanswered question. After `countMax` in a row the latency is unknown.
@@ -61,13 +57,10 @@ package struct GatewayChoice: Hashable, Sendable {
         let nearest = estimates.indices.filter { estimates[$0].latency != nil }.min {
             estimates[$0].latency! < estimates[$1].latency!
         }
-        guard let chosen, let now = estimates[chosen].latency, let nearest, nearest != chosen,
-            let best = estimates[nearest].latency
-        else {
-            if chosen.map({ estimates[$0].latency == nil }) ?? true { chosen = nearest }
+        if let latency, let nearest, !measuring.isWorthChanging(from: latency, to: estimates[nearest].latency!) {
             return
         }
-        if measuring.isWorthChanging(from: now, to: best) { self.chosen = nearest }
+        chosen = nearest
     }
 
     /// All gateways, in the order in which to ask them; those of unknown latency last.

@@ -5,7 +5,6 @@ import HTTPServing
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
-import UseCases
 
 /// A route of the admin API. `docs/admin-openapi.yaml` describes each, which a test checks.
 struct AdminRoute: Sendable {

@@ -1,5 +1,4 @@
 import AdminUseCases
-import ControlPlane
 import Formats
 import Leaderboards
 import NodeCalls

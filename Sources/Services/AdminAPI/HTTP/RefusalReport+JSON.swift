@@ -1,7 +1,6 @@
 import AdminUseCases
 import Formats
 import Tenancy
-import UseCases
 
 extension RefusalReport: AdminDocument {
     var json: JSONValue {

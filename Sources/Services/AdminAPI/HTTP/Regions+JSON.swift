@@ -5,7 +5,6 @@ import Leaderboards
 import NodeCalls
 import ShardModel
 import StoragePorts
-import UseCases
 
 // Regions as operators see them.
 

@@ -1,5 +1,4 @@
 import AdminUseCases
-import ControlPlane
 import EventHistories
 import Events
 import Formats

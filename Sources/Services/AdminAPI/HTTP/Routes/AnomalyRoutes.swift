@@ -4,7 +4,6 @@ import ControlPlane
 import Formats
 import HTTPTypes
 import Tenancy
-import UseCases
 
 extension AdminRoute {
     /// Each list has one page: the node remembers no more than that.

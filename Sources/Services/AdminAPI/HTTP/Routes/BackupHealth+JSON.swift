@@ -2,7 +2,6 @@ import AdminUseCases
 import Formats
 import Leaderboards
 import StoragePorts
-import UseCases
 
 extension BackupHealth: AdminDocument {
     var json: JSONValue {

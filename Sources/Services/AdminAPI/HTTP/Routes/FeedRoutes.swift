@@ -7,7 +7,6 @@ import HTTPTypes
 import Leaderboards
 import NodeCalls
 import ShardModel
-import UseCases
 
 extension AdminRoute {
     static let feed: [AdminRoute] = [

@@ -4,7 +4,6 @@ import ControlPlane
 import Formats
 import HTTPTypes
 import NodeCalls
-import UseCases
 
 extension AdminRoute {
     static let jobs: [AdminRoute] = [

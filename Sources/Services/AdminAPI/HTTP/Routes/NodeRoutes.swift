@@ -1,5 +1,4 @@
 import AdminUseCases
-import Formats
 import HTTPTypes
 import NodeCalls
 import UseCases

@@ -3,7 +3,6 @@ import ControlPlane
 import Formats
 import HTTPTypes
 import Leaderboards
-import UseCases
 
 extension AdminRoute {
     /// The records of usage and of changes.

@@ -1,4 +1,3 @@
-import Formats
 import HTTPServing
 import HTTPTypes
 import HummingbirdCore

@@ -1,6 +1,5 @@
 import AdminUseCases
 import ControlPlane
-import Formats
 import HTTPTypes
 import HummingbirdCore
 import PageParts

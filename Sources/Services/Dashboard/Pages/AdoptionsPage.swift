@@ -1,4 +1,3 @@
-import AdminUseCases
 import ControlPlane
 import Formats
 import HummingbirdCore

@@ -1,7 +1,6 @@
 import AdminUseCases
 import Billing
 import ControlPlane
-import Formats
 import HummingbirdCore
 import PageParts
 import UseCases

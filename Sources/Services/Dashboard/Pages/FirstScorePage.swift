@@ -3,7 +3,6 @@ import ControlPlane
 import Leaderboards
 import PageParts
 import ShardModel
-import UseCases
 
 /// Explains how to submit a score. In place of Today, it reloads when the first one arrives.
 struct FirstScorePage: DashboardPage {

@@ -5,7 +5,6 @@ import Leaderboards
 import NodeCalls
 import PageParts
 import ShardModel
-import UseCases
 
 /// Lists hidden and banned players.
 struct HiddenPage: DashboardPage {

@@ -2,7 +2,6 @@ import AdminUseCases
 import Leaderboards
 import PageParts
 import ShardModel
-import UseCases
 
 /// Lists the leaderboards of a project, with their leaders and remaining time.
 struct LeaderboardsPage: DashboardPage {

@@ -1,6 +1,5 @@
 import AdminUseCases
 import ControlPlane
-import Formats
 import HummingbirdCore
 import PageParts
 import UseCases

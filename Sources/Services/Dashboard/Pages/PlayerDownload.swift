@@ -1,4 +1,3 @@
-import EventHistories
 import HTTPTypes
 import HummingbirdCore
 import NIOCore

@@ -3,7 +3,6 @@ import ControlPlane
 import Formats
 import HummingbirdCore
 import PageParts
-import UseCases
 
 /// Sets the project's rules for player names.
 struct PlayerNamesPage: DashboardPage {

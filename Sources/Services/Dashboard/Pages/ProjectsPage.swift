@@ -1,7 +1,6 @@
 import AdminUseCases
 import ControlPlane
 import PageParts
-import UseCases
 
 /// Lists all projects, including those that the menu has no room for.
 struct ProjectsPage: DashboardPage {

@@ -8,7 +8,6 @@ import HummingbirdCore
 import Leaderboards
 import PageParts
 import ShardModel
-import UseCases
 
 /// A project's home page: recent activity, and whatever needs attention.
 struct TodayPage: DashboardPage {

@@ -3,7 +3,6 @@ import HummingbirdCore
 import Leaderboards
 import NIOCore
 import NodeCalls
-import PageParts
 import ShardModel
 
 /// All winners of a season as a table for spreadsheets.

@@ -1,7 +1,6 @@
 import AdminUseCases
 import ControlPlane
 import PageParts
-import UseCases
 
 extension AdminPage {
     /// Reads until it has `limit` items and knows whether more follow. A use case's page can be short, because deleted

@@ -4,7 +4,6 @@ import EventHistories
 import HTTPTypes
 import Leaderboards
 import PageParts
-import UseCases
 
 /// A webhook endpoint with its latest deliveries.
 struct EndpointSummary {

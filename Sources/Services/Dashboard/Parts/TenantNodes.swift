@@ -2,7 +2,6 @@ import AdminUseCases
 import ControlPlane
 import NodeCalls
 import PageParts
-import UseCases
 
 /// The nodes that hold a tenant's data and run its background jobs.
 struct TenantNodes {

@@ -1,7 +1,6 @@
 import AdminUseCases
 import HummingbirdCore
 import PageParts
-import UseCases
 
 /// Requests a password reset. The response doesn't reveal whether the address has an account.
 enum ForgotPasswordPage {

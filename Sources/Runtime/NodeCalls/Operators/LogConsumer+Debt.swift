@@ -1,4 +1,3 @@
-import Leaderboards
 package import StoragePorts
 
 extension LogConsumer {

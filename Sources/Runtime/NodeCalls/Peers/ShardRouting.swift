@@ -1,5 +1,3 @@
-import ShardModel
-
 /// The route to the owner of a place: another node of this region, or another region.
 ///
 /// What a service can't do here it sends there itself, since only the service knows what the request looks like in bytes.

@@ -64,7 +64,7 @@ struct ShelfTests {
         expect(child, hasItsKeysAmong: 8)
         let moved = keys.filter { ShardMap.place(of: $0, among: 8) == 7 }
         #expect(keys.filter { child.holds.bars($0) && !child.holds.bars($0, for: 9) } == moved)
-        for key in moved { child.unlock(key, of: 9, into: &record) }
+        for key in moved { child.transactions.unlock(key, of: 9, into: &record) }
         #expect(child.holds.isEmpty)
 
         try parent.restart()

@@ -2,7 +2,6 @@ package import ControlDatabase
 package import ControlPlane
 import Cryptography
 import EventHistories
-import Leaderboards
 import NodeCalls
 package import NodeSettings
 package import SQLDatabases

@@ -3,7 +3,6 @@ package import ControlPlane
 import Cryptography
 import Foundation
 package import NodeSettings
-import UseCases
 
 extension DataDirectory {
     /// The admin key, created at the first start.

@@ -1,7 +1,6 @@
 package import Logging
 package import NATS
 package import NodeSettings
-import StoragePorts
 
 extension StreamLog {
     /// Opens all log groups of a cluster.

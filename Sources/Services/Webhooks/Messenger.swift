@@ -1,4 +1,3 @@
-import EventHistories
 import Leaderboards
 
 /// Sends signed messages to endpoints.

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Formats
 import Foundation
 
 /// The days of a report.

@@ -1,4 +1,3 @@
-import Formats
 import Leaderboards
 
 /// When a project had all its data but took no requests. A backup of that time lacks no erasure, ban, strike or claim.

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Formats
 
 extension Boards {
     struct Deleted: AsyncParsableCommand, OutputOptions {

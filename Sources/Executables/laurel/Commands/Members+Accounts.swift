@@ -1,5 +1,4 @@
 import ArgumentParser
-import Formats
 
 /// The accounts with which members sign in to the dashboard.
 extension Members {

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Formats
 
 extension Projects {
     struct Deleted: AsyncParsableCommand {

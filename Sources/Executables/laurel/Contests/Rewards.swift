@@ -1,5 +1,4 @@
 import ArgumentParser
-import Formats
 
 struct Rewards: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

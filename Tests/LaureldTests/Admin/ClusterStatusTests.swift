@@ -24,5 +24,23 @@ extension RealProcess {
             #expect(text.ranges(of: "preparing").count == (onTerminal ? 8 : 100), "\(text)")
             #expect(text.contains("and 92 more") == onTerminal)
         }
+
+        @Test(
+            "A check doesn't pass because the response lacks a field",
+            arguments: [
+                ("cluster status", "{}", "healthy"), ("backup status", "{}", "state"),
+                ("shards verify", #"{"items":[{}]}"#, "shard"), ("checkpoint verify", #"{"items":[{}]}"#, "shard"),
+                ("checkpoint list", #"{"items":[]}"#, "unanswered"),
+            ])
+        func missingField(command: String, response: String, field: String) throws {
+            let node = try OneRequestListener()
+            let process = try ChildProcess(
+                ["/bin/sh", "-c", "'\(try builtProduct("laurel"))' \(command) 2>&1"],
+                environment: ["LAUREL_ADMIN": "127.0.0.1:\(node.port)", "LAUREL_TOKEN": "token"])
+            _ = try node.firstRequest()
+            try node.answer(json: response)
+            #expect(try process.wait() != .exited(0))
+            #expect(process.output.text.contains("has no \(field)."), "\(process.output.text)")
+        }
     }
 }

@@ -41,11 +41,11 @@ struct AdminClient {
     ///   - version: the only version of the record that may be changed; nil for any
     ///   - requestKey: the idempotency key
     ///   - seconds: how long to wait for the response to begin
-    ///   - field: rejects a document of another kind, which would be printed as a record without values
+    ///   - fields: those whose absence would read as an empty record, or as nothing being wrong
     @discardableResult
     func send<Content: Decodable>(
         _ method: Method, _ path: String, query: [(String, String?)] = [], body: JSONValue? = nil,
-        version: Int64? = nil, requestKey: String? = nil, within seconds: Int64 = 30, expecting field: String? = nil,
+        version: Int64? = nil, requestKey: String? = nil, within seconds: Int64 = 30, expecting fields: String...,
         as type: Content.Type = JSONValue.self
     ) async throws -> Content {
         var request = request(method, root + path + Self.text(of: query), within: seconds)
@@ -64,7 +64,7 @@ struct AdminClient {
         guard let document = try? JSONDecoder().decode(JSONValue.self, from: bytes) else {
             throw failure(status: status, bytes)
         }
-        if let field, document[field] == nil { throw unreadable("it has no \(field).") }
+        for field in fields where document[field] == nil { throw unreadable("it has no \(field).") }
         if let document = document as? Content { return document }
         let decoder = JSONDecoder()
         decoder.keyDecodingStrategy = .convertFromSnakeCase
@@ -133,7 +133,14 @@ struct AdminClient {
         return Failure(status: status, problem)
     }
 
-    func nodes() async throws -> [JSONValue] { try await send(.get, "nodes", expecting: "items")[list: "items"] }
+    /// The items of a list that has one page, each of which must have `field`.
+    func list(_ path: String, expecting field: String) async throws -> [JSONValue] {
+        let items = try await send(.get, path, expecting: "items")[list: "items"]
+        guard items.allSatisfy({ $0[field] != nil }) else { throw unreadable("an item has no \(field).") }
+        return items
+    }
+
+    func nodes() async throws -> [JSONValue] { try await list("nodes", expecting: "id") }
 
     static func text(of query: [(String, String?)]) -> String {
         let pairs = query.compactMap { name, value in value.map { "\(name)=\(escaped($0))" } }

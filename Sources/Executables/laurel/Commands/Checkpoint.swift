@@ -16,7 +16,7 @@ struct Checkpoint: AsyncParsableCommand {
         func run() async throws {
             let client = try options.client()
             let found = try await client.send(
-                .get, "checkpoints", query: [("shard", shard.map(String.init))], expecting: "items")
+                .get, "checkpoints", query: [("shard", shard.map(String.init))], expecting: "items", "unanswered")
             let names = await naming.nodeNames(from: client, options)
             try options.show(found[list: "items"].map(names.named), as: columns)
             try Checkpoint.check(found[list: "unanswered"], names)
@@ -38,7 +38,7 @@ struct Checkpoint: AsyncParsableCommand {
             for (place, shard) in shards.enumerated() {
                 progress.show("verifying shard \(shard), \(place) of \(shards.count) done")
                 let answer = try await client.send(
-                    .post, "shards/\(escaped(shard))/checkpoints/verify", within: 300, expecting: "items")
+                    .post, "shards/\(escaped(shard))/checkpoints/verify", within: 300, expecting: "items", "unanswered")
                 found += answer[list: "items"]
                 unanswered += answer[list: "unanswered"]
             }
@@ -56,8 +56,7 @@ struct Checkpoint: AsyncParsableCommand {
 
     /// The shards that have checkpoints.
     private static func shards(_ client: AdminClient) async throws -> [Int64] {
-        let found = try await client.send(.get, "checkpoints", expecting: "items")
-        return Set(found[list: "items"].compactMap { $0[number: "shard"] }).sorted()
+        Set(try await client.list("checkpoints", expecting: "shard").compactMap { $0[number: "shard"] }).sorted()
     }
 
     private static func check(_ unanswered: [JSONValue], _ names: NodeNames) throws {

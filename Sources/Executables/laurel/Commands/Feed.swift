@@ -32,7 +32,7 @@ struct Feed: AsyncParsableCommand {
                     query: [
                         ("cursor", cursor), ("since", start), ("type", types), ("leaderboard", leaderboard),
                         ("user", user), ("limit", "1000"),
-                    ], expecting: "next")
+                    ], expecting: "items", "next", "more")
                 for event in page[list: "items"] { Output.say(try line(of: event)) }
                 try Output.check()
                 cursor = page[text: "next"]

@@ -36,7 +36,7 @@ struct Log: AsyncParsableCommand {
                 let wanted = min(1000, limit - records.count + (records.isEmpty ? 0 : 1))
                 let query = [("position", position.map(String.init)), ("limit", String(wanted))]
                 let page = try await client.send(
-                    .get, "shards/\(escaped(shard))/log", query: query, expecting: "problems")
+                    .get, "shards/\(escaped(shard))/log", query: query, expecting: "items", "problems")
                 let last = records.last?[number: "position"]
                 records += page[list: "items"].filter { $0[number: "position"] != last }
                 problems += page[texts: "problems"].filter { !problems.contains($0) }

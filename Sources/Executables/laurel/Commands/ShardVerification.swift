@@ -31,7 +31,7 @@ extension Shards {
         }
 
         private static func shards(_ client: AdminClient) async throws -> [Int64] {
-            try await client.send(.get, "shards", expecting: "items")[list: "items"].compactMap { $0[number: "shard"] }
+            try await client.list("shards", expecting: "shard").compactMap { $0[number: "shard"] }
         }
 
         private static let findings = Column("findings") { comparison in

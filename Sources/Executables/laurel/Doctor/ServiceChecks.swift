@@ -28,7 +28,7 @@ struct ServiceChecks {
         do {
             let client = try options.client()
             do {
-                check(try await client.send(.get, "cluster", expecting: "healthy"))
+                check(try await client.send(.get, "cluster", expecting: "healthy", "problems", "nodes"))
             } catch let failure as Failure where failure.problemCode == "not_clustered" {}
             findings.append(Self.check(try await client.send(.get, "backup/status", expecting: "state")))
         } catch {

@@ -6,7 +6,6 @@ import Leaderboards
 import NodeCalls
 import NodeSettings
 import PublicPages
-import SQLDatabases
 import ServiceLifecycle
 import Tenancy
 import UseCases

@@ -1,7 +1,6 @@
 import BackupArchives
 import BackupStorage
 import BackupTools
-import Clustering
 import ControlDatabase
 import Glibc
 import LocalStorage

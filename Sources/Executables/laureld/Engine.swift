@@ -12,7 +12,6 @@ import NodeRuntime
 import NodeSettings
 import NodeStorage
 import RedisFrontend
-import SQLDatabases
 import ServiceLifecycle
 import ShardEngine
 import ShardModel

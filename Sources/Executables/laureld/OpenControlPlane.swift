@@ -7,7 +7,6 @@ import Leaderboards
 import Logging
 import NodeSettings
 import NodeStorage
-import SQLDatabases
 import Tenancy
 import UseCases
 

@@ -1,5 +1,4 @@
 import ControlPlane
-import EventHistories
 import Glibc
 import Leaderboards
 import Logging

@@ -1,5 +1,4 @@
 import Jobs
-import Leaderboards
 import NodeCalls
 import NodeRuntime
 import NodeSettings

@@ -6,7 +6,6 @@ import Leaderboards
 import NodeCalls
 import NodeSettings
 import NodeStorage
-import SQLDatabases
 import ServiceLifecycle
 import StripePayments
 import UseCases

@@ -3,7 +3,6 @@ import BackupArchives
 import Clustering
 import ControlPlane
 import CurlClients
-import HTTPGateway
 import HTTPServing
 import HostProcess
 import IdentityProviders

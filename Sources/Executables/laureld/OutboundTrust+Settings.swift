@@ -2,7 +2,6 @@ import CurlClients
 import Foundation
 import Logging
 import NodeSettings
-import NodeStorage
 
 extension OutboundTrust {
     static func configured(by context: StartContext) throws -> OutboundTrust {

@@ -3,7 +3,6 @@ import ControlPlane
 import Leaderboards
 import NodeSettings
 import NodeStorage
-import SQLDatabases
 import Tenancy
 
 /// Warns of a pepper that is wrong or at risk. The node starts anyway: new keys are the only remedy for a lost pepper.

@@ -11,7 +11,6 @@ import NodeSettings
 import NodeStorage
 import ServiceLifecycle
 import Sockets
-import StoragePorts
 
 /// The log that a cluster's nodes share, and the membership that gossip reports.
 struct OpenCluster {

@@ -1,6 +1,5 @@
 import ArgumentParser
 import BackupTools
-import HostProcess
 
 /// `laureld refill`: adds the events that the history lacks. `laurel feed refill` runs it.
 struct Refill: ParsableCommand {

@@ -1,6 +1,5 @@
 import BackupStorage
 import ControlDatabase
-import ControlPlane
 import EventHistories
 import Leaderboards
 import NodeSettings

@@ -1,4 +1,3 @@
-import ClusterTopology
 package import ControlPlane
 import Leaderboards
 package import NodeCalls

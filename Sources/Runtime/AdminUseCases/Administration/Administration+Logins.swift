@@ -1,6 +1,5 @@
 import Admission
 package import ControlPlane
-import Formats
 import Leaderboards
 package import Tenancy
 package import UseCases

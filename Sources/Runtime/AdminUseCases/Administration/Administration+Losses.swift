@@ -1,6 +1,5 @@
 import ClusterTopology
 package import ControlPlane
-import Formats
 package import Leaderboards
 package import NodeCalls
 package import UseCases

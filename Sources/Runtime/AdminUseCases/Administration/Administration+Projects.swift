@@ -1,7 +1,6 @@
 package import Admission
 package import ControlPlane
 package import Formats
-import Leaderboards
 import NodeCalls
 package import UseCases
 

@@ -1,5 +1,4 @@
 internal import ClusterTopology
-import NodeCalls
 package import ShardModel
 
 /// Asks a region for its checkpoints of a shard that reflect record `number` or a later one.

@@ -1,5 +1,4 @@
 package import Leaderboards
-import NodeCalls
 package import ShardModel
 internal import Synchronization
 

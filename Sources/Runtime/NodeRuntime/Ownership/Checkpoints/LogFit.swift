@@ -1,5 +1,4 @@
 internal import Leaderboards
-import NodeCalls
 internal import ShardModel
 internal import StoragePorts
 

@@ -9,7 +9,6 @@ package import NodeRuntime
 import ServiceLifecycle
 import Synchronization
 import Tenancy
-import UseCases
 
 /// The orders of operators in the control database, read every second. While the database can't be reached, the last ones hold.
 package final class StoredOrders: ClusterOrders, Service {

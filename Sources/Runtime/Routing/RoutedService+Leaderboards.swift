@@ -1,5 +1,4 @@
 import AsyncIO
-import Leaderboards
 package import NodeCalls
 import NodeRuntime
 package import ShardModel

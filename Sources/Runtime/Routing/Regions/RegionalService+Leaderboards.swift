@@ -1,5 +1,4 @@
 import AsyncIO
-import ClusterTopology
 package import Leaderboards
 package import NodeCalls
 import NodeRuntime

@@ -1,6 +1,5 @@
 import Codecs
 package import ControlPlane
-import Events
 import Formats
 package import Leaderboards
 package import NIOCore

@@ -4,7 +4,6 @@ import Documentation
 import Glibc
 import Leaderboards
 package import NodeCalls
-import PageParts
 import ShardModel
 
 /// Shows what Laurel does without a word: a game in which a visitor's reaction time gets its place among all others, and

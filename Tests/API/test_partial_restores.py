@@ -8,6 +8,7 @@ import http.server
 import json
 import os
 import shutil
+import sqlite3
 import subprocess
 import threading
 import time
@@ -315,6 +316,25 @@ class Projects(Stage):
         self.assertEqual(self.administer("POST", "/projects/lab/restore", {"step": "AAAA"})["code"], "invalid_fields")
         self.administer("DELETE", "/projects/lab")
         self.assertIn("Undelete it first", restore(code=4))
+
+
+class Refills(Stage):
+    def test_a_gap_with_writes_to_a_restored_sorted_set_is_refilled(self) -> None:
+        client: Any = self.enterContext(redis.Redis("127.0.0.1", self.redis, password=self.key, socket_timeout=PATIENCE))
+        client.zadd("set", {"ann": 1})
+        laurel(self.folder, self.admin, "backup", "backup", "--no-verify")
+        client.delete("set")
+        laurel(self.folder, self.admin, "restore-part", "backup", "--project", "default")
+        self.assertNotIn("code", self.ask("POST", "/v1/scores/update", {"leaderboard": "set", "user": "bob", "score": 2}))
+        laurel(self.folder, self.admin, "backup", "backup", "--no-verify")
+        manifest = json.loads((self.folder / "backup/manifest.json").read_text())
+        ends = [(shard["shard"], shard["logs"][-1]["last"]) for shard in manifest["shards"]]
+        with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/history.sqlite", timeout=PATIENCE)) as history, history:
+            history.executemany("INSERT INTO history_gaps VALUES (?, 1, ?, 'cut', 0, 0)", ends)
+        refill: list[str | Path] = [PROGRAMS / "laurel", "feed", "refill", "--from", "backup", "--set", "shards=2"]
+        done = subprocess.run(refill, cwd=self.folder, capture_output=True, text=True, check=False, timeout=PATIENCE)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertEqual(self.administer("GET", "/feed")["gaps"], [])
 
 
 class PurgedProjects(Stage):

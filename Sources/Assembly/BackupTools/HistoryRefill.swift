@@ -112,9 +112,8 @@ package struct HistoryRefill {
         var plays: [Play] = []
         while let entry = try records.next(), let gap = rest {
             var decoder = EventDecoder(entry, onlyScoresOf: gap.gap.project.map { [$0] }, projects)
-            try await decoder.decode(&boards) {
-                throw BackupError.damaged("record \(entry.record.number) names leaderboard \($0), which is missing")
-            }
+            // Only plain sets arrive without an announcement.
+            try await decoder.decode(&boards) { _ in nil }
             _ = boards.takeChanges()
             let number = entry.record.number
             if number < first { continue }

@@ -22,9 +22,7 @@ extension ScoreJudge {
         guard rules.contains(where: { $0.kind == .outlier }) else { return }
         let distribution: DistributionQuestion.Answer
         do throws(ServiceError) {
-            distribution = try await service.answer(
-                DistributionQuestion(key: key, board: BoardSelector(), options: ReadOptions())
-            ).value
+            distribution = try await service.distribution(key, BoardSelector(), ReadOptions()).value
         } catch {
             // The leaderboard was deleted, or a sorted set has its name now.
             guard case .refused = error else { throw error }

@@ -158,8 +158,7 @@ extension RoutedService {
         _ owner: UInt64, _ operation: PeerOperation, about shards: [Int], _ question: ([Int]) -> Question
     ) async -> [Result<Share, ServiceError>] {
         var results: [Result<Share, ServiceError>] = []
-        for start in stride(from: 0, to: shards.count, by: Self.askedAtOnce) {
-            let part = Array(shards[start..<min(start + Self.askedAtOnce, shards.count)])
+        for part in shards.chunks(of: Self.askedAtOnce) {
             do throws(ServiceError) {
                 let answers: PeerList<PeerAnswer<Share>> = try await ask(
                     owner, operation, question(part), within: askedWithin)

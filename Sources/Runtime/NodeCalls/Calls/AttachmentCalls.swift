@@ -65,12 +65,3 @@ extension AttachmentExportRequest {
         isDraft = row.isDraft
     }
 }
-
-extension LeaderboardService {
-    /// Nil if the entry has none. Throws `.refused(.unknownUser)` if there is no entry.
-    package func attachment(of user: [UInt8], in key: LeaderboardKey, _ board: BoardSelector)
-        async throws(ServiceError) -> [UInt8]?
-    {
-        try await answer(AttachmentQuestion(key, board, user: user)).value.bytes
-    }
-}

@@ -33,7 +33,7 @@ package struct ReportedHidingRequest: LeaderboardChange, FieldCoded {
     let request: HidingRequest
     package var key: LeaderboardKey { request.key }
 
-    init(_ request: HidingRequest) { self.request = request }
+    package init(_ request: HidingRequest) { self.request = request }
 
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
@@ -47,11 +47,6 @@ package struct ReportedHidingRequest: LeaderboardChange, FieldCoded {
 }
 
 extension LeaderboardService {
-    /// Returns whether anything changed.
-    package func applyReportingChange(_ request: HidingRequest) async throws(ServiceError) -> Bool {
-        try await apply(ReportedHidingRequest(request)).value.value
-    }
-
     package func setHidden(
         _ isHidden: Bool, _ key: LeaderboardKey, user: [UInt8]
     ) async throws(ServiceError) -> LogPosition {

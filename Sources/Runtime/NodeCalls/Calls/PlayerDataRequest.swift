@@ -32,9 +32,8 @@ extension LeaderboardService {
         var last: String?
         repeat {
             let keys = try await keys(ofProject: project, after: last, countMax: 1000)
-            for start in stride(from: 0, to: keys.count, by: 16) {
+            for batch in keys.chunks(of: 16) {
                 try Task.checkCancellation()
-                let batch = keys[start...].prefix(16)
                 let answers = try await batch.concurrentMap { try await self.data(of: user, in: .init($0), of: $0) }
                 for (key, data) in zip(batch, answers) where data != PlayerData() { found.append((key.id, data)) }
             }

@@ -30,7 +30,7 @@ struct SigningKeyRequest: LeaderboardChange, FieldCoded {
 }
 
 extension LeaderboardService {
-    /// The key that signs a project's device secrets. The answer is empty if it has none yet. The first proposal is kept for ever.
+    /// The key that signs a project's device secrets. The first proposal is kept for ever.
     package func signingKey(of project: String, proposing proposal: [UInt8]) async throws(ServiceError) -> [UInt8] {
         let roster = LeaderboardKey(directoryOf: project)
         let stored = try await answer(SigningKeyQuestion(key: roster)).value.bytes

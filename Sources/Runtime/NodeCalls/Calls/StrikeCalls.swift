@@ -74,9 +74,3 @@ package struct StrikeRequest: LeaderboardChange, Hashable, FieldCoded {
 
     package static let layout = Layout(Self.init, .value(\.key), .value(\.command))
 }
-
-extension LeaderboardService {
-    package func strikes(_ question: StrikesQuestion) async throws(ServiceError) -> [PlayerScore] {
-        try await answer(question).value
-    }
-}

@@ -1,3 +1,4 @@
+import Leaderboards
 package import ShardModel
 import Synchronization
 
@@ -86,8 +87,7 @@ package final class NameDirectory: Sendable {
         async -> Names
     {
         var names = Names()
-        for start in stride(from: 0, to: users.count, by: NamesQuestion.userCountMax) {
-            let batch = Array(users[start...].prefix(NamesQuestion.userCountMax))
+        for batch in users.chunks(of: NamesQuestion.userCountMax) {
             let missing = addCachedNames(of: batch, in: project, to: &names)
             if missing.isEmpty { continue }
             if let lookup = await attempt(in: project, within: patience, { await self.lookUp(missing, in: project) }) {

@@ -156,17 +156,10 @@ extension LeaderboardService {
     package func currentNames(of users: [[UInt8]], in project: String) async throws(ServiceError) -> NameDirectory.Names
     {
         var names = NameDirectory.Names()
-        for start in stride(from: 0, to: users.count, by: NamesQuestion.userCountMax) {
-            let batch = Array(users[start...].prefix(NamesQuestion.userCountMax))
+        for batch in users.chunks(of: NamesQuestion.userCountMax) {
             let lookup = try await answer(NamesQuestion(project: project, users: batch, revision: .zero)).value
             for profile in lookup.profiles { names[profile.user] = profile.name }
         }
         return names
-    }
-
-    package func eraseProfile(of user: [UInt8], in project: String, isByPlayer: Bool = false) async throws(ServiceError)
-    {
-        let request = NameRemovalRequest(isByPlayer ? .selfErasure : .erasure, of: user, in: project)
-        _ = try await apply(request)
     }
 }

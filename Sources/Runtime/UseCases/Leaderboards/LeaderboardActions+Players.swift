@@ -9,7 +9,7 @@ extension LeaderboardActions {
     package func setHidden(_ isHidden: Bool, user: [UInt8], on id: String, by principal: Principal) async throws {
         let request = HidingRequest(try principal.authorize(id), user: user, isHidden: isHidden)
         try await audited(isHidden ? "player.hide" : "player.show", id, player: user, by: principal, if: { $0 }) {
-            try await service.applyReportingChange(request)
+            try await service.apply(ReportedHidingRequest(request)).value.value
         }
     }
 
@@ -63,7 +63,8 @@ extension LeaderboardActions {
             let erasure = try await service.erase(project: principal.project.text, user: user, after: last, kind: kind)
             try await service.listErasure(of: user, in: principal.project.text)
             guard erasure.last == nil else { return erasure }
-            try await service.eraseProfile(of: user, in: principal.project.text, isByPlayer: kind != .complete)
+            _ = try await service.apply(
+                NameRemovalRequest(kind == .complete ? .erasure : .selfErasure, of: user, in: principal.project.text))
             names.invalidate([user], in: principal.project.text)
             try await service.forget(project: principal.project.text, user: user, kind: kind)
             // Last, so that a player can repeat an erasure that failed.

@@ -53,7 +53,7 @@ extension LeaderboardActions {
         let key = board.key
         guard order.score.hasPrefix("evt_"), !order.score.utf8.contains(0) else { throw ActionError.unknownScore }
         let review = try await review(order.score, on: key)
-        let struck = try await service.strikes(StrikesQuestion(key, id: order.score)).first
+        let struck = try await service.answer(StrikesQuestion(key, id: order.score)).value.first
         var user = struck?.user ?? review.flatMap { EventDocument.name(of: $0.finding.user) } ?? order.user
         if user == nil {
             user = try await history().scoreEvent(order.score, of: nil, on: key)?.user.flatMap(EventDocument.name(of:))
@@ -72,7 +72,7 @@ extension LeaderboardActions {
             .evidence(before: mark, including: review == nil ? order.score : nil, outside: absences)
         var target = struck?.score ?? scores.first { $0.id == order.score }
         if let review {
-            let strikes = try await service.strikes(StrikesQuestion(key, user: user))
+            let strikes = try await service.answer(StrikesQuestion(key, user: user)).value
             target = review.score(among: scores + strikes.map(\.score))
         }
         if target == nil, let id = unreadable.first(where: { review != nil || $0 == order.score }) {

@@ -35,7 +35,7 @@ package struct PlayerScores: Sendable {
             guard found.count == limit + 100 else { break }
             end = found.last?.place
         }
-        let strikes = try await service.strikes(StrikesQuestion(board.key, user: user))
+        let strikes = try await service.answer(StrikesQuestion(board.key, user: user)).value
         let times = Dictionary(strikes.map { ($0.score.id, $0.struckAt) }) { first, _ in first }
         let (scores, unreadable) = RecordedScore.list(rows.prefix(limit).map(\.event), board.definition)
         return (

@@ -15,7 +15,8 @@ enum AttachmentDownload: Resource {
         let user = try context.player(context.query).name
         let board = BoardSelector(window: context.query["window"], season: context.query["season"]).filtered(
             by: context.query)
-        guard let bytes = try await context.service.attachment(of: user, in: context.key, board) else {
+        let question = AttachmentQuestion(context.key, board, user: user)
+        guard let bytes = try await context.service.answer(question).value.bytes else {
             throw AdminProblem.notFound
         }
         return .download(bytes, type: "application/octet-stream", as: "attachment.bin")

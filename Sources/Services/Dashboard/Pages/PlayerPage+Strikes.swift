@@ -32,7 +32,7 @@ extension PlayerPage {
         if place == nil {
             // A struck score can be restored after its event has expired.
             let shown = Set(scores.map(\.score.id))
-            scores += try await context.service.strikes(StrikesQuestion(board.key, user: user)).filter {
+            scores += try await context.service.answer(StrikesQuestion(board.key, user: user)).value.filter {
                 !shown.contains($0.score.id)
             }
         }

@@ -43,7 +43,7 @@ extension GatewayResponder {
         let list = "\(key.project)\n\(key.id)\nstrikes"
         var question = StrikesQuestion(key, user: try query.user())
         (question.after, question.limit) = (try query.name(behind: list), limit + 1)
-        let found = try await service.strikes(question)
+        let found = try await service.answer(question).value
         let next = found.count > limit ? found[limit - 1].score.id : nil
         return answer("strikes", Array(found.prefix(limit)), next: next, of: list)
     }
@@ -78,6 +78,6 @@ extension GatewayResponder {
     {
         // The margin is for the age's rounding and for different clocks.
         let sent = SystemClock().now().advanced(by: .seconds(-Int(seconds) - 5))
-        return try await service.strikes(StrikesQuestion(key, user: user)).contains { $0.score.receivedAt >= sent }
+        return try await service.answer(StrikesQuestion(key, user: user)).value.contains { $0.score.receivedAt >= sent }
     }
 }

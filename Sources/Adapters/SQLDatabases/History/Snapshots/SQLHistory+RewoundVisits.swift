@@ -47,8 +47,7 @@ extension SQLHistory {
         // Later days first, so that earlier ones come within reach.
         for (day, own) in Dictionary(grouping: visits, by: \.day).sorted(by: { $0.key > $1.key }) {
             let players: [PlayerDigest] = own.map(\.player).sorted()
-            for start in stride(from: 0, to: players.count, by: Self.visitPageCount) {
-                let page = Array(players[start...].prefix(Self.visitPageCount))
+            for page in players.chunks(of: Self.visitPageCount) {
                 try await writeAtLength { (connection) throws(SQLError) in
                     try connection.uncount(page, of: project, on: day)
                 }

@@ -12,10 +12,7 @@ extension LeaderboardService where Self: SortedSetService {
         while true {
             let wanted = limit - page.count
             let keys = try await keys(of: project, from: place, countMax: wanted)
-            var rest = keys.filter { $0.database == 0 }[...]
-            while !rest.isEmpty {
-                let some = rest.prefix(64)
-                rest = rest.dropFirst(some.count)
+            for some in keys.filter({ $0.database == 0 }).chunks(of: 64) {
                 for description in await describe(some) {
                     do throws(ServiceError) {
                         page.append(try description.get())
@@ -32,7 +29,7 @@ extension LeaderboardService where Self: SortedSetService {
 
     /// Asks at the same time; returns the answers in the order of the keys.
     private func describe(
-        _ keys: ArraySlice<LeaderboardKey>
+        _ keys: [LeaderboardKey]
     ) async -> [Result<LeaderboardDescription, ServiceError>] {
         await keys.concurrentResults { key throws(ServiceError) in try await self.describe(key).value }
     }

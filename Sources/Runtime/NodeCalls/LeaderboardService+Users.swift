@@ -116,9 +116,7 @@ extension LeaderboardService {
             // Each page asks all shards, so it has several keys of each.
             let keys = try await keys(ofProject: project, after: last, countMax: 1000)
             guard let key = keys.last else { return erasure }
-            for start in stride(from: 0, to: keys.count, by: 64) {
-                erasure.leaderboardCount += try await erase(user, kind, from: keys[start...].prefix(64))
-            }
+            for batch in keys.chunks(of: 64) { erasure.leaderboardCount += try await erase(user, kind, from: batch) }
             last = key.id
             count += keys.count
             if count >= Erasure.countAtOnce {
@@ -129,7 +127,7 @@ extension LeaderboardService {
     }
 
     /// Returns how many of the leaderboards had the person.
-    private func erase(_ user: [UInt8], _ kind: ErasureKind, from keys: ArraySlice<LeaderboardKey>)
+    private func erase(_ user: [UInt8], _ kind: ErasureKind, from keys: [LeaderboardKey])
         async throws(ServiceError) -> Int
     {
         let answers = await keys.concurrentResults { key throws(ServiceError) in

@@ -172,7 +172,7 @@ private final class RunningNode: Sendable {
     }
 
     func counts(_ hold: (UDPGossipCounters) -> Bool) async {
-        while !hold(await service.currentCounters), !Task.isCancelled { await Task.yield() }
+        while !hold(await service.counters), !Task.isCancelled { await Task.yield() }
     }
 
     func stop() async {

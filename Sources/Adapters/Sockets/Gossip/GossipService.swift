@@ -21,7 +21,7 @@ package actor GossipService: Service {
     private var keys: GossipKeyRing
     /// Nil before the first socket is open.
     private var membership: Membership?
-    private var counters = UDPGossipCounters()
+    package private(set) var counters = UDPGossipCounters()
     private var effects: [Membership.Effect] = []
     private var channel: (any Channel)?
     /// The first socket's port.
@@ -129,12 +129,6 @@ package actor GossipService: Service {
     package var profiles: [NodeProfile] { membership?.profiles ?? [] }
     package var pieces: [Piece] { membership?.knownPieces ?? [] }
 
-    package var currentCounters: UDPGossipCounters {
-        var counters = counters
-        counters.membership = membership?.counters ?? GossipCounters()
-        return counters
-    }
-
     // MARK: The socket
 
     private func open() async throws -> any Channel {
@@ -189,7 +183,6 @@ package actor GossipService: Service {
     /// Handles a received datagram.
     func receive(_ datagram: [UInt8], from address: SocketAddress) {
         counters.datagramsReceived += 1
-        counters.bytesReceived += datagram.count
         guard let endpoint = Endpoint(address) else { return }
         do throws(SealedDatagram.Problem) {
             handle(.received(try SealedDatagram.open(datagram, with: keys, cluster: cluster), from: endpoint))
@@ -231,13 +224,8 @@ package actor GossipService: Service {
     }
 
     private func send(_ packet: [UInt8], to endpoint: Endpoint) {
-        guard let channel, channel.isWritable else {
-            counters.sendsDropped += 1
-            return
-        }
+        guard let channel, channel.isWritable else { return }
         let datagram = SealedDatagram.seal(packet, with: keys.sending, cluster: cluster)
-        counters.datagramsSent += 1
-        counters.bytesSent += datagram.count
         channel.write(
             AddressedEnvelope(remoteAddress: endpoint.socketAddress, data: ByteBuffer(bytes: datagram)), promise: nil)
     }

@@ -28,8 +28,7 @@ enum SealedDatagram {
 
     static func seal(_ packet: [UInt8], with key: GossipKey, cluster: [UInt8]) -> [UInt8] {
         let header = unsafe [formatVersion] + withUnsafeBytes(of: key.id.littleEndian) { unsafe Array($0) }
-        var random = SystemRandomNumberGenerator()
-        let nonce = (0..<SealingKey.nonceByteCount).map { _ in UInt8.random(in: 0...255, using: &random) }
+        let nonce = (0..<SealingKey.nonceByteCount).map { _ in UInt8.random(in: 0...255) }
         return header + nonce + key.secret.seal(packet, nonce: nonce, label: header + cluster)
     }
 

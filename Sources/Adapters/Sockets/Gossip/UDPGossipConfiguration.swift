@@ -42,20 +42,12 @@ package struct UDPGossipConfiguration: Sendable {
 /// Counters of the socket.
 package struct UDPGossipCounters: Hashable, Sendable {
     package var datagramsReceived = 0
-    package var bytesReceived = 0
-    package var datagramsSent = 0
-    package var bytesSent = 0
     /// Received datagrams that are too long, too short, or of an unknown version.
     package var malformed = 0
     /// Encrypted with a key that this node doesn't have.
     package var unknownKey = 0
     /// Modified, forged, or from another cluster.
     package var notAuthentic = 0
-    /// Not sent because too much was waiting for the socket.
-    package var sendsDropped = 0
     /// How often the socket was lost and reopened.
     package var reopened = 0
-    package var membership = GossipCounters()
-
-    package init() {}
 }

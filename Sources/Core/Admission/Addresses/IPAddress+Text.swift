@@ -53,7 +53,6 @@ extension IPAddress: CustomStringConvertible {
             if part.contains(UInt8(ascii: ".")) {
                 guard part.endIndex == rest.endIndex, let last = v4(part) else { return nil }
                 groups += [UInt16(last >> 16), UInt16(last & 0xFFFF)]
-                rest = rest[part.endIndex...]
                 break
             }
             guard let group = group(part), groups.count < 8 else { return nil }

@@ -77,10 +77,5 @@ package struct WebAddress: Hashable, Sendable {
 }
 
 private func isHostByte(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"), UInt8(ascii: "-"),
-        UInt8(ascii: "."), UInt8(ascii: "_"), UInt8(ascii: "~"):
-        true
-    default: byte.isDigit
-    }
+    byte.isLetter || byte.isDigit || "-._~".utf8.contains(byte)
 }

@@ -39,9 +39,8 @@ package struct AnomalyDetector: Sendable {
     package func skip(_ state: inout AnomalyState, intervals: Int) {
         precondition(intervals >= 0)
         for _ in 0..<min(intervals, Self.skippedIntervalsMax) { _ = update(&state, with: IntervalCounts()) }
-        let rest = UInt32(clamping: max(0, intervals - Self.skippedIntervalsMax))
-        state.intervalCount =
-            state.intervalCount.addingReportingOverflow(rest).overflow ? .max : state.intervalCount + rest
+        let rest = UInt64(max(0, intervals - Self.skippedIntervalsMax))
+        state.intervalCount = UInt32(clamping: UInt64(state.intervalCount) + rest)
     }
 
     private func observeRequests(_ state: inout AnomalyState, _ observed: Double, _ isLearning: Bool) -> Anomaly? {
@@ -53,8 +52,7 @@ package struct AnomalyDetector: Sendable {
             Double(settings.surgeRequestCountMin),
         ].max()!
         let isNew = state.surge.observe(
-            isOver: !isLearning && observed > bound, isCalm: observed <= bound * Self.calmFraction,
-            calmIntervals: settings.calmIntervals)
+            isOver: !isLearning && observed > bound, isCalm: observed <= bound * Self.calmFraction)
         state.requests.learn(
             isLearning ? observed : min(observed, bound), memory: settings.memoryIntervals,
             isUnusual: state.surge.isOpen)
@@ -67,7 +65,7 @@ package struct AnomalyDetector: Sendable {
     private func observeErrors(_ state: inout AnomalyState, _ counts: IntervalCounts, _ isLearning: Bool) -> Anomaly? {
         guard counts.requests >= Self.shareCountMin else {
             // Too few to learn from, but an identity that stopped has ended the incident.
-            _ = state.errorRise.observe(isOver: false, isCalm: true, calmIntervals: settings.calmIntervals)
+            _ = state.errorRise.observe(isOver: false, isCalm: true)
             return nil
         }
         // A key that was nearly idle until now has no share to compare with.
@@ -78,8 +76,7 @@ package struct AnomalyDetector: Sendable {
         let deviation = Self.deviation(ofShare: usual, count: counts.requests, variance: state.errors.variance)
         let isOver = isRise(to: share, from: usual, deviation: deviation, count: counts.requests)
         let isNew = state.errorRise.observe(
-            isOver: isKnown && isOver, isCalm: share < usual + settings.shareRise / 2,
-            calmIntervals: settings.calmIntervals)
+            isOver: isKnown && isOver, isCalm: share < usual + settings.shareRise / 2)
         state.errors.learn(
             isKnown ? min(share, usual + settings.shareRise) : share, memory: settings.memoryIntervals,
             isUnusual: state.errorRise.isOpen)
@@ -136,8 +133,8 @@ package struct AnomalyDetector: Sendable {
     ) {
         let history = state.scores
         guard let tally, tally.count > 0, history.isKnown else {
-            _ = state.outlier.observe(isOver: false, isCalm: true, calmIntervals: settings.calmIntervals)
-            _ = state.topRise.observe(isOver: false, isCalm: true, calmIntervals: settings.calmIntervals)
+            _ = state.outlier.observe(isOver: false, isCalm: true)
+            _ = state.topRise.observe(isOver: false, isCalm: true)
             if let tally { state.scores.learn(tally) }
             return
         }
@@ -145,9 +142,7 @@ package struct AnomalyDetector: Sendable {
         let deviation = tally.deviation(from: history)
         let bound = history.deviationBound(settings)
         let isOver = !isLearning && deviation > bound
-        if state.outlier.observe(
-            isOver: isOver, isCalm: deviation <= bound * Self.calmFraction, calmIntervals: settings.calmIntervals)
-        {
+        if state.outlier.observe(isOver: isOver, isCalm: deviation <= bound * Self.calmFraction) {
             found.append(.scoreOutlier(observed: tally.best ?? 0, history, deviation: deviation))
         }
         // A reported deviation is learned slowly.
@@ -169,10 +164,7 @@ package struct AnomalyDetector: Sendable {
         let isOver =
             !isLearning && count >= Self.shareCountMin
             && isRise(to: share, from: history.topShare, deviation: deviation, count: count)
-        if state.topRise.observe(
-            isOver: isOver, isCalm: share < history.topShare + settings.shareRise / 2,
-            calmIntervals: settings.calmIntervals)
-        {
+        if state.topRise.observe(isOver: isOver, isCalm: share < history.topShare + settings.shareRise / 2) {
             found.append(
                 .topScoreShare(
                     observed: share, expected: history.topShare, deviation: (share - history.topShare) / deviation,

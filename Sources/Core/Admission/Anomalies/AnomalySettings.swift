@@ -7,8 +7,6 @@ package struct AnomalySettings: Hashable, Sendable {
     /// How far back the running means reach. Short enough to follow the course of a day, which therefore needs no
     /// model.
     package let memoryIntervals: Int
-    /// The number of consecutive calm intervals that end an incident.
-    package let calmIntervals = 5
     /// The bound for requests and shares, in standard deviations.
     package let deviations = 6.0
     /// The bound for a score, in standard deviations. Scores have longer tails than counts.

@@ -21,8 +21,12 @@ struct Baseline: Hashable, Sendable {
 
 /// Tells whether an incident is under way. It is reported when it begins, and again only after it was over for a while.
 struct Incident: Hashable, Sendable {
-    private(set) var isOpen = false
-    private(set) var calmCount: UInt8 = 0
+    /// The number of consecutive calm intervals that end it.
+    private static let calmIntervals: UInt8 = 5
+
+    /// 0 if there is none, else one more than the number of calm intervals.
+    private(set) var code: UInt8 = 0
+    var isOpen: Bool { code > 0 }
 
     init() {}
 
@@ -30,25 +34,15 @@ struct Incident: Hashable, Sendable {
     /// - Parameters:
     ///   - isOver: the bound was exceeded in this interval
     ///   - isCalm: the value was below a lower bound, so that moving around the upper one is a single incident
-    mutating func observe(isOver: Bool, isCalm: Bool, calmIntervals: Int) -> Bool {
-        if isOver {
-            let isNew = !isOpen
-            isOpen = true
-            calmCount = 0
-            return isNew
-        }
-        guard isOpen else { return false }
-        calmCount = isCalm ? calmCount + 1 : 0
-        if calmCount >= calmIntervals { self = Incident() }
+    mutating func observe(isOver: Bool, isCalm: Bool) -> Bool {
+        if isOver { return exchange(&code, with: 1) == 0 }
+        if isOpen { code = isCalm ? code + 1 : 1 }
+        if code > Self.calmIntervals { code = 0 }
         return false
     }
 
-    /// 0 if there is none, else one more than the number of calm intervals.
-    var code: UInt8 { isOpen ? calmCount + 1 : 0 }
-
     init?(code: UInt8) {
         guard code <= 100 else { return nil }
-        isOpen = code > 0
-        calmCount = isOpen ? code - 1 : 0
+        self.code = code
     }
 }

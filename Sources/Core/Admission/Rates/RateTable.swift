@@ -1,5 +1,3 @@
-import Synchronization
-
 internal import Synchronization
 
 /// Identifies what is limited: a hash of the subject (a user of a project, an address) and of the limit. The caller

@@ -89,7 +89,7 @@ package final class AccessDirectory: Service {
     /// The time since the last complete read; nil before the first one.
     package var age: Duration? {
         let fresh = freshAt.load(ordering: .relaxed)
-        return fresh == 0 ? nil : .nanoseconds(Int64(clampingDifference(clock.uptime().nanoseconds, fresh)))
+        return fresh == 0 ? nil : .nanoseconds(Int64(max(clock.uptime().nanoseconds, fresh) - fresh))
     }
 
     var keys: [KeyAccess] { tables.withLock { Array($0.keys.values) } }
@@ -217,5 +217,3 @@ package final class AccessDirectory: Service {
         }
     }
 }
-
-private func clampingDifference(_ later: UInt64, _ earlier: UInt64) -> UInt64 { later > earlier ? later - earlier : 0 }

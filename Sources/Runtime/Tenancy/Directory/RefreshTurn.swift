@@ -12,12 +12,8 @@ final class RefreshTurn: Sendable {
     func begin() async {
         await withCheckedContinuation { continuation in
             let isFree = state.withLock { state in
-                if state.isTaken {
-                    state.waiting.append(continuation)
-                    return false
-                }
-                state.isTaken = true
-                return true
+                if state.isTaken { state.waiting.append(continuation) }
+                return !exchange(&state.isTaken, with: true)
             }
             if isFree { continuation.resume() }
         }
@@ -25,11 +21,8 @@ final class RefreshTurn: Sendable {
 
     func end() {
         let next = state.withLock { state -> CheckedContinuation<Void, Never>? in
-            if state.waiting.isEmpty {
-                state.isTaken = false
-                return nil
-            }
-            return state.waiting.removeFirst()
+            state.isTaken = !state.waiting.isEmpty
+            return state.isTaken ? state.waiting.removeFirst() : nil
         }
         next?.resume()
     }

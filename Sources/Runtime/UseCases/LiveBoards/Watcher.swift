@@ -97,13 +97,10 @@ package final class Watcher: Sendable {
     package func take(at now: NIODeadline) -> (bytes: ByteBuffer?, isLast: Bool) {
         state.withLock { state in
             state.isAwake = false
-            var parts = [state.greeting, state.comment].compactMap(\.self)
+            var parts = [state.greeting.take(), state.comment.take()].compactMap(\.self)
             for index in state.events.indices {
-                guard let event = state.events[index] else { continue }
-                parts.append(event)
-                state.events[index] = nil
+                if let event = state.events[index].take() { parts.append(event) }
             }
-            (state.greeting, state.comment) = (nil, nil)
             // Nearly always there is one, which all watchers share.
             guard var bytes = parts.first else { return (nil, state.isEnding) }
             state.lastSent = now

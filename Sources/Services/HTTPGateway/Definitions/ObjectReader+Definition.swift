@@ -1,7 +1,7 @@
-import ShardModel
-import UseCases
 import Formats
 import Leaderboards
+import ShardModel
+import UseCases
 
 /// The words for a definition's choices in JSON.
 enum DefinitionWords {

@@ -5,8 +5,8 @@ internal import RedisProtocol
 internal import Telemetry
 internal import Tenancy
 
-// The commonest reads of a busy event loop go from the socket straight into a `CoalescedBatch`, and their replies straight
-// back. Every error that arises before the shard is left to the connection's own run.
+// The commonest reads of a busy event loop go from the socket straight into a `CoalescedBatch`, and their replies
+// straight back. Every error that arises before the shard is left to the connection's own run.
 extension RedisConnection: DirectReader {
     func requestSocket(_ context: ChannelHandlerContext) {
         guard shared.forwarder == nil, shared.configuration.certificate == nil else { return }

@@ -101,9 +101,9 @@ let modules: [Target] = [
         "Sources/Runtime/Jobs", "Billing", "ControlPlane", "Cryptography", "EventHistories", "Events", "Formats",
         "Leaderboards", "Logging", "NodeCalls", "ServiceLifecycle", "ShardModel"),
     target(
-        "Sources/Runtime/NodeCalls", "AsyncIO", "ClusterTopology", "EventHistories", "Events", "Formats",
-        "Leaderboards", "NIOConcurrencyHelpers", "NIOCore", "NIOPosix", "NameRules", "Randomness", "ShardEngine",
-        "ShardModel", "StoragePorts"),
+        "Sources/Runtime/NodeCalls", "AsyncIO", "ClusterTopology", "EventHistories", "Events", "Leaderboards",
+        "NIOConcurrencyHelpers", "NIOCore", "NIOPosix", "NameRules", "Randomness", "ShardEngine", "ShardModel",
+        "StoragePorts"),
     target(
         "Sources/Runtime/NodeRuntime", "AsyncIO", "ClusterTopology", "EventHistories", "Events", "Leaderboards",
         "Logging", "NIOCore", "NIOPosix", "NodeCalls", "Randomness", "ServiceLifecycle", "ShardEngine", "ShardModel",
@@ -150,7 +150,7 @@ let modules: [Target] = [
 
     target(
         "Sources/Assembly/BackupArchives", "AsyncIO", "BackupStorage", "ControlPlane", "Cryptography", "EventHistories",
-        "HostProcess", "Jobs", "Leaderboards", "Logging", "NIOPosix", "NodeCalls", "NodeRuntime", "NodeSettings",
+        "HostProcess", "Jobs", "Leaderboards", "Logging", "NodeCalls", "NodeRuntime", "NodeSettings",
         "ServiceLifecycle", "ShardModel", "StoragePorts"),
     target(
         "Sources/Assembly/BackupTools", "AdminUseCases", "BackupArchives", "BackupStorage", "ControlDatabase",
@@ -160,14 +160,14 @@ let modules: [Target] = [
     target(
         "Sources/Assembly/Clustering", "AdminUseCases", "ClusterTopology", "ControlPlane", "Cryptography",
         "HostProcess", "Jobs", "Leaderboards", "Logging", "NIOPosix", "NodeCalls", "NodeRuntime", "NodeSettings",
-        "ServiceLifecycle", "ShardModel", "Sockets", "Tenancy", "UseCases"),
+        "ServiceLifecycle", "ShardModel", "Sockets", "Tenancy"),
     target(
         "Sources/Assembly/NodeSettings", "Admission", "ClusterTopology", "ControlPlane", "HTTPTypes", "HostProcess",
         "Leaderboards", "Logging", "NATS", "StoragePorts", "Yams"),
     target(
         "Sources/Assembly/NodeStorage", "AdminUseCases", "ControlDatabase", "ControlPlane", "Cryptography",
         "EventHistories", "Leaderboards", "LocalStorage", "Logging", "NATS", "NodeCalls", "NodeRuntime", "NodeSettings",
-        "SQLDatabases", "StoragePorts", "Tenancy", "UseCases"),
+        "SQLDatabases", "ShardEngine", "StoragePorts", "Tenancy"),
 
     target(
         "Sources/Executables/laurel", "ArgumentParser", "AsyncIO", "BackupArchives", "BackupStorage", "ControlDatabase",
@@ -261,8 +261,8 @@ let tests: [Target] = [
         "Tests/IdentityProvidersTests", "Admission", "AsyncIO", "CurlClients", "IdentityProviders", "NIOCore",
         "NIOHTTP1", "NIOPosix", "NIOSSL", "Tenancy", "TestSupport"),
     target(
-        "Tests/JetStreamLogTests", "AsyncIO", "JetStreamSupport", "Leaderboards", "Logging", "NATS", "NIOCore",
-        "NIOPosix", "PortConformance", "ShardModel", "StoragePorts", "TestSupport"),
+        "Tests/JetStreamLogTests", "AsyncIO", "Formats", "JetStreamSupport", "Leaderboards", "Logging", "NATS",
+        "NIOCore", "NIOPosix", "PortConformance", "ShardModel", "StoragePorts", "TestSupport"),
     target(
         "Tests/JobsTests", "EventHistories", "Events", "InMemoryPorts", "Jobs", "Leaderboards", "Logging",
         "LoggingSupport", "NodeCalls", "ShardEngine", "ShardModel"),
@@ -293,8 +293,8 @@ let tests: [Target] = [
         "EventHistories", "Events", "Formats", "Leaderboards", "PortConformance", "PostgresSupport", "Randomness",
         "SQLDatabases", "ShardModel", "TestSupport", "UseCases"),
     target(
-        "Tests/ShardEngineTests", "Leaderboards", "NameRules", "Randomness", "RankTrees", "ShardEngine", "ShardModel",
-        "TestSupport"),
+        "Tests/ShardEngineTests", "Cryptography", "Leaderboards", "NameRules", "Randomness", "RankTrees", "ShardEngine",
+        "ShardModel", "TestSupport"),
     target(
         "Tests/SocketsTests", "AsyncIO", "ClusterTopology", "Leaderboards", "Logging", "NIOCore", "NIOPosix", "Sockets",
         "TestSupport"),

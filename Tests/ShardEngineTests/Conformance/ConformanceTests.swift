@@ -28,6 +28,23 @@ struct ConformanceTests {
         }
     }
 
+    @Test("A component adds stored bytes exactly if its project pays for it")
+    func payers() {
+        for type in Shard.componentTypes {
+            for sample in (type as? any SampledComponent.Type)?.samples ?? [] {
+                let isCharged = if case .storedBytes = sample.contract.payer { true } else { false }
+                #expect(isCharged == [Payer.player, .project].contains(type.payer), "\(type)")
+            }
+        }
+    }
+
+    @Test("No two components have the same letter for their notes")
+    func letters() {
+        var letters: [Unicode.Scalar] = ["b", "s"]
+        for case .notes(let own) in Shard.componentTypes.flatMap({ $0.storage }) { letters += own.map { $0.key } }
+        #expect(Set(letters).count == letters.count)
+    }
+
     @Test("Each operation keeps the contract", arguments: samples)
     func single(sample: any StateSample) {
         for operation in LifecycleOperation.allCases {

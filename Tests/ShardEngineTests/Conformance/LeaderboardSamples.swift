@@ -148,11 +148,12 @@ struct ClanSample: StateSample {
         Contract(
             scope: .leaderboard, endedBy: [], isRestored: true, erasure: .removes, selfErasure: .removes,
             purge: .removes, export: .shows { $0.leaderboards.contains { $0.dimensions["clan"] != nil } },
-            payer: .nobody(because: "The values of dimensions aren't counted"))
+            payer: .storedBytes)
     }
 
+    /// Only a member without a score adds bytes, because the values of dimensions aren't counted.
     func fill(_ project: TestProject) throws {
-        for user in TestProject.players {
+        for user in TestProject.players + [Array("cat".utf8)] {
             let membership = GroupMembership(user: user, dimension: nil, group: [user[0]])
             try project.change(project.board) { try $0.groups.setGroup(membership, project.board, into: &$1) }
         }

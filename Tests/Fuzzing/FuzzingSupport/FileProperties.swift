@@ -30,7 +30,7 @@ func checkWorkbook(_ input: [UInt8]) throws -> Bool {
 /// Nil if the file is refused, which only an `ImportProblem` may do. Row numbers increase.
 private func rows(of file: [UInt8]) throws -> [[Cell]]? {
     do {
-        let source = try scoreSource(file, ImportOptions(), .unlimited)
+        let source = try scoreSource(.memory(file), ImportOptions(), .unlimited)
         var reader = try? RowReader(source, ImportOptions(), usualBoard: "race")
         var (rows, last) = ([source.names.map(Cell.text)], 0)
         try source.forEachRow { number, row in

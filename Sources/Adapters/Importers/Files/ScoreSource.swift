@@ -23,11 +23,7 @@ package func scoreSource(atPath path: String, _ options: ImportOptions) throws -
     try scoreSource(FileContent(path: path), options, .unlimited)
 }
 
-func scoreSource(_ bytes: [UInt8], _ options: ImportOptions, _ budget: ReadBudget) throws -> any ScoreSource {
-    try scoreSource(.memory(bytes), options, budget)
-}
-
-private func scoreSource(_ content: FileContent, _ options: ImportOptions, _ budget: ReadBudget) throws
+func scoreSource(_ content: FileContent, _ options: ImportOptions, _ budget: ReadBudget) throws
     -> any ScoreSource
 {
     guard content.byteCount <= budget.textByteCountMax else { throw ReadBudget.exceeded }

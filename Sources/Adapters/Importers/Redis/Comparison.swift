@@ -35,7 +35,10 @@ package final class Comparison {
 
     private func compare(_ keys: Words) throws {
         let pairs = Array(zip(try source.headers(of: keys), try target.headers(of: keys)))
-        try note(pairs.compactMap { Self.difference(between: $0, and: $1) })
+        let found = pairs.compactMap { original, copy in
+            Self.difference(between: original, and: copy).map { Difference(key: original.key, reason: $0) }
+        }
+        try note(found)
         let alike = pairs.filter { $0.type != nil && $0.type == $1.type }.map(\.0)
         try source.scan(alike) { try note(mismatches(of: $0, in: target)) }
         // With equal counts, the target has no further entries.
@@ -53,19 +56,13 @@ package final class Comparison {
         }
     }
 
-    private static func difference(between original: KeyHeader, and copy: KeyHeader) -> Difference? {
+    private static func difference(between original: KeyHeader, and copy: KeyHeader) -> String? {
+        if original.exists != copy.exists { return "Only the \(original.exists ? "source" : "target") has the key." }
+        if original.typeName != copy.typeName {
+            return "The source has a \(original.typeName), and the target a \(copy.typeName)."
+        }
         let tolerance: Int64 = original.isDeadlineEstimated || copy.isDeadlineEstimated ? 1000 : 0
-        let reason: String? =
-            if original.exists != copy.exists {
-                "Only the \(original.exists ? "source" : "target") has the key."
-            } else if original.typeName != copy.typeName {
-                "The source has a \(original.typeName), and the target a \(copy.typeName)."
-            } else if abs((original.deadline ?? 0) - (copy.deadline ?? 0)) > tolerance {
-                "The expiry times differ."
-            } else {
-                nil
-            }
-        return reason.map { Difference(key: original.key, reason: $0) }
+        return abs((original.deadline ?? 0) - (copy.deadline ?? 0)) > tolerance ? "The expiry times differ." : nil
     }
 
     private func mismatches(of pages: [Page], in other: RedisDatabase) throws -> [Difference] {

@@ -38,7 +38,7 @@ package final class UploadedFileReader: ScoreFileReader {
         options.boards = [board.key.id: BoardShape(board.definition)]
         do {
             let budget = ReadBudget.upload
-            let source = try BoundedSource(scoreSource(bytes, options, budget), budget)
+            let source = try BoundedSource(scoreSource(.memory(bytes), options, budget), budget)
             file.names = source.names.filter { !$0.isEmpty }
             try file.read(source, options, for: board)
         } catch {

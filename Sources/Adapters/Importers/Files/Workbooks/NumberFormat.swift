@@ -69,7 +69,7 @@ enum NumberFormat: Equatable {
         if case .padded(let width) = self, text.utf8.count < min(width, 16),
             ClientNumber.opaque(text, as: UInt64.self) != nil
         {
-            return .text(Self.pad(text, to: width))
+            return .text(String(repeating: "0", count: width - text.utf8.count) + text)
         }
         guard self == .date || self == .duration, let days = ClientNumber.decimal(text, in: -2_900_000.0..<2_900_000.0)
         else {
@@ -86,11 +86,7 @@ enum NumberFormat: Equatable {
 
     private static func durationText(_ milliseconds: Int64) -> String {
         let (seconds, fraction) = abs(milliseconds).quotientAndRemainder(dividingBy: 1000)
-        let fields = ["\(seconds / 3600)", pad("\(seconds / 60 % 60)", to: 2), pad("\(seconds % 60)", to: 2)]
-        return "\(milliseconds < 0 ? "-" : "")\(fields.joined(separator: ":")).\(pad("\(fraction)", to: 3))"
-    }
-
-    private static func pad(_ digits: String, to width: Int) -> String {
-        String(repeating: "0", count: width - digits.utf8.count) + digits
+        let fields = ["\(seconds / 3600)", zeroPadded(seconds / 60 % 60, 2), zeroPadded(seconds % 60, 2)]
+        return "\(milliseconds < 0 ? "-" : "")\(fields.joined(separator: ":")).\(zeroPadded(fraction, 3))"
     }
 }

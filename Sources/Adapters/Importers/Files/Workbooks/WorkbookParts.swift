@@ -35,7 +35,6 @@ struct WorkbookParts {
     }
 
     func cell(_ text: String, type: String, style: Int) throws -> Cell {
-        if text.isEmpty { return .text("") }
         switch type {
         case "n": return (formats.indices.contains(style) ? formats[style] : .plain).cell(text, epoch: epoch)
         case "b": return .text(text == "1" ? "TRUE" : "FALSE")

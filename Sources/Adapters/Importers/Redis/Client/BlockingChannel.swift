@@ -3,6 +3,7 @@ import Foundation
 import NIOCore
 import NIOPosix
 import NIOSSL
+import RedisProtocol
 
 /// A TCP or TLS connection for a thread that may block.
 ///
@@ -35,16 +36,10 @@ final class BlockingChannel: Sendable {
     deinit { channel.close(promise: nil) }
 
     func send(_ commands: some Sequence<Words>) {
-        var request = ByteBuffer()
-        for command in commands {
-            request.writeString("*\(command.count)\r\n")
-            for word in command {
-                request.writeString("$\(word.count)\r\n")
-                request.writeBytes(word)
-                request.writeStaticString("\r\n")
-            }
-        }
-        channel.writeAndFlush(request, promise: nil)
+        // A command has the same encoding as a reply with an array of bulk strings.
+        var request = ReplyWriter()
+        for command in commands { request.array(command) }
+        channel.writeAndFlush(request.buffer, promise: nil)
     }
 
     /// Nil after the timeout.

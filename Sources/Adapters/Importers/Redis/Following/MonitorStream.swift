@@ -19,6 +19,7 @@ struct MonitorStream: WriteStream {
 
     private static let markerPrefix = "laurel-copy-\(UUID().uuidString)-"
     private static let quote = UInt8(ascii: "\"")
+    private static let controlCodes: [Unicode.Scalar: UInt8] = ["a": 7, "b": 8, "t": 9, "n": 10, "r": 13]
     private static let malformed = RedisProblem("The output of MONITOR can't be read.")
 
     /// A read that needs no key, so that any master of a cluster runs it.
@@ -77,17 +78,9 @@ struct MonitorStream: WriteStream {
 
     private static func escapedByte(from rest: inout ArraySlice<UInt8>) throws -> UInt8 {
         guard let letter = rest.popFirst() else { throw malformed }
-        switch Unicode.Scalar(letter) {
-        case "a": return 7
-        case "b": return 8
-        case "t": return UInt8(ascii: "\t")
-        case "n": return UInt8(ascii: "\n")
-        case "r": return UInt8(ascii: "\r")
-        case "x":
-            guard let byte = UInt8(String(decoding: rest.prefix(2), as: UTF8.self), radix: 16) else { throw malformed }
-            rest = rest.dropFirst(2)
-            return byte
-        default: return letter
-        }
+        guard letter == UInt8(ascii: "x") else { return controlCodes[Unicode.Scalar(letter)] ?? letter }
+        guard let byte = UInt8(String(decoding: rest.prefix(2), as: UTF8.self), radix: 16) else { throw malformed }
+        rest = rest.dropFirst(2)
+        return byte
     }
 }

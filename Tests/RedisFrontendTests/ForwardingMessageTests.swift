@@ -23,8 +23,8 @@ struct ForwardingMessageTests {
     private static var transaction: TransactionRequest {
         get throws {
             TransactionRequest(
-                try commands,
-                unlessChanged: [
+                commands: try commands,
+                watched: [
                     key: .present(number: 3, changeCount: 7, ContentHash(low: 1, high: 2)),
                     LeaderboardKey(project: "p", id: "gone"): .absent(lastDeleted: 9),
                 ])
@@ -38,7 +38,7 @@ struct ForwardingMessageTests {
         #expect(try CommandsRequest.decode(Self.commands.encoded) == Self.commands)
         #expect(try TransactionRequest.decode(Self.transaction.encoded) == Self.transaction)
         #expect(try CommandReplies.decode(Self.replies.encoded) == Self.replies)
-        for answer in [TransactionAnswer(nil), TransactionAnswer(Self.replies)] {
+        for answer in [TransactionAnswer(replies: nil), TransactionAnswer(replies: Self.replies)] {
             #expect(try TransactionAnswer.decode(answer.encoded) == answer)
         }
     }
@@ -76,7 +76,7 @@ struct ForwardingMessageTests {
                 + "02017004676f6e65000900000001700472616365010300000007000000000000000100000000000000"
                 + "0200000000000000")
         #expect(hex(Self.replies) == "02043a310d0a05242d310d0a")
-        #expect(hex(TransactionAnswer(nil)) == "00")
+        #expect(hex(TransactionAnswer(replies: nil)) == "00")
     }
 
     @Test("A damaged message is decoded or refused, but never traps", arguments: 0..<3)

@@ -91,7 +91,7 @@ struct ScriptRollbackTests {
                 grant: ScriptGrant(scopes: .all))
             var record = owner.makeRecord(at: Timestamp(seconds: 1_800_000_000 + second))
             var runner = CommandRunner(
-                owner, at: record.time, project: call.project, seed: 1, replies: ReplyWriter(),
+                shard: owner, now: record.time, project: call.project, seed: 1,
                 replyByteCountMax: 1 << 20)
             runner.scriptTimeMax = ScriptTimer.limit
             var (reply, receipt) = (runner.reply(to: .script(call), &record), ScriptReceipt())

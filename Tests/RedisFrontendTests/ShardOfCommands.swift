@@ -25,7 +25,7 @@ final class ShardOfCommands {
     func replies(_ lines: String...) -> String {
         var record = shard.makeRecord(at: now)
         var runner = CommandRunner(
-            shard, at: record.time, project: "p", seed: 1, replies: ReplyWriter(),
+            shard: shard, now: record.time, project: "p", seed: 1,
             replyByteCountMax: replyByteCountMax)
         var text = ""
         for line in lines {

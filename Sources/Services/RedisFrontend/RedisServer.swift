@@ -11,7 +11,6 @@ package import Tenancy
 
 /// Serves the Redis protocol.
 package struct RedisServer: Service {
-    private let configuration: RedisConfiguration
     private let context: SessionContext
     private let eventLoops: any EventLoopGroup
     private let onRunning: @Sendable (any Channel) -> Void
@@ -19,7 +18,6 @@ package struct RedisServer: Service {
         configuration: RedisConfiguration, service: any SortedSetService, gatekeeper: Gatekeeper,
         eventLoops: any EventLoopGroup, onRunning: @escaping @Sendable (any Channel) -> Void = { _ in }, logger: Logger
     ) {
-        self.configuration = configuration
         self.eventLoops = eventLoops
         self.onRunning = onRunning
         context = SessionContext(
@@ -58,7 +56,7 @@ package struct RedisServer: Service {
                     try channel.pipeline.syncOperations.addHandler(RedisConnection(context, on: channel.eventLoop))
                 }
             }
-            .bind(host: configuration.host, port: configuration.port).get()
+            .bind(host: context.configuration.host, port: context.configuration.port).get()
         onRunning(server)
         await withDiscardingTaskGroup { group in
             group.addTask { await context.background.runAll() }

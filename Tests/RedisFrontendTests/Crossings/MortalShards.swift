@@ -59,7 +59,7 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
     }
 
     private func runner(on shard: Shard) -> CommandRunner {
-        CommandRunner(shard, at: now, project: "p", seed: 1, replies: ReplyWriter(), replyByteCountMax: 1 << 20)
+        CommandRunner(shard: shard, now: now, project: "p", seed: 1, replyByteCountMax: 1 << 20)
     }
 
     /// Does what the owners of overdue intents do, as far as the shards let them.

@@ -45,7 +45,7 @@ struct ValueTwinTests {
         for _ in 0..<1000 {
             let words = randomCommand(&random).map { ArraySlice($0.utf8) }
             var (writer, parser, batch) = (ReplyWriter(), CommandParser(), CommandBatch())
-            writer.command(Arguments(words))
+            writer.array(Arguments(words))
             parser.append(writer.buffer)
             _ = try parser.next(into: batch)
             let command = batch.withContents { PipelineCommand.parse($1[0], in: $0)?.command }

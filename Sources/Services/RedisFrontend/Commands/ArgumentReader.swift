@@ -3,11 +3,6 @@ struct ArgumentReader {
     let arguments: Arguments
     private(set) var position: Int
 
-    init(_ arguments: Arguments, from position: Int) {
-        self.arguments = arguments
-        self.position = position
-    }
-
     var isAtEnd: Bool { position >= arguments.count }
 
     mutating func next() -> Argument {

@@ -5,12 +5,9 @@ internal import ShardEngine
 /// Redis looks up every source before it reads the options: the executor first checks the types of the keys, then calls
 /// `options.get()`. The destination may have any type.
 struct Combination: Equatable, Sendable {
-    let operation: Operation
+    let operation: SetAlgebra.Operation
     let keys: ArgumentList
     let options: Result<Options, CommandError>
-
-    typealias Operation = SetAlgebra.Operation
-    typealias Aggregate = SetAlgebra.Aggregate
 
     /// What happens to the result. Determines which options are allowed.
     enum Reply: Sendable { case members, stored, cardinality }
@@ -18,7 +15,7 @@ struct Combination: Equatable, Sendable {
     struct Options: Equatable, Sendable {
         /// One per key; nil if all are 1.
         fileprivate(set) var weights: [Double]?
-        fileprivate(set) var aggregate = Aggregate.sum
+        fileprivate(set) var aggregate = SetAlgebra.Aggregate.sum
         fileprivate(set) var withScores = false
         /// Where ZINTERCARD stops counting; 0 for no limit.
         fileprivate(set) var limit = 0
@@ -39,18 +36,17 @@ extension Combination {
         guard keyCount <= arguments.count - keysStart else { throw .syntax }
         operation = name.setOperation
         keys = arguments[keysStart..<keysStart + keyCount]
-        let reader = ArgumentReader(arguments, from: keysStart + keyCount)
+        var reader = ArgumentReader(arguments: arguments, position: keysStart + keyCount)
         options = Result { () throws(CommandError) in
-            try Options(reader, name.setOperation, keyCount: keyCount, reply: reply)
+            try Options(&reader, name.setOperation, keyCount: keyCount, reply: reply)
         }
     }
 }
 
 extension Combination.Options {
     fileprivate init(
-        _ reader: ArgumentReader, _ operation: Combination.Operation, keyCount: Int, reply: Combination.Reply
+        _ reader: inout ArgumentReader, _ operation: SetAlgebra.Operation, keyCount: Int, reply: Combination.Reply
     ) throws(CommandError) {
-        var reader = reader
         let combinesScores = operation != .difference && reply != .cardinality
         while !reader.isAtEnd {
             if combinesScores, reader.take("weights", followedBy: keyCount) {

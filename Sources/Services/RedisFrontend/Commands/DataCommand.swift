@@ -91,11 +91,9 @@ extension DataCommand {
         case .zremrangebyscore: .removeRange(key: arguments[1], try RangeSelection(.score, arguments[2], arguments[3]))
         case .zremrangebylex: .removeRange(key: arguments[1], try RangeSelection(.lex, arguments[2], arguments[3]))
 
-        case .zpopmin: try parsePop(arguments, .min)
-        case .zpopmax: try parsePop(arguments, .max)
+        case .zpopmin, .zpopmax: try parsePop(arguments, name == .zpopmin ? .min : .max)
         case .zmpop, .bzmpop: try parsePopFirst(arguments, isBlocking: name == .bzmpop)
-        case .bzpopmin: try parseBlockingPop(arguments, .min)
-        case .bzpopmax: try parseBlockingPop(arguments, .max)
+        case .bzpopmin, .bzpopmax: try parseBlockingPop(arguments, name == .bzpopmin ? .min : .max)
 
         case .zrandmember: try parseRandomMembers(arguments)
         case .zscan: try parseScan(arguments)

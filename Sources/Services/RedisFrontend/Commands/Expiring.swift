@@ -7,7 +7,7 @@ struct Expiry: Equatable, Sendable {
     /// Named in the error.
     let command: CommandName
 
-    fileprivate init(_ name: CommandName, _ text: Argument) throws(CommandError) {
+    init(_ name: CommandName, _ text: Argument) throws(CommandError) {
         let number = Int64(try text.integer())
         let (milliseconds, overflowed) = number.multipliedReportingOverflow(
             by: name == .expire || name == .expireat ? 1000 : 1)
@@ -35,17 +35,10 @@ struct ExpireConditions: OptionSet, Sendable {
     static let isEarlier = ExpireConditions(rawValue: 1 << 3)
 }
 
-extension KeyspaceCommand {
-    /// `EXPIRE key seconds [NX | XX | GT | LT]`. Options are checked before the number.
-    static func parseExpire(_ name: CommandName, _ arguments: Arguments) throws(CommandError) -> KeyspaceCommand {
-        let conditions = try ExpireConditions(ArgumentReader(arguments, from: 3))
-        return .expire(key: arguments[1], try Expiry(name, arguments[2]), when: conditions)
-    }
-}
-
 extension ExpireConditions {
-    fileprivate init(_ reader: ArgumentReader) throws(CommandError) {
-        var reader = reader
+    /// `EXPIRE key seconds [NX | XX | GT | LT]`
+    init(parsing arguments: Arguments) throws(CommandError) {
+        var reader = ArgumentReader(arguments: arguments, position: 3)
         self = []
         while !reader.isAtEnd {
             switch true {
@@ -56,14 +49,11 @@ extension ExpireConditions {
             default: throw .unsupportedOption(reader.next())
             }
         }
-        if contains(.hasNone), self != .hasNone { throw .expireConditionConflict }
-        if isSuperset(of: [.isLater, .isEarlier]) { throw .expireComparisonConflict }
+        if contains(.hasNone), self != .hasNone {
+            throw CommandError("ERR NX and XX, GT or LT options at the same time are not compatible")
+        }
+        if isSuperset(of: [.isLater, .isEarlier]) {
+            throw CommandError("ERR GT and LT options at the same time are not compatible")
+        }
     }
-}
-
-extension CommandError {
-    fileprivate static let expireConditionConflict = CommandError(
-        "ERR NX and XX, GT or LT options at the same time are not compatible")
-    fileprivate static let expireComparisonConflict = CommandError(
-        "ERR GT and LT options at the same time are not compatible")
 }

@@ -48,17 +48,8 @@ extension LeaderboardKey {
 
     /// The character at `index`; nil if the bytes there aren't valid UTF-8.
     private static func scalar(at index: Int, of bytes: [UInt8]) -> Unicode.Scalar? {
-        let width =
-            switch bytes[index] {
-            case ..<0x80: 1
-            case 0xC2...0xDF: 2
-            case 0xE0...0xEF: 3
-            case 0xF0...0xF4: 4
-            default: 0
-            }
-        guard width > 0, index + width <= bytes.count,
-            let character = String(validating: bytes[index..<index + width], as: UTF8.self)
-        else { return nil }
-        return character.unicodeScalars.first
+        var decoder = UTF8()
+        var rest = bytes[index...].makeIterator()
+        return if case .scalarValue(let scalar) = decoder.decode(&rest) { scalar } else { nil }
     }
 }

@@ -41,14 +41,18 @@ extension KeyspaceCommand {
         case .rename, .renamenx: self = .rename(key: arguments[1], to: arguments[2], onlyIfFree: name == .renamenx)
         case .copy: self = try Self.parseCopy(arguments)
 
-        case .expire, .pexpire, .expireat, .pexpireat: self = try Self.parseExpire(name, arguments)
-        case .ttl: self = .timeToLive(key: arguments[1], .seconds)
-        case .pttl: self = .timeToLive(key: arguments[1], .milliseconds)
+        case .expire, .pexpire, .expireat, .pexpireat:
+            // Options are checked before the number.
+            let conditions = try ExpireConditions(parsing: arguments)
+            self = .expire(key: arguments[1], try Expiry(name, arguments[2]), when: conditions)
+        case .ttl, .pttl: self = .timeToLive(key: arguments[1], name == .ttl ? .seconds : .milliseconds)
         case .expiretime: self = .expireTime(key: arguments[1], .seconds)
         case .pexpiretime: self = .expireTime(key: arguments[1], .milliseconds)
         case .persist: self = .persist(key: arguments[1])
 
-        case .scan: self = try Self.parseScan(arguments)
+        case .scan:
+            guard let cursor = arguments[1].cursor else { throw .invalidCursor }
+            self = .scan(cursor: cursor, try ScanOptions(arguments, from: 2, takesType: true))
         case .keys: self = .keys(GlobPattern(arguments[1]))
         case .object: self = try Self.parseObject(arguments)
         case .memory: self = try Self.parseMemory(arguments)
@@ -64,7 +68,7 @@ extension KeyspaceCommand {
     private static func parseCopy(_ arguments: Arguments) throws(CommandError) -> KeyspaceCommand {
         var database: Int?
         var replaces = false
-        var reader = ArgumentReader(arguments, from: 3)
+        var reader = ArgumentReader(arguments: arguments, position: 3)
         while !reader.isAtEnd {
             if reader.take("replace") {
                 replaces = true
@@ -75,12 +79,6 @@ extension KeyspaceCommand {
             }
         }
         return .copy(key: arguments[1], to: arguments[2], database: database, replaces: replaces)
-    }
-
-    /// `SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]`
-    private static func parseScan(_ arguments: Arguments) throws(CommandError) -> KeyspaceCommand {
-        guard let cursor = arguments[1].cursor else { throw .invalidCursor }
-        return .scan(cursor: cursor, try ScanOptions(arguments, from: 2, takesType: true))
     }
 }
 

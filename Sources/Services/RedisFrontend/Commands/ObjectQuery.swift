@@ -20,7 +20,7 @@ extension KeyspaceCommand {
         if try CommandName.memory.definition.requireSubcommand(arguments).name == "memory|help" {
             return .help(.memory)
         }
-        var reader = ArgumentReader(arguments, from: 3)
+        var reader = ArgumentReader(arguments: arguments, position: 3)
         while !reader.isAtEnd {
             guard reader.take("samples", followedBy: 1), try reader.next().integer() >= 0 else { throw .syntax }
         }

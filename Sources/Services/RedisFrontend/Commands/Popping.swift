@@ -10,10 +10,12 @@ enum Timeout: Equatable, Sendable {
     case after(milliseconds: Int64)
 
     init(_ text: Argument) throws(CommandError) {
-        guard let seconds = text.timeoutSeconds else { throw .timeoutNotAFloat }
+        guard let seconds = text.timeoutSeconds else {
+            throw CommandError("ERR timeout is not a float or out of range")
+        }
         let milliseconds = (seconds * 1000).rounded(.up)
         // Redis 7.0 converts overflows to the smallest integer, so infinity is negative, too.
-        guard milliseconds >= 0, milliseconds < 0x1p63 else { throw .timeoutNegative }
+        guard milliseconds >= 0, milliseconds < 0x1p63 else { throw CommandError("ERR timeout is negative") }
         self = milliseconds == 0 ? .never : .after(milliseconds: Int64(milliseconds))
     }
 
@@ -50,7 +52,7 @@ extension DataCommand {
         guard keyCount < arguments.count - keysStart else { throw .syntax }
         let keys = arguments[keysStart..<keysStart + keyCount]
 
-        var reader = ArgumentReader(arguments, from: keysStart + keyCount)
+        var reader = ArgumentReader(arguments: arguments, position: keysStart + keyCount)
         let side: PopSide = try reader.choose(["min": .min, "max": .max])
         var count: Int?
         while !reader.isAtEnd {
@@ -65,8 +67,6 @@ extension DataCommand {
 
 extension CommandError {
     static let notPositive = CommandError("ERR value is out of range, must be positive")
-    fileprivate static let timeoutNotAFloat = CommandError("ERR timeout is not a float or out of range")
-    fileprivate static let timeoutNegative = CommandError("ERR timeout is negative")
     static let keyCountNotPositive = CommandError("ERR numkeys should be greater than 0")
     fileprivate static let countNotPositive = CommandError("ERR count should be greater than 0")
 }

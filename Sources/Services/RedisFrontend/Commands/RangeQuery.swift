@@ -43,7 +43,7 @@ extension RangeQuery {
     ) throws(CommandError) {
         var (kind, isReversed, withScores) = (kind, isReversed, false)
         var limit: RangeLimit?
-        var reader = ArgumentReader(arguments, from: position + 3)
+        var reader = ArgumentReader(arguments: arguments, position: position + 3)
         while !reader.isAtEnd {
             if !isStored, reader.take("withscores") {
                 withScores = true
@@ -60,8 +60,12 @@ extension RangeQuery {
             }
         }
         // Redis uses a count of -1 for "no LIMIT", so it ignores one that the client gives.
-        if kind ?? .rank == .rank, let limit, limit.count != -1 { throw .limitWithRanks }
-        if kind == .lex, withScores { throw .scoresWithLex }
+        if kind ?? .rank == .rank, let limit, limit.count != -1 {
+            throw CommandError("ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX")
+        }
+        if kind == .lex, withScores {
+            throw CommandError("ERR syntax error, WITHSCORES not supported in combination with BYLEX")
+        }
 
         // Reversed bounds have the higher one first. Ranks are always in the same order.
         let swapsBounds = isReversed == true && kind ?? .rank != .rank
@@ -72,11 +76,4 @@ extension RangeQuery {
         self.isReversed = isReversed ?? false
         self.withScores = withScores
     }
-}
-
-extension CommandError {
-    fileprivate static let limitWithRanks = CommandError(
-        "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX")
-    fileprivate static let scoresWithLex = CommandError(
-        "ERR syntax error, WITHSCORES not supported in combination with BYLEX")
 }

@@ -10,7 +10,7 @@ struct ScanOptions: Equatable, Sendable {
     private(set) var type: Argument?
 
     init(_ arguments: Arguments, from position: Int, takesType: Bool) throws(CommandError) {
-        var reader = ArgumentReader(arguments, from: position)
+        var reader = ArgumentReader(arguments: arguments, position: position)
         while !reader.isAtEnd {
             if reader.take("count", followedBy: 1) {
                 count = try reader.next().integer()

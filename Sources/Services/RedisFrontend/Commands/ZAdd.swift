@@ -27,7 +27,7 @@ struct ZAdd: Equatable, Sendable {
 extension ZAdd {
     init(_ arguments: Arguments) throws(CommandError) {
         var (nx, xx, gt, lt, ch, incr) = (false, false, false, false, false, false)
-        var reader = ArgumentReader(arguments, from: 2)
+        var reader = ArgumentReader(arguments: arguments, position: 2)
         options: while !reader.isAtEnd {
             switch true {
             case reader.take("nx"): nx = true
@@ -41,9 +41,11 @@ extension ZAdd {
         }
         let pairs = reader.position..<arguments.count
         guard !pairs.isEmpty, pairs.count.isMultiple(of: 2) else { throw .syntax }
-        if nx && xx { throw .addConditionConflict }
-        if (gt && nx) || (lt && nx) || (gt && lt) { throw .addComparisonConflict }
-        if incr && pairs.count > 2 { throw .incrementOfMany }
+        if nx && xx { throw CommandError("ERR XX and NX options at the same time are not compatible") }
+        if (gt && nx) || (lt && nx) || (gt && lt) {
+            throw CommandError("ERR GT, LT, and/or NX options at the same time are not compatible")
+        }
+        if incr && pairs.count > 2 { throw CommandError("ERR INCR option supports a single increment-element pair") }
 
         key = arguments[1]
         condition = nx ? .onlyNew : xx ? .onlyExisting : .always
@@ -53,12 +55,4 @@ extension ZAdd {
             Entry(score: try arguments[index].double(), text: arguments[index], member: arguments[index + 1])
         }
     }
-}
-
-extension CommandError {
-    fileprivate static let addConditionConflict = CommandError(
-        "ERR XX and NX options at the same time are not compatible")
-    fileprivate static let addComparisonConflict = CommandError(
-        "ERR GT, LT, and/or NX options at the same time are not compatible")
-    fileprivate static let incrementOfMany = CommandError("ERR INCR option supports a single increment-element pair")
 }

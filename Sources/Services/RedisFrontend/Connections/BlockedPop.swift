@@ -14,14 +14,12 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
     let keys: [LeaderboardKey]
     let deadline: NIODeadline?
     private let prepared: PreparedCommand
-    private var command: DataCommand { prepared.command }
     /// Pause before the next request to another node.
     private var rest = Duration.milliseconds(50)
     /// Nil if the keys lie in several shards.
     private let place: ShardPlace?
     private let context: SessionContext
     private var service: any SortedSetService { context.service }
-    private var gatekeeper: Gatekeeper { context.gatekeeper }
     /// Used on the shard's event loop only.
     private var pass: Pass
     private let isOver = Atomic(false)
@@ -66,9 +64,9 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
         // Other blocked clients then get the entries.
         if let error = lostRight() { return reply.error(error) }
         var runner = CommandRunner(
-            shard, at: record.time, project: key.project, seed: 0, replies: reply,
+            shard: shard, now: record.time, project: key.project, seed: 0, reply: reply,
             replyByteCountMax: context.configuration.replyByteCountMax)
-        runner.run(command.taking(fromKeyAt: keys.firstIndex(of: key)!), &record)
+        runner.run(prepared.command.taking(fromKeyAt: keys.firstIndex(of: key)!), &record)
         reply = runner.reply
     }
 
@@ -77,7 +75,7 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
         case .success: if reply.buffer.readableBytes == 0 { reply.nullArray() }
         case .failure(let error):
             if error.isRouted, let forwarder = context.forwarder, let place,
-                forwarder.start({ [self] in await askThere(forwarder, at: place, after: error) })
+                context.background.run({ [self] in await askThere(forwarder, at: place, after: error) })
             {
                 return
             }
@@ -89,7 +87,7 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
 
     /// The error for a client whose API key was revoked or restricted while it waited.
     private func lostRight() -> CommandError? {
-        if gatekeeper.check(&pass) != nil { return .needsAuthentication }
+        if context.gatekeeper.check(&pass) != nil { return .needsAuthentication }
         do throws(CommandError) {
             if let definition = CommandDefinition.named(prepared.arguments[0]) { try pass.caller.require(definition) }
             try pass.caller.require(keys)

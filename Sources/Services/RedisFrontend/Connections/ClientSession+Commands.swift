@@ -44,7 +44,7 @@ extension ClientSession {
 
     /// `COMMAND LIST [FILTERBY <MODULE name | ACLCAT category | PATTERN pattern>]`
     private mutating func listCommands(_ arguments: Arguments) throws(CommandError) {
-        var reader = ArgumentReader(arguments, from: 2)
+        var reader = ArgumentReader(arguments: arguments, position: 2)
         var all = CommandDefinition.all.flatMap { [$0] + $0.subcommands }
         if !reader.isAtEnd {
             guard arguments.count == 5, reader.take("filterby") else { throw .syntax }
@@ -69,9 +69,8 @@ extension ClientSession {
     ) throws(CommandError) -> [(name: Argument, flags: [String])] {
         let command = Array(arguments[2...])
         guard let definition = CommandDefinition.named(command[0]),
-            definition.subcommands.isEmpty || definition.subcommand(command[1]) != nil
+            let named = definition.subcommands.isEmpty ? definition : definition.subcommand(command[1])
         else { throw CommandError("ERR Invalid command specified") }
-        let named = definition.subcommands.isEmpty ? definition : definition.subcommand(command[1])!
         if named.keys.isEmpty { throw CommandError("ERR The command has no key arguments") }
         guard named.admits(argumentCount: command.count) else {
             throw CommandError("ERR Invalid number of arguments specified for command")

@@ -31,13 +31,15 @@ extension ClientSession {
         case .client: try manageClient(arguments)
         case .command: try describeCommands(arguments)
         case .config: try showConfiguration(arguments)
-        case .time: tellTime()
+        case .time:
+            let (seconds, nanoseconds) = Stopwatch.now.quotientAndRemainder(dividingBy: 1_000_000_000)
+            writer.array([seconds, nanoseconds / 1000].map { String($0).utf8 })
         case .script: try manageScripts(arguments)
         case .object, .memory:
             guard let name, arguments.count == 2, arguments[1].says("help") else { return false }
             writer.help(on: name.definition)
         case .unwatch:
-            transaction.unwatch()
+            transaction.watched = [:]
             writer.ok()
         case .cluster?, .readonly?, .readwrite?: try runClusterCommand(name!, arguments)
         default: return false
@@ -71,15 +73,13 @@ extension ClientSession {
         var wanted = version
         var newName: [UInt8]?
         if arguments.count > 1 {
-            guard let number = try? arguments[1].integer() else {
-                throw CommandError("ERR Protocol version is not an integer or out of range")
-            }
+            let number = try arguments[1].integer(or: .init("ERR Protocol version is not an integer or out of range"))
             guard let version = ProtocolVersion(rawValue: number) else {
                 throw CommandError("NOPROTO unsupported protocol version")
             }
             wanted = version
         }
-        var reader = ArgumentReader(arguments, from: 2)
+        var reader = ArgumentReader(arguments: arguments, position: 2)
         var key: Argument?
         while !reader.isAtEnd {
             if reader.take("auth", followedBy: 2) {
@@ -141,24 +141,16 @@ extension ClientSession {
 
     // MARK: What the server is
 
-    private mutating func tellTime() {
-        let (seconds, nanoseconds) = Stopwatch.now.quotientAndRemainder(dividingBy: 1_000_000_000)
-        writer.array([seconds, nanoseconds / 1000].map { String($0).utf8 })
-    }
-
     mutating func inform(on sections: [ServerInfo.Section]) async {
         let readiness = await context.service.readiness()
         // Counting asks every shard.
         let counts = sections.contains(.keyspace) ? try? await context.service.keyCounts(of: project ?? "") : nil
-        let text = ServerInfo.text(
-            sections,
-            ServerInfo.State(
-                clients: context.clients,
-                waiting: await context.service.waitingCount() + context.clients.polling.load(ordering: .relaxed),
-                isReady: readiness == .ready,
-                isRelaxed: context.configuration.isRelaxed, isInCluster: context.forwarder != nil,
-                keyCounts: counts?.byDatabase ?? []))
-        writer.verbatim(text)
+        let waiting = await context.service.waitingCount() + context.clients.polling.load(ordering: .relaxed)
+        let info = ServerInfo(
+            clients: context.clients, waiting: waiting, isReady: readiness == .ready,
+            isRelaxed: context.configuration.isRelaxed, isInCluster: context.forwarder != nil,
+            keyCounts: counts?.byDatabase ?? [])
+        writer.verbatim(info.text(sections))
     }
 
     private mutating func showConfiguration(_ arguments: Arguments) throws(CommandError) {
@@ -171,13 +163,5 @@ extension ClientSession {
         }
         writer.mapHeader(found.count)
         for setting in found { writer.field(setting.name, setting.value) }
-    }
-
-    mutating func countKeys() async {
-        do throws(ServiceError) {
-            writer.integer(try await context.service.keyCounts(of: project ?? "").byDatabase[database])
-        } catch {
-            writer.error(CommandError(error))
-        }
     }
 }

@@ -1,3 +1,4 @@
+internal import AsyncIO
 internal import Leaderboards
 import NodeCalls
 internal import RedisProtocol
@@ -21,12 +22,8 @@ extension ClientSession {
     }
 
     func flushPlaces(of keys: [LeaderboardKey], _ project: String) async -> ServiceError? {
-        await withTaskGroup(of: ServiceError?.self) { group in
-            for (place, keys) in Dictionary(grouping: keys, by: context.service.place(of:)) {
-                group.addTask { await self.flush(keys, at: place, project) }
-            }
-            return await group.reduce(nil) { $0 ?? $1 }
-        }
+        let groups = Array(Dictionary(grouping: keys, by: context.service.place(of:)))
+        return await groups.concurrentMap { await flush($0.value, at: $0.key, project) }.compactMap { $0 }.first
     }
 
     private func flush(_ keys: [LeaderboardKey], at place: ShardPlace, _ project: String) async -> ServiceError? {

@@ -6,19 +6,18 @@ internal import ShardModel
 
 // Commands with keys in different shards, and commands about all keys of a project.
 extension ClientSession {
-    mutating func runScattered(_ command: PreparedCommand, _ project: String) async {
-        switch command.name {
+    mutating func runWithoutPlace(_ command: PreparedCommand, _ project: String) async throws(CommandError) {
+        switch command.command {
+        case .keyspace(let keyspace) where command.name.definition.isOfAllKeys:
+            do { try await runOnAllKeys(command.name, keyspace, project) } catch { throw CommandError(error) }
+        case _ where place(of: command) != nil: add(await run(command))
         // These go a key at a time, without holds.
-        case .del, .unlink, .exists, .touch: await addUp(command)
+        case .keyspace(.delete), .keyspace(.exists): await addUp(command)
         default:
-            do throws(CommandError) {
-                let replies =
-                    try await isLargeAdd(command)
-                    ? runLarge([command], unlessChanged: [:]) : runTogether([command], project)
-                for reply in replies ?? [] { add(reply) }
-            } catch {
-                writer.error(error)
-            }
+            let replies =
+                try await isLargeAdd(command)
+                ? runLarge([command], unlessChanged: [:]) : runTogether([command], project)
+            for reply in replies ?? [] { add(reply) }
         }
     }
 
@@ -48,31 +47,29 @@ extension ClientSession {
 
     // MARK: All keys
 
-    mutating func runOnAllKeys(_ name: CommandName, _ command: KeyspaceCommand, _ project: String) async {
-        do throws(ServiceError) {
-            switch command {
-            case .scan(let cursor, let options): return try await scan(project, cursor, options)
-            case .randomKey:
-                // The first key after a random position, or the first of all.
-                var keys = try await page(of: project, from: .random(in: 0..<UInt64(scanPlaces.count)), countMax: 1)
-                if keys.isEmpty { keys = try await page(of: project, from: 0, countMax: 1) }
-                return writer.optional(keys.randomElement().map { Array($0.name[...].unqualified) })
-            case .flush where name == .flushdb:
-                // A sample leads to most shards, so few keys are left to list.
-                let sample = try await page(of: project, from: 0, countMax: Self.fewKeys)
-                if sample.count < Self.fewKeys { return await flush(sample, project) }
-                if let problem = await flushPlaces(of: sample, project), problem != .divided { throw problem }
-            default: break
-            }
-            let keys = try await (name == .flushall ? context.service.keys(of: project) : selectedKeys(of: project))
-                .sorted()
-            switch command {
-            case .keys(let pattern): writer.array(keys.map { $0.name[...].unqualified }.filter(pattern.matches))
-            case .flush: await flush(keys, project)
-            default: preconditionFailure("the command doesn't concern all keys")
-            }
-        } catch {
-            writer.error(CommandError(error))
+    mutating func runOnAllKeys(_ name: CommandName, _ command: KeyspaceCommand, _ project: String)
+        async throws(ServiceError)
+    {
+        switch command {
+        case .scan(let cursor, let options): return try await scan(project, cursor, options)
+        case .randomKey:
+            // The first key after a random position, or the first of all.
+            var keys = try await page(of: project, from: .random(in: 0..<UInt64(scanPlaces.count)), countMax: 1)
+            if keys.isEmpty { keys = try await page(of: project, from: 0, countMax: 1) }
+            return writer.optional(keys.randomElement().map { Array($0.name[...].unqualified) })
+        case .flush where name == .flushdb:
+            // A sample leads to most shards, so few keys are left to list.
+            let sample = try await page(of: project, from: 0, countMax: Self.fewKeys)
+            if sample.count < Self.fewKeys { return await flush(sample, project) }
+            if let problem = await flushPlaces(of: sample, project), problem != .divided { throw problem }
+        default: break
+        }
+        let keys = try await (name == .flushall ? context.service.keys(of: project) : selectedKeys(of: project))
+            .sorted()
+        switch command {
+        case .keys(let pattern): writer.array(keys.map { $0.name[...].unqualified }.filter(pattern.matches))
+        case .flush: await flush(keys, project)
+        default: preconditionFailure("the command doesn't concern all keys")
         }
     }
 

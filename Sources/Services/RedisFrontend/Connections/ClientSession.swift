@@ -119,7 +119,7 @@ struct ClientSession: Sendable {
     }
 
     /// The shard of all keys of a command; nil if they are in several shards, if there are none, or for a large ZADD.
-    private func place(of command: PreparedCommand) -> ShardPlace? {
+    func place(of command: PreparedCommand) -> ShardPlace? {
         command.keys.isEmpty || isLargeAdd(command) ? nil : try? context.service.place(ofAll: command.keys)
     }
 
@@ -143,12 +143,15 @@ struct ClientSession: Sendable {
         case .exec: await execute(project)
         case .watch: await watch(arguments[1...], project)
         case .info: await inform(on: ServerInfo.sections(arguments[1...]))
-        case .dbsize: await countKeys()
+        case .dbsize:
+            let counts: KeyCounts
+            do { counts = try await context.service.keyCounts(of: project) } catch { throw CommandError(error) }
+            writer.integer(counts.byDatabase[database])
         case .subscribe, .psubscribe: try subscribe(name, arguments[1...], project)
         case .unsubscribe, .punsubscribe: unsubscribe(name, arguments[1...])
         case .publish: writer.integer(await context.publish(try Publication(arguments, project: project)))
         case .pubsub: try await describeTopics(arguments, project)
-        default: await runWithoutPlace(try prepare(name.definition, arguments), project)
+        default: try await runWithoutPlace(prepare(name.definition, arguments), project)
         }
     }
 
@@ -177,16 +180,6 @@ struct ClientSession: Sendable {
         }
         try transaction.queue(command, arguments, of: caller, within: context.configuration.buffers)
         writer.simpleString("QUEUED")
-    }
-
-    private mutating func runWithoutPlace(_ command: PreparedCommand, _ project: String) async {
-        if case .keyspace(let keyspace) = command.command, command.name.definition.isOfAllKeys {
-            await runOnAllKeys(command.name, keyspace, project)
-        } else if place(of: command) != nil {
-            add(await run(command))
-        } else {
-            await runScattered(command, project)
-        }
     }
 
     mutating func takeReplies() -> ByteBuffer { exchange(&writer.buffer, with: ByteBuffer()) }

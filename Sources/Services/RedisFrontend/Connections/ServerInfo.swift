@@ -3,7 +3,7 @@ internal import NIOCore
 internal import NodeCalls
 
 /// Server information for clients that expect Redis.
-enum ServerInfo {
+struct ServerInfo {
     /// The Redis version that Laurel is compatible with.
     static let redisVersion = "7.0.15"
 
@@ -14,16 +14,14 @@ enum ServerInfo {
         ]
     }
 
-    struct State {
-        var clients: ClientCount
-        /// Blocked clients.
-        var waiting: Int
-        var isReady: Bool
-        var isRelaxed: Bool
-        var isInCluster: Bool
-        /// In each database of the client's project. Empty if unknown.
-        var keyCounts: [Int]
-    }
+    var clients: ClientCount
+    /// Blocked clients.
+    var waiting: Int
+    var isReady: Bool
+    var isRelaxed: Bool
+    var isInCluster: Bool
+    /// In each database of the client's project. Empty if unknown.
+    var keyCounts: [Int]
 
     enum Section: String, CaseIterable {
         case server, clients, memory, persistence, stats, replication, cluster, keyspace
@@ -35,37 +33,37 @@ enum ServerInfo {
         return Section.allCases.filter { section in isAll || names.contains { $0.says(section.rawValue) } }
     }
 
-    static func text(_ sections: [Section], _ state: State) -> String {
-        sections.flatMap { lines(of: $0, state) }.map { $0 + "\r\n" }.joined()
+    func text(_ sections: [Section]) -> String {
+        sections.flatMap { lines(of: $0) }.map { $0 + "\r\n" }.joined()
     }
 
-    private static func lines(of section: Section, _ state: State) -> [String] {
+    private func lines(of section: Section) -> [String] {
         switch section {
         case .server:
-            let uptime = (NIODeadline.now() - state.clients.start).nanoseconds / 1_000_000_000
+            let uptime = (NIODeadline.now() - clients.start).nanoseconds / 1_000_000_000
             return [
-                "# Server", "redis_version:\(redisVersion)", "redis_mode:standalone", "server_name:laurel",
+                "# Server", "redis_version:\(Self.redisVersion)", "redis_mode:standalone", "server_name:laurel",
                 "process_id:\(getpid())", "uptime_in_seconds:\(uptime)",
             ]
         case .clients:
-            return ["# Clients", "connected_clients:\(state.clients.value)", "blocked_clients:\(state.waiting)"]
+            return ["# Clients", "connected_clients:\(clients.value)", "blocked_clients:\(waiting)"]
         case .memory:
             let memory = ProcessMemory.residentBytes
             return ["# Memory", "used_memory:\(memory)", "used_memory_rss:\(memory)"]
         case .persistence:
             return [
-                "# Persistence", "loading:\(state.isReady ? 0 : 1)", "aof_enabled:1",
-                "durability:\(state.isRelaxed ? "relaxed" : "durable")",
+                "# Persistence", "loading:\(isReady ? 0 : 1)", "aof_enabled:1",
+                "durability:\(isRelaxed ? "relaxed" : "durable")",
             ]
         case .stats:
             return [
-                "# Stats", "total_connections_received:\(state.clients.enteredCount)",
-                "total_commands_processed:\(state.clients.commandCount)",
+                "# Stats", "total_connections_received:\(clients.enteredCount)",
+                "total_commands_processed:\(clients.commandCount)",
             ]
         case .replication: return ["# Replication", "role:master"]
-        case .cluster: return ["# Cluster", "cluster_enabled:\(state.isInCluster ? 1 : 0)"]
+        case .cluster: return ["# Cluster", "cluster_enabled:\(isInCluster ? 1 : 0)"]
         case .keyspace:
-            let listed = state.keyCounts.enumerated().filter { $0.offset == 0 || $0.element > 0 }
+            let listed = keyCounts.enumerated().filter { $0.offset == 0 || $0.element > 0 }
             // Keys that expire aren't counted, so `expires` is left out. `avg_ttl=0` is how Redis says that it has no
             // estimate, and redis-py 4 parses the line as a dictionary only if it has a comma.
             return ["# Keyspace"] + listed.map { "db\($0.offset):keys=\($0.element),avg_ttl=0" }

@@ -15,7 +15,7 @@ struct Transaction: Sendable {
     /// A command was unknown or had too few arguments: EXEC will run none.
     private(set) var isFailed = false
     /// Fingerprints of the watched keys.
-    fileprivate(set) var watched: [LeaderboardKey: SetFingerprint] = [:]
+    var watched: [LeaderboardKey: SetFingerprint] = [:]
     /// A `TransactionRun` has tried it, and left it to the session.
     var isDeclined = false
     /// The database of the last queued SELECT.
@@ -47,7 +47,6 @@ struct Transaction: Sendable {
     private static let unbudgetedByteCount = 12 << 20
 
     mutating func end() { self = Transaction() }
-    mutating func unwatch() { watched = [:] }
 }
 
 enum QueuedCommand: Sendable {

@@ -25,27 +25,18 @@ package struct BackedUpCrossing {
     /// Runs the shard's commands that have left no footprint.
     package func finish(in offline: some OfflineShard, at time: Timestamp) throws {
         let own = pieces.enumerated().filter { $1.isWrite && place(of: $1.keys[0]) == Int(offline.id.number) }
-        var rest = own[...]
-        while !rest.isEmpty {
-            let part = rest.prefix(weighing: RedisConfiguration().partByteCount) { $0.element.stepByteCount }
-            try run(part, in: offline, at: time)
-            rest = rest.dropFirst(part.count)
-        }
-    }
-
-    private func run(
-        _ own: ArraySlice<(offset: Int, element: PreparedCommand)>, in offline: some OfflineShard, at time: Timestamp
-    ) throws {
-        guard let project = own.first?.element.keys[0].project else { return }
-        try offline.change(loading: own.flatMap(\.element.keys), at: time) { shard, record in
-            var runner = CommandRunner(
-                shard, at: record.time, project: project, seed: .random(in: 0 ... .max), replies: ReplyWriter(),
-                replyByteCountMax: RedisConfiguration().replyByteCountMax)
-            for (index, piece) in own
-            where shard.transactions.reply(toStep: Crossing.number(ofPiece: index), of: number, at: piece.keys[0])
-                == nil
-            {
-                _ = runner.reply(to: piece.command, &record)
+        for part in own[...].chunks(weighing: RedisConfiguration().partByteCount, \.element.stepByteCount) {
+            let keys = part.flatMap(\.element.keys)
+            try offline.change(loading: keys, at: time) { shard, record in
+                var runner = CommandRunner(
+                    shard: shard, now: record.time, project: keys[0].project, seed: .random(in: 0 ... .max),
+                    replyByteCountMax: RedisConfiguration().replyByteCountMax)
+                for (index, piece) in part
+                where shard.transactions.reply(toStep: Crossing.number(ofPiece: index), of: number, at: piece.keys[0])
+                    == nil
+                {
+                    _ = runner.reply(to: piece.command, &record)
+                }
             }
         }
     }

@@ -23,11 +23,10 @@ extension CommandExecution {
         let work = StepWork(on: step.keys, changing: step.isChanging(commands)) {
             [commands, version, configuration] shard, record, seed -> CrossingAnswer? in
             if case .hold = step.action, let deadline, deadline <= .now { return nil }
-            var runner = CommandRunner(
-                shard, at: record.time, project: step.keys[0].project, seed: seed,
-                replies: ReplyWriter(version: version),
-                replyByteCountMax: configuration.replyByteCountMax)
-            runner.holder = step.holder
+            let runner = CommandRunner(
+                shard: shard, now: record.time, project: step.keys[0].project, seed: seed,
+                reply: ReplyWriter(version: version),
+                replyByteCountMax: configuration.replyByteCountMax, holder: step.holder)
             var visit = CrossingVisit(
                 step: step, commands: commands, runner: runner, allowance: configuration.replyAllowance)
             return visit.carryOut(&record)

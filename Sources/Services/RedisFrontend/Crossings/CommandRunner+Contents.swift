@@ -89,7 +89,8 @@ extension CommandRunner {
         if part.contents.kind == .sortedSet {
             for field in part.contents.fields { try requireLength(of: field.name, in: nil) }
         }
-        try requireRoom(for: part, in: key, after: part.isFirst ? Holdings() : shard.quotas.scratchSize(of: staged))
+        let stagedSize = part.isFirst ? Holdings() : shard.quotas.scratchSize(of: staged)
+        do { try requireRoom(for: part, in: key, after: stagedSize) } catch { throw CommandError(error) }
         let bans = try admitBans(of: part.bans, under: key, &record)
         let target = part.isFirst && part.isLast ? key : staged
         if part.isFirst {
@@ -123,25 +124,21 @@ extension CommandRunner {
 
     /// Requires room for this part and the staged ones, less what the key has now.
     private func requireRoom(for part: CrossingStep.Part, in key: LeaderboardKey, after staged: Holdings)
-        throws(CommandError)
+        throws(Refusal)
     {
         let contents = part.contents
         if contents.fields.isEmpty { return }
         let byteCount = contents.fields.byteCount
-        do throws(Refusal) {
-            guard contents.kind == .sortedSet else {
-                let old = KeyItem(key, in: shard, at: now)?.byteCount ?? 0
-                return try shard.values.requireRoom(
-                    forValue: key, growingBy: part.isMoved ? 0 : staged.storedBytes + byteCount - old)
-            }
-            try shard.requireRoomForLeaderboard()
-            if part.isMoved { return }
-            try shard.quotas.requireBudget(
-                toReplace: shard.sortedSet(key, at: now), withMembers: contents.fields.count,
-                nameByteCount: byteCount - 16 * contents.fields.count, of: key, staged: staged)
-        } catch {
-            throw CommandError(error)
+        guard contents.kind == .sortedSet else {
+            let old = KeyItem(key, in: shard, at: now)?.byteCount ?? 0
+            return try shard.values.requireRoom(
+                forValue: key, growingBy: part.isMoved ? 0 : staged.storedBytes + byteCount - old)
         }
+        try shard.requireRoomForLeaderboard()
+        if part.isMoved { return }
+        try shard.quotas.requireBudget(
+            toReplace: shard.sortedSet(key, at: now), withMembers: contents.fields.count,
+            nameByteCount: byteCount - 16 * contents.fields.count, of: key, staged: staged)
     }
 
     func setDeadline(_ deadline: Timestamp?, ifAny key: LeaderboardKey, _ record: inout RecordBuilder) {

@@ -55,9 +55,9 @@ extension Crossing {
 
     func combine(_ piece: PreparedCommand, _ number: CrossingStep.Number) async throws(ServiceError) -> ByteBuffer {
         var scratch = CommandRunner(
-            Shard(id: ShardID(0)), at: Timestamp(seconds: 0), project: piece.keys[0].project,
+            shard: Shard(id: ShardID(0)), now: Timestamp(seconds: 0), project: piece.keys[0].project,
             seed: .random(in: 0 ... .max),
-            replies: ReplyWriter(version: version), replyByteCountMax: courier.configuration.replyByteCountMax)
+            reply: ReplyWriter(version: version), replyByteCountMax: courier.configuration.replyByteCountMax)
         let isExact = try await copySources(of: piece, to: &scratch)
         var record = scratch.shard.makeRecord(at: scratch.now)
         let reply = scratch.reply(to: piece.command, &record)

@@ -30,8 +30,6 @@ extension Crossing {
 
     private func askAll(_ action: CrossingStep.Action) async throws(ServiceError) -> [CrossingAnswer] {
         let steps = holds.groups.flatMap { $0.chunks(of: 128) }.map { holds.step(action, on: $0) }
-        var answers: [CrossingAnswer] = []
-        for result in await courier.send(steps) { answers.append(try result.get()) }
-        return answers
+        return try await courier.send(steps).map { result throws(ServiceError) in try result.get() }
     }
 }

@@ -69,8 +69,7 @@ extension Crossing {
     func require(_ action: CrossingStep.Action, of key: LeaderboardKey) async throws(CommandError) {
         let answer: CrossingAnswer
         do throws(ServiceError) { answer = try await ask(action, of: key) } catch { throw CommandError(error) }
-        guard let failure = answer.failure else { return }
-        throw CommandError(failure.errorText)
+        if let failure = answer.failure { throw CommandError(failure.errorText) }
     }
 
     /// Runs each batch in its shard, and returns their replies.
@@ -97,12 +96,7 @@ extension Crossing {
             .prefix(weighing: courier.configuration.partByteCount) { $0.command.stepByteCount }
         let others = fitting.prefix { !isAdmitted($0) }
         let part = others.isEmpty ? fitting.prefix(1) : others
-        let (request, numbers) = (
-            request(part.map(\.command)), part.map { footprint($0.number, at: $0.command.keys[0]) }
-        )
-        return holds.step(
-            others.isEmpty || terms.isScripted ? .commit(request, numbers) : .runPart(request, numbers),
-            on: part.flatMap(\.command.keys))
+        return step(running: part, others.isEmpty || terms.isScripted ? Action.commit : Action.runPart)
     }
 }
 
@@ -120,6 +114,15 @@ extension ArraySlice {
             return total <= limit
         }
         return fitting.isEmpty ? prefix(1) : fitting
+    }
+
+    /// All elements, cut into such prefixes.
+    func chunks(weighing limit: Int, _ weight: (Element) -> Int) -> [ArraySlice] {
+        var chunks: [ArraySlice] = []
+        while case let start = chunks.last?.endIndex ?? startIndex, start < endIndex {
+            chunks.append(self[start...].prefix(weighing: limit, weight))
+        }
+        return chunks
     }
 }
 

@@ -231,17 +231,12 @@ final class Crossing {
         CrossingStep.Number(index * 4 + step)
     }
 
+    typealias Action = CrossingStep.Action
     typealias Numbered = (command: PreparedCommand, number: CrossingStep.Number?)
 
     /// Runs each batch in its shard, and returns their replies.
     func run(_ batches: [[Numbered]], isLast: Bool = false) async throws(ServiceError) -> [[ByteBuffer]] {
-        let steps = batches.map { batch in
-            let request = request(batch.map(\.command))
-            let numbers = batch.map { footprint($0.number, at: $0.command.keys[0]) }
-            return holds.step(
-                terms.isScripted ? .commit(request, numbers) : .run(request, numbers), on: batch.flatMap(\.command.keys)
-            )
-        }
+        let steps = batches.map { step(running: $0[...], terms.isScripted ? Action.commit : Action.run) }
         var replies: [[ByteBuffer]] = []
         for (batch, result) in zip(batches, isLast ? await holds.release(with: steps) : await courier.send(steps)) {
             let answer = try checked(result.get())
@@ -249,6 +244,13 @@ final class Crossing {
             replies.append(answer.replies.replies)
         }
         return replies
+    }
+
+    func step(running batch: ArraySlice<Numbered>, _ action: (CommandsRequest, [CrossingStep.Number?]) -> Action)
+        -> CrossingStep
+    {
+        let numbers = batch.map { footprint($0.number, at: $0.command.keys[0]) }
+        return holds.step(action(request(batch.map(\.command)), numbers), on: batch.flatMap(\.command.keys))
     }
 
     /// A step about one key.

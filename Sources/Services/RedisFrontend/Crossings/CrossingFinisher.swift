@@ -5,7 +5,10 @@ internal import ShardModel
 internal import Synchronization
 
 /// Finishes Redis transactions with keys in several shards, if the node that began them died or lost a shard.
-package struct CrossingFinisher: Service {
+package final class CrossingFinisher: Service {
+    private static let busyCountMax = 1000
+    /// The intents that are being finished.
+    private let busy = Mutex<Set<[UInt8]>>([])
     private let courier: CrossingCourier
     private let overdue: @Sendable () async -> [[UInt8]]
     private let logger: Logger
@@ -22,20 +25,22 @@ package struct CrossingFinisher: Service {
 
     /// None waits for another, since one may wait for a long RENAME that is still under way.
     package func run() async {
-        let busy = BusyIntents()
-        await cancelWhenGracefulShutdown {
+        await cancelWhenGracefulShutdown { [self] in
             await withDiscardingTaskGroup { group in
                 while (try? await Task.sleep(for: .milliseconds(250))) != nil {
-                    for bytes in await overdue() where busy.begin(bytes) {
-                        group.addTask {
-                            defer { busy.end(bytes) }
-                            do throws(ServiceError) { try await courier.finish(bytes) } catch {
-                                logger.warning("a Redis transaction is finished later: \(error.text)")
-                            }
-                        }
-                    }
+                    for intent in await self.overdue() { group.addTask { await self.finish(intent) } }
                 }
             }
+        }
+    }
+
+    private func finish(_ intent: [UInt8]) async {
+        guard busy.withLock({ $0.count < Self.busyCountMax && $0.insert(intent).inserted }) else { return }
+        defer { busy.withLock { _ = $0.remove(intent) } }
+        do throws(ServiceError) {
+            try await courier.finish(intent)
+        } catch {
+            logger.warning("a Redis transaction is finished later: \(error.text)")
         }
     }
 }
@@ -50,15 +55,6 @@ extension CrossingCourier {
         crossing.terms = intent.terms
         try await crossing.finish()
     }
-}
-
-private final class BusyIntents: Sendable {
-    private static let countMax = 1000
-    private let all = Mutex<Set<[UInt8]>>([])
-
-    /// False if it is being finished, or too many are.
-    func begin(_ intent: [UInt8]) -> Bool { all.withLock { $0.count < Self.countMax && $0.insert(intent).inserted } }
-    func end(_ intent: [UInt8]) { all.withLock { _ = $0.remove(intent) } }
 }
 
 /// What another attempt needs to know of a crossing. Stored: u64 the crossing, its commands, and its terms

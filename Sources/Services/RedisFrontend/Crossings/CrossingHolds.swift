@@ -75,11 +75,9 @@ struct CrossingHolds: Sendable {
 
     /// Holds that can't be released lapse.
     mutating func release() async {
-        var held = portions.prefix(exchange(&heldCount, with: 0))
-        while !held.isEmpty {
-            let round = held.prefix(weighing: 2 * Self.portionSize, \.count)
+        let held = portions.prefix(exchange(&heldCount, with: 0))
+        for round in held.chunks(weighing: 2 * Self.portionSize, \.count) {
             _ = await courier.send(round.map { step(.release, on: $0) })
-            held = held.dropFirst(round.count)
         }
     }
 

@@ -88,7 +88,7 @@ struct CrossingStep: Hashable, Sendable {
 }
 
 /// The answer to a step: the replies, the contents, varint done steps and each as u32, then the four flags.
-struct CrossingAnswer: Hashable, Sendable {
+struct CrossingAnswer: Hashable, FieldCoded {
     /// One for each command. Other actions have one if they failed.
     var replies = CommandReplies([])
     var contents = KeyContents()
@@ -102,25 +102,17 @@ struct CrossingAnswer: Hashable, Sendable {
     var isRepeated = false
     /// Nothing was done, because others may have changed the keys since they were taken.
     var isHoldLost = false
+
+    static let layout = Layout(
+        Self.init, .value(\.replies), .value(\.contents), .list(\.done, of: .fixed(\.self)), .flag(\.hasChanged),
+        .flag(\.hasIntent), .flag(\.isRepeated), .flag(\.isHoldLost))
 }
 
-extension CrossingStep: PeerMessage {
-    func write(to writer: inout ByteWriter) {
-        writer.write(crossing)
-        writer.write(holder)
-        keys.write(to: &writer)
-        released.write(to: &writer)
-        action.write(to: &writer)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        crossing = try reader.read()
-        holder = try reader.read()
-        keys = try reader.readValue()
-        released = try reader.readValue()
-        action = try reader.readValue()
-        if keys.isEmpty { throw .invalid("step without keys") }
-    }
+extension CrossingStep: FieldCoded {
+    static let layout = Layout(
+        { Self(crossing: $0, holder: $1, keys: $2, action: $4, released: $3) },
+        .fixed(\.crossing), .fixed(\.holder), .value(\.keys), .value(\.released), .value(\.action)
+    ).checking("step without keys") { !$0.keys.isEmpty }
 }
 
 extension CrossingStep.Action: PeerMessage {
@@ -135,8 +127,7 @@ extension CrossingStep.Action: PeerMessage {
             writer.write(flag: isCareful)
         case .run(let commands, let numbers): writer.write(3, commands, numbers)
         case .read(let scope, let cursor, let byteCount):
-            writer.write(UInt8(4))
-            scope.write(to: &writer)
+            writer.write(4, scope)
             writer.writeCount(cursor)
             writer.writeCount(byteCount)
         case .store(let part, let number):
@@ -154,8 +145,7 @@ extension CrossingStep.Action: PeerMessage {
         case .renew: writer.write(UInt8(12))
         case .skip(let number): writer.write(13, number)
         case .admit(let commands, let fate):
-            writer.write(UInt8(14))
-            commands.write(to: &writer)
+            writer.write(14, commands)
             writer.write(fate.rawValue)
         case .intendPart(let bytes, let index, let isLast):
             writer.write(UInt8(15))
@@ -164,9 +154,7 @@ extension CrossingStep.Action: PeerMessage {
             writer.write(flag: isLast)
         case .runPart(let commands, let numbers): writer.write(16, commands, numbers)
         case .renewIntent: writer.write(UInt8(17))
-        case .trial(let commands):
-            writer.write(UInt8(18))
-            commands.write(to: &writer)
+        case .trial(let commands): writer.write(18, commands)
         case .commit(let commands, let numbers): writer.write(19, commands, numbers)
         case .lock: writer.write(UInt8(20))
         case .unlock: writer.write(UInt8(21))
@@ -221,9 +209,7 @@ extension CrossingStep.Scope: PeerMessage {
         case .members(let members):
             writer.write(UInt8(3))
             writer.write(members: members)
-        case .range(let command):
-            writer.write(UInt8(4))
-            command.write(to: &writer)
+        case .range(let command): writer.write(4, command)
         case .aside(let number): writer.write(5, number)
         }
     }
@@ -240,24 +226,6 @@ extension CrossingStep.Scope: PeerMessage {
     }
 }
 
-extension CrossingAnswer: PeerMessage {
-    func write(to writer: inout ByteWriter) {
-        replies.write(to: &writer)
-        contents.write(to: &writer)
-        writer.writeCount(done.count)
-        for number in done { writer.write(number) }
-        for flag in [hasChanged, hasIntent, isRepeated, isHoldLost] { writer.write(flag: flag) }
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        replies = try reader.readValue()
-        contents = try reader.readValue()
-        for _ in 0..<(try reader.readCount()) { done.append(try reader.read()) }
-        (hasChanged, hasIntent, isRepeated) = (try reader.readFlag(), try reader.readFlag(), try reader.readFlag())
-        isHoldLost = try reader.readFlag()
-    }
-}
-
 extension ByteWriter {
     fileprivate mutating func write(members: [[UInt8]]) {
         writeCount(members.count)
@@ -269,9 +237,13 @@ extension ByteWriter {
         write(number)
     }
 
-    fileprivate mutating func write(_ tag: UInt8, _ commands: CommandsRequest, _ numbers: [CrossingStep.Number?]) {
+    fileprivate mutating func write(_ tag: UInt8, _ value: some ByteCoded) {
         write(tag)
-        commands.write(to: &self)
+        value.write(to: &self)
+    }
+
+    fileprivate mutating func write(_ tag: UInt8, _ commands: CommandsRequest, _ numbers: [CrossingStep.Number?]) {
+        write(tag, commands)
         writeCount(numbers.count)
         for number in numbers { writeOptional(count: number.map(Int.init)) }
     }

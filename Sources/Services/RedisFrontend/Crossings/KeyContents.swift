@@ -7,7 +7,7 @@ internal import ShardModel
 ///   u8      0 nothing, a `ValueKind`, or 4 a sorted set
 ///   varint  members of the whole; optional deadline; optional cursor of the next page; u8 whether scores are exact
 ///   varint  fields, then two runs for each
-struct KeyContents: Hashable, Sendable {
+struct KeyContents: Hashable, FieldCoded {
     enum Kind: Hashable, Sendable {
         case nothing
         case sortedSet
@@ -32,6 +32,11 @@ struct KeyContents: Hashable, Sendable {
     /// The value of a sorted set's member is its score, after a byte with its `Marks` if it has any.
     /// A string is the name of one field.
     var fields: [ValueField] = []
+
+    static let layout = Layout(
+        Self.init, .value(\.kind), .count(\.count), .optionalTime(\.deadline), .optionalCount(\.next), .flag(\.isExact),
+        .value(\.fields)
+    ).checking("score") { page in page.kind != .sortedSet || !page.fields.contains { score(of: $0).isNaN } }
 
     /// As a record counts a field.
     func byteCount(of field: ValueField) -> Int { field.name.count + field.value.count + 24 }
@@ -61,50 +66,29 @@ struct KeyContents: Hashable, Sendable {
 
     /// At least one. A part is larger only if it is a single field of a hash.
     func parts(byteCountMax: Int) -> [KeyContents] {
+        if fields.isEmpty { return [self] }
         var pieces = fields
         if kind == .value(.string), let bytes = fields.first?.name, bytes.count > byteCountMax {
-            pieces = stride(from: 0, to: bytes.count, by: byteCountMax).map {
-                ValueField(Array(bytes[$0...].prefix(byteCountMax)))
-            }
+            pieces = bytes.chunks(of: byteCountMax).map { ValueField($0) }
         }
-        var empty = self
-        empty.fields = []
-        var (parts, byteCount) = ([empty], 0)
-        for field in pieces {
-            if byteCount > 0, byteCount + self.byteCount(of: field) > byteCountMax {
-                parts.append(empty)
-                byteCount = 0
-            }
-            parts[parts.count - 1].fields.append(field)
-            byteCount += self.byteCount(of: field)
+        return pieces[...].chunks(weighing: byteCountMax, byteCount(of:)).map {
+            KeyContents(kind: kind, count: count, deadline: deadline, next: next, isExact: isExact, fields: Array($0))
         }
-        return parts
     }
 }
 
-extension KeyContents: ByteCoded {
+extension KeyContents.Kind: ByteCoded {
     func write(to writer: inout ByteWriter) {
-        switch kind {
+        switch self {
         case .nothing: writer.write(UInt8(0))
         case .value(let kind): writer.write(kind.rawValue)
         case .sortedSet: writer.write(UInt8(4))
         }
-        writer.writeCount(count)
-        writer.writeOptional(deadline)
-        writer.writeOptional(count: next)
-        writer.write(flag: isExact)
-        fields.write(to: &writer)
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         let number: UInt8 = try reader.read()
         guard number <= 4 else { throw .invalid("type of a key") }
-        kind = ValueKind(rawValue: number).map(Kind.value) ?? (number == 0 ? .nothing : .sortedSet)
-        count = try reader.readCount()
-        deadline = try reader.readOptionalTime()
-        next = try reader.readOptionalCount()
-        isExact = try reader.readFlag()
-        fields = try reader.readValue()
-        if kind == .sortedSet, fields.contains(where: { Self.score(of: $0).isNaN }) { throw .invalid("score") }
+        self = ValueKind(rawValue: number).map(Self.value) ?? (number == 0 ? .nothing : .sortedSet)
     }
 }

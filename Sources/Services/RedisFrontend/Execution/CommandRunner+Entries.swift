@@ -32,7 +32,14 @@ extension CommandRunner {
         try requireRoom(
             forMembersOf: add.entries.reduce(0) { $0 + $1.member.count }, count: add.entries.count,
             isPlain: set?.isPlain ?? true)
-        if add.entries.count > 1, add.mayTouch(existing: false) { try requireBudget(for: add, set, key) }
+        if add.entries.count > 1, add.mayTouch(existing: false) {
+            do throws(Refusal) {
+                try shard.quotas.requireBudget(
+                    toEnter: add.entries.lazy.map(\.member), count: add.entries.count, into: set, of: key)
+            } catch {
+                throw CommandError(error)
+            }
+        }
         if set?.hasIntegers == true { for entry in add.entries { _ = try ExactScore(entry, for: set) } }
     }
 
@@ -40,15 +47,6 @@ extension CommandRunner {
     func requireLength(of member: some Collection<UInt8>, in set: SortedSet?) throws(CommandError) {
         if 1...LeaderboardDefinition.userByteCountMax ~= member.count { return }
         guard set?.isPlain ?? true, shard.admits(memberOf: member.count) else { throw .memberLength }
-    }
-
-    private func requireBudget(for add: ZAdd, _ set: SortedSet?, _ key: LeaderboardKey) throws(CommandError) {
-        do throws(Refusal) {
-            try shard.quotas.requireBudget(
-                toEnter: add.entries.lazy.map(\.member), count: add.entries.count, into: set, of: key)
-        } catch {
-            throw CommandError(error)
-        }
     }
 
     mutating func increment(_ key: LeaderboardKey, _ entry: ZAdd.Entry, _ record: inout RecordBuilder)

@@ -20,7 +20,9 @@ extension CommandRunner {
     mutating func writeDeadline(of name: Argument, in unit: TimeUnit, since milliseconds: Int64) {
         guard let item = item(name) else { return reply.integer(-2) }
         guard let deadline = item.deadline else { return reply.integer(-1) }
-        reply.integer(unit.count(of: deadline.milliseconds - milliseconds))
+        let left = deadline.milliseconds - milliseconds
+        // Seconds are rounded to the nearest, as in Redis. Adding half a second could overflow.
+        reply.integer(unit == .milliseconds ? left : left / 1000 + (left % 1000 >= 500 ? 1 : 0))
     }
 
     mutating func persist(_ name: Argument, _ record: inout RecordBuilder) {
@@ -37,16 +39,5 @@ extension ExpireConditions {
         if contains(.isLater), deadline <= old ?? .distantFuture { return false }
         if contains(.isEarlier), let old, deadline >= old { return false }
         return true
-    }
-}
-
-extension TimeUnit {
-    /// Seconds are rounded to the nearest, as in Redis.
-    fileprivate func count(of milliseconds: Int64) -> Int {
-        switch self {
-        case .milliseconds: Int(milliseconds)
-        // Rounded without adding half a second, which could overflow.
-        case .seconds: Int(milliseconds / 1000 + (milliseconds % 1000 >= 500 ? 1 : 0))
-        }
     }
 }

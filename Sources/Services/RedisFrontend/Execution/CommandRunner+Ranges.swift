@@ -83,7 +83,15 @@ extension CommandRunner {
         try requireRoom(
             forMembersOf: isWorkedOut ? recipe.encoded.count : byteCount, count: isWorkedOut ? 8 : entries.count)
         try item(name)?.requirePlain()
-        if !isMoved { try requireBudget(toReplace: key, with: entries) }
+        if !isMoved, !entries.isEmpty {
+            do throws(Refusal) {
+                if !shard.contains(key) { try shard.requireRoomForLeaderboard() }
+                try shard.quotas.requireBudget(
+                    toReplace: set(name), withMembers: entries.count, nameByteCount: byteCount, of: key)
+            } catch {
+                throw CommandError(error)
+            }
+        }
         guard !isWorkedOut else {
             return shard.keyspace.store(entries, madeBy: recipe, in: key, seed: seed, into: &record)
         }
@@ -102,18 +110,6 @@ extension CommandRunner {
                     try shard.set(bytes, to: score, in: &set, of: key, seed: seed, isExempt: true, into: &record)
                 }
             }
-        } catch {
-            throw CommandError(error)
-        }
-    }
-
-    private func requireBudget(toReplace key: LeaderboardKey, with entries: [ScoredMember]) throws(CommandError) {
-        if entries.isEmpty { return }
-        do throws(Refusal) {
-            if !shard.contains(key) { try shard.requireRoomForLeaderboard() }
-            try shard.quotas.requireBudget(
-                toReplace: shard.sortedSet(key, at: now), withMembers: entries.count,
-                nameByteCount: entries.reduce(0) { $0 + $1.member.count }, of: key)
         } catch {
             throw CommandError(error)
         }

@@ -10,13 +10,13 @@ internal import ShardModel
 /// delete it.
 struct CommandRunner {
     let shard: Shard
+    /// The time of the record. Sets that have expired by then don't exist.
+    let now: Timestamp
     let project: String
     /// Random, for the hash seeds of new sets.
     let seed: UInt64
+    var reply = ReplyWriter()
     let replyByteCountMax: Int
-    var reply: ReplyWriter
-    /// The time of the record. Sets that have expired by then don't exist.
-    let now: Timestamp
     /// On the scratch shard of a crossing: the sizes of the sets that it has parts of.
     var sourceCounts: [LeaderboardKey: Int] = [:]
     /// The CPU time that its scripts have used.
@@ -32,18 +32,6 @@ struct CommandRunner {
     var missingKey: LeaderboardKey?
     /// The attempt at a crossing that the commands belong to.
     var holder: UInt64?
-
-    /// - Parameter replies: receives the replies
-    init(
-        _ shard: Shard, at now: Timestamp, project: String, seed: UInt64, replies: ReplyWriter, replyByteCountMax: Int
-    ) {
-        self.shard = shard
-        self.now = now
-        self.project = project
-        self.seed = seed
-        self.replyByteCountMax = replyByteCountMax
-        reply = replies
-    }
 
     /// Runs a command and returns its reply. Precondition: the keys are in this shard and in memory.
     mutating func reply(to command: DataCommand, _ record: inout RecordBuilder) -> ByteBuffer {

@@ -54,26 +54,13 @@ struct ClusterMap: Sendable {
         outsider = members.filter { $0.number == me && isOutside($0) }
         members.removeAll(where: isOutside)
         let seed = client.fnv1a
+        /// Independent for each client and node (the final steps of SplitMix64).
+        func weight(_ member: Member) -> UInt64 { SplitMix64.mixed(seed ^ (member.number &* 0x9E37_79B9_7F4A_7C15)) }
         // Most clients keep their primary when other nodes join or leave (rendezvous hashing).
-        let primary = members.max { $0.weight(seed) < $1.weight(seed) }
+        let primary = members.max { weight($0) < weight($1) }
         self.members =
             (primary.map { [$0] } ?? []) + members.filter { $0 != primary }.sorted { $0.number < $1.number }
         self.me = me
-    }
-
-    init(_ routing: any ShardRouting, reachedAt host: String?, project: String?, for client: some Sequence<UInt8>) {
-        self.init(
-            routing.redisEndpoints.map {
-                Member(number: $0.node, host: $0.endpoint.host, port: $0.endpoint.port, pool: $0.pool)
-            },
-            me: routing.me, reachedAt: host, pool: project.map(routing.pool) ?? "", for: client)
-    }
-}
-
-extension ClusterMap.Member {
-    /// Independent for each client and node (the final steps of SplitMix64).
-    fileprivate func weight(_ seed: UInt64) -> UInt64 {
-        SplitMix64.mixed(seed ^ (number &* 0x9E37_79B9_7F4A_7C15))
     }
 }
 
@@ -86,7 +73,11 @@ extension ClientSession {
             return writer.ok()
         }
         let subcommand = try name.definition.requireSubcommand(arguments)
-        let map = ClusterMap(routing, reachedAt: localHost, project: project, for: clientIdentity)
+        let members = routing.redisEndpoints.map {
+            ClusterMap.Member(number: $0.node, host: $0.endpoint.host, port: $0.endpoint.port, pool: $0.pool)
+        }
+        let pool = project.map(routing.pool) ?? ""
+        let map = ClusterMap(members, me: routing.me, reachedAt: localHost, pool: pool, for: clientIdentity)
         switch subcommand.name {
         case "cluster|keyslot": writer.integer(HashSlot.of(arguments[2]))
         case "cluster|slots": writer.slots(map)

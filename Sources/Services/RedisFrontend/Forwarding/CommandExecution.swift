@@ -60,7 +60,7 @@ struct CommandExecution: Sendable {
                     return .changed
                 }
                 var runner = CommandRunner(
-                    shard, at: now, project: project, seed: seed, replies: ReplyWriter(version: version),
+                    shard: shard, now: now, project: project, seed: seed, reply: ReplyWriter(version: version),
                     replyByteCountMax: replyByteCountMax)
                 guard mayRepeat, prepared.allSatisfy(runner.canRollBack) else {
                     return .replies(runner.replies(to: commands, within: allowance, &record))

@@ -8,7 +8,8 @@ internal import ShardEngine
 final class CommandForwarder: Sendable {
     let routing: any ShardRouting
     let coalescers = PerEventLoop { RequestCoalescer(on: $0) }
-    private let background: BackgroundTasks
+    /// For jobs that wait for another node.
+    let background: BackgroundTasks
     let execution: CommandExecution
 
     /// Nil without other nodes.
@@ -18,9 +19,6 @@ final class CommandForwarder: Sendable {
         self.background = background
         execution = CommandExecution(service: service, configuration: configuration)
     }
-
-    /// Runs a job that has to wait for another node. False if the server is stopping.
-    func start(_ job: @escaping BackgroundTasks.Job) -> Bool { background.run(job) }
 
     /// Makes the first attempt to send commands to the owner of their keys, without a task. Calls `answered` with what
     /// `forward` returns, on any event loop. False if it isn't possible: nothing was sent then.
@@ -72,13 +70,13 @@ final class CommandForwarder: Sendable {
         project: String, version: ProtocolVersion, after error: ServiceError?
     ) async throws(ServiceError) -> [ByteBuffer]? {
         let request = TransactionRequest(
-            CommandsRequest(project: project, version: version, commands), unlessChanged: watched)
+            commands: CommandsRequest(project: project, version: version, commands), watched: watched)
         let isRepeatable = !commands.contains { $0.isWrite }
         let answer: TransactionAnswer = try await routing.send(
             .transaction, request, to: place, isRepeatable: isRepeatable, after: error
         ) { () async throws(ServiceError) in
             TransactionAnswer(
-                try await execution.run(
+                replies: try await execution.run(
                     commands.map { .success($0) }, unlessChanged: watched, project: project, version: version))
         }
         guard answer.replies.map({ $0.count == commands.count }) ?? true else {

@@ -24,7 +24,7 @@ struct CommandsRequest: PeerMessage, Hashable {
 
     init(project: String, version: ProtocolVersion, _ commands: [PreparedCommand]) {
         var writer = ReplyWriter()
-        for command in commands { writer.command(command.arguments) }
+        for command in commands { writer.array(command.arguments) }
         self.init(project: project, version: version, writer)
     }
 
@@ -52,15 +52,13 @@ struct CommandsRequest: PeerMessage, Hashable {
 
     /// For commands with keys, which the sending node has already parsed successfully.
     func prepared(_ configuration: RedisConfiguration) throws(ServiceError) -> [PreparedCommand] {
-        var commands: [PreparedCommand] = []
-        for command in try parsed(configuration) {
+        try parsed(configuration).map { command throws(ServiceError) in
             switch command {
-            case .success(let command) where !command.keys.isEmpty: commands.append(command)
+            case .success(let command) where !command.keys.isEmpty: return command
             case .success: throw .unavailable("a command of another node has no keys", retryAfter: 5)
             case .failure(let error): throw .unavailable("a command of another node: \(error.text)", retryAfter: 5)
             }
         }
-        return commands
     }
 
     func batch(_ configuration: RedisConfiguration) throws(ServiceError) -> CommandBatch {
@@ -146,24 +144,15 @@ struct CommandReplies: PeerMessage, Hashable {
 }
 
 /// A transaction: the commands, then the watched keys.
-struct TransactionRequest: PeerMessage, Hashable {
+struct TransactionRequest: FieldCoded, Hashable {
     var commands: CommandsRequest
     var watched: [LeaderboardKey: SetFingerprint]
 
-    init(_ commands: CommandsRequest, unlessChanged watched: [LeaderboardKey: SetFingerprint]) {
-        self.commands = commands
-        self.watched = watched
-    }
-
-    func write(to writer: inout ByteWriter) {
-        commands.write(to: &writer)
-        writer.write(watched: watched)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        commands = try CommandsRequest(from: &reader)
-        watched = try reader.readWatched()
-    }
+    static let layout = Layout(
+        Self.init, .value(\.commands),
+        .init(
+            \.watched, { $0.write(watched: $1) },
+            read: { reader throws(ByteReader.Problem) in try reader.readWatched() }))
 }
 
 // Watched keys: varint how many, then each with its fingerprint.
@@ -189,23 +178,10 @@ extension ByteReader {
 }
 
 /// The result of a transaction: u8 0 if a watched key had changed; or u8 1, then the replies.
-struct TransactionAnswer: PeerMessage, Hashable {
+struct TransactionAnswer: FieldCoded, Hashable {
     var replies: CommandReplies?
 
-    init(_ replies: CommandReplies?) { self.replies = replies }
-
-    func write(to writer: inout ByteWriter) {
-        writer.write(UInt8(replies == nil ? 0 : 1))
-        replies?.write(to: &writer)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        switch try reader.read(UInt8.self) {
-        case 0: replies = nil
-        case 1: replies = try CommandReplies(from: &reader)
-        default: throw .invalid("transaction")
-        }
-    }
+    static let layout = Layout(Self.init, .optional(\.replies))
 }
 
 // A set's fingerprint: u8 0, u32 number of the last deleted set; or u8 1, u32 number, u64 changes, u64 × 2 content
@@ -220,18 +196,14 @@ extension SetFingerprint: PeerMessage {
             writer.write(UInt8(1))
             writer.write(number)
             writer.write(changeCount)
-            writer.write(hash.low)
-            writer.write(hash.high)
+            hash.write(to: &writer)
         }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         switch try reader.read(UInt8.self) {
         case 0: self = .absent(lastDeleted: try reader.read())
-        case 1:
-            self = .present(
-                number: try reader.read(), changeCount: try reader.read(),
-                ContentHash(low: try reader.read(), high: try reader.read()))
+        case 1: self = try .present(number: reader.read(), changeCount: reader.read(), reader.readValue())
         default: throw .invalid("fingerprint")
         }
     }

@@ -21,7 +21,7 @@ struct FlushRequest {
 
     var commands: CommandsRequest {
         var writer = ReplyWriter()
-        writer.command([Argument((isOfAll ? "FLUSHALL" : "FLUSHDB").utf8), key.name[...]])
+        writer.array([Argument((isOfAll ? "FLUSHALL" : "FLUSHDB").utf8), key.name[...]])
         return CommandsRequest(project: project, version: .v2, writer)
     }
 

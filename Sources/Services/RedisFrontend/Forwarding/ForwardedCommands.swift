@@ -21,7 +21,7 @@ extension ForwardedCommands {
         var isRepeatable = true
         for command in commands {
             if Self.isEnough(count, writer) { break }
-            writer.command(command.arguments)
+            writer.array(command.arguments)
             if command.isWrite { isRepeatable = false }
             count += 1
         }
@@ -37,11 +37,6 @@ extension ForwardedCommands {
 
 // Clients send commands as arrays of bulk strings, which is also the format of some replies.
 extension ReplyWriter {
-    mutating func command(_ arguments: Arguments) {
-        arrayHeader(arguments.count)
-        for argument in arguments { bulk(argument) }
-    }
-
     /// Copies a command as it was received.
     ///
     /// - Parameter arguments: their places in `bytes`

@@ -18,14 +18,14 @@ package struct RedisGatewayService: PeerHandler {
     }
 
     package func answer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
-        let (forwarder, gateway) = (forwarder, gateway)
         switch operation {
         case .commands:
             return await carryOut(request) { (request: CommandsRequest) async throws(ServiceError) in
                 let commands = try request.prepared(configuration)
                 try gateway.expectHome(commands.flatMap(\.keys))
                 // The other region may have fewer shards. The owner runs those commands that go with the first.
-                guard let place = try place(of: Array(commands.prefix(1))) else { return CommandReplies([]) }
+                guard let first = commands.first else { return CommandReplies([]) }
+                let place = try forwarder.routing.place(ofAll: first.keys)
                 return try await forwarder.forward(
                     ForwardedCommands(firstOf: commands, project: request.project, version: request.version),
                     at: place, after: nil)
@@ -33,13 +33,14 @@ package struct RedisGatewayService: PeerHandler {
         case .transaction:
             return await carryOut(request) { (request: TransactionRequest) async throws(ServiceError) in
                 let commands = try request.commands.prepared(configuration)
-                guard let place = try place(of: commands, and: Array(request.watched.keys)) else {
-                    return TransactionAnswer(nil)
-                }
+                let keys = commands.flatMap(\.keys) + request.watched.keys
+                try gateway.expectHome(keys)
+                if keys.isEmpty { return TransactionAnswer(replies: nil) }
+                let place = try forwarder.routing.place(ofAll: keys)
                 let replies = try await forwarder.forwardTransaction(
                     commands, at: place, unlessChanged: request.watched, project: request.commands.project,
                     version: request.commands.version, after: nil)
-                return TransactionAnswer(replies.map { CommandReplies($0) })
+                return TransactionAnswer(replies: replies.map { CommandReplies($0) })
             }
         case .fingerprints:
             return await carryOut(request) { (key: LeaderboardKey) async throws(ServiceError) in
@@ -53,14 +54,5 @@ package struct RedisGatewayService: PeerHandler {
             }
         default: return nil
         }
-    }
-
-    /// The shard of all keys; nil if there are no keys.
-    private func place(
-        of commands: [PreparedCommand], and others: [LeaderboardKey] = []
-    ) throws(ServiceError) -> ShardPlace? {
-        let keys = commands.flatMap(\.keys) + others
-        try gateway.expectHome(keys)
-        return keys.isEmpty ? nil : try forwarder.routing.place(ofAll: keys)
     }
 }

@@ -51,7 +51,6 @@ package struct RedisPeerService: PeerHandler {
     }
 
     package func answer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
-        let execution = execution
         switch operation {
         case .commands:
             return await carryOut(request) { (request: CommandsRequest) async throws(ServiceError) in
@@ -66,7 +65,7 @@ package struct RedisPeerService: PeerHandler {
             return await carryOut(request) { (request: TransactionRequest) async throws(ServiceError) in
                 let commands = try request.commands.parsed(execution.configuration)
                 return TransactionAnswer(
-                    try await execution.run(
+                    replies: try await execution.run(
                         commands, unlessChanged: request.watched, project: request.commands.project,
                         version: request.commands.version))
             }
@@ -80,7 +79,7 @@ package struct RedisPeerService: PeerHandler {
             }
         case .publish:
             return await carryOut(request) { (publication: Publication) async throws(ServiceError) in
-                TopicCount(publication.channel, execution.configuration.broker.deliver(publication))
+                TopicCount(name: publication.channel, count: execution.configuration.broker.deliver(publication))
             }
         case .topics:
             return await carryOut(request) { (question: TopicsQuestion) async throws(ServiceError) in

@@ -53,7 +53,7 @@ extension ShardBatch {
 
     private func startTask(after error: ServiceError, from owner: UInt64? = nil) -> Bool {
         guard let forwarder else { return false }
-        return forwarder.start { [self] in
+        return forwarder.background.run { [self] in
             await forward(forwarder, after: error, from: owner)
             end()
         }
@@ -107,7 +107,7 @@ extension ShardBatch {
                 if command.isDirect {
                     writer.command(contents[Int(command.index)], in: bytes)
                 } else {
-                    writer.command(preparedCommand(command).arguments)
+                    writer.array(preparedCommand(command).arguments)
                 }
             }
             writer.buffer.writeBytes(UnsafeRawBufferPointer(rebasing: bytes[piece]))

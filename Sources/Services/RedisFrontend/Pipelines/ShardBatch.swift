@@ -269,8 +269,8 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     /// Runs the next command, and those up to a direct command on a value.
     private func runUpToValue(_ step: ShardStep, _ record: inout RecordBuilder, since first: Int) {
         var runner = CommandRunner(
-            step.shard, at: record.time, project: project, seed: step.seed,
-            replies: placeholder.take() ?? ReplyWriter(),
+            shard: step.shard, now: record.time, project: project, seed: step.seed,
+            reply: placeholder.take() ?? ReplyWriter(),
             replyByteCountMax: replyByteCountMax)
         swap(&runner.reply, &replies)
         var mayInterleave =

@@ -86,14 +86,14 @@ final class Broker: Sendable {
         if question.kind == .namedChannels {
             return Set(question.names).compactMap { name in
                 audience(of: Topic(name: name, isPattern: false), in: question.project).map {
-                    TopicCount(name, $0.count)
+                    TopicCount(name: name, count: $0.count)
                 }
             }
         }
         let filters = question.names.map { GlobPattern($0[...]) }
         return (projects.withLock { $0[question.project]?.audiences } ?? [:]).compactMap { topic, audience in
             topic.isPattern == (question.kind == .patterns) && filters.allSatisfy { $0.matches(topic.name[...]) }
-                ? TopicCount(topic.name, audience.count) : nil
+                ? TopicCount(name: topic.name, count: audience.count) : nil
         }
     }
 }

@@ -57,17 +57,19 @@ extension ClientSession {
         switch try definition.requireSubcommand(arguments).name {
         case "pubsub|channels":
             guard names.count <= 1 else { throw .wrongArgumentCount("pubsub|channels") }
-            let counts = await context.subscriberCounts(TopicsQuestion(.matchingChannels, names, project: project))
+            let counts = await context.subscriberCounts(
+                TopicsQuestion(project: project, kind: .matchingChannels, names: names))
             writer.array(counts.keys)
         case "pubsub|numsub":
-            let counts = await context.subscriberCounts(TopicsQuestion(.namedChannels, names, project: project))
+            let counts = await context.subscriberCounts(
+                TopicsQuestion(project: project, kind: .namedChannels, names: names))
             writer.arrayHeader(2 * names.count)
             for name in names {
                 writer.bulk(name)
                 writer.integer(counts[name] ?? 0)
             }
         case "pubsub|numpat":
-            let counts = await context.subscriberCounts(TopicsQuestion(.patterns, [], project: project))
+            let counts = await context.subscriberCounts(TopicsQuestion(project: project, kind: .patterns, names: []))
             writer.integer(counts.count)
         default: writer.help(on: definition)
         }

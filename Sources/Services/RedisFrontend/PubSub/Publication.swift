@@ -2,28 +2,20 @@ import NodeCalls
 internal import ShardModel
 
 /// A message for the subscribers of a channel. Between nodes: run project, run channel, run payload.
-struct Publication: PeerMessage, Hashable {
+struct Publication: FieldCoded, Hashable {
     let project: String
     let channel: [UInt8]
     let payload: [UInt8]
 
+    static let layout = Layout(Self.init, .text(\.project), .bytes(\.channel), .bytes(\.payload))
+}
+
+extension Publication {
     /// `PUBLISH channel message`
     init(_ arguments: Arguments, project: String) throws(CommandError) {
         self.project = project
         channel = try Topic(arguments[1], isPattern: false).name
         payload = Array(arguments[2])
-    }
-
-    func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        writer.writeRun(channel)
-        writer.writeRun(payload)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        project = try reader.readString()
-        channel = try reader.readArray()
-        payload = try reader.readArray()
     }
 }
 
@@ -55,22 +47,15 @@ struct TopicsQuestion: FieldCoded {
 
     let project: String
     let kind: Kind
-    private(set) var names: [[UInt8]] = []
+    let names: [[UInt8]]
 
-    init(_ kind: Kind, _ names: [[UInt8]], project: String) {
-        (self.project, self.kind, self.names) = (project, kind, names)
-    }
-
-    static let layout = Layout(
-        { Self($1, $2, project: $0) }, .text(\.project), .enumCase(\.kind), .list(\.names, of: .bytes(\.self)))
+    static let layout = Layout(Self.init, .text(\.project), .enumCase(\.kind), .list(\.names, of: .bytes(\.self)))
 }
 
 /// The number of subscribers of a topic on one node.
 struct TopicCount: FieldCoded {
     let name: [UInt8]
     let count: Int
-
-    init(_ name: [UInt8], _ count: Int) { (self.name, self.count) = (name, count) }
 
     static let layout = Layout(Self.init, .bytes(\.name), .count(\.count))
 }

@@ -14,9 +14,8 @@ extension CommandRunner {
         let (timer, start) = (ScriptTimer(allowing: limit - scriptTime), record.byteCount)
         var script = ScriptRun(call, at: now)
         var inner = CommandRunner(
-            shard, at: now, project: project, seed: seed, replies: ReplyWriter(),
-            replyByteCountMax: min(replyByteCountMax, 16 << 20))
-        inner.holder = holder
+            shard: shard, now: now, project: project, seed: seed,
+            replyByteCountMax: min(replyByteCountMax, 16 << 20), holder: holder)
         shard.withSavepoint(of: project, &record) { record in
             let stop = script.run(timer, reply: &reply) { command, reply in
                 swap(&inner.reply, &reply)
@@ -59,7 +58,7 @@ extension CommandRunner {
         guard command.isWrite, !command.isScript else { return true }
         if command.keys.allSatisfy({ shard.canRollBack($0, at: now) }) { return true }
         let places = command.name.definition.keyPlaces(in: command.arguments) ?? []
-        return zip(command.keys, places).allSatisfy { $1.key.flags[0] == "RO" || shard.canRollBack($0, at: now) }
+        return zip(command.keys, places).allSatisfy { $1.key.usage.hasPrefix("RO") || shard.canRollBack($0, at: now) }
     }
 
     func isMissing(_ key: LeaderboardKey) -> Bool {

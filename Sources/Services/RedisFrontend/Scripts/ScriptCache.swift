@@ -5,6 +5,8 @@ struct ScriptCache {
     private struct Project {
         var scripts: [String: (script: Script, lastUse: Int)] = [:]
         var byteCount = 0
+
+        var isOverLimit: Bool { scripts.count > projectCountMax || byteCount > projectByteCountMax }
     }
 
     private static let projectCountMax = 500
@@ -25,7 +27,7 @@ struct ScriptCache {
         guard self.script(script.digest, of: project) == nil else { return }
         projects[project, default: Project()].scripts[script.digest] = (script, useCount)
         count(Self.size(of: script), in: project)
-        while isOverLimit(project) { evict(from: project) }
+        while projects[project]?.isOverLimit == true { evict(from: project) }
         while byteCount > Self.byteCountMax,
             let largest = projects.max(by: { $0.value.byteCount < $1.value.byteCount })?.key
         {
@@ -34,11 +36,6 @@ struct ScriptCache {
     }
 
     mutating func flush(_ project: String) { byteCount -= projects.removeValue(forKey: project)?.byteCount ?? 0 }
-
-    private func isOverLimit(_ project: String) -> Bool {
-        projects[project].map { $0.scripts.count > Self.projectCountMax || $0.byteCount > Self.projectByteCountMax }
-            ?? false
-    }
 
     private mutating func evict(from project: String) {
         guard let oldest = projects[project]?.scripts.values.min(by: { $0.lastUse < $1.lastUse })?.script else {

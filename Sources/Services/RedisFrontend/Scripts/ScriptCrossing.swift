@@ -123,7 +123,9 @@ final class ScriptCrossing {
         let commands = (needsEarlier ? writes.filter { places[$0.keys[0]] == place } : []) + [piece]
         let request = CommandsRequest(project: project, version: version, commands)
         let step = holds.step(.trial(request), on: Array(Set(commands.flatMap(\.keys))))
-        let replies = try Self.checked(await context.courier.send([step])[0])
+        let answer: CrossingAnswer
+        do { answer = try await context.courier.send(step) } catch { throw .refused(CommandError(error)) }
+        let replies = answer.isHoldLost ? [] : answer.replies.replies
         guard let reply = replies.first else { throw .refused(CommandError(ServiceError.holdLost)) }
         if replies.count > 1 { throw .refused(CommandError(replies[1].errorText)) }
         guard piece.isWrite, !reply.isErrorReply else { return reply }
@@ -134,14 +136,6 @@ final class ScriptCrossing {
             throw .limit("write size")
         }
         return reply
-    }
-
-    private static func checked(_ result: Result<CrossingAnswer, ServiceError>) throws(ScriptStop) -> [ByteBuffer] {
-        switch result {
-        case .success(let answer) where !answer.isHoldLost: return answer.replies.replies
-        case .success: throw .refused(CommandError(ServiceError.holdLost))
-        case .failure(let error): throw .refused(CommandError(error))
-        }
     }
 }
 

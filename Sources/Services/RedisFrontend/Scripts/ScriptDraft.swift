@@ -183,10 +183,8 @@ final class ScriptDraft {
     }
 
     private func runner(on shard: Shard, at now: Timestamp) -> CommandRunner {
-        var runner = CommandRunner(
-            shard, at: now, project: neededKeys[0].project, seed: seed, replies: ReplyWriter(),
-            replyByteCountMax: min(scripts.replyByteCountMax, 16 << 20))
-        runner.holder = holder
-        return runner
+        CommandRunner(
+            shard: shard, now: now, project: neededKeys[0].project, seed: seed,
+            replyByteCountMax: min(scripts.replyByteCountMax, 16 << 20), holder: holder)
     }
 }

@@ -73,12 +73,9 @@ extension PreparedCommand {
                 || add.entries.count > configuration.transactionCommandCountMax
         else { return [self] }
         let head = Array(arguments[0..<arguments.count - 2 * add.entries.count])
-        var (rest, parts) = (add.entries[...], [PreparedCommand]())
-        while !rest.isEmpty {
-            let entries = rest.prefix(weighing: configuration.partByteCount) { $0.loggedByteCount + $0.text.count }
-            parts.append(derived(head + entries.flatMap { [$0.text, $0.member] }))
-            rest = rest.dropFirst(entries.count)
+        let parts = add.entries[...].chunks(weighing: configuration.partByteCount) {
+            $0.loggedByteCount + $0.text.count
         }
-        return parts
+        return parts.map { entries in derived(head + entries.flatMap { [$0.text, $0.member] }) }
     }
 }

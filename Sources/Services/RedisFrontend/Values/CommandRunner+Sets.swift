@@ -75,7 +75,7 @@ extension CommandRunner {
     /// `SINTERCARD numkeys key [key ...] [LIMIT limit]`
     private mutating func countCommon(_ arguments: Arguments) throws(CommandError) {
         let count = try ValueCommand.keyCount(in: arguments)
-        var (reader, limit) = (ArgumentReader(arguments, from: 2 + count), 0)
+        var (reader, limit) = (ArgumentReader(arguments: arguments, position: 2 + count), 0)
         while !reader.isAtEnd {
             guard reader.take("limit", followedBy: 1) else { throw .syntax }
             limit = try reader.next().integer(in: 0...Int.max, or: .limitNegative)

@@ -150,7 +150,9 @@ extension CommandRunner {
     private mutating func patch(
         _ key: Argument, _ old: [UInt8]?, at offset: Int, _ bytes: Argument, _ record: inout RecordBuilder
     ) throws(CommandError) {
-        guard offset <= Self.stringByteCountMax - bytes.count else { throw .stringTooLong }
+        guard offset <= Self.stringByteCountMax - bytes.count else {
+            throw CommandError("ERR string exceeds maximum allowed size (1 MiB)")
+        }
         let count = max(old?.count ?? 0, offset + bytes.count)
         try requireRoom(key, writing: bytes.count, growth: count - (old?.count ?? -key.count))
         change(key, .patch(offset: offset, Array(bytes)), &record)
@@ -159,8 +161,4 @@ extension CommandRunner {
 
     /// A change copies the whole string in memory.
     private static var stringByteCountMax: Int { 1 << 20 }
-}
-
-extension CommandError {
-    fileprivate static let stringTooLong = CommandError("ERR string exceeds maximum allowed size (1 MiB)")
 }

@@ -24,13 +24,13 @@ struct StringOptions {
         case .setnx: needsKey = false
         case .getset: returnsOld = true
         case .setex, .psetex: (lifetime, time) = (name == .setex ? .ex : .px, arguments[2])
-        default: try read(ArgumentReader(arguments, from: name == .set ? 3 : 2), isSet: name == .set)
+        default: try read(arguments, isSet: name == .set)
         }
     }
 
     /// An option may be repeated, but not contradicted.
-    private mutating func read(_ reader: ArgumentReader, isSet: Bool) throws(CommandError) {
-        var reader = reader
+    private mutating func read(_ arguments: Arguments, isSet: Bool) throws(CommandError) {
+        var reader = ArgumentReader(arguments: arguments, position: isSet ? 3 : 2)
         let lifetimes = Lifetime.allCases.filter { $0 != (isSet ? .persist : .keepttl) }
         while !reader.isAtEnd {
             if isSet, needsKey != true, reader.take("nx") {

@@ -2,32 +2,29 @@
 struct CommandFlags: OptionSet, Sendable {
     let rawValue: UInt16
 
-    static let write = CommandFlags(bit: 0)
-    static let readonly = CommandFlags(bit: 1)
+    static let write = CommandFlags(rawValue: 1 << 0)
+    static let readonly = CommandFlags(rawValue: 1 << 1)
     /// Refused when the server is out of memory.
-    static let denyOOM = CommandFlags(bit: 2)
-    static let admin = CommandFlags(bit: 3)
-    static let pubSub = CommandFlags(bit: 4)
-    static let noScript = CommandFlags(bit: 5)
-    static let blocking = CommandFlags(bit: 6)
-    static let loading = CommandFlags(bit: 7)
-    static let stale = CommandFlags(bit: 8)
-    static let skipMonitor = CommandFlags(bit: 9)
-    static let skipSlowLog = CommandFlags(bit: 10)
-    static let fast = CommandFlags(bit: 11)
-    static let noAuth = CommandFlags(bit: 12)
-    static let noMandatoryKeys = CommandFlags(bit: 13)
-    static let allowBusy = CommandFlags(bit: 14)
+    static let denyOOM = CommandFlags(rawValue: 1 << 2)
+    static let admin = CommandFlags(rawValue: 1 << 3)
+    static let pubSub = CommandFlags(rawValue: 1 << 4)
+    static let noScript = CommandFlags(rawValue: 1 << 5)
+    static let blocking = CommandFlags(rawValue: 1 << 6)
+    static let loading = CommandFlags(rawValue: 1 << 7)
+    static let stale = CommandFlags(rawValue: 1 << 8)
+    static let skipMonitor = CommandFlags(rawValue: 1 << 9)
+    static let skipSlowLog = CommandFlags(rawValue: 1 << 10)
+    static let fast = CommandFlags(rawValue: 1 << 11)
+    static let noAuth = CommandFlags(rawValue: 1 << 12)
+    static let noMandatoryKeys = CommandFlags(rawValue: 1 << 13)
+    static let allowBusy = CommandFlags(rawValue: 1 << 14)
     /// Only the arguments tell where the keys are.
-    static let movableKeys = CommandFlags(bit: 15)
+    static let movableKeys = CommandFlags(rawValue: 1 << 15)
 
     private static let names = [
         "write", "readonly", "denyoom", "admin", "pubsub", "noscript", "blocking", "loading", "stale", "skip_monitor",
         "skip_slowlog", "fast", "no_auth", "no_mandatory_keys", "allow_busy", "movablekeys",
     ]
-
-    init(rawValue: UInt16) { self.rawValue = rawValue }
-    private init(bit: UInt16) { rawValue = 1 << bit }
 
     var names: [String] { Self.names.indices.filter { rawValue >> $0 & 1 == 1 }.map { Self.names[$0] } }
 
@@ -47,31 +44,28 @@ struct CommandFlags: OptionSet, Sendable {
 struct CommandCategories: OptionSet, Sendable {
     let rawValue: UInt16
 
-    static let keyspace = CommandCategories(bit: 0)
-    static let read = CommandCategories(bit: 1)
-    static let write = CommandCategories(bit: 2)
-    static let set = CommandCategories(bit: 3)
-    static let sortedSet = CommandCategories(bit: 4)
-    static let hash = CommandCategories(bit: 5)
-    static let string = CommandCategories(bit: 6)
-    static let pubSub = CommandCategories(bit: 7)
-    static let admin = CommandCategories(bit: 8)
-    static let fast = CommandCategories(bit: 9)
-    static let slow = CommandCategories(bit: 10)
-    static let blocking = CommandCategories(bit: 11)
-    static let dangerous = CommandCategories(bit: 12)
-    static let connection = CommandCategories(bit: 13)
-    static let transaction = CommandCategories(bit: 14)
-    static let scripting = CommandCategories(bit: 15)
+    static let keyspace = CommandCategories(rawValue: 1 << 0)
+    static let read = CommandCategories(rawValue: 1 << 1)
+    static let write = CommandCategories(rawValue: 1 << 2)
+    static let set = CommandCategories(rawValue: 1 << 3)
+    static let sortedSet = CommandCategories(rawValue: 1 << 4)
+    static let hash = CommandCategories(rawValue: 1 << 5)
+    static let string = CommandCategories(rawValue: 1 << 6)
+    static let pubSub = CommandCategories(rawValue: 1 << 7)
+    static let admin = CommandCategories(rawValue: 1 << 8)
+    static let fast = CommandCategories(rawValue: 1 << 9)
+    static let slow = CommandCategories(rawValue: 1 << 10)
+    static let blocking = CommandCategories(rawValue: 1 << 11)
+    static let dangerous = CommandCategories(rawValue: 1 << 12)
+    static let connection = CommandCategories(rawValue: 1 << 13)
+    static let transaction = CommandCategories(rawValue: 1 << 14)
+    static let scripting = CommandCategories(rawValue: 1 << 15)
 
     private static let names = [
         "keyspace", "read", "write", "set", "sortedset", "hash", "string", "pubsub", "admin", "fast", "slow",
         "blocking",
         "dangerous", "connection", "transaction", "scripting",
     ]
-
-    init(rawValue: UInt16) { self.rawValue = rawValue }
-    private init(bit: UInt16) { rawValue = 1 << bit }
 
     var names: [String] { Self.names.indices.filter { rawValue >> $0 & 1 == 1 }.map { Self.names[$0] } }
 }

@@ -2,44 +2,31 @@
 struct KeySpecification: Sendable {
     /// `RW`, `RO`, `OW` (overwritten without being read) or `RM`, followed by the effect on the value: `access`,
     /// `update`, `insert`, `delete`.
-    let flags: [String]
+    let usage: String
     /// The index of the first key, or of the argument with their number.
     let start: Int
     /// The argument at `start` is the number of keys, which follow it.
-    let isCounted: Bool
+    private(set) var isCounted = false
     /// The last key, counted from `start`. A negative offset counts from the end of the arguments: -1 is the last one.
-    let offsetOfLast: Int
+    private(set) var offsetOfLast = 0
     /// 2 where a value follows each key.
     private(set) var step = 1
     private(set) var notes: String?
 
-    private init(_ flags: String, _ start: Int, isCounted: Bool = false, offsetOfLast: Int = 0) {
-        self.flags = flags.split(separator: " ").map(String.init)
-        self.start = start
-        self.isCounted = isCounted
-        self.offsetOfLast = offsetOfLast
+    var flags: [String] { usage.split(separator: " ").map(String.init) }
+
+    static func one(_ usage: String, at index: Int = 1, notes: String? = nil) -> Self {
+        Self(usage: usage, start: index, notes: notes)
     }
 
-    static func one(_ flags: String, at index: Int = 1, notes: String? = nil) -> KeySpecification {
-        var key = KeySpecification(flags, index)
-        key.notes = notes
-        return key
+    static func all(_ usage: String, from first: Int = 1, upTo last: Int = -1) -> Self {
+        Self(usage: usage, start: first, offsetOfLast: last)
     }
 
-    static func all(_ flags: String, from first: Int = 1, upTo last: Int = -1) -> KeySpecification {
-        KeySpecification(flags, first, offsetOfLast: last)
-    }
+    static func pairs(_ usage: String) -> Self { Self(usage: usage, start: 1, offsetOfLast: -1, step: 2) }
 
-    static func pairs(_ flags: String) -> KeySpecification {
-        var key = all(flags)
-        key.step = 2
-        return key
-    }
-
-    static func counted(_ flags: String, at index: Int = 1, notes: String? = nil) -> KeySpecification {
-        var key = KeySpecification(flags, index, isCounted: true)
-        key.notes = notes
-        return key
+    static func counted(_ usage: String, at index: Int = 1, notes: String? = nil) -> Self {
+        Self(usage: usage, start: index, isCounted: true, notes: notes)
     }
 
     /// Nil if there are too few arguments, or if the number of keys is invalid.

@@ -105,9 +105,9 @@ extension FakeService {
         case is TrashErasureRequest, is RestoreStepRequest: return try applyToShard(change)
         case is UndeletionRequest, is TrashPurgeRequest: throw .refused(.unknownLeaderboard)
         case let change as ReportedHidingRequest:
-            answer = Positioned(PeerFlag(true), at: try setHidden(change.request))
+            answer = Positioned(true, at: try setHidden(change.request))
         case is NamingRequest: answer = Positioned([NamingOutcome.done], at: .start)
-        case is NameRemovalRequest: answer = Positioned(PeerFlag(false), at: .start)
+        case is NameRemovalRequest: answer = Positioned(false, at: .start)
         case is PlayerDataRequest: answer = try read { _ in PlayerData() }
         case let change as UserRequest:
             answer = try read { state in
@@ -127,9 +127,9 @@ extension FakeService {
             answer = try read { state in
                 let before = state.rows[change.key]!.count
                 state.rows[change.key]!.removeAll { $0.user == change.user }
-                return PeerFlag(state.rows[change.key]!.count < before)
+                return state.rows[change.key]!.count < before
             }
-        case let change as AdoptionRequest: answer = try read { _ in PeerFlag(change.isAdopted) }
+        case let change as AdoptionRequest: answer = try read { _ in change.isAdopted }
         case let change as TransactionStep:
             let answers = try await submit(change.batch, project: change.key.project, upload: nil)
             answer = Positioned(answers.compactMap { try? $0.outcome.get() }, at: answers[0].position)

@@ -67,16 +67,10 @@ extension [SetAdoption] {
 }
 
 // An adoption: run pattern, u8 1 if lower scores are better, the list of rules.
-extension SetAdoption: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(pattern)
-        writer.write(flag: order == .ascending)
-        rules.write(to: &writer)
-    }
+extension SetAdoption: FieldCoded {
+    private var isAscending: Bool { order == .ascending }
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        pattern = try reader.readString()
-        order = try reader.readFlag() ? .ascending : .descending
-        rules = try reader.readValue()
-    }
+    package static let layout = Layout(
+        { Self(pattern: $0, order: $1 ? .ascending : .descending, rules: $2) }, .text(\.pattern), .flag(\.isAscending),
+        .value(\.rules))
 }

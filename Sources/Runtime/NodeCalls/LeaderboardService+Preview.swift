@@ -10,21 +10,15 @@ extension LeaderboardService {
     package func seasonEnd(
         ofProject project: String, _ id: String?, at now: Timestamp
     ) async throws(ServiceError) -> EventDocument? {
-        let definition: LeaderboardDefinition
-        let key: LeaderboardKey
+        let chosen: LeaderboardDescription?
         if let id {
-            key = LeaderboardKey(project: project, id: id)
-            do throws(ServiceError) { definition = try await describe(key).value.definition } catch {
-                if case .refused(.unknownLeaderboard) = error { return nil }
-                throw error
-            }
+            let question = DescriptionQuestion(key: LeaderboardKey(project: project, id: id))
+            chosen = try await run(question, ignoring: \.isUnknownLeaderboard)
         } else {
             let known = try await list(project: project, after: nil, limit: 100)
-            let chosen = known.first { $0.definition.usualBoard.window != nil } ?? known.first
-            guard let chosen else { return nil }
-            (key, definition) = (chosen.key, chosen.definition)
+            chosen = known.first { $0.definition.usualBoard.window != nil } ?? known.first
         }
-        let board = definition.usualBoard
+        guard let key = chosen?.key, let board = chosen?.definition.usualBoard else { return nil }
         let request = PageRequest.from(offset: 0, limit: FeedEvent.End.firstCountMax)
         let page = try await self.page(key, board, request, ReadOptions()).value
         let end = FeedEvent.End(

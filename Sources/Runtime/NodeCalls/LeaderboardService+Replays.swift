@@ -37,9 +37,8 @@ extension LeaderboardService {
     }
 
     package func dropDraft(of replay: Replay, onlyOwn: Bool) async throws(ServiceError) {
-        do throws(ServiceError) { _ = try await perform(.drop(onlyOwn: onlyOwn), of: replay) } catch {
-            guard error == .refused(.unknownLeaderboard) else { throw error }
-        }
+        let request = DraftRequest(replay.key, id: replay.id, .drop(onlyOwn: onlyOwn))
+        _ = try await run(request, ignoring: \.isUnknownLeaderboard)
     }
 
     private func compare(_ ranking: DraftRanking?, of key: LeaderboardKey, rowCountMax: Int) async throws(ServiceError)

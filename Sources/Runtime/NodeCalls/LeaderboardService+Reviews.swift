@@ -7,12 +7,10 @@ extension ScoreJudge {
     package init?(
         _ rules: [ReviewRule], of key: LeaderboardKey, _ service: any LeaderboardService
     ) async throws(ServiceError) {
-        let definition: LeaderboardDefinition
-        do throws(ServiceError) { definition = try await service.describe(key).value.definition } catch {
-            if case .refused = error { return nil }
-            throw error
+        guard let found = try await service.run(DescriptionQuestion(key: key), ignoring: \.isRefusal) else {
+            return nil
         }
-        self.init(rules, column: definition.columns[0])
+        self.init(rules, column: found.definition.columns[0])
     }
 
     /// Asks what it takes to be in the best tenth now, if a rule needs it.
@@ -20,20 +18,10 @@ extension ScoreJudge {
         from service: any LeaderboardService, _ key: LeaderboardKey
     ) async throws(ServiceError) {
         guard rules.contains(where: { $0.kind == .outlier }) else { return }
-        let distribution: DistributionQuestion.Answer
-        do throws(ServiceError) {
-            distribution = try await service.distribution(key, BoardSelector(), ReadOptions()).value
-        } catch {
-            // The leaderboard was deleted, or a sorted set has its name now.
-            guard case .refused = error else { throw error }
-            bestTenth = nil
-            return
-        }
-        let mark = distribution.marks.first { $0.percent == 10 }
-        switch distribution.total >= ReviewRule.entryCountMin ? mark?.score.value(0) : nil {
-        case .integer(let number)?: bestTenth = Double(number)
-        case .decimal(let number)?: bestTenth = number
-        case nil: bestTenth = nil
-        }
+        let question = DistributionQuestion(key: key, board: BoardSelector(), options: ReadOptions())
+        // Nil if the leaderboard was deleted, or a sorted set has its name now.
+        let distribution = try await service.run(question, ignoring: \.isRefusal)
+        let mark = distribution?.marks.first { $0.percent == 10 }
+        bestTenth = distribution?.total ?? 0 >= ReviewRule.entryCountMin ? mark?.score.value(0).double : nil
     }
 }

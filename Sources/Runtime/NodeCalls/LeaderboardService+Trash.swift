@@ -36,15 +36,11 @@ extension LeaderboardService {
         // Repeated if shards were divided meanwhile.
         while case let keys = try await keysOfShards(of: project), keys != covered {
             let results = await keys.concurrentResults { key throws(ServiceError) in
-                try await self.finish(TrashErasureRequest(key: key, user: user, walk: walk))
+                var request = TrashErasureRequest(key: key, user: user, walk: walk)
+                while let last = try await self.apply(request).value.first { request.walk.last = last.id }
             }
             for result in results { try result.get() }
             covered = keys
         }
-    }
-
-    private func finish(_ first: TrashErasureRequest) async throws(ServiceError) {
-        var request = first
-        while let key = try await apply(request).value.first { request.walk.last = key.id }
     }
 }

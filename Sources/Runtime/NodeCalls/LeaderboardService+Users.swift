@@ -13,7 +13,7 @@ extension LeaderboardService {
     /// The users whom a project hides everywhere, after a name.
     package func banned(project: String, after name: [UInt8]?, limit: Int) async throws(ServiceError) -> [[UInt8]] {
         let key = LeaderboardKey.besideEach(of: shardCount, project: project)[0]
-        return try await answer(BannedQuestion(key, after: name, limit: limit)).value.names
+        return try await answer(BannedQuestion(key: key, name: name ?? [], limit: limit)).value.names
     }
 
     package func isBanned(_ user: [UInt8], in project: String) async throws(ServiceError) -> Bool {
@@ -33,12 +33,15 @@ extension LeaderboardService {
     private func tellShards(
         of project: String, _ user: [UInt8], _ change: UserRequest.Change
     ) async throws(ServiceError) {
-        var keys = try await keysOfShards(of: project)
-        try await tell(keys, user, change, isTold: true)
+        var told: [LeaderboardKey] = []
         // A shard that was divided meanwhile may have been told after its children left.
-        while case let current = try await keysOfShards(of: project), current != keys {
-            keys = current
-            try await tell(keys, user, change, isTold: false)
+        while case let keys = try await keysOfShards(of: project), keys != told {
+            let results = await keys.dropFirst().concurrentResults { key throws(ServiceError) in
+                try await self.apply(UserRequest(key: key, user: user, change: change, isTold: false))
+            }
+            for result in results { _ = try result.get() }
+            _ = try await apply(UserRequest(key: keys[0], user: user, change: change, isTold: told.isEmpty))
+            told = keys
         }
     }
 
@@ -56,16 +59,6 @@ extension LeaderboardService {
             all += keys
         }
         return all
-    }
-
-    private func tell(_ keys: [LeaderboardKey], _ user: [UInt8], _ change: UserRequest.Change, isTold: Bool)
-        async throws(ServiceError)
-    {
-        let results = await keys.dropFirst().concurrentResults { key throws(ServiceError) in
-            try await self.apply(UserRequest(key: key, user: user, change: change, isTold: false))
-        }
-        for result in results { _ = try result.get() }
-        _ = try await apply(UserRequest(key: keys[0], user: user, change: change, isTold: isTold))
     }
 }
 
@@ -116,7 +109,14 @@ extension LeaderboardService {
             // Each page asks all shards, so it has several keys of each.
             let keys = try await keys(ofProject: project, after: last, countMax: 1000)
             guard let key = keys.last else { return erasure }
-            for batch in keys.chunks(of: 64) { erasure.leaderboardCount += try await erase(user, kind, from: batch) }
+            for batch in keys.chunks(of: 64) {
+                let results = await batch.concurrentResults { key throws(ServiceError) in
+                    // It may have been deleted in the meantime.
+                    try await self.run(
+                        ErasureRequest(key: key, user: user, kind: kind), ignoring: \.isUnknownLeaderboard)
+                }
+                for result in results where try result.get() == true { erasure.leaderboardCount += 1 }
+            }
             last = key.id
             count += keys.count
             if count >= Erasure.countAtOnce {
@@ -124,24 +124,5 @@ extension LeaderboardService {
                 return erasure
             }
         }
-    }
-
-    /// Returns how many of the leaderboards had the person.
-    private func erase(_ user: [UInt8], _ kind: ErasureKind, from keys: [LeaderboardKey])
-        async throws(ServiceError) -> Int
-    {
-        let answers = await keys.concurrentResults { key throws(ServiceError) in
-            try await self.apply(ErasureRequest(key: key, user: user, kind: kind)).value.value
-        }
-        var count = 0
-        for answer in answers {
-            do throws(ServiceError) {
-                if try answer.get() { count += 1 }
-            } catch .refused(.unknownLeaderboard) {
-                // It was deleted in the meantime.
-                continue
-            }
-        }
-        return count
     }
 }

@@ -55,6 +55,18 @@ extension LeaderboardService {
     package func furtherRegions(of project: String) -> [String] { [] }
     package func foreignHome(of key: LeaderboardKey) -> String? { nil }
     package var shardService: (any SortedSetService)? { nil }
+
+    /// Returns a call's answer, or nil in place of an expected error.
+    func run<Call: LeaderboardCall>(_ call: Call, ignoring isExpected: (ServiceError) -> Bool)
+        async throws(ServiceError) -> Call.Answer?
+    {
+        do throws(ServiceError) {
+            return try await call.run(on: self).value
+        } catch {
+            guard isExpected(error) else { throw error }
+            return nil
+        }
+    }
 }
 
 extension LeaderboardService where Self: SortedSetService {

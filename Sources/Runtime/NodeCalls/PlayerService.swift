@@ -15,7 +15,7 @@ package struct PlayerService: LeaderboardService {
         _ question: Question
     ) async throws(ServiceError) -> Positioned<Question.Answer> {
         do throws(ServiceError) {
-            return try await base.answer(PlayerQuestion(question, of: player))
+            return try await base.answer(PlayerQuestion(player: player, question: question))
         } catch {
             // Other nodes know a player's form only of the questions that `LeaderboardCalls` lists in it.
             guard error == .unknownOperation else { throw error }

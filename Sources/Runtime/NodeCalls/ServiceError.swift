@@ -57,6 +57,9 @@ extension ServiceError {
         if case .moved = self { true } else { false }
     }
 
+    var isRefusal: Bool { if case .refused = self { true } else { false } }
+    var isUnknownLeaderboard: Bool { self == .refused(.unknownLeaderboard) }
+
     /// Text for people.
     package var text: String {
         switch self {

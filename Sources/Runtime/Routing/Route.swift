@@ -77,11 +77,8 @@ struct Route: Sendable {
 
     /// How long to wait before it begins again, since it may not be sent to another node now.
     mutating func postpone(at now: Duration, spread: Double) throws(ServiceError) -> Duration {
-        switch wait(or: Self.tooMuch, at: now, spread) {
-        case .wait(let time): return time
-        case .fail(let error): throw error
-        case .node: preconditionFailure("a wait names no node")
-        }
+        guard case .wait(let time) = wait(or: Self.tooMuch, at: now, spread) else { throw Self.tooMuch }
+        return time
     }
 
     private mutating func wait(

@@ -1,3 +1,4 @@
+import Leaderboards
 package import NodeCalls
 package import NodeRuntime
 import ShardModel
@@ -37,7 +38,7 @@ package struct TraceHandler: PeerHandler {
 
     package func answer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
         if operation == .traceOfEvent {
-            return Array((EventOrigin(String(decoding: request, as: UTF8.self))?.trace?.description ?? "").utf8)
+            return Array((LogMark(event: String(decoding: request, as: UTF8.self))?.trace?.description ?? "").utf8)
         }
         guard operation == .traced else { return nil }
         let parts = request.split(separator: UInt8(ascii: " "), maxSplits: 2, omittingEmptySubsequences: false)
@@ -63,30 +64,24 @@ package struct EventTraces: Sendable {
     }
 
     package func context(of event: String) async -> TraceContext? {
-        guard Tracer.shared != nil, let origin = EventOrigin(event), origin.shard < node.places.layout.shardCount else {
+        guard Tracer.shared != nil, let origin = LogMark(event: event),
+            origin.shard.number < node.places.layout.shardCount
+        else {
             return nil
         }
         if let own = origin.trace { return own }
-        guard let links, let owner = node.owner(at: ShardPlace(index: Int(origin.shard))),
+        guard let links, let owner = node.owner(at: ShardPlace(index: Int(origin.shard.number))),
             let answer = try? await links.call(.traceOfEvent, Array(event.utf8), to: owner, within: .seconds(1))
         else { return nil }
         return TraceContext(traceparent: String(decoding: answer, as: UTF8.self))
     }
 }
 
-/// The shard and record that an event's id names.
-private struct EventOrigin {
-    let shard: UInt16
-    let record: UInt64
-    let operation: Int
+extension LogMark {
+    /// The operation that an event's id names. Its time doesn't matter to a trace.
+    fileprivate init?(event id: String) { self.init(event: id, at: Timestamp(milliseconds: 0)) }
 
-    init?(_ id: String) {
-        let parts = id.split(separator: "_")
-        guard parts.count > 4, let shard = UInt16(parts[1]), let record = UInt64(parts[2]),
-            let operation = Int(parts[3])
-        else { return nil }
-        (self.shard, self.record, self.operation) = (shard, record, operation)
+    fileprivate var trace: TraceContext? {
+        Tracer.shared?.operations.context(ofOperation: operation, record: record, shard: shard.number)
     }
-
-    var trace: TraceContext? { Tracer.shared?.operations.context(ofOperation: operation, record: record, shard: shard) }
 }

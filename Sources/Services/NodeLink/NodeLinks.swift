@@ -66,8 +66,7 @@ package final class NodeLinks: PeerLinks, Service {
     package func stop() {
         let links = state.withLock { state in
             state.isStopped = true
-            defer { state.links = [:] }
-            return state.links.values.map { $0 }
+            return exchange(&state.links, with: [:]).values
         }
         for link in links { link.stop() }
     }

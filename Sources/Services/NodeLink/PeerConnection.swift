@@ -98,8 +98,8 @@ final class PeerConnection: ChannelDuplexHandler, @unchecked Sendable {
         guard let greeting = Greeting(command) else { return refuse("ERR this is the port for nodes of the cluster") }
         switch greeting.version(for: shared.configuration) {
         case .failure(let problem):
-            shared.logger.warning("node \(greeting.node) was refused: \(problem.text)")
-            refuse(problem.text)
+            shared.logger.warning("node \(greeting.node) was refused: \(problem)")
+            refuse(problem.description)
         case .success(let version):
             self.greeting = greeting
             var writer = ReplyWriter()

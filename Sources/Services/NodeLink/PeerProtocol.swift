@@ -34,13 +34,10 @@ enum PeerProtocol {
     }
 
     static func greeting(_ configuration: NodeLinkConfiguration, to node: UInt64) -> ByteBuffer {
-        command([
+        let words = [
             "LAUREL.HELLO", "\(versions.lowerBound)", "\(versions.upperBound)", configuration.cluster,
             "\(configuration.node)", "\(node)",
-        ])
-    }
-
-    private static func command(_ words: [String]) -> ByteBuffer {
+        ]
         var writer = ReplyWriter()
         writer.arrayHeader(words.count)
         for word in words { writer.bulk(word) }
@@ -66,47 +63,33 @@ struct Greeting: Hashable {
     var cluster: String
     var node: UInt64
     var meant: UInt64
+}
 
-    init(versions: ClosedRange<Int64>, cluster: String, node: UInt64, meant: UInt64) {
-        self.versions = versions
-        self.cluster = cluster
-        self.node = node
-        self.meant = meant
-    }
-
+extension Greeting {
     /// Nil if the arguments aren't a greeting.
     init?(_ arguments: CommandArguments) {
         guard arguments.isNamed("laurel.hello"), arguments.count >= 6, let lowest = arguments.integer(at: 1),
             let highest = arguments.integer(at: 2), lowest <= highest, let node = UInt64(arguments.string(at: 4)),
             let meant = UInt64(arguments.string(at: 5))
         else { return nil }
-        versions = lowest...highest
-        cluster = arguments.string(at: 3)
-        self.node = node
-        self.meant = meant
+        self.init(versions: lowest...highest, cluster: arguments.string(at: 3), node: node, meant: meant)
     }
 
     /// The highest common version, or the reason for a refusal.
-    func version(for configuration: NodeLinkConfiguration) -> Result<Int64, GreetingProblem> {
+    func version(for configuration: NodeLinkConfiguration) -> Result<Int64, LinkError> {
         guard cluster == configuration.cluster else {
-            return .failure(GreetingProblem("WRONGCLUSTER this node belongs to another cluster than '\(cluster)'"))
+            return .failure(LinkError("WRONGCLUSTER this node belongs to another cluster than '\(cluster)'"))
         }
         guard meant == configuration.node else {
-            return .failure(GreetingProblem("WRONGNODE this is node \(configuration.node), not \(meant)"))
+            return .failure(LinkError("WRONGNODE this is node \(configuration.node), not \(meant)"))
         }
-        let common = versions.clamped(to: PeerProtocol.versions)
         guard versions.overlaps(PeerProtocol.versions) else {
             let ours = PeerProtocol.versions
             return .failure(
-                GreetingProblem(
+                LinkError(
                     "NOPROTO this node speaks versions \(ours.lowerBound) to \(ours.upperBound) of the protocol between nodes, not "
                         + "\(versions.lowerBound) to \(versions.upperBound)"))
         }
-        return .success(common.upperBound)
+        return .success(min(versions.upperBound, PeerProtocol.versions.upperBound))
     }
-}
-
-struct GreetingProblem: Error, Hashable {
-    let text: String
-    init(_ text: String) { self.text = text }
 }

@@ -92,7 +92,7 @@ final class ServedCalls: Sendable {
 }
 
 /// The reason why nodes can't talk, for the operator.
-package struct LinkError: Error, CustomStringConvertible {
+package struct LinkError: Error, Hashable, CustomStringConvertible {
     package let description: String
 
     init(_ description: String) { self.description = description }

@@ -175,7 +175,7 @@ extension OverSockets {
                 return
             }
             #expect(
-                problem.text == "NOPROTO this node speaks versions 1 to 1 of the protocol between nodes, not 2 to 3")
+                "\(problem)" == "NOPROTO this node speaks versions 1 to 1 of the protocol between nodes, not 2 to 3")
         }
 
         @Test("A call whose time is up has an unknown outcome, and its late answer harms nobody")

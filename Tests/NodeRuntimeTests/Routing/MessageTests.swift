@@ -59,7 +59,8 @@ struct ExampleMessage: Sendable, CustomTestStringConvertible {
                     key, BoardSelector(dimension: "country", value: "no"), .around(user: [0x61], radius: 5),
                     ReadOptions(relaxed: true))),
             ExampleMessage(
-                "entries", EntriesQuestion(key, BoardSelector(), users: [[0x61], [0x62]], ReadOptions())),
+                "entries",
+                EntriesQuestion(key: key, board: BoardSelector(), users: [[0x61], [0x62]], options: ReadOptions())),
             ExampleMessage(
                 "distribution",
                 DistributionQuestion(

@@ -32,32 +32,18 @@ extension BuildRule: FieldCoded {
     package static let layout = Layout(Self.init).then(.texts(\.refused), .flag(\.isRequired))
 }
 
-extension Tournament: ByteCoded {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(window)
-        writer.write(flag: needsJoining, option: closesAfterDuration ? 1 : 0)
-        writer.writeOptional(count: joinSeconds)
-        writer.writeOptional(count: durationSeconds)
-        writer.writeOptional(count: playSeconds)
-        writer.writeOptional(count: capacity)
-        writer.writeOptional(count: attempts)
-        writer.writeOptional(count: cohortSize)
-        writer.writeOptional(match)
-        writer.writeOptional(value: leagues)
-    }
+extension Tournament: FieldCoded {
+    package static let layout = Layout({ Self(window: $0) }, .text(\.window)).then(
+        .count(\.flags, atMost: 3), .optionalCount(\.joinSeconds), .optionalCount(\.durationSeconds),
+        .optionalCount(\.playSeconds), .optionalCount(\.capacity), .optionalCount(\.attempts),
+        .optionalCount(\.cohortSize), .optionalText(\.match), .optional(\.leagues))
 
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(window: try reader.readString())
-        let (flag, option) = try reader.readFlag(optionMax: 1)
-        (needsJoining, closesAfterDuration) = (flag, option == 1)
-        joinSeconds = try reader.readOptionalCount()
-        durationSeconds = try reader.readOptionalCount()
-        playSeconds = try reader.readOptionalCount()
-        capacity = try reader.readOptionalCount()
-        attempts = try reader.readOptionalCount()
-        cohortSize = try reader.readOptionalCount()
-        match = try reader.readOptionalString()
-        leagues = try reader.readOptionalValue()
+    private var flags: Int {
+        get { (needsJoining ? 1 : 0) | (closesAfterDuration ? 2 : 0) }
+        set {
+            needsJoining = newValue & 1 != 0
+            closesAfterDuration = newValue & 2 != 0
+        }
     }
 }
 

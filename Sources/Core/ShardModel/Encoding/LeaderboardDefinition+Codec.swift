@@ -71,8 +71,7 @@ extension LeaderboardDefinition {
 
     private mutating func readDimension(from reader: inout ByteReader) throws(ByteReader.Problem) {
         var name = try reader.readString()
-        let describesRun = name.hasSuffix(Self.runMark)
-        if describesRun {
+        if name.hasSuffix(Self.runMark) {
             name.removeLast()
             runDimensions.insert(name)
         }
@@ -207,9 +206,7 @@ extension WindowDefinition {
             } catch {
                 throw .invalid("cron expression")
             }
-        case 3:
-            let from = Timestamp(milliseconds: try reader.read())
-            schedule = .fixed(from: from, until: Timestamp(milliseconds: try reader.read()))
+        case 3: schedule = .fixed(from: try reader.readTime(), until: try reader.readTime())
         default: throw .invalid("schedule")
         }
         let isSnapshot = tag & Self.snapshotMark != 0

@@ -28,23 +28,10 @@ package struct FeedBoard: Hashable, Sendable {
     package var types: [Column.ValueType] { form.types }
 
     /// The definition in the layout of `LeaderboardDefinition+Codec`.
-    package var encodedDefinition: [UInt8] {
-        var writer = ByteWriter(capacity: 128)
-        definition.write(to: &writer)
-        return writer.bytes
-    }
+    package var encodedDefinition: [UInt8] { definition.encoded }
 
     package init(key: LeaderboardKey, encodedDefinition bytes: [UInt8]) throws(ByteReader.Problem) {
-        var definition: LeaderboardDefinition?
-        var problem: ByteReader.Problem?
-        bytes.withUnsafeBytes { bytes in
-            var reader = ByteReader(bytes)
-            do throws(ByteReader.Problem) { definition = try LeaderboardDefinition(from: &reader) } catch {
-                problem = error
-            }
-        }
-        if let problem { throw problem }
-        self.init(key: key, definition: definition!)
+        self.init(key: key, definition: try .decode(bytes))
     }
 
     /// Whether its events are told. Parts of leaderboards have none of their own: the whole has them.
@@ -89,10 +76,7 @@ package struct FeedBoards: Sendable {
     package var changeCount: Int { changes.count }
 
     /// The changes since the last call. Precondition of forgetting: they have been stored.
-    package mutating func takeChanges() -> [Change] {
-        defer { changes = [] }
-        return changes
-    }
+    package mutating func takeChanges() -> [Change] { exchange(&changes, with: []) }
 
     package mutating func forgetIfMany() {
         if known.count > Self.countMax || forms.count > Self.definitionCountMax { (known, forms) = ([:], []) }

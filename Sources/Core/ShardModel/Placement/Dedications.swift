@@ -7,8 +7,8 @@
 ///   varint  revision, varint dedications, then for each: run tenant, run pool, varint modulus, varint projects, each a run
 ///
 /// Invariants: a project never leaves its dedication, and each modulus is a multiple of the previous one.
-package struct Dedications: Hashable, ByteCoded {
-    package struct Dedication: Hashable, Sendable {
+package struct Dedications: Hashable, FieldCoded {
+    package struct Dedication: Hashable, FieldCoded {
         package let tenant: String
         /// The nodes that serve it. Empty for the shared ones.
         package var pool: String
@@ -19,6 +19,12 @@ package struct Dedications: Hashable, ByteCoded {
         package init(tenant: String, pool: String, modulus: Int, projects: Set<String>) {
             (self.tenant, self.pool, self.modulus, self.projects) = (tenant, pool, modulus, projects)
         }
+
+        private var sortedProjects: [String] { projects.sorted() }
+
+        package static let layout = Layout(
+            { Self(tenant: $0, pool: $1, modulus: $2, projects: Set($3 as [String])) }, .text(\.tenant), .text(\.pool),
+            .count(\.modulus, atMost: ShardLayout.shardCountMax), .texts(\.sortedProjects))
     }
 
     package let revision: Int
@@ -73,31 +79,12 @@ package struct Dedications: Hashable, ByteCoded {
         return (0, residue + rest)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(revision)
-        writer.writeCount(all.count)
-        for dedication in all {
-            writer.writeRun(dedication.tenant)
-            writer.writeRun(dedication.pool)
-            writer.writeCount(dedication.modulus)
-            writer.writeCount(dedication.projects.count)
-            for project in dedication.projects.sorted() { writer.writeRun(project) }
-        }
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        let revision = try reader.readCount(atMost: Self.revisionMax)
-        var all: [Dedication] = []
-        for _ in 0..<(try reader.readCount(atMost: revision)) {
-            var dedication = Dedication(
-                tenant: try reader.readString(), pool: try reader.readString(),
-                modulus: try reader.readCount(atMost: ShardLayout.shardCountMax), projects: [])
-            guard dedication.modulus > 0, dedication.modulus.isMultiple(of: all.last?.modulus ?? 1) else {
-                throw .invalid("modulus of a dedication")
-            }
-            for _ in try reader.readIndices() { dedication.projects.insert(try reader.readString()) }
-            all.append(dedication)
-        }
-        self.init(all, revision: revision)
+    package static let layout = Layout(
+        { Self($1, revision: $0) }, .count(\.revision, atMost: revisionMax), .value(\.all)
+    )
+    .checking("number of dedications") { $0.all.count <= $0.revision }
+    .checking("modulus of a dedication") {
+        let moduli = $0.all.map(\.modulus)
+        return zip(moduli, [1] + moduli).allSatisfy { $0 > 0 && $0.isMultiple(of: $1) }
     }
 }

@@ -2,24 +2,13 @@ package import Leaderboards
 
 /// A note of a project's *player directory*: an empty, hidden leaderboard whose notes describe players
 /// (`docs/internals/players.md`).
-///
-/// Between nodes: run key, optional run value.
-package struct DirectoryNote: ByteCoded, Hashable {
+package struct DirectoryNote: Hashable, Sendable {
     /// No key may be a prefix of another. Those of profiles begin with 0x80 to 0x8F.
     package var key: [UInt8]
     /// Nil removes the note.
     package var value: [UInt8]?
 
     package init(_ key: [UInt8], _ value: [UInt8]?) { (self.key, self.value) = (key, value) }
-
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(key)
-        writer.writeOptional(value)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(try reader.readArray(), try reader.readOptionalArray())
-    }
 }
 
 extension LeaderboardKey {

@@ -31,10 +31,8 @@ extension ErasureKind: ByteCoded {
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        if reader.isAtEnd {
-            self = .complete
-            return
-        }
+        self = .complete
+        if reader.isAtEnd { return }
         guard let kind = ErasureKind(rawValue: try reader.read(UInt8.self)), kind != .complete else {
             throw .invalid("kind of erasure")
         }

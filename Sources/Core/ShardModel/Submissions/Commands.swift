@@ -163,7 +163,7 @@ package enum Refusal: Error, Sendable, Hashable {
 }
 
 /// A refusal by the terms of a submission or the rules of a contest. Sent between nodes, so add new ones at the end.
-package enum Objection: UInt8, Sendable {
+package enum Objection: UInt8, ByteCodedCase {
     case conditionFailed, buildRefused, unknownReceipt
     case noTournament, notJoined, joiningClosed, tournamentClosed, tournamentFull, noAttemptsLeft
     case noReward, seasonNotFinal, alreadyClaimed

@@ -55,9 +55,7 @@ package struct AccountRequest: LeaderboardChange, Hashable, FieldCoded {
 
     package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> AccountState {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> AccountState {
         if !guest.isEmpty, shard.accounts.accountState(of: guest, in: project).generation > generation {
             throw .unknownUser
         }

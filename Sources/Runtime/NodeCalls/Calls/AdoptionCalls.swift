@@ -11,16 +11,14 @@ package struct AdoptionRequest: LeaderboardChange, Hashable, FieldCoded {
     let adoption: SetAdoption
     let isAdopted: Bool
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> PeerFlag
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
         let countBefore = record.operationCount
         if isAdopted {
             try shard.adoptions.adopt(adoption, in: key.project, into: &record)
         } else {
             shard.adoptions.release(adoption.pattern, in: key.project, into: &record)
         }
-        return PeerFlag(record.operationCount > countBefore)
+        return record.operationCount > countBefore
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .value(\.adoption), .flag(\.isAdopted))
@@ -59,7 +57,6 @@ extension LeaderboardService {
             for group in [keys.dropFirst(), keys.prefix(1)] {
                 let results = await group.concurrentResults { key throws(ServiceError) in
                     try await self.apply(AdoptionRequest(key: key, adoption: adoption, isAdopted: isAdopted)).value
-                        .value
                 }
                 for result in results where try result.get() { isChange = true }
             }

@@ -48,9 +48,7 @@ package struct AttachmentExportRequest: LeaderboardChange, Hashable, FieldCoded 
         shard.missing(toExport: PlayerData.Source(source.key))
     }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> EntryAttachment {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> EntryAttachment {
         shard.attachments.attachment(of: user, toExport: source, isDraft: isDraft)
     }
 

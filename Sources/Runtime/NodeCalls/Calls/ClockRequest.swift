@@ -17,9 +17,7 @@ package struct ClockRequest: LeaderboardChange, Hashable, FieldCoded {
         self.seconds = seconds
     }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> PeerNumber
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNumber {
         PeerNumber(
             UInt64(try shard.setClock(of: key, to: start, advancedBy: .seconds(seconds), into: &record).milliseconds))
     }

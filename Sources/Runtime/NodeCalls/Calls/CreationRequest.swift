@@ -7,11 +7,13 @@ package import ShardModel
 ///   the leaderboard's name
 ///   varint  0
 ///   the definition, as in records
-package struct CreationRequest: LeaderboardChange {
+package struct CreationRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "create"
 
     package var key: LeaderboardKey
     package var definition: LeaderboardDefinition
+    private var seed: UInt64 = 0
+    private var replacedVersion: UInt32 { 0 }
 
     package init(_ key: LeaderboardKey, _ definition: LeaderboardDefinition) {
         self.key = key
@@ -25,23 +27,15 @@ package struct CreationRequest: LeaderboardChange {
         shard.missingForCreating(key, at: now)
     }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> LeaderboardDescription {
-        try shard.create(key, definition, seed: random(), into: &record)
+    package mutating func drawSeed(from random: () -> UInt64) { seed = random() }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> LeaderboardDescription {
+        try shard.create(key, definition, seed: seed, into: &record)
     }
 
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeVarint(0)
-        definition.write(to: &writer)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        key = try LeaderboardKey(from: &reader)
-        _ = try reader.readCount(atMost: Int(UInt32.max))
-        definition = try LeaderboardDefinition(from: &reader)
-    }
+    package static let layout = Layout(
+        { key, _, definition in Self(key, definition) }, .value(\.key), .varint(\.replacedVersion), .value(\.definition)
+    )
 }
 
 extension LeaderboardDefinition {

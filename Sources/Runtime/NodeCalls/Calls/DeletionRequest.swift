@@ -12,9 +12,7 @@ package struct DeletionRequest: LeaderboardChange, Hashable, FieldCoded {
         shard.trash.missing(toDelete: key, at: now)
     }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> PeerNothing {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
         try shard.delete(key, into: &record)
         return PeerNothing()
     }
@@ -33,9 +31,7 @@ package struct VersionDeletionRequest: LeaderboardChange, Hashable, FieldCoded {
         shard.trash.missing(toDelete: key, at: now)
     }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> PeerNothing {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
         try shard.delete(key, ifVersion: version, into: &record)
         return PeerNothing()
     }

@@ -18,9 +18,7 @@ package struct DepartureRequest: LeaderboardChange, Hashable, FieldCoded {
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { [] }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> HomeMove
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> HomeMove {
         try shard.beginMove(of: key, from: from, to: to, into: &record)
     }
 

@@ -29,9 +29,9 @@ package struct DistributionQuestion: LeaderboardQuestion, Hashable, FieldCoded {
             let rank = isFromOtherEnd ? Rank(total + 1 - entry.rank.number) : entry.rank
             marks.append(ScoreDistribution.Mark(percent: percent, rank: rank, score: entry.score))
         }
-        var found = ScoreDistribution(marks: marks, total: total, season: page.season, nextReset: page.nextReset)
-        found.isOverByTestClock = page.isOverByTestClock
-        return found
+        return ScoreDistribution(
+            marks: marks, total: total, season: page.season, nextReset: page.nextReset,
+            isOverByTestClock: page.isOverByTestClock)
     }
 
     package static let layout = Layout(
@@ -51,18 +51,12 @@ extension LeaderboardService {
 ///
 ///   varint  marks, best first, then for each: varint percent, varint rank, the score
 ///   varint  total, season and next reset as for a page
-package struct ScoreDistribution: SeasonAnswer, PeerMessage, Hashable {
+package struct ScoreDistribution: SeasonAnswer, Hashable {
     /// The last entry that is among the best `percent` percent.
     package struct Mark: Hashable, FieldCoded {
         package var percent: Int
         package var rank: Rank
         package var score: Score
-
-        package init(percent: Int, rank: Rank, score: Score) {
-            self.percent = percent
-            self.rank = rank
-            self.score = score
-        }
 
         package static let layout = Layout(Self.init, .count(\.percent), .rank(\.rank), .value(\.score))
     }
@@ -76,18 +70,13 @@ package struct ScoreDistribution: SeasonAnswer, PeerMessage, Hashable {
     package var nextReset: Timestamp?
     package var isOverByTestClock: Bool?
 
-    package init(marks: [Mark], total: Int, season: String?, nextReset: Timestamp?) {
-        self.marks = marks
-        self.total = total
-        self.season = season
-        self.nextReset = nextReset
-    }
-
     /// The 0-based place of the last of the best entries. The first entry is always among them.
     package static func lastPlace(in percent: Int, of total: Int) -> Int {
         (total * percent + 99) / 100 - 1
     }
+}
 
+extension ScoreDistribution: PeerMessage {
     package func write(to writer: inout ByteWriter) {
         marks.write(to: &writer)
         writer.writeCount(total)

@@ -14,9 +14,7 @@ package struct DraftQuestion: LeaderboardChange, Hashable, FieldCoded {
         /// All that an exchange would replace. Only with the first rows of the usual ranking.
         package var rankings: [DraftRanking] = []
 
-        package init(_ comparison: DraftComparison?) { self.comparison = comparison }
-
-        package static let layout = Layout(Self.init, .optional(\.comparison)).then(.value(\.rankings))
+        package static let layout = Layout(Self.init, .optional(\.comparison), .value(\.rankings))
     }
 
     package var key: LeaderboardKey
@@ -28,10 +26,8 @@ package struct DraftQuestion: LeaderboardChange, Hashable, FieldCoded {
         shard.drafts.missingForComparison(of: key, ranking, now: now)
     }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> Answer {
-        var answer = Answer(try shard.drafts.compareDraft(of: key, ranking, from: offset, now: record.time))
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
+        var answer = Answer(comparison: try shard.drafts.compareDraft(of: key, ranking, from: offset, now: record.time))
         if ranking == nil, offset == 0 { answer.rankings = try shard.drafts.draftRankings(of: key, now: record.time) }
         return answer
     }

@@ -47,9 +47,7 @@ package struct DraftRequest: LeaderboardChange, Hashable {
         }
     }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> Answer {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
         let before = try shard.drafts.draftStatus(id, of: key, now: record.time)
         switch step {
         case .start(let plan): try shard.drafts.startDraft(id, of: key, plan, into: &record)
@@ -69,23 +67,16 @@ package struct DraftRequest: LeaderboardChange, Hashable {
         key.write(to: &writer)
         writer.writeRun(id)
         switch step {
-        case .status: writer.write(UInt8(0))
-        case .start(let plan):
-            writer.write(UInt8(1))
-            plan.write(to: &writer)
-        case .advance: writer.write(UInt8(2))
+        case .status: writer.write(tag: 0)
+        case .start(let plan): writer.write(tag: 1, plan)
+        case .advance: writer.write(tag: 2)
         case .fill(let wanted, let events, let isComplete):
-            writer.write(UInt8(3))
-            wanted.write(to: &writer)
+            writer.write(tag: 3, wanted)
             events.write(to: &writer)
             writer.write(flag: isComplete)
-        case .renewMark: writer.write(UInt8(4))
-        case .setAdopted(let isAdopted):
-            writer.write(UInt8(5))
-            writer.write(flag: isAdopted)
-        case .drop(let onlyOwn):
-            writer.write(UInt8(6))
-            writer.write(flag: onlyOwn)
+        case .renewMark: writer.write(tag: 4)
+        case .setAdopted(let isAdopted): writer.write(tag: 5, isAdopted)
+        case .drop(let onlyOwn): writer.write(tag: 6, onlyOwn)
         }
     }
 

@@ -13,23 +13,17 @@ package struct EntriesQuestion: LeaderboardQuestion, Hashable {
     package var users: [[UInt8]]
     package var options: ReadOptions
 
-    package init(_ key: LeaderboardKey, _ board: BoardSelector, users: [[UInt8]], _ options: ReadOptions) {
-        self.key = key
-        self.board = board
-        self.users = users
-        self.options = options
-    }
-
     package var cost: Int { users.count }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> UserEntries {
         let found = try shard.entries(key, board, users: users, metadata: options.metadata, now: now)
-        var answer = UserEntries(
-            entries: found.entries, total: found.total, season: found.season?.id, nextReset: found.season?.end)
-        answer.isOverByTestClock = shard.isOverByTestClock(found.season, of: key, now: now)
-        return answer
+        return UserEntries(
+            entries: found.entries, total: found.total, season: found.season?.id, nextReset: found.season?.end,
+            isOverByTestClock: shard.isOverByTestClock(found.season, of: key, now: now))
     }
+}
 
+extension EntriesQuestion {
     package func write(to writer: inout ByteWriter) {
         key.write(to: &writer)
         board.write(to: &writer)
@@ -52,6 +46,6 @@ extension LeaderboardService {
     package func entries(
         _ key: LeaderboardKey, _ board: BoardSelector, users: [[UInt8]], _ options: ReadOptions
     ) async throws(ServiceError) -> Positioned<UserEntries> {
-        try await answer(EntriesQuestion(key, board, users: users, options))
+        try await answer(EntriesQuestion(key: key, board: board, users: users, options: options))
     }
 }

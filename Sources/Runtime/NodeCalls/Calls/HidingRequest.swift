@@ -16,9 +16,7 @@ package struct HidingRequest: LeaderboardChange, Hashable, FieldCoded {
         self.isHidden = isHidden
     }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> PeerNothing {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
         try shard.setHidden(isHidden, key, user: user, into: &record)
         return PeerNothing()
     }
@@ -35,12 +33,10 @@ package struct ReportedHidingRequest: LeaderboardChange, FieldCoded {
 
     package init(_ request: HidingRequest) { self.request = request }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> PeerFlag {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
         let countBefore = record.operationCount
-        _ = try request.apply(to: shard, into: &record, random: random)
-        return PeerFlag(record.operationCount > countBefore)
+        _ = try request.apply(to: shard, into: &record)
+        return record.operationCount > countBefore
     }
 
     package static let layout = Layout(Self.init, .value(\.request))

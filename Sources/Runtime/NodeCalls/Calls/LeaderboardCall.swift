@@ -71,16 +71,26 @@ package protocol LeaderboardChange: LeaderboardCall {
     /// What must be in memory and isn't. By default the leaderboard with all its parts.
     func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece]
 
+    /// Draws the random number that `apply` needs. By default it needs none.
+    mutating func drawSeed(from random: () -> UInt64)
+
     /// Runs in one step on the shard that has the leaderboard, and writes down what it did.
-    ///
-    /// - Parameter random: draws a number
-    func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> Answer
+    func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer
 }
 
 extension LeaderboardChange {
     package func check() throws(Refusal) {}
+    package mutating func drawSeed(from random: () -> UInt64) {}
+
+    /// Draws the seed, and applies the change.
+    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
+        -> Answer
+    {
+        var change = self
+        change.drawSeed(from: random)
+        return try change.apply(to: shard, into: &record)
+    }
+
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(for: key) }
 
     package func run(on service: any LeaderboardService) async throws(ServiceError) -> Positioned<Answer> {

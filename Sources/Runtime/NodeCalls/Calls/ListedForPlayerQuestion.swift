@@ -14,7 +14,7 @@ struct ListedForPlayerQuestion: LeaderboardQuestion, FieldCoded {
     let player: [UInt8]
 
     func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> LeaderboardDescription {
-        try PlayerQuestion(DescriptionQuestion(key: key), of: player).answer(from: shard, at: now)
+        try PlayerQuestion(player: player, question: DescriptionQuestion(key: key)).answer(from: shard, at: now)
     }
 
     static let layout = Layout(Self.init, .value(\.key), .bytes(\.player))
@@ -24,17 +24,13 @@ extension LeaderboardService {
     func recount(_ listed: [LeaderboardDescription], for player: [UInt8]) async throws(ServiceError)
         -> [LeaderboardDescription]
     {
-        let answers = await listed.concurrentResults { one throws(ServiceError) in
-            try await self.answer(ListedForPlayerQuestion(key: one.key, player: player)).value.entryCount
+        let results = await listed.concurrentResults { one throws(ServiceError) in
+            // It may have been deleted in the meantime.
+            try await self.run(ListedForPlayerQuestion(key: one.key, player: player), ignoring: \.isUnknownLeaderboard)
         }
         var recounted = listed
-        for (index, answer) in answers.enumerated() {
-            do throws(ServiceError) {
-                recounted[index].entryCount = try answer.get()
-            } catch {
-                // It was deleted in the meantime.
-                guard error == .refused(.unknownLeaderboard) else { throw error }
-            }
+        for (index, result) in results.enumerated() {
+            if let found = try result.get() { recounted[index].entryCount = found.entryCount }
         }
         return recounted
     }

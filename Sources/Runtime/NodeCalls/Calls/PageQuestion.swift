@@ -38,8 +38,7 @@ package struct PageQuestion: LeaderboardQuestion, Hashable {
         options.write(to: &writer)
         switch request {
         case .from(let offset, let limit):
-            writer.write(UInt8(viewer == nil ? 0 : 2))
-            writer.writeCount(offset)
+            writer.write(tag: viewer == nil ? 0 : 2, count: offset)
             writer.writeCount(limit)
             if let viewer { writer.writeRun(viewer) }
         case .around(let user, let radius):

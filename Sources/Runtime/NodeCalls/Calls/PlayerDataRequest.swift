@@ -16,9 +16,7 @@ package struct PlayerDataRequest: LeaderboardChange, Hashable, FieldCoded {
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(toExport: source) }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> PlayerData {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PlayerData {
         try shard.data(of: user, in: source, at: record.time)
     }
 
@@ -55,13 +53,9 @@ extension LeaderboardService {
 
     private func data(of user: [UInt8], in source: PlayerData.Source, of key: LeaderboardKey) async throws -> PlayerData
     {
-        var found: PlayerData
-        do {
-            found = try await apply(PlayerDataRequest(key: key, user: user, source: source)).value
-        } catch ServiceError.refused(.unknownLeaderboard) {
-            // It was deleted in the meantime, or is a Redis string, hash or set.
-            return PlayerData()
-        }
+        let request = PlayerDataRequest(key: key, user: user, source: source)
+        // It may have been deleted in the meantime, or be a Redis string, hash or set.
+        guard var found = try await run(request, ignoring: \.isUnknownLeaderboard) else { return PlayerData() }
         for index in found.rows.indices where found.rows[index].entry.attachmentByteCount != nil {
             found.rows[index].holder = source.key
         }

@@ -11,11 +11,6 @@ package struct PlayerQuestion<Question: LeaderboardQuestion>: LeaderboardQuestio
     package let player: [UInt8]
     package let question: Question
 
-    package init(_ question: Question, of player: [UInt8]) {
-        self.player = player
-        self.question = question
-    }
-
     package var key: LeaderboardKey { question.key }
     package var board: BoardSelector { question.board }
     package var options: ReadOptions { question.options }
@@ -26,7 +21,9 @@ package struct PlayerQuestion<Question: LeaderboardQuestion>: LeaderboardQuestio
             try question.answer(from: shard, at: now)
         }
     }
+}
 
+extension PlayerQuestion {
     package func write(to writer: inout ByteWriter) {
         writer.writeRun(player)
         question.write(to: &writer)

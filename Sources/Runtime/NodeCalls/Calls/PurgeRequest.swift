@@ -10,14 +10,10 @@ package struct PurgeRequest: LeaderboardChange, Hashable, FieldCoded {
     /// No leaderboard has this name.
     package var key: LeaderboardKey
 
-    package init(_ key: LeaderboardKey) { self.key = key }
-
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(toPurge: key.project) }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> PeerFlag {
-        PeerFlag(try shard.purge(key.project, into: &record))
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
+        try shard.purge(key.project, into: &record)
     }
 
     package static let layout = Layout(Self.init, .value(\.key))
@@ -32,7 +28,7 @@ extension LeaderboardService {
             for key in keys {
                 repeat {
                     if Task.isCancelled { throw .stopping }
-                } while try await !apply(PurgeRequest(key)).value.value
+                } while try await !apply(PurgeRequest(key: key)).value
             }
             purged = keys
         }

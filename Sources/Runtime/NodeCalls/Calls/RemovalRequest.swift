@@ -9,9 +9,7 @@ package struct RemovalRequest: LeaderboardChange, Hashable, FieldCoded {
     package var key: LeaderboardKey
     package var user: [UInt8]
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> PeerNothing {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
         try shard.removeEntry(key, user: user, into: &record)
         return PeerNothing()
     }

@@ -10,6 +10,7 @@ package struct RestoreStepRequest: LeaderboardChange, FieldCoded {
     package var step: RestoreStep
     /// The parcel of a commit, once the shard's owner has unpacked it.
     package var unpacked: RestoreParcel?
+    private var seed: UInt64 = 0
 
     package init(_ key: LeaderboardKey, _ step: RestoreStep) { (self.key, self.step) = (key, step) }
 
@@ -26,10 +27,10 @@ package struct RestoreStepRequest: LeaderboardChange, FieldCoded {
         shard.partialRestore.missing(for: step, of: key, at: now)
     }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> PeerBytes
-    {
-        PeerBytes(try shard.partialRestore.perform(step, of: key, unpacked: unpacked, seed: random(), into: &record))
+    package mutating func drawSeed(from random: () -> UInt64) { seed = random() }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerBytes {
+        PeerBytes(try shard.partialRestore.perform(step, of: key, unpacked: unpacked, seed: seed, into: &record))
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .value(\.step))
@@ -54,13 +55,9 @@ extension RestoreStepRequest {
 extension LeaderboardService {
     /// Keeps partial restores from bringing a player back. Call it before and after each part of their erasure.
     package func listErasure(of user: [UInt8], in project: String) async throws(ServiceError) {
+        let request = RestoreStepRequest(ErasureList.key(of: project), .listErasure(user: user))
         for _ in 0..<RestoreStepRequest.lockPollCount {
-            do throws(ServiceError) {
-                _ = try await apply(RestoreStepRequest(ErasureList.key(of: project), .listErasure(user: user)))
-                return
-            } catch {
-                guard error == .refused(.objection(.busy)) else { throw error }
-            }
+            if try await run(request, ignoring: { $0 == .refused(.objection(.busy)) }) != nil { return }
             do { try await Task.sleep(for: .milliseconds(20)) } catch { throw .stopping }
         }
         throw .unavailable("a leaderboard of the project is being restored", retryAfter: 5)
@@ -69,8 +66,7 @@ extension LeaderboardService {
     /// Performs a client's step. Erasures wait during a commit.
     package func perform(_ request: RestoreStepRequest, at now: Timestamp) async throws(ServiceError) -> RestoreReply {
         guard case .commit(var commit) = request.step else {
-            let answer = try await apply(request)
-            return RestoreReply(bytes: answer.value.bytes)
+            return RestoreReply(bytes: try await apply(request).value.bytes)
         }
         let (list, end) = (ErasureList.key(of: request.key.project), now.advanced(by: RestoreStepRequest.lockTerm))
         let lock = try await apply(RestoreStepRequest(list, .lockErasures(count: commit.erasureCount, until: end)))

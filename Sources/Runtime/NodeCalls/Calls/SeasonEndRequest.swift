@@ -16,9 +16,7 @@ package struct SeasonEndRequest: LeaderboardChange, Hashable, FieldCoded {
         self.season = season
     }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> SeasonDescription {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> SeasonDescription {
         try shard.endSeason(season, of: window, key, into: &record)
     }
 

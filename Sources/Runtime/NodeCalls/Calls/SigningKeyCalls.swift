@@ -22,7 +22,7 @@ struct SigningKeyRequest: LeaderboardChange, FieldCoded {
     let key: LeaderboardKey
     let proposal: [UInt8]
 
-    func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal) -> PeerBytes {
+    func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerBytes {
         PeerBytes(try shard.accounts.adopt(signingKey: proposal, in: key.project, into: &record))
     }
 

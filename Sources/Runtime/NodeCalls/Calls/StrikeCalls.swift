@@ -44,9 +44,7 @@ package struct ScoreWatchRequest: LeaderboardChange, Hashable, FieldCoded {
         shard.missing(for: key, withParts: false)
     }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> [LogMark]
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [LogMark] {
         try shard.strikes.watchScores(of: user, on: key, token: token, into: &record).map { [$0] } ?? []
     }
 
@@ -66,9 +64,7 @@ package struct StrikeRequest: LeaderboardChange, Hashable, FieldCoded {
         shard.strikes.missing(for: command, on: key)
     }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> StrikeResult
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> StrikeResult {
         try shard.strikes.strike(command, on: key, into: &record)
     }
 

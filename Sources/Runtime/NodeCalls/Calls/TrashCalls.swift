@@ -38,9 +38,7 @@ package struct UndeletionRequest: TrashChange {
 
     package init(_ key: LeaderboardKey, deletedAt: Timestamp?) { (self.key, self.deletedAt) = (key, deletedAt) }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> LeaderboardDescription
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> LeaderboardDescription {
         try shard.trash.undelete(key, deletedAt: deletedAt, into: &record)
     }
 
@@ -56,9 +54,7 @@ package struct TrashPurgeRequest: TrashChange {
 
     package init(_ key: LeaderboardKey, deletedAt: Timestamp?) { (self.key, self.deletedAt) = (key, deletedAt) }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> PeerNothing
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
         try shard.trash.purgeFromTrash(key, deletedAt: deletedAt, into: &record)
         return PeerNothing()
     }
@@ -79,9 +75,7 @@ package struct TrashErasureRequest: LeaderboardChange, Hashable, FieldCoded {
         shard.trash.missing(for: walk, in: key.project)
     }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> [LeaderboardKey]
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [LeaderboardKey] {
         try shard.trash.eraseFromTrash(user, walk, in: key.project, into: &record).map { [$0] } ?? []
     }
 

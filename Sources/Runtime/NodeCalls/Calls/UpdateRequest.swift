@@ -13,9 +13,7 @@ package struct UpdateRequest: LeaderboardChange, FieldCoded {
     /// A wrong definition may have no encoding.
     package func check() throws(Refusal) { try definition.expectNoProblems() }
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> LeaderboardDescription {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> LeaderboardDescription {
         try shard.update(key, definition, replacing: replacedVersion, into: &record)
     }
 

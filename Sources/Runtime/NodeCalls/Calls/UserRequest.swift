@@ -19,16 +19,13 @@ package struct UserRequest: LeaderboardChange, Hashable, FieldCoded {
     package var change: Change
     package var isTold: Bool
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> PeerNothing {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
         let project = key.project
         switch change {
         case .pardon, .ban:
             try shard.setBanned(change == .ban, project: project, user: user, isTold: isTold, into: &record)
-        case .forgetKeepingBan:
-            shard.forget(project: project, user: user, isTold: isTold, keepsBans: true, into: &record)
-        case .forget: shard.forget(project: project, user: user, isTold: isTold, into: &record)
+        case .forget, .forgetKeepingBan:
+            shard.forget(project: project, user: user, isTold: isTold, keepsBans: change != .forget, into: &record)
         }
         return PeerNothing()
     }
@@ -45,18 +42,11 @@ package struct BannedQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package var name: [UInt8]
     package var limit: Int
 
-    package init(_ key: LeaderboardKey, after name: [UInt8]?, limit: Int) {
-        self.key = key
-        self.name = name ?? []
-        self.limit = limit
-    }
-
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> UserNames {
         UserNames(shard.bans.bannedUsers(of: key.project, after: name.isEmpty ? nil : name, limit: limit))
     }
 
-    package static let layout = Layout(
-        { Self($0, after: $1 as [UInt8], limit: $2) }, .value(\.key), .bytes(\.name), .count(\.limit, atMost: 1 << 20))
+    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.name), .count(\.limit, atMost: 1 << 20))
 }
 
 /// Removes a person from every ranking of one leaderboard and forgets the name. Answers whether the leaderboard knew
@@ -68,19 +58,9 @@ package struct ErasureRequest: LeaderboardChange, Hashable, FieldCoded {
     package var user: [UInt8]
     package var kind = ErasureKind.complete
 
-    package func apply(
-        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> PeerFlag {
-        PeerFlag(try shard.erase(key, user: user, kind: kind, into: &record))
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
+        try shard.erase(key, user: user, kind: kind, into: &record)
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user), .value(\.kind))
-}
-
-package struct PeerFlag: Hashable, FieldCoded {
-    package var value: Bool
-
-    package init(_ value: Bool) { self.value = value }
-
-    package static let layout = Layout(Self.init, .flag(\.value))
 }

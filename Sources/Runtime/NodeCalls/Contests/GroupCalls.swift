@@ -43,9 +43,7 @@ package struct MembershipRequest: LeaderboardChange, Hashable, FieldCoded {
         shard.missing(for: key, withParts: false)
     }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> PeerNothing
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
         try shard.groups.setGroup(membership, key, into: &record)
         return PeerNothing()
     }

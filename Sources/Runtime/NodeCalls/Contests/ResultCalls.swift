@@ -39,9 +39,7 @@ package struct ConfirmationRequest: LeaderboardChange, Hashable, FieldCoded {
         shard.missing(for: key, board, now: now)
     }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> Answer
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
         let isNew = try shard.results.confirmResult(key, board, into: &record)
         return Answer(value: try shard.results.result(key, board, of: nil, at: 0..<0, now: record.time), isNew: isNew)
     }
@@ -62,9 +60,7 @@ package struct ClaimUpgradeRequest: LeaderboardChange, Hashable, FieldCoded {
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { claim.missing(in: shard, at: now) }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> Answer
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
         let (upgrade, isNew) = try shard.results.upgradeClaim(
             key, claim.board, for: claim.user, requestKey: claim.requestKey, into: &record)
         return Answer(value: upgrade, isNew: isNew)
@@ -74,19 +70,9 @@ package struct ClaimUpgradeRequest: LeaderboardChange, Hashable, FieldCoded {
 }
 
 /// The answer to a change that may have been made before.
-package struct IdempotentAnswer<Value: PeerMessage>: Sendable {
+package struct IdempotentAnswer<Value: PeerMessage>: FieldCoded {
     package let value: Value
     package let isNew: Bool
-}
 
-extension IdempotentAnswer: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        value.write(to: &writer)
-        writer.write(flag: isNew)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        value = try reader.readValue()
-        isNew = try reader.readFlag()
-    }
+    package static var layout: ByteLayout<Self> { Layout(Self.init, .value(\.value), .flag(\.isNew)) }
 }

@@ -50,9 +50,7 @@ package struct ClaimRequest: LeaderboardChange, Hashable, FieldCoded {
         shard.missing(for: key, board, now: now)
     }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> RewardPage
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> RewardPage {
         try shard.results.claim(key, board, for: user, requestKey: requestKey, into: &record)
     }
 

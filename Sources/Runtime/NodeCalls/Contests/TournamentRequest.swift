@@ -24,9 +24,7 @@ package struct TournamentRequest: LeaderboardChange, Hashable, FieldCoded {
         shard.tournaments.missing(for: key, player: user)
     }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> TournamentStanding
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> TournamentStanding {
         if joins { try shard.tournaments.join(key, user: user, match: match, into: &record) }
         if let extraAttempts { try shard.tournaments.setExtraAttempts(extraAttempts, of: user, in: key, into: &record) }
         return try shard.tournaments.standing(of: user, in: key, now: record.time)

@@ -10,8 +10,7 @@ extension Page: PeerMessage {
         writer.writeCount(total)
         writer.writeOptional(season)
         writeReset(to: &writer)
-        writer.writeVarint(UInt64(columns.count))
-        for column in columns { writer.writeRun(column) }
+        writer.writeRuns(columns)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -38,13 +37,12 @@ extension UserEntries: PeerMessage {
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        var entries: [Entry?] = []
+        entries = []
         for _ in 0..<(try reader.readCount(atMost: 1 << 20)) {
             entries.append(try reader.readFlag() ? try Entry(from: &reader) : nil)
         }
-        self.init(
-            entries: entries, total: try reader.readCount(), season: try reader.readOptionalString(),
-            nextReset: nil)
+        total = try reader.readCount()
+        season = try reader.readOptionalString()
         try readReset(from: &reader)
     }
 }

@@ -18,12 +18,8 @@ package struct PeerAnswer<Value: PeerMessage>: PeerMessage {
 
     package func write(to writer: inout ByteWriter) {
         switch result {
-        case .success(let value):
-            writer.write(UInt8(0))
-            value.write(to: &writer)
-        case .failure(let error):
-            writer.write(UInt8(1))
-            error.write(to: &writer)
+        case .success(let value): writer.write(tag: 0, value)
+        case .failure(let error): writer.write(tag: 1, error)
         }
     }
 
@@ -41,6 +37,11 @@ package struct PeerNothing: PeerMessage, Hashable {
     package init() {}
     package func write(to writer: inout ByteWriter) {}
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {}
+}
+
+extension Bool: PeerMessage {
+    package func write(to writer: inout ByteWriter) { writer.write(flag: self) }
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { self = try reader.readFlag() }
 }
 
 /// Opaque bytes.
@@ -68,5 +69,23 @@ package struct PeerList<Element: PeerMessage>: PeerMessage {
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         elements = []
         for _ in 0..<(try reader.readCount(atMost: 1 << 24)) { elements.append(try Element(from: &reader)) }
+    }
+}
+
+// A case of an enumeration: u8 its tag, then its first value.
+extension ByteWriter {
+    mutating func write(tag: UInt8, _ value: some PeerMessage = PeerNothing()) {
+        write(tag)
+        value.write(to: &self)
+    }
+
+    mutating func write(tag: UInt8, _ text: String) {
+        write(tag)
+        writeRun(text)
+    }
+
+    mutating func write(tag: UInt8, count: Int) {
+        write(tag)
+        writeCount(count)
     }
 }

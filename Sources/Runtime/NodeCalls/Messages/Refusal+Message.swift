@@ -12,44 +12,30 @@ package import ShardModel
 //           16 objection: u8 which
 extension Refusal: PeerMessage {
     package func write(to writer: inout ByteWriter) {
-        writer.write(number)
         switch self {
-        case .versionConflict(let current): writer.writeVarint(UInt64(current))
-        case .invalidDefinition(let problems): problems.write(to: &writer)
-        case .objection(let objection): writer.write(objection.rawValue)
-        case .immutable(let field): writer.writeRun(field)
-        case .score(let error): error.write(to: &writer)
+        case .unknownLeaderboard: writer.write(tag: 0)
+        case .leaderboardExists: writer.write(tag: 1)
+        case .versionConflict(let current): writer.write(tag: 2, count: Int(current))
+        case .invalidDefinition(let problems): writer.write(tag: 3, problems)
+        case .immutable(let field): writer.write(tag: 4, field)
+        case .unknownUser: writer.write(tag: 5)
+        case .unknownWindow: writer.write(tag: 6)
+        case .unknownSeason: writer.write(tag: 7)
+        case .unknownDimension: writer.write(tag: 8)
+        case .score(let error): writer.write(tag: 9, error)
         case .seasonClosed(let window, let season):
-            writer.writeRun(window)
+            writer.write(tag: 10, window)
             writer.writeRun(season)
-        case .limitReached(let what, let limit), .planLimit(let what, let limit):
-            writer.writeRun(what)
+        case .timeInFuture: writer.write(tag: 11)
+        case .requestKeyReused: writer.write(tag: 12)
+        case .limitReached(let what, let limit):
+            writer.write(tag: 13, what)
             writer.writeCount(limit)
-        case .unknownLeaderboard, .leaderboardExists, .unknownUser, .unknownWindow, .unknownSeason, .unknownDimension,
-            .timeInFuture, .requestKeyReused, .alreadyUploaded:
-            break
-        }
-    }
-
-    private var number: UInt8 {
-        switch self {
-        case .unknownLeaderboard: 0
-        case .leaderboardExists: 1
-        case .versionConflict: 2
-        case .invalidDefinition: 3
-        case .immutable: 4
-        case .unknownUser: 5
-        case .unknownWindow: 6
-        case .unknownSeason: 7
-        case .unknownDimension: 8
-        case .score: 9
-        case .seasonClosed: 10
-        case .timeInFuture: 11
-        case .requestKeyReused: 12
-        case .limitReached: 13
-        case .planLimit: 14
-        case .alreadyUploaded: 15
-        case .objection: 16
+        case .planLimit(let what, let limit):
+            writer.write(tag: 14, what)
+            writer.writeCount(limit)
+        case .alreadyUploaded: writer.write(tag: 15)
+        case .objection(let objection): writer.write(tag: 16, objection)
         }
     }
 
@@ -74,28 +60,23 @@ extension Refusal: PeerMessage {
         case 13: self = .limitReached(what: try reader.readString(), limit: try reader.readCount())
         case 14: self = .planLimit(what: try reader.readString(), limit: try reader.readCount())
         case 15: self = .alreadyUploaded
-        case 16:
-            guard let objection = Objection(rawValue: try reader.read()) else { throw .invalid("objection") }
-            self = .objection(objection)
+        case 16: self = .objection(try reader.readValue())
         default: throw .invalid("refusal")
         }
     }
 }
 
-extension ScoreError {
-    fileprivate func write(to writer: inout ByteWriter) {
-        let (kind, number): (UInt8, Int) =
-            switch self {
-            case .columnCount(let expected): (0, expected)
-            case .type(let column): (1, column)
-            case .bounds(let column): (2, column)
-            case .overflow(let column): (3, column)
-            }
-        writer.write(kind)
-        writer.writeCount(number)
+extension ScoreError: PeerMessage {
+    package func write(to writer: inout ByteWriter) {
+        switch self {
+        case .columnCount(let expected): writer.write(tag: 0, count: expected)
+        case .type(let column): writer.write(tag: 1, count: column)
+        case .bounds(let column): writer.write(tag: 2, count: column)
+        case .overflow(let column): writer.write(tag: 3, count: column)
+        }
     }
 
-    fileprivate init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         let kind = try reader.read(UInt8.self)
         let number = try reader.readCount(atMost: 255)
         switch kind {

@@ -13,15 +13,6 @@ package struct RegionGreeting: Hashable, FieldCoded {
     package static let layout = Layout(Self.init, .text(\.region), .varint(\.epoch))
 }
 
-/// A project's name.
-package struct ProjectQuestion: Hashable, FieldCoded {
-    package var project: String
-
-    package init(_ project: String) { self.project = project }
-
-    package static let layout = Layout(Self.init, .text(\.project))
-}
-
 /// A question for a region's mirror of another one: run the call's name, run its request, varint the accepted age in milliseconds.
 package struct MirrorQuestion: PeerMessage {
     package let question: any LeaderboardQuestion
@@ -51,10 +42,14 @@ package struct MirrorQuestion: PeerMessage {
 }
 
 /// run the answer with its position, varint its age in milliseconds.
-package struct MirrorAnswer: PeerMessage, Hashable {
+package struct MirrorAnswer: Hashable, FieldCoded {
     private let bytes: [UInt8]
     private let age: Int
 
+    package static let layout = Layout(Self.init, .bytes(\.bytes), .count(\.age))
+}
+
+extension MirrorAnswer {
     package init(_ answer: Positioned<some PeerMessage>) {
         bytes = answer.encoded
         age = Int(((answer.age ?? .zero) / .milliseconds(1)).rounded(.up))
@@ -65,19 +60,10 @@ package struct MirrorAnswer: PeerMessage, Hashable {
         answer.age = .milliseconds(age)
         return answer
     }
-
-    package func write(to writer: inout ByteWriter) {
-        writer.writeRun(bytes)
-        writer.writeCount(age)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        (bytes, age) = (try reader.readArray(), try reader.readCount())
-    }
 }
 
-/// A region's name.
-package struct RegionName: Hashable, FieldCoded {
+/// The name of a region or a project.
+package struct PeerName: Hashable, FieldCoded {
     package let name: String
 
     package init(_ name: String) { self.name = name }

@@ -14,27 +14,17 @@ extension ServiceError: PeerMessage {
 
     package func write(to writer: inout ByteWriter) {
         switch self {
-        case .refused(let refusal):
-            writer.write(UInt8(0))
-            refusal.write(to: &writer)
-        case .overloaded(let seconds):
-            writer.write(UInt8(1))
-            writer.writeVarint(UInt64(min(max(seconds, 0), Self.secondsMax)))
+        case .refused(let refusal): writer.write(tag: 0, refusal)
+        case .overloaded(let seconds): writer.write(tag: 1, count: min(seconds, Self.secondsMax))
         case .unavailable(let reason, let seconds):
-            writer.write(UInt8(2))
-            writer.writeRun(reason)
-            writer.writeVarint(UInt64(min(max(seconds, 0), Self.secondsMax)))
-        case .outcomeUnknown(let reason):
-            writer.write(UInt8(3))
-            writer.writeRun(reason)
-        case .noSpace: writer.write(UInt8(4))
+            writer.write(tag: 2, reason)
+            writer.writeCount(min(seconds, Self.secondsMax))
+        case .outcomeUnknown(let reason): writer.write(tag: 3, reason)
+        case .noSpace: writer.write(tag: 4)
         case .moved(let node):
-            writer.write(UInt8(5))
-            writer.write(flag: node != nil)
+            writer.write(tag: 5, node != nil)
             if let node { writer.write(node) }
-        case .corrupted(let reason):
-            writer.write(UInt8(6))
-            writer.writeRun(reason)
+        case .corrupted(let reason): writer.write(tag: 6, reason)
         }
     }
 
@@ -42,9 +32,7 @@ extension ServiceError: PeerMessage {
         switch try reader.read(UInt8.self) {
         case 0: self = .refused(try Refusal(from: &reader))
         case 1: self = .overloaded(retryAfter: try reader.readCount(atMost: Self.secondsMax))
-        case 2:
-            let reason = try reader.readString()
-            self = .unavailable(reason, retryAfter: try reader.readCount(atMost: Self.secondsMax))
+        case 2: self = .unavailable(try reader.readString(), retryAfter: try reader.readCount(atMost: Self.secondsMax))
         case 3: self = .outcomeUnknown(try reader.readString())
         case 4: self = .noSpace
         case 5: self = .moved(to: try reader.readFlag() ? try reader.read(UInt64.self) : nil)

@@ -32,15 +32,8 @@ package struct UsageReport: Hashable, FieldCoded {
 // Usage of a project: seven counters, as varints: scores accepted, unchanged, set entries changed, leaderboards
 // created, deleted, reads, requests; then leaderboards, entries, stored bytes, as varints.
 extension ProjectUsage: PeerMessage {
-    private static var inOrder: [WritableKeyPath<UsageCounters, UInt64>] {
-        [
-            \.scoresAccepted, \.scoresUnchanged, \.setEntriesChanged, \.leaderboardsCreated, \.leaderboardsDeleted,
-            \.readsReported, \.requestsReported,
-        ]
-    }
-
     package func write(to writer: inout ByteWriter) {
-        for counter in Self.inOrder { writer.writeVarint(counters[keyPath: counter]) }
+        for counter in UsageCounters.all { writer.writeVarint(counters[keyPath: counter]) }
         for number in [holdings.leaderboards, holdings.entries, holdings.storedBytes] {
             writer.writeVarint(UInt64(max(number, 0)))
         }
@@ -48,7 +41,7 @@ extension ProjectUsage: PeerMessage {
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init()
-        for counter in Self.inOrder { counters[keyPath: counter] = try reader.readVarint() }
+        for counter in UsageCounters.all { counters[keyPath: counter] = try reader.readVarint() }
         holdings = Holdings(
             leaderboards: try reader.readCount(atMost: 1 << 60), entries: try reader.readCount(atMost: 1 << 60),
             storedBytes: try reader.readCount(atMost: 1 << 60))

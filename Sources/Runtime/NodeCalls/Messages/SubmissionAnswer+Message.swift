@@ -30,9 +30,7 @@ extension SubmissionOutcome: PeerMessage {
         switch status {
         case .unchanged: writer.write(UInt8(0))
         case .accepted: writer.write(UInt8(1))
-        case .refused(let refusal):
-            writer.write(UInt8(2))
-            refusal.write(to: &writer)
+        case .refused(let refusal): writer.write(tag: 2, refusal)
         }
         score.write(to: &writer)
         writer.write(flag: previousScore != nil)

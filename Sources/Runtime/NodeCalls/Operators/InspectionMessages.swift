@@ -151,13 +151,9 @@ package struct CheckpointSight: Hashable, FieldCoded {
 extension CheckpointSight.Verdict: PeerMessage {
     package func write(to writer: inout ByteWriter) {
         switch self {
-        case .unknown: writer.write(UInt8(0))
-        case .sound(let content):
-            writer.write(UInt8(1))
-            content.write(to: &writer)
-        case .damaged(let reason):
-            writer.write(UInt8(2))
-            writer.writeRun(reason)
+        case .unknown: writer.write(tag: 0)
+        case .sound(let content): writer.write(tag: 1, content)
+        case .damaged(let reason): writer.write(tag: 2, reason)
         }
     }
 
@@ -172,13 +168,6 @@ extension CheckpointSight.Verdict: PeerMessage {
 }
 
 // A chain hash: u64 × 2.
-extension ChainHash: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        writer.write(low)
-        writer.write(high)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(low: try reader.read(), high: try reader.read())
-    }
+extension ChainHash: FieldCoded {
+    package static let layout = Layout(Self.init, .fixed(\.low), .fixed(\.high))
 }

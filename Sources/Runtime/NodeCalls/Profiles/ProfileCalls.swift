@@ -19,9 +19,7 @@ package struct NamingRequest: LeaderboardChange, FieldCoded {
 
     package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> [NamingOutcome]
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [NamingOutcome] {
         try shard.profiles.setNames(
             changes.map { (user: $0.user, name: $0.name) }, in: project, from: source, areUnique: areUnique,
             into: &record)
@@ -50,12 +48,10 @@ package struct NameRemovalRequest: LeaderboardChange, FieldCoded {
 
     package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> PeerFlag
-    {
-        if kind == .reset { return PeerFlag(shard.profiles.resetName(of: user, in: project, into: &record)) }
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
+        if kind == .reset { return shard.profiles.resetName(of: user, in: project, into: &record) }
         shard.eraseProfile(of: user, in: project, keepsResets: kind == .selfErasure, into: &record)
-        return PeerFlag(false)
+        return false
     }
 
     package static let layout = Layout(
@@ -99,7 +95,7 @@ package struct ProfileSearchQuestion: LeaderboardQuestion, FieldCoded {
 }
 
 /// Fills and revalidates a node's cache of names.
-struct NamesQuestion: LeaderboardQuestion {
+struct NamesQuestion: LeaderboardQuestion, FieldCoded {
     static let operation: PeerOperation = "names"
     static let userCountMax = 1024
 
@@ -115,20 +111,10 @@ struct NamesQuestion: LeaderboardQuestion {
     func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> NameLookup {
         shard.profiles.names(of: users, in: project, since: revision, at: now)
     }
-}
 
-extension NamesQuestion {
-    func write(to writer: inout ByteWriter) {
-        writer.writeRun(project)
-        UserNames(users).write(to: &writer)
-        revision.write(to: &writer)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(
-            project: try reader.readString(), users: try UserNames(from: &reader).names,
-            revision: try ContentHash(from: &reader))
-    }
+    static let layout = Layout(
+        { Self(project: $0, users: $1, revision: $2) }, .text(\.project),
+        .list(\.users, of: .bytes(\.self), atMost: 1 << 20), .value(\.revision))
 }
 
 extension LeaderboardService {

@@ -26,12 +26,10 @@ package struct ReviewRulesRequest: LeaderboardChange, FieldCoded {
     /// Migrated rules don't replace those that the shard has.
     let isMigration: Bool
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> PeerFlag
-    {
-        if isMigration, try shard.reviews.reviewRules(of: key, now: record.time) != nil { return PeerFlag(false) }
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
+        if isMigration, try shard.reviews.reviewRules(of: key, now: record.time) != nil { return false }
         try shard.reviews.setReviewRules(rules, of: key, into: &record)
-        return PeerFlag(true)
+        return true
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .value(\.rules), .flag(\.isMigration))
@@ -62,9 +60,7 @@ package struct ReviewDecisionRequest: LeaderboardChange, FieldCoded {
     let state: ScoreReview.State
     let decision: ScoreReview.Decision
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> [ScoreReview]
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [ScoreReview] {
         try shard.decideReview(id, state, decision, in: key, into: &record).map { [$0] } ?? []
     }
 
@@ -78,9 +74,7 @@ package struct ReviewImportRequest: LeaderboardChange, FieldCoded {
     package let key: LeaderboardKey
     let reviews: [ScoreReview]
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> PeerNothing
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
         try shard.reviews.importReviews(reviews, to: key, into: &record)
         return PeerNothing()
     }

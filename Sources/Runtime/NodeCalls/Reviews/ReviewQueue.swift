@@ -78,12 +78,8 @@ package struct ReviewQueue: Sendable {
         var filter = ReviewFilter()
         (filter.id, filter.state, filter.after, filter.limit) = (query.id, query.state, query.after, query.limit)
         filter.user = query.user.map { EventDocument.name(of: $0) ?? [] }
-        do throws(ServiceError) {
-            return try await service.answer(ReviewsQuestion(key: key, filter: filter)).value.map { Review($0, on: key) }
-        } catch {
-            guard error.isGone else { throw error }
-            return []
-        }
+        let found = try await service.run(ReviewsQuestion(key: key, filter: filter), ignoring: \.isGone) ?? []
+        return found.map { Review($0, on: key) }
     }
 
     private func boards(of project: String, _ scope: ReviewedBoardsQuestion.Scope) async throws
@@ -103,12 +99,8 @@ package struct ReviewQueue: Sendable {
 extension ReviewQueue {
     /// Returns whether the shard enforces these rules from now on.
     package func migrate(_ rules: [ReviewRule], of key: LeaderboardKey) async throws -> Bool {
-        var isTaken = false
-        do throws(ServiceError) {
-            isTaken = try await service.apply(ReviewRulesRequest(key: key, rules: rules, isMigration: true)).value.value
-        } catch {
-            guard error.isGone else { throw error }
-        }
+        let request = ReviewRulesRequest(key: key, rules: rules, isMigration: true)
+        let isTaken = try await service.run(request, ignoring: \.isGone) ?? false
         try await legacy?.removeReviewRules(of: key)
         return isTaken
     }
@@ -121,9 +113,7 @@ extension ReviewQueue {
             (stored.state, stored.decision) = (review.state, review.decision)
             return stored
         }
-        do throws(ServiceError) { _ = try await service.apply(ReviewImportRequest(key: key, reviews: stored)) } catch {
-            guard error.isGone else { throw error }
-        }
+        _ = try await service.run(ReviewImportRequest(key: key, reviews: stored), ignoring: \.isGone)
         try await legacy?.remove(reviews)
     }
 }

@@ -76,7 +76,7 @@ package struct SearchQuestion<Search: RankingSearch>: LeaderboardQuestion {
         board = try BoardSelector(from: &reader)
         options = try ReadOptions(from: &reader)
         isReversed = try reader.readFlag()
-        viewer = try reader.readFlag() ? try reader.readArray() : nil
+        viewer = try reader.readOptionalArray()
         search = try Search(from: &reader)
     }
 }

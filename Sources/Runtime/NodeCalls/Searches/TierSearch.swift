@@ -2,9 +2,9 @@ package import Leaderboards
 package import ShardModel
 
 /// Divides a ranking at given ranks, shares or scores, and finds a user in it. Entries of one rank are never divided.
-package struct TierSearch: RankingSearch {
+package struct TierSearch: RankingSearch, FieldCoded {
     /// Sent between nodes, so never reorder them.
-    package enum Measure: Int, Sendable, CaseIterable {
+    package enum Measure: UInt8, Sendable, CaseIterable {
         case rank, millionths, score
     }
 
@@ -37,12 +37,6 @@ package struct TierSearch: RankingSearch {
     let bounds: [Score]
     /// Empty for none.
     let user: [UInt8]
-
-    package init(_ measure: Measure, bounds: [Column.Value], user: [UInt8]?) {
-        self.measure = measure
-        self.bounds = bounds.map { Score([$0]) }
-        self.user = user ?? []
-    }
 
     package func run(in ranking: SortedRows, metadata: Bool) throws(Refusal) -> Finding {
         let own = user.isEmpty ? nil : try ranking.row(of: user)
@@ -82,18 +76,15 @@ package struct TierSearch: RankingSearch {
         default: Score()
         }
     }
+
+    package static let layout = Layout(
+        Self.init(measure:bounds:user:), .enumCase(\.measure), .list(\.bounds, atMost: 1 << 24), .bytes(\.user))
 }
 
-extension TierSearch: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(measure.rawValue)
-        PeerList(bounds).write(to: &writer)
-        writer.writeRun(user)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        measure = Measure.allCases[try reader.readCount(atMost: Measure.allCases.count - 1)]
-        bounds = try PeerList(from: &reader).elements
-        user = try reader.readArray()
+extension TierSearch {
+    package init(_ measure: Measure, bounds: [Column.Value], user: [UInt8]?) {
+        self.measure = measure
+        self.bounds = bounds.map { Score([$0]) }
+        self.user = user ?? []
     }
 }

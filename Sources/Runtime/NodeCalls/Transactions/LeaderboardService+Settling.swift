@@ -22,7 +22,7 @@ extension LeaderboardService {
         }
         var isDecided = false
         do throws(ServiceError) {
-            isDecided = try await apply(DecisionRequest(key: decider, transaction: promise.transaction)).value.value
+            isDecided = try await apply(DecisionRequest(key: decider, transaction: promise.transaction)).value
         } catch {
             // A leaderboard isn't deleted while it has a decision to tell.
             guard error == .refused(.unknownLeaderboard) else { return }

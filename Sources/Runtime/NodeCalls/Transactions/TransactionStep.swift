@@ -22,9 +22,7 @@ package struct TransactionStep: LeaderboardChange, FieldCoded {
             ? shard.missing(for: key) : shard.missing(for: batch, at: batch.submissions.indices, project: key.project)
     }
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> [SubmissionOutcome]
-    {
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [SubmissionOutcome] {
         switch kind {
         case .prepare:
             try shard.atomicSubmissions.prepare(
@@ -47,10 +45,8 @@ package struct DecisionRequest: LeaderboardChange, Hashable, FieldCoded {
     package var key: LeaderboardKey
     package var transaction: Transaction
 
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> PeerFlag
-    {
-        PeerFlag(try shard.atomicSubmissions.inquire(transaction, in: key, into: &record))
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
+        try shard.atomicSubmissions.inquire(transaction, in: key, into: &record)
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .value(\.transaction))

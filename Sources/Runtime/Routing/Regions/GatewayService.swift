@@ -20,7 +20,6 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
     }
 
     package func answer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
-        let (routed, regions, checkpoints) = (routed, regions, checkpoints)
         switch operation {
         case .regionGreeting:
             return await carryOut(request) { (greeting: RegionGreeting) async throws(ServiceError) in
@@ -28,7 +27,7 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
                 return RegionGreeting(region: regions.me, epoch: regions.map.epoch)
             }
         // Regions on 0.2.0+2 send no viewers and move no leaderboards until they hear this.
-        case .regionViewers: return PeerAnswer(.success(PeerFlag(true))).encoded
+        case .regionViewers: return PeerAnswer(.success(true)).encoded
         case .submit:
             return await carryOut(request) { (request: SubmissionRequest) async throws(ServiceError) in
                 for submission in request.batch.submissions {
@@ -48,14 +47,14 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
                 return nothing
             }
         case .movedHomes: return await PeerService(routed.node).answer(operation, request)
-        case .regionMirrors: return PeerAnswer(.success(PeerList(mirrors.keys.sorted().map(RegionName.init)))).encoded
+        case .regionMirrors: return PeerAnswer(.success(PeerList(mirrors.keys.sorted().map(PeerName.init)))).encoded
         case .mirrored:
             return await carryOut(request) { (request: MirrorQuestion) async throws(ServiceError) in
                 try await answer(request.question, within: request.ageMax)
             }
         case .projectKeys:
-            return await carryOut(request) { (question: ProjectQuestion) async throws(ServiceError) in
-                PeerList(try await routed.keys(of: question.project))
+            return await carryOut(request) { (project: PeerName) async throws(ServiceError) in
+                PeerList(try await routed.keys(of: project.name))
             }
         case .originCheckpoints:
             return await carryOut(request) { (question: OriginQuestion) async throws(ServiceError) in

@@ -44,14 +44,14 @@ package struct HomeMover: Service {
         return begun.value
     }
 
-    package func run() async { await cancelWhenGracefulShutdown { await work() } }
-
-    private func work() async {
-        await withDiscardingTaskGroup { group in
-            group.addTask { await regularly { await sendDepartures() } }
-            group.addTask { await regularly { await hearFromPeer() } }
-            // A region that can't be reached is reported by its gateways.
-            for other in others { group.addTask { await regularly { try? await hear(from: other) } } }
+    package func run() async {
+        await cancelWhenGracefulShutdown {
+            await withDiscardingTaskGroup { group in
+                group.addTask { await regularly { await sendDepartures() } }
+                group.addTask { await regularly { await hearFromPeer() } }
+                // A region that can't be reached is reported by its gateways.
+                for other in others { group.addTask { await regularly { try? await hear(from: other) } } }
+            }
         }
     }
 

@@ -23,22 +23,18 @@ package struct Promotion: Sendable {
         switch step {
         case .catchUp, .cut, .done: break
         case .seal(let names):
-            for log in chosen(names, states) { try await log.sealOrigin() }
+            for (log, state) in zip(logs, states) where names.contains(state.name) { try await log.sealOrigin() }
         case .note(let names):
-            for (log, state) in zip(chosen(names, states), states.filter { names.contains($0.name) }) {
+            for (log, state) in zip(logs, states) where names.contains(state.name) {
                 try await log.keep(state.note(at: clock.now()))
             }
             progress.logs = try await self.states()
             progress.tails = try await tails()
         case .takeOver(let names):
             progress.tails = try await tails()
-            for log in chosen(names, states) { try await log.takeOver() }
+            for (log, state) in zip(logs, states) where names.contains(state.name) { try await log.takeOver() }
         }
         return progress
-    }
-
-    private func chosen(_ names: [String], _ states: [MirrorState]) -> [any MirroredLog] {
-        zip(logs, states).filter { names.contains($0.1.name) }.map(\.0)
     }
 
     private func states() async throws -> [MirrorState] {

@@ -46,14 +46,11 @@ package final class RegionRouting: Sendable {
 
     /// Throws unless a leaderboard is at home here.
     func expectHome(_ key: LeaderboardKey) throws(ServiceError) {
-        if let problem { throw problem }
-        let home = home(of: key)
-        guard home == me else {
-            if let move = moved[key], move.to != me { throw .homeMoved }
-            throw .unavailable(
-                "'\(key.id)' is at home in region \(home), not in \(me), by epoch \(map.epoch) of its regions",
-                retryAfter: 5)
-        }
+        guard let home = try awayHome(of: key) else { return }
+        if let move = moved[key], move.to != me { throw .homeMoved }
+        throw .unavailable(
+            "'\(key.id)' is at home in region \(home), not in \(me), by epoch \(map.epoch) of its regions",
+            retryAfter: 5)
     }
 
     /// The error for all requests while the map is outdated; nil if it isn't.

@@ -59,7 +59,7 @@ extension RegionalService: ShardRouting {
         var keys = try await routed.keys(of: project).filter { regions.home(of: $0) == regions.me }
         for region in regions.awayHomes(ofProject: project) {
             let others: PeerList<LeaderboardKey> = try await ask(
-                region: region, .projectKeys, ProjectQuestion(project), isRepeatable: true)
+                region: region, .projectKeys, PeerName(project), isRepeatable: true)
             keys += others.elements.filter { regions.home(of: $0) == region }
         }
         return keys

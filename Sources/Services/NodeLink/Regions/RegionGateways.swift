@@ -154,7 +154,7 @@ package final class RegionGateways: RegionLinks, Service {
 
     /// A gateway that doesn't know the question answers none from its mirrors.
     private func askForMirrors(_ gateway: Int, of away: AwayRegion) async {
-        let names: PeerList<RegionName>? = try? decodeAnswer(
+        let names: PeerList<PeerName>? = try? decodeAnswer(
             await away.links.call(.regionMirrors, [], to: UInt64(gateway + 1), within: .seconds(2)))
         away.mirrored = names?.elements.map(\.name) ?? []
     }

@@ -118,9 +118,12 @@ extension RocksDBCheckpointStore {
 
     private func verifyAlone(_ piece: CheckpointKey, in database: Database, _ found: inout Verification) {
         do throws(CheckpointStoreError) {
-            if let value = try database.value(piece.encodedPieceKey, .pieces) {
-                unsafe value.withBytes { unsafe verify($0, of: piece, in: database, &found) }
-            } else if try database.value(PieceListingKey(piece).encoded, .listing) != nil {
+            let verified: Void? = try unsafe database.withValue(piece.encodedPieceKey, .pieces) {
+                unsafe verify($0, of: piece, in: database, &found)
+            }
+            if verified == nil,
+                try unsafe database.withValue(PieceListingKey(piece).encoded, .listing, { $0.count }) != nil
+            {
                 found.add(piece, "is missing")
             }
         } catch {
@@ -148,12 +151,8 @@ extension RocksDBCheckpointStore {
 extension Database {
     /// The listing's entry for a piece.
     func listing(of piece: CheckpointKey) throws(CheckpointStoreError) -> PieceListing? {
-        let key = PieceListingKey(piece).encoded
-        guard let value = try value(key, .listing) else { return nil }
-        return try unsafe value.withBytes { stored throws(CheckpointStoreError) -> PieceListing in
-            let bytes = try unsafe [UInt8](Envelope.open(stored, key: key))
-            if let listing = PieceListing(decoding: bytes) { return listing }
-            throw .corrupted("a listing has \(bytes.count) bytes")
-        }
+        guard let bytes = try smallValue(PieceListingKey(piece).encoded) else { return nil }
+        if let listing = PieceListing(decoding: bytes) { return listing }
+        throw .corrupted("a listing has \(bytes.count) bytes")
     }
 }

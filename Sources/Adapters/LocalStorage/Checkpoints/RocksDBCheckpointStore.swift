@@ -40,8 +40,7 @@ package final class RocksDBCheckpointStore: CheckpointStore {
     ) throws(CheckpointStoreError) -> Result? {
         try reading { database throws(CheckpointStoreError) -> Result? in
             let encodedKey = key.encodedPieceKey
-            guard let value = try database.value(encodedKey, .pieces) else { return nil }
-            return try unsafe value.withBytes { stored throws(CheckpointStoreError) in
+            return try unsafe database.withValue(encodedKey, .pieces) { stored throws(CheckpointStoreError) in
                 try unsafe body(Envelope.open(stored, key: encodedKey, isChecked: checksEnvelopes))
             }
         }
@@ -194,7 +193,9 @@ extension Database {
                 slice.removeAll()
                 byteCount = 0
             }
-            slice.put(bytes, as: key)
+            let checksum = slice.put(bytes, at: key.encodedPieceKey)
+            let listing = PieceListing(byteCount: UInt32(bytes.count), checksum: checksum)
+            slice.put(listing.encoded, at: PieceListingKey(key).encoded)
             byteCount += bytes.count
         }
         for key in batch.removals {
@@ -202,19 +203,5 @@ extension Database {
             slice.delete(PieceListingKey(key).encoded)
         }
         try writeAndFlush(slice)
-    }
-}
-
-extension WriteBatch {
-    /// Writes a piece in its envelope, and its listing.
-    fileprivate func put(_ bytes: [UInt8], as key: CheckpointKey) {
-        let pieceKey = key.encodedPieceKey
-        let header = Envelope.header(key: pieceKey, bytes: bytes)
-        put(pieceKey, header: header, bytes: bytes)
-
-        let listingKey = PieceListingKey(key).encoded
-        let listing = PieceListing(byteCount: UInt32(bytes.count), checksum: UInt32(bigEndianBytes: header[4...]))
-        let listingBytes = listing.encoded
-        put(listingKey, header: Envelope.header(key: listingKey, bytes: listingBytes), bytes: listingBytes)
     }
 }

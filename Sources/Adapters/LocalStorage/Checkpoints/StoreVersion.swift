@@ -10,7 +10,9 @@ package enum StoreVersion {
     static func check(
         _ database: Database, _ configuration: RocksDBCheckpointStore.Configuration
     ) throws(CheckpointStoreError) {
-        if let found = try read(database) {
+        if let bytes = try database.smallValue(StoreVersionKey.encoded) {
+            guard bytes.count == 4 else { throw .corrupted("the version of the store has \(bytes.count) bytes") }
+            let found = UInt32(bigEndianBytes: bytes)
             guard found <= configuration.storeVersion else { throw .unknownVersion(found) }
         } else if try database.keys(.listing, from: []).key() == nil {
             try write(configuration.storeVersion, to: database)
@@ -20,21 +22,9 @@ package enum StoreVersion {
         }
     }
 
-    private static func read(_ database: Database) throws(CheckpointStoreError) -> UInt32? {
-        let key = StoreVersionKey.encoded
-        guard let value = try database.value(key, .listing) else { return nil }
-        return try unsafe value.withBytes { stored throws(CheckpointStoreError) in
-            let bytes = try unsafe Envelope.open(stored, key: key)
-            guard bytes.count == 4 else { throw .corrupted("the version of the store has \(bytes.count) bytes") }
-            return unsafe UInt32(bigEndianBytes: bytes)
-        }
-    }
-
     private static func write(_ version: UInt32, to database: Database) throws(CheckpointStoreError) {
-        let key = StoreVersionKey.encoded
-        let bytes = version.bigEndianBytes
         let batch = WriteBatch()
-        batch.put(key, header: Envelope.header(key: key, bytes: bytes), bytes: bytes)
+        batch.put(version.bigEndianBytes, at: StoreVersionKey.encoded)
         try database.writeAndFlush(batch)
         database.publish()
     }

@@ -163,7 +163,9 @@ struct AppendQueue {
         return waiting.map { DecidedAppend(completion: $0, result: .failure(.failed(reason))) }
     }
 
-    mutating func beginSegment(_ header: SegmentHeader) { segments.begin(header) }
+    mutating func beginSegment(_ header: SegmentHeader) {
+        segments.begin(.init(header: header), end: header.firstPosition)
+    }
     mutating func removeSegments(below position: UInt64) -> [SegmentIndex.Segment] {
         segments.removeSegments(below: min(position, tails.oldestPosition?.value ?? 0))
     }

@@ -16,18 +16,14 @@ final class LogCursor: @unchecked Sendable {
     init(_ log: SegmentedLog, from start: LogPosition) throws(ReadError) {
         self.log = log
         self.start = start.value
-        let (first, found, end, tails) = log.queue.withLock { queue in
-            (
-                queue.segments.firstPosition, queue.segments.start(for: start.value), queue.segments.durableEnd,
-                queue.tails
-            )
-        }
-        guard start.value >= first else { throw .truncated(first: LogPosition(first)) }
-        (self.end, self.tails) = (end, tails)
+        let (index, tails) = log.queue.withLock { ($0.segments, $0.tails) }
+        guard start.value >= index.firstPosition else { throw .truncated(first: LogPosition(index.firstPosition)) }
+        self.tails = tails
+        end = index.durableEnd
         position = end
-        guard let found, start.value < end else { return }
+        guard let found = index.start(for: start.value), start.value < end else { return }
         position = found.group
-        segment = try open(found.segment.header)
+        try open(found.segment.header)
         try skipGroupsBeforeStart()
     }
 
@@ -36,15 +32,7 @@ final class LogCursor: @unchecked Sendable {
         guard position < end else { return nil }
         try moveToSegmentOfPosition()
         guard let segment else { return nil }
-        let group: SegmentReader.Group?
-        do throws(SystemError) {
-            group = try segment.reader.group(at: segment.header.offset(of: position))
-        } catch {
-            throw failure(error, in: segment.header)
-        }
-        guard let group = group else {
-            throw unreadable(segment.header, at: position, "no valid group where one was written")
-        }
+        let group = try read(in: segment.header, with: segment.reader.group)
         position = group.header.end
         return group
     }
@@ -84,12 +72,10 @@ final class LogCursor: @unchecked Sendable {
 
     // MARK: Segments
 
-    private func open(
-        _ header: SegmentHeader
-    ) throws(ReadError) -> (reader: SegmentReader, header: SegmentHeader) {
+    private func open(_ header: SegmentHeader) throws(ReadError) {
         do throws(SystemError) {
             let path = log.directory + "/" + SegmentHeader.fileName(header.number)
-            return (SegmentReader(try log.fileSystem.open(path, .read), header), header)
+            segment = (SegmentReader(try log.fileSystem.open(path, .read), header), header)
         } catch {
             throw failure(error, in: header)
         }
@@ -100,26 +86,30 @@ final class LogCursor: @unchecked Sendable {
         let next = log.queue.withLock { $0.segments.segment(after: current.number)?.header }
         guard let next, next.firstPosition <= position else { return }
         guard next.number == current.number + 1 else { throw truncated }
-        segment = try open(next)
+        try open(next)
         // It may be empty.
         try moveToSegmentOfPosition()
     }
 
     private func skipGroupsBeforeStart() throws(ReadError) {
         while position < end, let segment {
-            let found: GroupHeader?
-            do throws(SystemError) {
-                found = try segment.reader.groupHeader(at: segment.header.offset(of: position))
-            } catch {
-                throw failure(error, in: segment.header)
-            }
-            guard let found else {
-                throw unreadable(segment.header, at: position, "no valid group where one was written")
-            }
+            let found = try read(in: segment.header, with: segment.reader.groupHeader)
             if found.end > start { return }
             position = found.end
             try moveToSegmentOfPosition()
         }
+    }
+
+    /// The group at `position`, or its header.
+    private func read<Value>(
+        in header: SegmentHeader, with read: (_ offset: Int) throws(SystemError) -> Value?
+    ) throws(ReadError) -> Value {
+        do throws(SystemError) {
+            if let found = try read(header.offset(of: position)) { return found }
+        } catch {
+            throw failure(error, in: header)
+        }
+        throw unreadable(header, at: position, "no valid group where one was written")
     }
 
     // MARK: Errors

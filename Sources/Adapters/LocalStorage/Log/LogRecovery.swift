@@ -39,19 +39,17 @@ struct LogRecovery {
         self.continuesAfterDamage = continuesAfterDamage
         identity = try LogIdentity.read(fileSystem, directory)
         do throws(SystemError) {
-            let numbers = try listFiles()
-            try readHeaders(numbers)
+            try readHeaders(listFiles())
         } catch {
             throw LogOpenError(error)
         }
         if let version = unknownVersion { throw version }
         try stopAtDamage()
         do throws(SystemError) {
-            if let scans = try scanUnchanged(threads: threads) {
-                try join(scans)
-            } else {
-                try join(try scan(headers.indices, threads: threads, hashesAll: true))
-            }
+            let unchanged = try scanUnchanged(threads: threads)
+            let scans =
+                if let unchanged { unchanged } else { try scan(headers.indices, threads: threads, hashesAll: true) }
+            join(scans)
         } catch {
             throw LogOpenError(error)
         }
@@ -154,19 +152,11 @@ struct LogRecovery {
 
     private func scan(_ segments: Range<Int>, threads: Int, hashesAll: Bool) throws(SystemError) -> [SegmentScan] {
         let headers = headers
-        let results = Monitor(
-            (
-                next: segments.lowerBound,
-                scans: [Result<SegmentScan, SystemError>?](repeating: nil, count: headers.count)
-            ))
+        let pending = Monitor(segments)
+        let results = Monitor([Int: Result<SegmentScan, SystemError>]())
         let (fileSystem, directory, guards, continues) = (fileSystem, directory, guards, continuesAfterDamage)
         @Sendable func work() {
-            while true {
-                let task = results.withLock { results in
-                    defer { results.next += 1 }
-                    return results.next
-                }
-                guard task < segments.upperBound else { return }
+            while let task = pending.withLock({ $0.popFirst() }) {
                 let header = headers[task]
                 let limit = task + 1 < headers.count ? headers[task + 1].firstPosition : nil
                 let result = Result { () throws(SystemError) in
@@ -175,16 +165,16 @@ struct LogRecovery {
                         file, header, limit: limit, guards: guards, hashesAll: hashesAll,
                         continuesAfterDamage: continues)
                 }
-                results.withLock { $0.scans[task] = result }
+                results.withLock { $0[task] = result }
             }
         }
         let helpers = (1..<max(1, min(threads, segments.count))).map { _ in LogThread(name: "log-verify", work) }
         work()
         for helper in helpers { helper.join() }
-        return try results.withLock { $0.scans[segments] }.map { result throws(SystemError) in try result!.get() }
+        return try segments.map { task throws(SystemError) in try results.withLock { $0[task]! }.get() }
     }
 
-    private mutating func join(_ scans: [SegmentScan]) throws(SystemError) {
+    private mutating func join(_ scans: [SegmentScan]) {
         for scan in scans {
             damages += scan.damages
             join(scan)
@@ -205,8 +195,8 @@ struct LogRecovery {
         if isFirst, scan.header.number == 1, scan.header.firstPosition != 0 {
             damage(name, 0, scan.header.firstPosition, "the first segment does not begin at position 0")
         }
-        index.begin(
-            scan.header, landmarks: scan.landmarks, digest: scan.digest, end: scan.header.position(at: scan.endOffset))
+        let segment = SegmentIndex.Segment(header: scan.header, landmarks: scan.landmarks, digest: scan.digest)
+        index.begin(segment, end: scan.header.position(at: scan.endOffset))
         if scan.hashesAll { summary.hashedRecords += scan.records }
         summary.records += scan.records
         summary.byteCount += scan.byteCount
@@ -225,7 +215,7 @@ struct LogRecovery {
 
     private mutating func checkEnd(_ end: UInt64) {
         guard let identity, end < identity.end else { return }
-        let name = headers.last.map { SegmentHeader.fileName($0.number) } ?? SegmentHeader.fileName(1)
+        let name = SegmentHeader.fileName(headers.last?.number ?? 1)
         damage(
             name, 0, end,
             "the log ends here, but it had reached position \(identity.end) when it was last opened")

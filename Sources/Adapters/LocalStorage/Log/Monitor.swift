@@ -54,23 +54,20 @@ internal import Glibc
     /// Starts a thread. `name` is at most 15 bytes long.
     init(name: String, _ body: @escaping @Sendable () -> Void) {
         final class Box {
-            let name: String
             let body: @Sendable () -> Void
-            init(name: String, body: @escaping @Sendable () -> Void) {
-                self.name = name
-                self.body = body
-            }
+            init(_ body: @escaping @Sendable () -> Void) { self.body = body }
         }
         var identifier = pthread_t()
-        let box = unsafe Unmanaged.passRetained(Box(name: name, body: body))
+        let box = Box {
+            unsafe posix_name_thread(name)
+            body()
+        }
         let result = unsafe pthread_create(
             &identifier, nil,
             { argument in
-                let box = unsafe Unmanaged<Box>.fromOpaque(argument!).takeRetainedValue()
-                unsafe posix_name_thread(box.name)
-                box.body()
+                unsafe Unmanaged<Box>.fromOpaque(argument!).takeRetainedValue().body()
                 return nil
-            }, unsafe box.toOpaque())
+            }, unsafe Unmanaged.passRetained(box).toOpaque())
         precondition(result == 0, "can't create a thread: error \(result)")
         self.identifier = identifier
     }
@@ -103,16 +100,18 @@ final class BlockingWorker: Sendable {
         }
     }
 
-    /// Runs `body` on the thread. Returns nil if the worker was already stopped.
-    func run<Result: Sendable>(_ body: @escaping @Sendable () -> Result) async -> Result? {
-        unsafe await withUnsafeContinuation { continuation in
+    /// Runs `body` on the thread. Throws `stopped` if the worker was already stopped.
+    func run<Value: Sendable, Failure>(
+        or stopped: Failure, _ body: @escaping @Sendable () throws(Failure) -> Value
+    ) async throws(Failure) -> Value {
+        try unsafe await withUnsafeContinuation { (continuation: UnsafeContinuation<Result<Value, Failure>, Never>) in
             let isAccepted = queue.withLock { queue in
                 if queue.isStopped { return false }
-                queue.jobs.append { unsafe continuation.resume(returning: body()) }
+                queue.jobs.append { unsafe continuation.resume(returning: Result(catching: body)) }
                 return true
             }
-            if isAccepted { queue.signal() } else { unsafe continuation.resume(returning: nil) }
-        }
+            if isAccepted { queue.signal() } else { unsafe continuation.resume(returning: .failure(stopped)) }
+        }.get()
     }
 
     /// Runs the accepted jobs, then ends the thread.

@@ -62,15 +62,9 @@ package struct PosixFileSystem: LogFileSystem {
     }
 
     package func lock(_ path: String) throws(LogLockError) -> any LogLock {
-        do {
-            return try PosixLock(openDescriptor(path, O_RDWR | O_CREAT | O_CLOEXEC), path: path)
-        } catch let error as SystemError {
-            throw .failed(error)
-        } catch let error as LogLockError {
-            throw error
-        } catch {
-            fatalError("unreachable: \(error)")
-        }
+        let descriptor: Int32
+        do { descriptor = try openDescriptor(path, O_RDWR | O_CREAT | O_CLOEXEC) } catch { throw .failed(error) }
+        return try PosixLock(descriptor, path: path)
     }
 
     package func makeRing() throws(SystemError) -> any SubmissionRing { try UringRing() }
@@ -154,20 +148,14 @@ private final class PosixLock: LogLock {
     private let descriptor: Int32
     private nonisolated(unsafe) var isHeld = true
 
-    init(_ descriptor: Int32, path: String) throws {
-        self.descriptor = descriptor
-        let isLocked = posix_lock_file(descriptor) == 0
-        guard isLocked else {
+    init(_ descriptor: Int32, path: String) throws(LogLockError) {
+        guard posix_lock_file(descriptor) == 0 else {
             let code = errno
-            defer {
-                unsafe isHeld = false
-                _ = Glibc.close(descriptor)
-            }
-            guard code == EWOULDBLOCK || code == EACCES else {
-                throw LogLockError.failed(SystemError("flock", path, code: code))
-            }
-            throw LogLockError.held(by: Self.holder(descriptor))
+            defer { _ = Glibc.close(descriptor) }
+            guard code == EWOULDBLOCK || code == EACCES else { throw .failed(SystemError("flock", path, code: code)) }
+            throw .held(by: Self.holder(descriptor))
         }
+        self.descriptor = descriptor
         // Only for the error message of another process.
         let text = Array("\(getpid())\n".utf8)
         _ = ftruncate(descriptor, 0)

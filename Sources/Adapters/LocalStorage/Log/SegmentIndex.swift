@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// The segments with their positions, and the durable end of the log.
 struct SegmentIndex {
     struct Segment {
@@ -21,14 +23,9 @@ struct SegmentIndex {
     var firstPosition: UInt64 { segments.first?.header.firstPosition ?? 0 }
     var digest: LogDigest { LogDigest(segments.map(\.digest)) }
 
-    mutating func begin(_ header: SegmentHeader) {
-        segments.append(Segment(header: header))
-        durableEnd = header.firstPosition
-    }
-
-    /// Adds a segment that existed when the log was opened.
-    mutating func begin(_ header: SegmentHeader, landmarks: [UInt64], digest: LogDigest, end: UInt64) {
-        segments.append(Segment(header: header, landmarks: landmarks, digest: digest))
+    /// Adds a new segment, or one that existed when the log was opened.
+    mutating func begin(_ segment: Segment, end: UInt64) {
+        segments.append(segment)
         durableEnd = end
     }
 
@@ -44,16 +41,17 @@ struct SegmentIndex {
 
     /// Removes the segments that lie completely below `position`, but never the last one.
     mutating func removeSegments(below position: UInt64) -> [Segment] {
-        var count = 0
-        while count + 1 < segments.count, segments[count + 1].header.firstPosition <= position { count += 1 }
+        let count = segments.dropFirst().prefix { $0.header.firstPosition <= position }.count
         defer { segments.removeFirst(count) }
         return Array(segments[..<count])
     }
 
     /// Where to start reading for `position`: a segment, and a group at or below it. Nil below the first segment.
     func start(for position: UInt64) -> (segment: Segment, group: UInt64)? {
-        guard let segment = segments.last(where: { $0.header.firstPosition <= position }) else { return nil }
-        return (segment, segment.landmarks.last { $0 <= position } ?? segment.header.firstPosition)
+        let end = segments.partitioningIndex { $0.header.firstPosition > position }
+        guard let segment = segments[..<end].last else { return nil }
+        let passed = segment.landmarks.prefix(segment.landmarks.partitioningIndex { $0 > position })
+        return (segment, passed.last ?? segment.header.firstPosition)
     }
 
     func segment(after number: UInt64) -> Segment? { segments.first { $0.header.number > number } }

@@ -64,8 +64,7 @@ final class SegmentPreparer: Sendable {
             state.signal()
         }
         let outcome: Result<PreparedSegment, SystemError> = state.wait { state in
-            if let ready = state.ready {
-                state.ready = nil
+            if let ready = state.ready.take() {
                 state.nextNumber = ready.number + 1
                 state.isWanted = true
                 return .success(ready)
@@ -90,10 +89,7 @@ final class SegmentPreparer: Sendable {
         state.withLock { $0.isStopped = true }
         state.signal()
         state.withLock { $0.thread }?.join()
-        state.withLock { state in
-            state.ready?.file.close()
-            state.ready = nil
-        }
+        state.withLock { $0.ready.take() }?.file.close()
     }
 
     private var cancelled: SystemError { SystemError("prepare", directory, code: ECANCELED) }
@@ -119,8 +115,7 @@ final class SegmentPreparer: Sendable {
         }
         guard let task else { return }
         do throws(SystemError) {
-            let segment =
-                if let spare = task.spare { try recycle(spare, as: task.number) } else { try create(task.number) }
+            let segment = try makeSegment(task.number, reusing: task.spare)
             state.withLock { $0.ready = segment }
         } catch {
             state.withLock { state in
@@ -133,59 +128,31 @@ final class SegmentPreparer: Sendable {
 
 /// Prepares one segment.
 extension SegmentPreparer {
-    private func create(_ number: UInt64) throws(SystemError) -> PreparedSegment {
-        let unfinished = directory + "/" + LogDirectory.unfinishedSegment
-        let file = try fileSystem.open(unfinished, .create)
+    /// Fills a new file or blanks a spare one, then renames it and reopens it under its new name.
+    private func makeSegment(_ number: UInt64, reusing spare: String?) throws(SystemError) -> PreparedSegment {
+        let finalPath = directory + "/" + SegmentHeader.fileName(number)
+        var path = directory + "/" + (spare ?? LogDirectory.unfinishedSegment)
+        let file = try fileSystem.open(path, spare == nil ? .create : .readWrite)
         do throws(SystemError) {
-            try file.allocate(byteCount: byteCount)
-            try fill(file)
-            try file.sync()
-        } catch {
-            discard(file, unfinished)
-            throw error
-        }
-        return try publish(file, from: unfinished, as: number, isRecycled: false)
-    }
-
-    private func recycle(_ spare: String, as number: UInt64) throws(SystemError) -> PreparedSegment {
-        let sparePath = directory + "/" + spare
-        let file = try fileSystem.open(sparePath, .readWrite)
-        do throws(SystemError) {
-            // Erase the header before renaming: a header with another number would count as damage.
-            try file.writeZeros(SegmentHeader.byteCount, at: 0)
-            try file.syncData()
-        } catch {
-            discard(file, sparePath)
-            throw error
-        }
-        return try publish(file, from: sparePath, as: number, isRecycled: true)
-    }
-
-    /// Renames a finished file and reopens it under its new name.
-    private func publish(
-        _ file: any LogFile, from unfinished: String, as number: UInt64, isRecycled: Bool
-    ) throws(SystemError) -> PreparedSegment {
-        let path = directory + "/" + SegmentHeader.fileName(number)
-        do throws(SystemError) {
-            try fileSystem.rename(unfinished, to: path)
-        } catch {
-            discard(file, unfinished)
-            throw error
-        }
-        do throws(SystemError) {
+            defer { file.close() }
+            if spare == nil {
+                try file.allocate(byteCount: byteCount)
+                try fill(file)
+                try file.sync()
+            } else {
+                // Erase the header before renaming: a header with another number would count as damage.
+                try file.writeZeros(SegmentHeader.byteCount, at: 0)
+                try file.syncData()
+            }
+            try fileSystem.rename(path, to: finalPath)
+            path = finalPath
             try fileSystem.syncDirectory(directory)
             let published = try fileSystem.open(path, .readWrite)
-            file.close()
-            return PreparedSegment(file: published, number: number, byteCount: byteCount, isRecycled: isRecycled)
+            return PreparedSegment(file: published, number: number, byteCount: byteCount, isRecycled: spare != nil)
         } catch {
-            discard(file, path)
+            try? fileSystem.remove(path)
             throw error
         }
-    }
-
-    private func discard(_ file: any LogFile, _ path: String) {
-        file.close()
-        try? fileSystem.remove(path)
     }
 
     /// Fills the file with zeros and syncs piece by piece, since one large sync would delay those of the log.
@@ -194,13 +161,11 @@ extension SegmentPreparer {
         let pieceByteCount = 64 << 10
         let syncedPieces = 64
         try unsafe [UInt8](repeating: 0, count: pieceByteCount).withUnsafeBufferPointer { zeros throws(SystemError) in
-            var piece = 0
-            for offset in stride(from: 0, to: byteCount, by: pieceByteCount) {
+            for (piece, offset) in zip(1..., stride(from: 0, to: byteCount, by: pieceByteCount)) {
                 if state.withLock({ $0.isStopped }) { throw cancelled }
                 let rest = unsafe UnsafeRawBufferPointer(
                     start: zeros.baseAddress, count: min(pieceByteCount, byteCount - offset))
                 try unsafe file.writeAll(rest, at: offset)
-                piece += 1
                 if piece % syncedPieces == 0 { try file.syncData() }
             }
         }

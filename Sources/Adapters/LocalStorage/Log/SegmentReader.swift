@@ -53,19 +53,13 @@ internal import Glibc
         return header?.position == self.header.position(at: offset) ? header : nil
     }
 
-    /// The first valid header from `offset` on that names its own position. Checks every 8 bytes.
-    func firstGroupHeader(from offset: Int) throws(SystemError) -> (offset: Int, header: GroupHeader)? {
-        try firstGroupHeader(from: offset) { [header] offset, found in found.position == header.position(at: offset) }
-    }
-
     /// Whether there is any valid header. For a segment whose first position isn't known.
     func hasGroupHeader() throws(SystemError) -> Bool {
-        try firstGroupHeader(from: SegmentHeader.byteCount) { _, _ in true } != nil
+        try firstGroupOffset(from: SegmentHeader.byteCount) { _, _ in true } != nil
     }
 
-    private func firstGroupHeader(
-        from offset: Int, where isWanted: (Int, GroupHeader) -> Bool
-    ) throws(SystemError) -> (offset: Int, header: GroupHeader)? {
+    /// The offset of the first valid and wanted header from `offset` on. Checks every 8 bytes.
+    func firstGroupOffset(from offset: Int, where isWanted: (Int, GroupHeader) -> Bool) throws(SystemError) -> Int? {
         var offset = offset
         while let bytes = unsafe try longestRun(at: offset), bytes.count >= GroupHeader.byteCount {
             let last = bytes.count - GroupHeader.byteCount
@@ -77,7 +71,7 @@ internal import Glibc
                 }
                 let candidate = unsafe UnsafeRawBufferPointer(rebasing: bytes[step...])
                 if let header = unsafe GroupHeader.decode(candidate, seed: seed), isWanted(offset + step, header) {
-                    return (offset + step, header)
+                    return offset + step
                 }
                 step += 8
             }

@@ -89,12 +89,9 @@ struct SegmentScan {
     private func evidence(
         _ reader: SegmentReader, from offset: Int, against missing: Int
     ) throws(SystemError) -> Int? {
-        var offset = offset
-        while let found = try reader.firstGroupHeader(from: offset) {
-            if found.header.durableEnd > header.position(at: missing) { return found.offset }
-            offset = found.offset + 8
+        try reader.firstGroupOffset(from: offset) { offset, found in
+            found.position == header.position(at: offset) && found.durableEnd > header.position(at: missing)
         }
-        return nil
     }
 
     private func extentOfTornTail(_ reader: SegmentReader, at offset: Int) throws(SystemError) -> Int {

@@ -1,14 +1,12 @@
 package import Leaderboards
 package import StoragePorts
 
+private let closed = ReadError.failed("the log is closed")
+
 extension SegmentedLog {
     package func entries(from position: LogPosition) async throws(ReadError) -> any LogEntries {
-        guard
-            let opened = await worker.run({ [self] in
-                Result { () throws(ReadError) in try LogCursor(self, from: position) }
-            })
-        else { throw .failed("the log is closed") }
-        return SegmentedLogEntries(cursor: try opened.get(), worker: worker)
+        let cursor = try await worker.run(or: closed) { () throws(ReadError) in try LogCursor(self, from: position) }
+        return SegmentedLogEntries(cursor: cursor, worker: worker)
     }
 
     /// Calls `body` with every record from `position` on, in order, until it returns false. For replaying at start-up:
@@ -34,11 +32,8 @@ private struct SegmentedLogEntries: LogEntries, AsyncIteratorProtocol {
     let cursor: LogCursor
     let worker: BlockingWorker
 
-    mutating func next() async throws(ReadError) -> [LogEntry]? { try await next(isolation: nil) }
-
     mutating func next(isolation actor: isolated (any Actor)?) async throws(ReadError) -> [LogEntry]? {
-        let result = await worker.run { [cursor] in Result { () throws(ReadError) in try cursor.batch() } }
-        guard let batch = try result?.get() else { throw .failed("the log is closed") }
+        let batch = try await worker.run(or: closed) { [cursor] () throws(ReadError) in try cursor.batch() }
         return batch.isEmpty ? nil : batch
     }
 

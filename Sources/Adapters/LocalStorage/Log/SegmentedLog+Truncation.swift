@@ -6,9 +6,7 @@ extension SegmentedLog {
     /// always stays. So an idle shard keeps all segments since its last record; to free them, append a lease record to
     /// it.
     package func truncate(below position: LogPosition) async throws(AppendError) {
-        let result = await worker.run { [self] in Result { () throws(AppendError) in try truncateNow(position) } }
-        guard let result else { throw .closed }
-        try result.get()
+        try await worker.run(or: AppendError.closed) { () throws(AppendError) in try self.truncateNow(position) }
     }
 
     private func truncateNow(_ position: LogPosition) throws(AppendError) {

@@ -60,14 +60,27 @@ extension Database {
         case listing
     }
 
-    func value(_ key: [UInt8], _ reads: Reads) throws(CheckpointStoreError) -> PinnedValue? {
+    /// Calls `body` with the value in RocksDB's own memory, without a copy. Nil if there is none.
+    func withValue<Result>(
+        _ key: [UInt8], _ reads: Reads, _ body: (UnsafeRawBufferPointer) throws(CheckpointStoreError) -> Result
+    ) throws(CheckpointStoreError) -> Result? {
         let value = try unsafe rocksDB("reading") { message in
             unsafe key.withUnsafeBytes { key in
                 unsafe rocksdb_get_pinned(handle, options(reads), key.characters, key.count, message)
             }
         }
         guard let value = unsafe value else { return nil }
-        return unsafe PinnedValue(owning: value)
+        defer { unsafe rocksdb_pinnableslice_destroy(value) }
+        var count = 0
+        let start = unsafe rocksdb_pinnableslice_value(value, &count)
+        return try unsafe body(UnsafeRawBufferPointer(start: start, count: count))
+    }
+
+    /// A copy of a small value, checked and without its envelope.
+    func smallValue(_ key: [UInt8]) throws(CheckpointStoreError) -> [UInt8]? {
+        try unsafe withValue(key, .listing) { stored throws(CheckpointStoreError) in
+            try unsafe [UInt8](Envelope.open(stored, key: key))
+        }
     }
 
     func keys(_ reads: Reads, from key: [UInt8]) -> KeyIterator {
@@ -77,10 +90,7 @@ extension Database {
     }
 
     private func options(_ reads: Reads) -> OpaquePointer {
-        switch reads {
-        case .pieces: unsafe pieceReads.handle
-        case .listing: unsafe listingReads.handle
-        }
+        unsafe reads == .pieces ? pieceReads.handle : listingReads.handle
     }
 
     /// One of RocksDB's counters or sizes. 0 if the name is unknown.

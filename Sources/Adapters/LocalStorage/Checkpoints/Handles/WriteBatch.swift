@@ -9,8 +9,10 @@ import StoragePorts
 
     deinit { unsafe rocksdb_writebatch_destroy(handle) }
 
-    /// Stores `header` followed by `bytes` as the value of `key`. RocksDB copies all three.
-    func put(_ key: [UInt8], header: [UInt8], bytes: [UInt8]) {
+    /// Stores a copy of `bytes` in an envelope, and returns its checksum.
+    @discardableResult
+    func put(_ bytes: [UInt8], at key: [UInt8]) -> UInt32 {
+        let header = Envelope.header(key: key, bytes: bytes)
         unsafe key.withUnsafeBytes { key in
             unsafe header.withUnsafeBytes { header in
                 unsafe bytes.withUnsafeBytes { bytes in
@@ -22,6 +24,7 @@ import StoragePorts
                 }
             }
         }
+        return UInt32(bigEndianBytes: header[4...])
     }
 
     func removeAll() { unsafe rocksdb_writebatch_clear(handle) }

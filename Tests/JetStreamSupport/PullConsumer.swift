@@ -105,7 +105,7 @@ package final class PullConsumer {
         }
         defer { timer.cancel() }
         var messages: [Message] = []
-        while messages.count < count, let message = await deliveries.next() {
+        while messages.count < count, let message = await deliveries.next(isolation: #isolation) {
             if message.subject == end { break }
             if !message.subject.hasPrefix(inbox) { messages.append(message) }
         }

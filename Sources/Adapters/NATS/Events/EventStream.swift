@@ -112,12 +112,9 @@ package final class EventStream: EventOutlet {
     /// Sends in one turn of the event loop, since a busy loop makes each turn slow. The outcomes aren't needed: the
     /// server refuses to commit a batch that lacks a message.
     private func sendTogether(_ requests: [Request]) async {
-        await withCheckedContinuation { (done: CheckedContinuation<Void, Never>) in
-            connection.eventLoop.execute { [connection] in
-                for request in requests { connection.send(request, as: connection.makeRequestID()) { _ in } }
-                done.resume()
-            }
-        }
+        try? await connection.eventLoop.submit { [connection] in
+            for request in requests { connection.send(request, as: connection.makeRequestID()) { _ in } }
+        }.get()
     }
 
     // MARK: Making room

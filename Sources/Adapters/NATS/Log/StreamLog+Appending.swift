@@ -17,8 +17,7 @@ extension StreamLog {
         let mailbox = AppendMailbox()
         gates.register(mailbox, for: record.shard)
         let attempts = AppendAttempts(
-            record: record, request: request(record, decoded, after: expected), options: options, replicas: replicas,
-            reader: reader)
+            record: record, request: request(record, decoded, after: expected), reader: reader)
         let verdict = await attempts.run(expected: expected?.value ?? 0, mailbox: mailbox)
         switch verdict {
         case .committed(let sequence):
@@ -73,10 +72,7 @@ extension StreamLog {
     /// The shard's record at `position`. Nil if there is none.
     private func look(at position: LogPosition?, of shard: ShardID) async throws(AppendError) -> LogTail? {
         guard let position, position > .start else { return nil }
-        let found: StoredMessage?? = await reader.insist { () throws(LogReader.Trouble) in
-            try await reader.askLeader(JetStreamAPI.GetRequest(seq: position.value))
-        }
-        guard let found else { throw .closed }
+        guard let found = await reader.insistOnLeader(.init(seq: position.value)) else { throw .closed }
         guard let message = found, group.shard(of: message.subject) == shard else { return nil }
         switch message.entry(in: group) {
         case .success(let entry):

@@ -31,9 +31,8 @@ extension StreamLog {
             notice(.held(consumer: name))
         }
         return consumers.map { consumer in
-            guard held.contains(consumer.name) else { return consumer }
             var consumer = consumer
-            consumer.floor = nil
+            if held.contains(consumer.name) { consumer.floor = nil }
             return consumer
         }
     }

@@ -85,10 +85,7 @@ extension StreamLog {
     /// Throws if records of the shard from `position` on were truncated.
     private func expectBeginning(of shard: ShardID, at position: LogPosition) async throws(ReadError) {
         let request = JetStreamAPI.GetRequest(seq: 1, next_by_subj: group.subject(of: shard))
-        let found: StoredMessage?? = await reader.insist { () throws(LogReader.Trouble) in
-            try await reader.askLeader(request)
-        }
-        guard let found else { throw .failed("the log is closed") }
+        guard let found = await reader.insistOnLeader(request) else { throw .failed("the log is closed") }
         guard let first = found, first.sequence > position.value, case .success(let entry) = first.entry(in: group)
         else { return }
         if entry.record.number > 1 { throw .truncated(first: entry.position) }

@@ -17,7 +17,7 @@ package final class StreamLog: SharedLog {
     let options: StreamLogOptions
     let replicas: ReplicaSet
     let reader: LogReader
-    let witness: Witness
+    let witness = Witness()
     let gates = ShardGates()
     let signal = AppendSignal()
     let notice: @Sendable (StreamLogNotice) -> Void
@@ -35,7 +35,6 @@ package final class StreamLog: SharedLog {
         self.options = options
         self.replicas = replicas
         self.notice = notice
-        witness = Witness()
         reader = LogReader(
             group: options.group, replicas: replicas, options: options, witness: witness, notice: notice)
     }

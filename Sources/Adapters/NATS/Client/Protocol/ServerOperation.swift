@@ -16,21 +16,10 @@ package enum ServerOperation: Hashable, Sendable {
 package struct Message: Hashable, Sendable {
     package var subject: String
     package var replyTo: String?
-    package var headers: MessageHeaders
-    package var payload: ByteBuffer
+    package var headers = MessageHeaders()
+    package var payload = ByteBuffer()
     /// Number of the subscription.
-    var subscription: UInt64
-
-    package init(
-        subject: String, replyTo: String? = nil, headers: MessageHeaders = MessageHeaders(),
-        payload: ByteBuffer = ByteBuffer(), subscription: UInt64 = 0
-    ) {
-        self.subject = subject
-        self.replyTo = replyTo
-        self.headers = headers
-        self.payload = payload
-        self.subscription = subscription
-    }
+    var subscription: UInt64 = 0
 
     package var status: Int? { headers.status }
     var byteCount: Int { subject.utf8.count + headers.byteCount + payload.readableBytes }

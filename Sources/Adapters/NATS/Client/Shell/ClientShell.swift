@@ -6,6 +6,7 @@ internal import NIOSSL
 
 /// The sockets, timers and listeners of a client. Used only on its event loop.
 final class ClientShell {
+    typealias Server = (address: ServerAddress, info: ServerInfo)
     private(set) var core: ClientCore
     var listeners: [RequestID: @Sendable (RequestEvent) -> Void] = [:]
     var readers: [SubscriptionID: AsyncStream<Message>.Continuation] = [:]
@@ -16,7 +17,7 @@ final class ClientShell {
     private let tls: Result<NIOSSLContext, any Error>?
     private let clock = ContinuousClock()
     private var channels: [ConnectionID: any Channel] = [:]
-    private var waiters: [WaiterBox] = []
+    private var waiters: [AsyncStream<Server>.Continuation] = []
     private var timer: (at: ContinuousClock.Instant, scheduled: Scheduled<Void>)?
     /// Inputs that arrived while another is handled: a channel may call back synchronously.
     private var inputs: [ClientCore.Input] = []
@@ -87,16 +88,15 @@ final class ClientShell {
             hasWarned = true
         }
         if case .connected = note, let server = core.server {
-            for waiter in waiters { waiter.answer(server) }
+            for waiter in waiters { waiter.yield(server) }
             waiters = []
         }
         notice(note)
     }
 
-    func whenReady(_ waiter: WaiterBox) {
-        if core.server != nil || isClosed { return waiter.answer(core.server) }
-        waiters.removeAll { $0.isAnswered }
-        waiters.append(waiter)
+    func whenReady(_ waiter: AsyncStream<Server>.Continuation) {
+        if isClosed { return waiter.finish() }
+        if let server = core.server { waiter.yield(server) } else { waiters.append(waiter) }
     }
 
     func close() {
@@ -106,12 +106,11 @@ final class ClientShell {
     }
 
     private func letGo() {
-        timer?.scheduled.cancel()
-        timer = nil
+        timer.take()?.scheduled.cancel()
         for reader in readers.values { reader.finish() }
         readers = [:]
         listeners = [:]
-        for waiter in waiters { waiter.answer(nil) }
+        for waiter in waiters { waiter.finish() }
         waiters = []
     }
 
@@ -131,9 +130,7 @@ final class ClientShell {
             .connect(host: address.host, port: address.port)
             .hop(to: eventLoop)
             .assumeIsolated()
-            .whenComplete { result in
-                if case .failure(let error) = result { bound.value.handle(.lost(id, "\(ConnectionFailure(error))")) }
-            }
+            .whenFailure { bound.value.handle(.lost(id, "\(ConnectionFailure($0))")) }
     }
 
     func opened(_ id: ConnectionID, _ channel: any Channel) {
@@ -174,8 +171,7 @@ final class ClientShell {
 
     private func schedule() {
         guard let deadline = core.nextDeadline else {
-            timer?.scheduled.cancel()
-            timer = nil
+            timer.take()?.scheduled.cancel()
             return
         }
         // A timer that fires early just schedules the next one. Cheaper than a new timer for each request.
@@ -188,26 +184,6 @@ final class ClientShell {
             bound.value.handle(.deadline)
         }
         timer = (deadline, scheduled)
-    }
-}
-
-/// A caller that waits for a connection.
-///
-/// Safe to share: `wait` and `answer` are called only on the event loop.
-final class WaiterBox: @unchecked Sendable {
-    typealias Server = (address: ServerAddress, info: ServerInfo)
-
-    private var continuation: CheckedContinuation<Server?, Never>?
-    private(set) var isAnswered = false
-
-    func wait(_ continuation: CheckedContinuation<Server?, Never>) {
-        if isAnswered { continuation.resume(returning: nil) } else { self.continuation = continuation }
-    }
-
-    func answer(_ server: Server?) {
-        isAnswered = true
-        continuation?.resume(returning: server)
-        continuation = nil
     }
 }
 

@@ -108,54 +108,23 @@ package final class NATSConnection: Sendable {
             shell.readers[id] = continuation
             shell.handle(.subscribe(id, subject: subject, queue: queue))
         }
-        return Subscription(connection: self, id: id, stream: stream)
-    }
-
-    fileprivate func consumed(_ id: SubscriptionID, _ message: Message) {
-        onLoop { $0.handle(.consumed(id, count: 1, byteCount: message.byteCount)) }
+        return stream.map { [self] message in
+            onLoop { $0.handle(.consumed(id, count: 1, byteCount: message.byteCount)) }
+            return message
+        }
     }
 
     /// The messages of a subscription. The client's options limit how many may be unread.
-    package struct Subscription: AsyncSequence, Sendable {
-        fileprivate let connection: NATSConnection
-        fileprivate let id: SubscriptionID
-        fileprivate let stream: AsyncStream<Message>
-
-        package struct Iterator: AsyncIteratorProtocol {
-            fileprivate let connection: NATSConnection
-            fileprivate let id: SubscriptionID
-            fileprivate var iterator: AsyncStream<Message>.Iterator
-
-            package mutating func next() async -> Message? { await next(isolation: nil) }
-
-            package mutating func next(isolation actor: isolated (any Actor)?) async -> Message? {
-                guard let message = await iterator.next(isolation: actor) else { return nil }
-                connection.consumed(id, message)
-                return message
-            }
-        }
-
-        package func makeAsyncIterator() -> Iterator {
-            Iterator(connection: connection, id: id, iterator: stream.makeAsyncIterator())
-        }
-    }
+    package typealias Subscription = AsyncMapSequence<AsyncStream<Message>, Message>
 
     // MARK: State
 
     /// Waits for a connection that accepts requests and returns its server. Nil if the task is cancelled or the
     /// connection closed.
     package func ready() async -> (address: ServerAddress, info: ServerInfo)? {
-        let box = WaiterBox()
-        return await withTaskCancellationHandler {
-            await withCheckedContinuation { continuation in
-                onLoop { shell in
-                    box.wait(continuation)
-                    shell.whenReady(box)
-                }
-            }
-        } onCancel: {
-            onLoop { _ in box.answer(nil) }
-        }
+        let (servers, waiter) = AsyncStream.makeStream(of: ClientShell.Server.self)
+        onLoop { $0.whenReady(waiter) }
+        return await servers.first { _ in true }
     }
 
     package func server() async -> (address: ServerAddress, info: ServerInfo)? {

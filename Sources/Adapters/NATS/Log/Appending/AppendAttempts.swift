@@ -9,8 +9,6 @@ internal import StoragePorts
 struct AppendAttempts {
     let record: EncodedRecord
     let request: Request
-    let options: StreamLogOptions
-    let replicas: ReplicaSet
     let reader: LogReader
 
     /// How many attempts keep listening. Older ones are dropped, since newer ones find out the same. Bounded because
@@ -19,7 +17,8 @@ struct AppendAttempts {
 
     /// - Parameter mailbox: receives the replies, and `.abandon` when the log closes
     func run(expected: UInt64, mailbox: AppendMailbox) async -> AppendResolution.Verdict {
-        var resolution = AppendResolution(expected: expected, regressionPatience: options.regressionPatience)
+        var resolution = AppendResolution(expected: expected, regressionPatience: reader.options.regressionPatience)
+        let replicas = reader.replicas
         var sent: [(connection: NATSConnection, id: RequestID)] = []
         defer { for (connection, id) in sent { connection.forget(id) } }
         var effects: [AppendResolution.Effect] = []
@@ -34,7 +33,10 @@ struct AppendAttempts {
                 case .sendElsewhere(let attempt):
                     sent.append(send(attempt, on: await replicas.connection(attempt), mailbox))
                 case .pause(let pause): mailbox.wake(after: duration(of: pause), on: replicas.main.eventLoop)
-                case .read(let sequence): mailbox.post(.read(await readBack(after: expected, through: sequence)))
+                case .read(let sequence):
+                    let found = await reader.firstRecord(
+                        of: record.shard, after: expected, through: sequence, mine: record.hash)
+                    mailbox.post(.read(found))
                 case .finish(let verdict): return verdict
                 }
             }
@@ -56,7 +58,7 @@ struct AppendAttempts {
         _ attempt: Int, on connection: NATSConnection, _ mailbox: AppendMailbox
     ) -> (connection: NATSConnection, id: RequestID) {
         let id = connection.makeRequestID()
-        connection.send(request, as: id) { [replicas] event in
+        connection.send(request, as: id) { [replicas = reader.replicas] event in
             switch event {
             case .end(let outcome):
                 if case .reply = outcome {} else { replicas.noteFailure(of: connection) }
@@ -69,16 +71,9 @@ struct AppendAttempts {
     }
 
     private func duration(of pause: AppendResolution.Pause) -> Duration {
-        let (low, high) = (options.retryPause.lowerBound, options.retryPause.upperBound)
+        let (low, high) = (reader.options.retryPause.lowerBound, reader.options.retryPause.upperBound)
         // Jitter, since many owners may wait for the same leader.
         let retry = low + (high - low) * Double.random(in: 0...1)
-        return switch pause {
-        case .retry: retry
-        case .regression: retry * 10
-        }
-    }
-
-    private func readBack(after expected: UInt64, through sequence: UInt64) async -> AppendResolution.ReadBack {
-        await reader.firstRecord(of: record.shard, after: expected, through: sequence, isMine: { $0 == record.hash })
+        return pause == .regression ? retry * 10 : retry
     }
 }

@@ -54,9 +54,8 @@ extension AppendReply {
         case .reply(let message): self.init(message)
         case .noResponders: self = .noResponders
         case .timedOut: self = .timedOut
-        case .lost: self = .lost
+        case .lost, .closed: self = .lost
         case .notSent, .sent: self = .notSent
-        case .closed: self = .lost
         case .refused(.invalid(let reason)): self = .permanent(.invalid(reason))
         case .refused(.tooLarge(let count, let max)):
             self = .permanent(.invalid("the record has \(count) bytes; the server accepts \(max)"))

@@ -23,12 +23,10 @@ extension StreamLog {
 extension JetStreamAPI.StreamInfo.Cluster {
     /// The replicas from which the leader hasn't heard for three seconds, or never.
     var silentReplicas: [String] {
-        var names: [String] = []
-        for peer in replicas ?? [] {
+        (replicas ?? []).filter { peer in
             let age: Duration = .nanoseconds(peer.active ?? 0)
-            if peer.offline == true || age == .zero || age > .seconds(3) { names.append(peer.name) }
-        }
-        return names
+            return peer.offline == true || age == .zero || age > .seconds(3)
+        }.map(\.name)
     }
 }
 
@@ -42,7 +40,9 @@ struct LogOpening {
 
     func run() async throws(StreamLogOpenError) {
         let deadline = ContinuousClock.now + options.openPatience
-        let server = try await connect(until: deadline)
+        guard let server = await within(deadline, { await main.ready() })?.info else {
+            throw .unreachable(options.client.servers.map(\.description).joined(separator: ", "))
+        }
         // Checked before anything is created on a server that is too old.
         if ServerVersion(server.version).map({ $0 < .least }) ?? true {
             throw .oldServer(server.serverName, version: server.version)
@@ -64,13 +64,6 @@ struct LogOpening {
         _ = log.raiseFirst(to: info.state?.first_seq ?? 0)
     }
 
-    private func connect(until deadline: ContinuousClock.Instant) async throws(StreamLogOpenError) -> ServerInfo {
-        guard let server = await within(deadline, { await main.ready() }) else {
-            throw .unreachable(options.client.servers.map(\.description).joined(separator: ", "))
-        }
-        return server.info
-    }
-
     // MARK: The stream
 
     /// The stream's state, once the stream exists and is configured correctly.
@@ -82,9 +75,7 @@ struct LogOpening {
         while ContinuousClock.now < deadline {
             let outcome = await main.request(
                 Request(subject: JetStreamAPI.info + log.group.stream, timeout: .seconds(2)))
-            if case .reply(let message) = outcome,
-                let info = JetStreamAPI.decode(JetStreamAPI.StreamInfo.self, message.payload)
-            {
+            if case .reply(let message) = outcome, let info = outcome.decoded(as: JetStreamAPI.StreamInfo.self) {
                 switch info.error?.err_code {
                 case nil where info.error == nil:
                     try configuration.check(message.payload)
@@ -129,13 +120,15 @@ struct LogOpening {
         expecting names: [String], _ known: [String: StartUpGate.Server], until deadline: ContinuousClock.Instant
     ) async throws(StreamLogOpenError) -> [String: StartUpGate.Server] {
         if names.allSatisfy({ known[$0] != nil }) { return known }
-        let (connection, isOwn) = inspector()
+        let connection = inspector()
         var answers = known
         // Servers that are down don't answer. A few seconds are enough for the others.
         let end = min(deadline, ContinuousClock.now + .seconds(3))
         if let found = await within(end, { await connection.ready() }) {
             while ContinuousClock.now < end {
-                for part in await replies(on: connection, names.count) {
+                // The replies that arrive shortly after the first.
+                let request = Request(subject: JetStreamAPI.serverVariables, timeout: .milliseconds(300))
+                for part in await connection.requestMany(request, upTo: max(names.count, 3)).parts {
                     let server = JetStreamAPI.decode(JetStreamAPI.ServerVariables.self, part.payload)?.report
                     if let server { answers[server.name] = server }
                 }
@@ -147,25 +140,15 @@ struct LogOpening {
                 await log.reader.pause()
             }
         }
-        if !isOwn { await connection.close() }
+        if connection !== main { await connection.close() }
         return answers
     }
 
-    private func inspector() -> (connection: NATSConnection, isOwn: Bool) {
-        switch options.inspection {
-        case .ownAccount: return (main, true)
-        case .systemAccount(let authentication):
-            var client = options.client
-            client.authentication = authentication
-            client.name += "-inspector"
-            return (NATSConnection(client, on: main.eventLoop, logger: logger), false)
-        }
-    }
-
-    /// The replies that arrive shortly after the first.
-    private func replies(on connection: NATSConnection, _ count: Int) async -> [Message] {
-        await connection.requestMany(
-            Request(subject: JetStreamAPI.serverVariables, timeout: .milliseconds(300)), upTo: max(count, 3)
-        ).parts
+    private func inspector() -> NATSConnection {
+        guard case .systemAccount(let authentication) = options.inspection else { return main }
+        var client = options.client
+        client.authentication = authentication
+        client.name += "-inspector"
+        return NATSConnection(client, on: main.eventLoop, logger: logger)
     }
 }

@@ -36,7 +36,7 @@ extension StreamLogOpenError: CustomStringConvertible {
     }
 }
 
-struct ServerVersion: Hashable, Comparable, CustomStringConvertible {
+struct ServerVersion: Hashable {
     static let least = ServerVersion(major: 2, minor: 14)
     /// In earlier versions, purging a subject makes a durable consumer with several filter subjects lose other records
     /// (nats-server issue 8571).
@@ -44,12 +44,9 @@ struct ServerVersion: Hashable, Comparable, CustomStringConvertible {
 
     var major: Int
     var minor: Int
+}
 
-    init(major: Int, minor: Int) {
-        self.major = major
-        self.minor = minor
-    }
-
+extension ServerVersion: Comparable, CustomStringConvertible {
     /// Reads `2.14.1-beta.2` as 2.14. Nil if it doesn't begin with two numbers.
     init?(_ text: String) {
         let parts = text.split(separator: ".", omittingEmptySubsequences: false)

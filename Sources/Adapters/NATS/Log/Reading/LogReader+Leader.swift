@@ -67,12 +67,10 @@ extension LogReader {
     private func leadershipElsewhere(
         in domain: String?, than server: ServerAddress
     ) async -> (server: ServerAddress, leadership: Leadership)? {
-        let ways = replicas.ways(otherThan: server)
-        let answers = await ways.map(\.1).concurrentMap { connection in
-            await leadership(in: domain, by: connection, within: Self.shortTimeout)
+        let answers = await replicas.ways(otherThan: server).concurrentMap { address, connection in
+            try? await (address, leadership(in: domain, by: connection, within: Self.shortTimeout).get())
         }
-        return zip(ways, answers).compactMap { way, answer in (try? answer.get()).map { (way.0, $0) } }
-            .min { $0.1.age < $1.1.age }
+        return answers.compactMap { $0 }.min { $0.1.age < $1.1.age }
     }
 }
 

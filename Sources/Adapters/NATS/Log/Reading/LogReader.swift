@@ -109,12 +109,17 @@ struct LogReader: Sendable {
         return nil
     }
 
+    /// `askLeader`, with the retries of `insist`.
+    func insistOnLeader(_ request: JetStreamAPI.GetRequest) async -> StoredMessage?? {
+        await insist { () throws(Trouble) in try await askLeader(request) }
+    }
+
     // MARK: What follows a record
 
     /// What follows the record at `expected`. Asks the replicas in turn and then the leader, until one of them has
     /// something or `regressionPatience` is over. If nothing is known to follow, each is asked only once.
     func firstRecord(
-        of shard: ShardID, after expected: UInt64, through sequence: UInt64, isMine: (ChainHash) -> Bool
+        of shard: ShardID, after expected: UInt64, through sequence: UInt64, mine: ChainHash
     ) async -> AppendResolution.ReadBack {
         let subject = group.subject(of: shard)
         let end = ContinuousClock.now + options.regressionPatience
@@ -128,7 +133,7 @@ struct LogReader: Sendable {
                     : try await askLeader(JetStreamAPI.GetRequest(seq: expected + 1, next_by_subj: subject))
                 switch found?.entry(in: group) {
                 case .success(let entry)?:
-                    if isMine(entry.hash) { return .mine(entry.position.value) }
+                    if entry.hash == mine { return .mine(entry.position.value) }
                     return .other(last: max(sequence, entry.position.value))
                 // Not written by this node, whose records all have this version.
                 case .failure(let problem)? where problem.newerRecordOf != nil:

@@ -24,7 +24,7 @@ struct LogRun {
     /// Whether the last batch was probably all that its replica had.
     private(set) var isAtEnd = false
     private(set) var pace = PollPace()
-    private var verifier: ChainVerifier
+    private var verifier = ChainVerifier()
     private var choice = 0
 
     init(_ reader: LogReader, _ scope: WatchScope, from position: LogPosition, _ end: End, following tail: LogTail?) {
@@ -35,8 +35,6 @@ struct LogRun {
         if case .shard(let shard) = scope, let tail {
             verifier = ChainVerifier([shard: tail])
             next = max(next, tail.position.value + 1)
-        } else {
-            verifier = ChainVerifier()
         }
     }
 

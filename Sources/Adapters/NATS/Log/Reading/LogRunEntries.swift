@@ -5,8 +5,6 @@ internal import StoragePorts
 struct LogRunEntries: LogEntries, AsyncIteratorProtocol {
     var run: LogRun
 
-    mutating func next() async throws(ReadError) -> [LogEntry]? { try await next(isolation: nil) }
-
     mutating func next(isolation actor: isolated (any Actor)?) async throws(ReadError) -> [LogEntry]? {
         try await run.nextBatch()
     }

@@ -45,24 +45,18 @@ package struct OfflineVerification {
         }
         // A shard with a checkpoint has records as well: if the log has none, files of it are missing.
         if generations.isEmpty, !isInLog { return }
-        for generation in generations {
-            report.checkpointCount += 1
+        report.checkpointCount += generations.count
+        // If the log still has the shard's first record, its whole history can be replayed.
+        let reachesBack = await environment.log.firstPosition() == .start
+        let starts: [UInt64?] = generations.isEmpty || reachesBack ? generations + [nil] : generations
+        for generation in starts {
+            let name = generation.map { "checkpoint \($0)" }
             do throws(RecoveryError) {
                 let recovered = try await ShardRecovery(environment: environment).rebuild(id, generation: generation)
                 report.entryCount += recovered.entries
-                rebuilt.append(("checkpoint \(generation)", recovered))
+                rebuilt.append((name ?? "the whole log", recovered))
             } catch {
-                problem("checkpoint \(generation): \(error)")
-            }
-        }
-        // If the log still has the shard's first record, its whole history can be replayed.
-        let reachesBack = await environment.log.firstPosition() == .start
-        if generations.isEmpty || reachesBack {
-            do throws(RecoveryError) {
-                let recovered = try await ShardRecovery(environment: environment).rebuild(id, generation: nil)
-                rebuilt.append(("the whole log", recovered))
-            } catch {
-                problem("replay of the whole log: \(error)")
+                problem("\(name ?? "replay of the whole log"): \(error)")
             }
         }
         func list(_ hash: (ShardRecovery.Rebuilt) -> ChainHash) -> String {

@@ -82,11 +82,8 @@ private struct BookmarkFile: ByteCoded {
         writer.write(UInt8(1))
         writer.writeCount(shards.count)
         for (id, mark) in shards.sorted(by: { $0.key < $1.key }) {
-            let place = mark.place
             writer.write(UInt16(id.number))
-            for value in [place.position.value, place.number, place.hash.low, place.hash.high, place.epoch] {
-                writer.write(value)
-            }
+            mark.place.write(to: &writer)
             writer.writeCount(mark.boards.count)
             for (number, board) in mark.boards.sorted(by: { $0.key < $1.key }) {
                 writer.write(number)
@@ -101,10 +98,7 @@ private struct BookmarkFile: ByteCoded {
         guard try reader.read(UInt8.self) == 1 else { throw .invalid("version") }
         for _ in try reader.readIndices() {
             let id = ShardID(try reader.read(UInt16.self))
-            let place = try ShardPoint(
-                position: LogPosition(reader.read(UInt64.self)), number: reader.read(),
-                hash: ChainHash(low: reader.read(), high: reader.read()), epoch: reader.read())
-            var mark = Mark(place: place)
+            var mark = Mark(place: try ShardPoint(from: &reader))
             for _ in try reader.readIndices() {
                 let number = try reader.read(UInt32.self)
                 let key = try LeaderboardKey(project: reader.readString(), id: reader.readString())

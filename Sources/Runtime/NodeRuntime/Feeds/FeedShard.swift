@@ -83,8 +83,7 @@ struct FeedShard {
 
     private mutating func advance(to entry: LogEntry) {
         if !backlogs.open.isEmpty { backlogs.extend(through: entry.record.number) }
-        latest = ShardPoint(
-            position: entry.position, number: entry.record.number, hash: entry.hash, epoch: entry.record.epoch)
+        latest = LogTail(entry).point
     }
 
     /// Reads the next record. Returns how many events it has, or plays if those are more.

@@ -23,7 +23,7 @@ final class LogHold: Sendable {
         var isHolding = false
     }
 
-    private enum Stage: Int {
+    private enum Stage: Comparable {
         case held, warned, letGo
     }
 
@@ -77,7 +77,7 @@ final class LogHold: Sendable {
 
     private func say(_ stage: Stage, _ state: inout State, _ held: UInt64) {
         defer { state.said = stage }
-        guard stage.rawValue > state.said.rawValue else { return }
+        guard stage > state.said else { return }
         let size = "\(held >> 20) MiB of the log, of at most \(byteCountMax >> 20) MiB"
         switch stage {
         case .held: break

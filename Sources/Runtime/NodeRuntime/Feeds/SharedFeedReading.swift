@@ -231,15 +231,10 @@ struct SharedFeedReading: FeedReading {
     }
 
     private mutating func take(_ entry: LogEntry, _ id: ShardID) async throws(FeedError) {
-        try await takeOnly(entry, id)
+        if shards[id]?.fit(entry) == .next {
+            eventCount += try await shards[id]!.take(entry, under: &load, for: keeper)
+        }
         if eventCount >= FeedBatch.eventCountMax { try await store() }
-    }
-
-    private mutating func takeOnly(_ entry: LogEntry, _ id: ShardID) async throws(FeedError) {
-        guard var shard = shards.removeValue(forKey: id) else { return }
-        defer { shards[id] = shard }
-        guard shard.fit(entry) == .next else { return }
-        eventCount += try await shard.take(entry, under: &load, for: keeper)
     }
 
     /// The reader is ahead of the shard's end as of the start of this round.

@@ -3,16 +3,6 @@ package import NodeCalls
 import ShardModel
 internal import StoragePorts
 
-extension LogInspection.Line {
-    init(_ entry: LogEntry) {
-        let record = entry.record
-        self.init(
-            number: record.number, position: entry.position, epoch: record.epoch, kind: record.kind,
-            node: record.node, incarnation: record.incarnation, byteCount: record.encoded().bytes.count,
-            hash: entry.hash)
-    }
-}
-
 /// Checks the invariants of a shard's log record by record: numbers without gaps and a hash chain (I2); epochs never
 /// fall, and every record's writer has claimed its epoch (I1).
 struct RecordInvariants {
@@ -96,9 +86,14 @@ extension Node {
                     inspection.next = entry.position
                     return
                 }
-                guard entry.record.shard == id else { continue }
+                let record = entry.record
+                guard record.shard == id else { continue }
                 inspection.problems += invariants.problems(of: entry)
-                inspection.lines.append(LogInspection.Line(entry))
+                let line = LogInspection.Line(
+                    number: record.number, position: entry.position, epoch: record.epoch, kind: record.kind,
+                    node: record.node, incarnation: record.incarnation, byteCount: record.encoded().bytes.count,
+                    hash: entry.hash)
+                inspection.lines.append(line)
             }
         }
     }

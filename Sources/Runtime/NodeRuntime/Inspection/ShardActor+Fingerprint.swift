@@ -67,8 +67,7 @@ extension ShardActor {
     /// Called when memory is what the log will be with the record that is appended now.
     func beginFingerprints() -> TakenFingerprint? {
         guard !fingerprintWaiters.isEmpty else { return nil }
-        fingerprintsOnTheWay = fingerprintWaiters
-        fingerprintWaiters = []
+        fingerprintsOnTheWay = exchange(&fingerprintWaiters, with: [])
         let (found, missing) = shard.fingerprint()
         return TakenFingerprint(number: tail.number + 1, position: .start, found: found, missing: missing)
     }

@@ -38,9 +38,7 @@ struct DivisionPost: Sendable {
 
     /// Tells all nodes the layout, because writes would wait too long for gossip.
     func announceLayout() async {
-        await withDiscardingTaskGroup { group in
-            for peer in peers { group.addTask { await exchangeLayouts(with: peer) } }
-        }
+        _ = await peers.concurrentMap { await exchangeLayouts(with: $0) }
     }
 
     /// The first shard's owner knows every order, but not always its progress.

@@ -80,14 +80,10 @@ extension ShardRecovery {
         guard record.previousHash == recovered.tail.hash else {
             throw .gap(record.shard, "the hash chain breaks at record \(record.number)")
         }
-        switch record.kind {
-        case .claim:
+        if record.kind == .claim {
             guard record.epoch > recovered.tail.epoch else { throw .gap(record.shard, "epoch \(record.epoch) again") }
-        case .data, .lease, .release, .checkpointMark:
-            guard record.epoch == recovered.tail.epoch else {
-                throw .gap(
-                    record.shard, "record \(record.number) of epoch \(record.epoch), not \(recovered.tail.epoch)")
-            }
+        } else if record.epoch != recovered.tail.epoch {
+            throw .gap(record.shard, "record \(record.number) of epoch \(record.epoch), not \(recovered.tail.epoch)")
         }
         if record.kind == .data {
             try apply(record, to: &recovered)

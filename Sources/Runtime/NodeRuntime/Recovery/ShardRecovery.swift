@@ -77,7 +77,10 @@ struct ShardRecovery {
         var shards = [recovered]
         try await replay(into: &shards)
         if let damage = shards[0].damage { throw .gap(id, damage) }
-        return Rebuilt(shards[0].shard, entries: entries)
+        let shard = shards[0].shard
+        return Rebuilt(
+            entries: entries, hash: shard.stateHash(withUsage: false), usage: shard.usageHash(),
+            countedSince: shard.usageCountedSince)
     }
 
     /// Loads everything that isn't in memory, and checks it. Returns the number of entries read.
@@ -103,13 +106,6 @@ struct ShardRecovery {
         /// Comparable only if counting began at the same record.
         let usage: ChainHash
         let countedSince: UInt64
-
-        init(_ shard: Shard, entries: Int) {
-            self.entries = entries
-            hash = shard.stateHash(withUsage: false)
-            usage = shard.usageHash()
-            countedSince = shard.usageCountedSince
-        }
     }
 }
 

@@ -46,13 +46,8 @@ package final class CheckpointCopy: @unchecked Sendable {
         } catch {
             throw .store(error)
         }
-        var firstUnused = (older.map(\.serial).max() ?? 0) + 1
-        for generation in generations {
-            if let manifest = try? store.manifest(generation, of: shard) {
-                firstUnused = max(firstUnused, manifest.nextSerial)
-            }
-        }
-        offset = firstUnused
+        let nextSerials = generations.compactMap { try? store.manifest($0, of: shard).nextSerial }
+        offset = nextSerials.reduce((older.map(\.serial).max() ?? 0) + 1, max)
     }
 
     var generation: UInt64 { (generations.last ?? 0) + 1 }

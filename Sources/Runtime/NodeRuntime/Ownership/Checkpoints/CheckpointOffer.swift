@@ -27,13 +27,10 @@ extension CheckpointExchange {
     func offers(of id: ShardID, reaching number: UInt64, beside own: ShardHoldings?) async -> [CheckpointOffer] {
         var found = await holdings(HoldingsQuestion(shards: [Int(id.number)])).mapValues { $0?.first }
         if let own { found[me] = own }
-        var offers: [CheckpointOffer] = []
-        for (node, holdings) in found {
-            for checkpoint in holdings?.checkpoints ?? [] where checkpoint.record.number >= number {
-                offers.append(CheckpointOffer(node: node, checkpoint: checkpoint))
-            }
+        let offers = found.flatMap { node, holdings in
+            (holdings?.checkpoints ?? []).map { CheckpointOffer(node: node, checkpoint: $0) }
         }
-        return offers.sorted { one, other in
+        return offers.filter { $0.checkpoint.record.number >= number }.sorted { one, other in
             if one.checkpoint.isVerified != other.checkpoint.isVerified { return one.checkpoint.isVerified }
             return (one.checkpoint.record.number, other.node) > (other.checkpoint.record.number, one.node)
         }

@@ -68,17 +68,11 @@ package struct CheckpointReader: Sendable {
     private func read(
         _ key: CheckpointKey, _ piece: StoredPiece?, from offset: Int, atMost room: Int
     ) throws(CheckpointTransferError) -> CheckpointChunk.Fragment {
-        let fragment: CheckpointChunk.Fragment??
-        do throws(CheckpointStoreError) {
-            fragment = try store.withPiece(key) { bytes throws(CheckpointStoreError) in
-                guard offset <= bytes.count, bytes.count <= CheckpointChunk.pieceByteCountMax else { return nil }
-                let end = min(bytes.count, offset + room)
-                return CheckpointChunk.Fragment(piece, byteCount: bytes.count, bytes: Array(bytes[offset..<end]))
-            }
-        } catch {
-            throw CheckpointTransferError(reading: error)
+        let found = try store.read(key) { bytes -> CheckpointChunk.Fragment? in
+            guard offset <= bytes.count, bytes.count <= CheckpointChunk.pieceByteCountMax else { return nil }
+            let end = min(bytes.count, offset + room)
+            return CheckpointChunk.Fragment(piece, byteCount: bytes.count, bytes: Array(bytes[offset..<end]))
         }
-        guard let found = fragment else { throw .gone("\(key)") }
         guard let found else { throw .damaged("\(key) has no byte \(offset)") }
         return found
     }
@@ -106,14 +100,17 @@ extension CheckpointStore {
     /// The manifest of a checkpoint.
     package func manifest(_ generation: UInt64, of shard: ShardID) throws(CheckpointTransferError) -> ShardManifest {
         let key = CheckpointKey(manifest: generation, of: shard)
-        let found: Result<ShardManifest, any Error>?
-        do throws(CheckpointStoreError) {
-            found = try withPiece(key) { bytes throws(CheckpointStoreError) in Result { try ShardManifest(bytes) } }
-        } catch {
-            throw CheckpointTransferError(reading: error)
-        }
-        guard let found else { throw .gone("\(key)") }
+        let found = try read(key) { bytes in Result { try ShardManifest(bytes) } }
         do { return try found.get() } catch { throw .damaged("\(key): \(error)") }
+    }
+
+    fileprivate func read<Value>(
+        _ key: CheckpointKey, _ body: (UnsafeRawBufferPointer) -> Value
+    ) throws(CheckpointTransferError) -> Value {
+        let found: Value?
+        do { found = try withPiece(key) { body($0) } } catch { throw CheckpointTransferError(reading: error) }
+        guard let found else { throw .gone("\(key)") }
+        return found
     }
 
     /// Reads a shard's pieces on the caller's thread.

@@ -37,23 +37,18 @@ final class CheckpointShelf: Sendable {
         } catch {
             throw CheckpointTransferError(reading: error)
         }
-        var held: [HeldCheckpoint] = []
-        for generation in generations {
+        let held = generations.compactMap { generation -> HeldCheckpoint? in
             let key = CheckpointKey(manifest: generation, of: shard)
-            if let known = state.withLock({ $0.known[key] }) {
-                held.append(known)
-                continue
-            }
+            if let known = state.withLock({ $0.known[key] }) { return known }
             // An unreadable checkpoint doesn't count.
-            guard let manifest = try? store.manifest(generation, of: shard) else { continue }
+            guard let manifest = try? store.manifest(generation, of: shard) else { return nil }
             let found = HeldCheckpoint(
                 generation: generation, record: ShardPoint(manifest), isVerified: false)
-            held.append(found)
             state.withLock { state in if state.known[key] == nil { state.known[key] = found } }
+            return found
         }
-        let kept = Set(generations)
         state.withLock { state in
-            for key in state.known.keys where key.shard == shard && !kept.contains(key.serial) {
+            for key in state.known.keys where key.shard == shard && !generations.contains(key.serial) {
                 state.known[key] = nil
             }
         }
@@ -71,9 +66,7 @@ final class CheckpointShelf: Sendable {
 
     func noteVerified(_ shard: ShardID, _ checkpoint: HeldCheckpoint) {
         let key = CheckpointKey(manifest: checkpoint.generation, of: shard)
-        var verified = checkpoint
-        verified.isVerified = true
-        state.withLock { [verified] in $0.known[key] = verified }
+        state.withLock { $0.known[key] = checkpoint }
     }
 
     // MARK: Verifying
@@ -107,6 +100,7 @@ final class CheckpointShelf: Sendable {
             do throws(CheckpointTransferError) {
                 var verified = held
                 verified.byteCount = try store.verify(held.generation, of: shard) { isStopped }
+                verified.isVerified = true
                 noteVerified(shard, verified)
                 isAnyNew = true
             } catch {

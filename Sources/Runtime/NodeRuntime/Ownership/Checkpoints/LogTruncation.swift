@@ -116,20 +116,15 @@ actor LogTruncation {
         var bounds: [(shard: ShardActor, bound: TruncationBound)] = []
         for (place, shard) in shards.enumerated() {
             guard let own = try? await shard.holdings(wish) else { continue }
-            var others: [NodeID: ShardHoldings] = [:]
-            for (node, holdings) in answers { if let holdings { others[node] = holdings[place] } }
-            bounds.append(
-                (
-                    shard,
-                    TruncationBound(
-                        own: own, others: others, silent: Set(answers.filter { $0.value == nil }.keys),
-                        isAlone: exchange.isAlone, isNearlyFull: exchange.pressure(on: shard.id) >= .nearlyFull)
-                ))
+            let bound = TruncationBound(
+                own: own, others: answers.compactMapValues { $0?[place] },
+                silent: Set(answers.filter { $0.value == nil }.keys), isAlone: exchange.isAlone,
+                isNearlyFull: exchange.pressure(on: shard.id) >= .nearlyFull)
+            bounds.append((shard, bound))
         }
         let listed = await consumers(of: Set(bounds.filter(isDue).map { ownership.group(of: $0.shard.id) }))
         let needs = listed.isEmpty ? [] : await feed?.needs() ?? []
-        for (shard, bound) in bounds {
-            var bound = bound
+        for (shard, var bound) in bounds {
             if let consumers = listed[ownership.group(of: shard.id)] {
                 bound.consumers = try? consumers.get().filter { $0.reads(shard.id) }
                 // Scores need the rest of the room more than a reader that is far behind.
@@ -175,11 +170,9 @@ actor LogTruncation {
         // As long as the log has room, waiting for a consumer isn't worth fewer checkpoints.
         if isHeld, !bound.isNearlyFull { await shard.releasePair() }
         let oldest = ([bound.own] + bound.others.values).map(\.aged).max() ?? .start
-        if hasCut || isHeld || (wish != .look && !bound.isNearlyFull && oldest <= progress[index].cut) {
-            progress[index].askedAt = nil
-        } else if let askedAt = progress[index].askedAt, now - askedAt >= Self.wishMax {
-            progress[index].askedAt = nil
-        }
+        let isTooYoung = wish != .look && !bound.isNearlyFull && oldest <= progress[index].cut
+        let hasExpired = progress[index].askedAt.map { now - $0 >= Self.wishMax } ?? false
+        if hasCut || isHeld || isTooYoung || hasExpired { progress[index].askedAt = nil }
         // A node has seen that the log is old enough: checkpoints are verified in the next round.
         if wish == .look, !isHeld, !bound.isNearlyFull, oldest > progress[index].cut { progress[index].askedAt = now }
         let isWaiting = progress[index].askedAt != nil

@@ -26,12 +26,9 @@ struct PieceAssembly {
         }
         guard !isComplete, !chunk.fragments.isEmpty else { throw .damaged("a chunk without pieces") }
         source = chunk.generation
-        var pieces: [(piece: StoredPiece?, bytes: [UInt8])] = []
-        for fragment in chunk.fragments {
-            if let whole = try take(fragment) { pieces.append(whole) }
-        }
+        let pieces = try chunk.fragments.map { fragment throws(CheckpointTransferError) in try take(fragment) }
         guard chunk.isLast == isComplete else { throw .damaged("the checkpoint does not end with its manifest") }
-        return pieces
+        return pieces.compactMap { $0 }
     }
 
     private mutating func take(

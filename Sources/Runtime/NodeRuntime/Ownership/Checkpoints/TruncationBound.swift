@@ -46,11 +46,7 @@ package struct TruncationBound: Sendable {
 
     /// How far the nodes allow the cut.
     package var nodesPosition: Result<LogPosition, Obstacle> {
-        var bound: LogPosition
-        switch checkpointed {
-        case .success(let position): bound = position
-        case .failure(let obstacle): return .failure(obstacle)
-        }
+        guard case .success(var bound) = checkpointed else { return checkpointed }
         for floor in ([own] + others.values).compactMap(\.floor) { bound = min(bound, floor) }
         if isNearlyFull { return .success(bound) }
         guard silent.isEmpty else { return .failure(.silence) }
@@ -115,16 +111,11 @@ package enum LogPressure: Int, Comparable, Sendable {
     case full
 
     package init(byteCount: Int, of byteCountMax: Int?) {
-        guard let byteCountMax else {
-            self = .none
-            return
-        }
-        if byteCount >= byteCountMax - byteCountMax / 16 {
-            self = .full
-        } else if byteCount >= byteCountMax - byteCountMax / 8 {
-            self = .crowded
-        } else {
-            self = byteCount >= byteCountMax / 4 * 3 ? .nearlyFull : .none
+        switch byteCountMax {
+        case let limit? where byteCount >= limit - limit / 16: self = .full
+        case let limit? where byteCount >= limit - limit / 8: self = .crowded
+        case let limit? where byteCount >= limit / 4 * 3: self = .nearlyFull
+        default: self = .none
         }
     }
 

@@ -32,9 +32,6 @@ extension EventDocument {
 
     private var placedUsers: [String] {
         guard type == .seasonClosed || type == .seasonSettled else { return [] }
-        return (firstPlaces?.first ?? []).compactMap { place in
-            guard case .string(let user)? = place["user"] else { return nil }
-            return user
-        }
+        return (firstPlaces?.first ?? []).compactMap { $0.string(at: "user") }
     }
 }

@@ -5,12 +5,10 @@ extension EventType {
     package var isForPlayers: Bool {
         switch self {
         case .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .rewardClaimed, .groupChanged: true
-        case .scoreStruck, .scoreRestored: false
         case .rewardUpgraded: true
-        case .seasonSettled: false
+        case .scoreStruck, .scoreRestored, .seasonSettled, .reviewOpened: false
         // A hidden player never becomes the leader, and would notice that the event is missing.
         case .leaderChanged: false
-        case .reviewOpened: false
         case .entryHidden, .entryShown, .userHidden, .userShown, .userErased, .seasonOpened, .seasonClosed,
             .seasonRemoved, .leaderboardCreated, .leaderboardChanged, .leaderboardReplaced, .leaderboardDeleted:
             false

@@ -36,17 +36,16 @@ package struct EventDocument: Hashable, Sendable {
         var id = event.id.description
         // Receivers of this webhook have always got an id that ends with the rule.
         if case .review(let review) = event.content { id += "_\(review.rule.kind.rawValue)" }
+        var writer = JSONWriter()
+        writer.details(of: event)
         self.init(
             id: id, type: event.type, at: event.at, leaderboard: event.key.id,
-            user: event.user.map(Self.text(of:)), details: Self.details(of: event))
+            user: event.user.map(Self.text(of:)), details: writer.text)
         hiddenMark = event.id.hiddenMark(at: event.at)
     }
 
-    private static func details(of event: FeedEvent) -> String {
-        var writer = JSONWriter()
-        writer.details(of: event)
-        return writer.text
-    }
+    /// `details` as an object. Nil if they are damaged.
+    package var parsedDetails: JSONValue? { Array("{\(details)}".utf8).withUnsafeBytes { try? JSONValue($0) } }
 
     /// A member's name as `UserName` writes it, but without zero bytes, which no database keeps in texts. Reading it
     /// gives the same name.
@@ -70,11 +69,7 @@ extension EventDocument {
 // People who are mentioned in events about something else.
 extension EventDocument {
     /// The text that `details` contains if they mention a user, as `text(of:)` writes the name.
-    package static func mention(of user: String) -> String {
-        var writer = JSONWriter()
-        writer.object { $0.member("user", user) }
-        return String(writer.text.dropFirst().dropLast())
-    }
+    package static func mention(of user: String) -> String { "\"user\":\(JSONValue.string(user))" }
 
     /// `details` of the end of a season without a user. Nil if they don't mention them.
     package static func details(_ details: String, without user: String) -> String? {
@@ -209,19 +204,8 @@ extension JSONWriter {
             name("windows")
             array(outcome.windows) { $0.window($1) }
         }
-        if !run.dimensions.isEmpty {
-            name("dimensions")
-            object { for dimension in run.dimensions { $0.dimension(dimension) } }
-        }
-        runDimensions(run.runDimensions)
-        if !run.metadata.isEmpty {
-            name("metadata")
-            json(run.metadata)
-        }
-    }
-
-    mutating func dimension(_ dimension: FeedEvent.Dimension) {
-        name(escaping: dimension.name)
-        string(dimension.value)
+        if !run.dimensions.isEmpty { member("dimensions", run.dimensions) }
+        if let dimensions = run.runDimensions { member("run_dimensions", dimensions) }
+        metadata(run.metadata)
     }
 }

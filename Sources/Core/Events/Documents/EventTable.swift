@@ -17,7 +17,7 @@ package enum EventTable {
     }
 
     package static func row(_ event: EventDocument, withName: Bool) -> String {
-        let details = Array("{\(event.details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
+        let details = event.parsedDetails
         let cells =
             [
                 event.id, event.type.name, event.at.description, TableCell.text(event.leaderboard),

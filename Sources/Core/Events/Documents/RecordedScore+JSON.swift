@@ -98,7 +98,7 @@ extension JSONWriter {
         member("received_at", recorded.receivedAt)
         if let build = recorded.build { member("build", build) }
         if let other = recorded.override { member("operator", other.rawValue) }
-        runDimensions(recorded.runDimensions)
+        if let dimensions = recorded.runDimensions { member("run_dimensions", dimensions) }
         metadata(recorded.metadata)
         member("struck", subject.struckAt != nil)
         member("struck_at", subject.struckAt)
@@ -127,10 +127,14 @@ extension JSONWriter {
         }
     }
 
-    mutating func runDimensions(_ dimensions: [FeedEvent.Dimension]?) {
-        guard let dimensions else { return }
-        name("run_dimensions")
-        object { for dimension in dimensions { $0.dimension(dimension) } }
+    mutating func member(_ label: StaticString, _ dimensions: [FeedEvent.Dimension]) {
+        name(label)
+        object {
+            for dimension in dimensions {
+                $0.name(escaping: dimension.name)
+                $0.string(dimension.value)
+            }
+        }
     }
 
     private mutating func entry(_ label: StaticString, _ entry: StoredEntry?) {
@@ -143,7 +147,7 @@ extension JSONWriter {
         }
     }
 
-    private mutating func metadata(_ bytes: [UInt8]) {
+    mutating func metadata(_ bytes: [UInt8]) {
         if bytes.isEmpty { return }
         name("metadata")
         json(bytes)

@@ -14,8 +14,7 @@ extension ReplayedEvent {
         id = event.id
         let isRead = Array("{\(event.details)}".utf8).withUnsafeBytes { text in
             var scanner = JSONScanner(text)
-            do throws(JSONError) { try read(&scanner) } catch { return false }
-            return true
+            return (try? read(&scanner)) != nil
         }
         guard isRead else { return nil }
         // A removal over the Redis protocol has no score, and leaves closed seasons alone.

@@ -1,3 +1,4 @@
+import Events
 package import Formats
 package import Leaderboards
 
@@ -36,7 +37,5 @@ package struct Notice: Hashable, Sendable {
         return delivery
     }
 
-    private func text(_ name: String) -> String? {
-        if case .string(let text)? = data[name] { text } else { nil }
-    }
+    package func text(_ name: String) -> String? { data.string(at: name) }
 }

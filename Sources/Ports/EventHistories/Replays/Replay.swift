@@ -180,15 +180,12 @@ extension Replay {
 
     /// In one word.
     package var state: String {
-        switch progress.stage {
-        case .failed: "failed"
-        case .new, .filling, .ready:
-            switch (progress.isAdopted, progress.isExchanging) {
-            case (false, true): "adopting"
-            case (true, true): "undoing"
-            case (true, false): "adopted"
-            case (false, false): progress.stage == .ready ? "ready" : "filling"
-            }
+        if progress.stage == .failed { return "failed" }
+        return switch (progress.isAdopted, progress.isExchanging) {
+        case (false, true): "adopting"
+        case (true, true): "undoing"
+        case (true, false): "adopted"
+        case (false, false): progress.stage == .ready ? "ready" : "filling"
         }
     }
 }

@@ -20,7 +20,7 @@ extension Mail {
             "Content-Type: text/plain; charset=utf-8",
             "Content-Transfer-Encoding: \(isPlain ? "7bit" : "base64")",
         ]
-        let body = isPlain ? lines : lines.joined(separator: "\r\n").base64Lines
+        let body = isPlain ? lines : Array(lines.joined(separator: "\r\n").utf8).chunks(of: 57).map { base64($0) }
         return (headers + [""] + body).map { $0 + "\r\n" }.joined()
     }
 }
@@ -38,11 +38,6 @@ extension String {
             words[words.count - 1] += scalar.utf8
         }
         return words.map { "=?utf-8?B?\(base64($0))?=" }.joined(separator: "\r\n ")
-    }
-
-    fileprivate var base64Lines: [String] {
-        let bytes = Array(utf8)
-        return stride(from: 0, to: bytes.count, by: 57).map { base64(Array(bytes[$0...].prefix(57))) }
     }
 }
 

@@ -47,9 +47,7 @@ extension Notice {
         return "\(amounts[0]) of \(amounts[1]) \(unit) in \(string("month"))"
     }
 
-    fileprivate func string(_ name: String) -> String {
-        if case .string(let text)? = data[name] { text } else { "" }
-    }
+    fileprivate func string(_ name: String) -> String { text(name) ?? "" }
 
     fileprivate func number(_ name: String) -> Int64 {
         if case .integer(let number)? = data[name] { number } else { 0 }

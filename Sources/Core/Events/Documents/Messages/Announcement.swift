@@ -87,7 +87,7 @@ package struct Announcement {
 }
 
 extension JSONValue {
-    fileprivate func string(at name: String) -> String? {
+    package func string(at name: String) -> String? {
         if case .string(let text)? = self[name] { text } else { nil }
     }
 }

@@ -22,10 +22,7 @@ package enum EventMessage {
             $0.member("timestamp", time)
             $0.name("data")
             $0.object { if !data.isEmpty { $0.json(Array(data.utf8)) } }
-            if isLate {
-                $0.name("late")
-                $0.boolean(true)
-            }
+            if isLate { $0.member("late", true) }
         }
         return Array(writer.text.utf8)
     }
@@ -55,7 +52,7 @@ extension EventDocument {
 
     /// The first places of an ended season, and the other details. Nil for other events.
     var firstPlaces: (rest: [JSONValue.Member], first: [JSONValue])? {
-        let document = Array("{\(details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
+        let document = parsedDetails
         guard case .object(let members)? = document, case .array(let first)? = document?["first"] else { return nil }
         return (members.filter { $0.name != "first" }, first)
     }

@@ -43,10 +43,9 @@ package struct TopEntry: Hashable, Sendable {
 
     /// None of a hidden player, whose place nobody else sees.
     private static func rankings(of event: EventDocument) -> [JSONValue] {
-        guard event.type == .scoreChanged,
-            let details = Array("{\(event.details)}".utf8).withUnsafeBytes({ try? JSONValue($0) }),
-            details["hidden"] == nil
-        else { return [] }
+        guard event.type == .scoreChanged, let details = event.parsedDetails, details["hidden"] == nil else {
+            return []
+        }
         guard case .array(let windows)? = details["windows"] else { return [details] }
         return [details] + windows
     }

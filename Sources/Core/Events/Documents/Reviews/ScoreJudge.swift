@@ -47,9 +47,6 @@ package struct ScoreJudge: Sendable {
         self.column = column
     }
 
-    /// The seconds that it looks back.
-    private var memory: Int? { rules.first { $0.kind == .pace }?.seconds }
-
     /// Leaves out what is found of the same player by the same rule from now on.
     package mutating func settle(_ finding: Finding) {
         if settled.count >= Self.playerCountMax { settled = [] }
@@ -59,7 +56,7 @@ package struct ScoreJudge: Sendable {
     package mutating func findings(in event: EventDocument) -> [Finding] {
         guard event.type == .scoreChanged || event.type == .scoreKept, let user = event.user else { return [] }
         let pace = pace(of: event)
-        let details = Array("{\(event.details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
+        let details = event.parsedDetails
         let isIncrement = column.operator != .sum && details?["operator"] == .string("sum")
         let source = isIncrement ? details : details?["submitted"] ?? details
         guard let written = source?.first("score"), let score = written.number else { return [] }
@@ -82,11 +79,11 @@ package struct ScoreJudge: Sendable {
 
     /// Counts the player's scores up to this one.
     private mutating func pace(of event: EventDocument) -> Int {
-        guard let memory, let user = event.user else { return 0 }
+        guard let seconds = rules.first(where: { $0.kind == .pace })?.seconds, let user = event.user else { return 0 }
         // Bounds memory. The counts of all players start again.
         if times.count >= Self.playerCountMax { times = [:] }
         let now = event.at.milliseconds
-        var recent = times[user, default: []].filter { $0 > now - Int64(memory) * 1000 }
+        var recent = times[user, default: []].filter { $0 > now - Int64(seconds) * 1000 }
         recent.append(now)
         times[user] = Array(recent.suffix(ReviewRule.scoresMax + 1))
         return recent.count

@@ -12,10 +12,8 @@ package protocol RepairableHistory: Sendable {
 }
 
 package protocol RepairProgress: Sendable {
-    associatedtype Projects: Collection<String>
-
     /// The projects that still have unchecked events.
-    var projects: Projects { get }
+    var projects: any Collection<String> { get }
     /// Leaderboards whose adopted replay may have counted a duplicate.
     var doubtful: Set<LeaderboardKey> { get }
     var removedCount: Int { get }

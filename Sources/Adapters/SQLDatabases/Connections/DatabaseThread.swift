@@ -23,11 +23,7 @@ final class DatabaseThread: Sendable {
         _ body: @escaping @Sendable () throws(Failure) -> Value
     ) async throws(Failure) -> Value {
         let outcome = await withCheckedContinuation { (done: CheckedContinuation<Result<Value, Failure>, Never>) in
-            queue.add {
-                let result: Result<Value, Failure>
-                do throws(Failure) { result = .success(try body()) } catch { result = .failure(error) }
-                done.resume(returning: result)
-            }
+            queue.add { done.resume(returning: Result(catching: body)) }
         }
         return try outcome.get()
     }

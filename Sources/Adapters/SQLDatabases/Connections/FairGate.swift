@@ -68,10 +68,7 @@ final class FairGate: Sendable {
     private func enter(_ client: Client, _ waiter: Waiter) {
         state.withLock { state in
             let count = state.waiters[client]?.count
-            if count == Self.waiterCountMax {
-                return waiter.continuation.resume(
-                    returning: .unavailable("too many calls are waiting for the database"))
-            }
+            if count == Self.waiterCountMax { return waiter.continuation.resume(returning: .overloaded) }
             if count == nil { state[client.isUrgent].ready.append(client) }
             state.waiters[client, default: []].append(waiter)
             admit(&state)

@@ -54,6 +54,19 @@ extension SQLConnection {
     }
 }
 
+/// The clauses after `WHERE`, with their parameters.
+struct SQLFilter {
+    var condition: String
+    var values: [SQLValue]
+
+    /// - Parameter clause: has `?` for its first parameter and `!` for its second
+    mutating func add(_ clause: String, _ parameters: SQLValue..., separator: String = " AND ") {
+        let first = values.count + 1
+        condition += separator + clause.replacing("?", with: "$\(first)").replacing("!", with: "$\(first + 1)")
+        values += parameters
+    }
+}
+
 /// A database that runs transactions. A body may run more than once, so it must do nothing but use the connection.
 ///
 /// Calls don't block their caller's thread.
@@ -91,6 +104,9 @@ package enum SQLError: Error, Equatable {
     case failed(String)
     /// The body's own decision.
     case refused(ControlError)
+
+    static let closed = unavailable("the store was closed")
+    static let overloaded = unavailable("too many calls are waiting for the database")
 
     /// For the operator.
     package var reason: String {

@@ -92,4 +92,10 @@ extension [SQLRow] {
             return try body(&row)
         }
     }
+
+    func dictionary<Key, Value>(
+        _ body: (inout SQLRow) throws(SQLError) -> (Key, Value)
+    ) throws(SQLError) -> [Key: Value] {
+        Dictionary(try decode(body)) { $1 }
+    }
 }

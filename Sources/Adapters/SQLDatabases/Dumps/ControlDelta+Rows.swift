@@ -56,11 +56,6 @@ extension SQLConnection {
         throws(SQLError) -> [String]
     {
         let statement = "SELECT \(table.columns.joined(separator: ", ")) FROM \(table.name) WHERE \(condition)"
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = .withoutEscapingSlashes
-        return try run(statement, values).decode(table.values(of:)).map {
-            // They contain only what JSON can represent.
-            String(decoding: try! encoder.encode($0), as: UTF8.self)
-        }
+        return try run(statement, values).decode(table.values(of:)).map { StoredDocument.text($0) }
     }
 }

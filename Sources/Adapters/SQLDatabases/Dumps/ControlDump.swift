@@ -52,11 +52,8 @@ package struct ControlDump: Sendable {
     }
 
     package static func bytes(of connection: any SQLConnection, schema: Int) throws(SQLError) -> [UInt8] {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         var (bytes, rowCount) = ([UInt8](), 0)
-        // They contain only what JSON can represent.
-        func add(_ line: some Encodable) { bytes += try! encoder.encode(line) + [0x0A] }
+        func add(_ line: some Encodable) { bytes += (StoredDocument.text(line) + "\n").utf8 }
         add(DumpMark(format: format, schema: schema))
         for table in DumpTable.all {
             add(DumpMark(table: table.name, columns: table.columns))

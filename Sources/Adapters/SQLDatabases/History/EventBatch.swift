@@ -13,7 +13,6 @@ struct EventBatch: Sendable {
     private(set) var projects: Set<String> = []
 
     private static let columns = ["project", "number", "id", "type", "at", "leaderboard", "member", "details", "turn"]
-    private static let projects = "history_projects (project, turn, number, published_turn, published_number)"
 
     init(_ parts: [FeedPart], packs: Bool, compresses: Bool) {
         self.init(packs: packs, compresses: compresses) { add in
@@ -86,7 +85,7 @@ struct EventBatch: Sendable {
             [.text($0.key), .integer(turn), .integer($0.value), .integer(0), .integer(0)]
         }
         try connection.run(each: ends) {
-            "INSERT INTO \(Self.projects) VALUES \($0)"
+            "INSERT INTO history_projects (project, turn, number, published_turn, published_number) VALUES \($0)"
                 + " ON CONFLICT (project) DO UPDATE SET turn = excluded.turn, number = excluded.number"
                 + (connection.isPostgres ? ", writer = excluded.writer" : "")
         }

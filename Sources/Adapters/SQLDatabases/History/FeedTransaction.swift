@@ -43,8 +43,7 @@ struct FeedTransaction: Sendable {
         let moved = try movePlaces(connection)
         for part in moved { if let gap = part.gap { try connection.note(gap, of: part.shard, turn, volumes.now) } }
         if let end, moved.count == parts.count {
-            try connection.run(
-                "UPDATE history_turn SET log_end = $1 WHERE id = 1", .integer(Int64(bitPattern: end.value)))
+            try connection.run("UPDATE history_turn SET log_end = $1 WHERE id = 1", .bits(end.value))
         }
         return try store(moved, in: turn, isExclusive: true, connection)
     }

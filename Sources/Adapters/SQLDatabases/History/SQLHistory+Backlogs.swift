@@ -214,10 +214,16 @@ extension BacklogNote {
 }
 
 extension SQLValue {
-    fileprivate static func shard(_ id: ShardID) -> SQLValue { .integer(Int64(id.number)) }
-    fileprivate static func bits(_ number: UInt64) -> SQLValue { .integer(Int64(bitPattern: number)) }
+    static func shard(_ id: ShardID) -> SQLValue { .integer(Int64(id.number)) }
+    static func bits(_ number: UInt64) -> SQLValue { .integer(Int64(bitPattern: number)) }
 }
 
 extension SQLRow {
-    fileprivate mutating func bits() throws(SQLError) -> UInt64 { UInt64(bitPattern: try integer()) }
+    mutating func bits() throws(SQLError) -> UInt64 { UInt64(bitPattern: try integer()) }
+
+    /// A case of an enum, by its raw value.
+    mutating func knownCase<Value: RawRepresentable<String>>() throws(SQLError) -> Value {
+        guard let value = Value(rawValue: try text()) else { throw .newerHistory }
+        return value
+    }
 }

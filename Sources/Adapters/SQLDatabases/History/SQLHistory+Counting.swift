@@ -37,9 +37,7 @@ extension SQLConnection {
         let changes = tally.changes(players: [:], minutes: minutes)
         try MergedTable.spans.merge(changes.spans.map { $0.values + $1.values }, self)
         try MergedTable.counted.merge(
-            changes.progress.map {
-                [.text($0), .integer($1.asOf.milliseconds), .integer(Int64(bitPattern: $1.position.value))]
-            }, self)
+            changes.progress.map { [.text($0), .integer($1.asOf.milliseconds), .bits($1.position.value)] }, self)
     }
 
     /// Updates the days of players, in the order of their table. Precondition: the transaction has their projects' locks.
@@ -71,25 +69,18 @@ extension SQLConnection {
         let rows = try run(each: players.map { [.text($0.text)] }) {
             "SELECT player, first_day, last_day, days FROM history_players WHERE player IN (\($0))"
         }
-        var found = [PlayerDigest: PlayerDays](minimumCapacity: rows.count)
-        for var row in rows {
-            let player = PlayerDigest(text: try row.text())
-            found[player] = PlayerDays(
-                first: try row.number(), last: try row.number(), bits: UInt64(bitPattern: try row.integer()))
+        return try rows.dictionary { row throws(SQLError) in
+            try (PlayerDigest(text: row.text()), PlayerDays(first: row.number(), last: row.number(), bits: row.bits()))
         }
-        return found
     }
 
     private func sums(ofMinutes minutes: Set<Int>) throws(SQLError) -> [ScoreSpan: ScoreSums] {
         let rows = try run([.number(ScoreSpan.Step.minute.rawValue)], each: minutes.map { [.number($0)] }) {
             "SELECT start, project, scores FROM history_spans WHERE step = $1 AND start IN (\($0))"
         }
-        var found: [ScoreSpan: ScoreSums] = [:]
-        for var row in rows {
-            let span = ScoreSpan(.minute, try row.number(), project: try row.text())
-            found[span] = ScoreSums(scores: try row.number())
+        return try rows.dictionary { row throws(SQLError) in
+            try (ScoreSpan(.minute, row.number(), project: row.text()), ScoreSums(scores: row.number()))
         }
-        return found
     }
 
     private func removeSpans(_ step: ScoreSpan.Step, before start: Int) throws(SQLError) {

@@ -33,11 +33,11 @@ extension SQLHistory: DeliveryStore {
                 var fresh = delivery
                 (fresh.state, fresh.attemptCount) = (.waiting, 0)
                 (fresh.firstAttempt, fresh.nextAttempt) = (nil, nil)
-                try connection.run(
-                    "INSERT INTO history_deliveries (\(Delivery.columns)) VALUES (\(Delivery.parameters))"
+                try connection.run(each: [fresh.values]) {
+                    "INSERT INTO history_deliveries (\(Delivery.columns)) VALUES \($0)"
                         + " ON CONFLICT (project, endpoint, event) DO UPDATE SET queued_at = excluded.queued_at,"
-                        + " state = excluded.state, attempts = 0, first_attempt = NULL, next_attempt = NULL",
-                    fresh.values)
+                        + " state = excluded.state, attempts = 0, first_attempt = NULL, next_attempt = NULL"
+                }
             }
             try connection.raiseRevisions(of: deliveries.map(\.endpoint), isNotice: false)
         }
@@ -46,10 +46,9 @@ extension SQLHistory: DeliveryStore {
     package func note(
         _ results: [(delivery: Delivery, attempt: DeliveryAttempt)]
     ) async throws(FeedError) {
-        let (results, attempts) = (results.map(\.delivery), results.map(\.attempt))
         try await write { (connection) throws(SQLError) in
             var counts: [String: Int] = [:]
-            for (delivery, attempt) in zip(results, attempts) {
+            for (delivery, attempt) in results {
                 let found = try connection.run(
                     "UPDATE history_deliveries SET state = $1, attempts = $2, first_attempt = $3, next_attempt = $4,"
                         + " last_status = $5, last_milliseconds = $6, last_problem = $7"
@@ -98,23 +97,15 @@ extension SQLHistory: DeliveryStore {
     }
 
     package func deliveries(_ query: DeliveryQuery) async throws(FeedError) -> [Delivery] {
-        var conditions = ["project = $1", "endpoint = $2"]
-        var values = query.endpoint.values
-        func require(_ condition: String, _ wanted: SQLValue...) {
-            let first = values.count + 1
-            conditions.append(condition.replacing("?", with: "$\(first)").replacing("!", with: "$\(first + 1)"))
-            values += wanted
-        }
-        if let state = query.state { require("state = ?", .text(state.rawValue)) }
-        if let event = query.event { require("event = ?", .text(event)) }
+        var filter = SQLFilter(condition: "project = $1 AND endpoint = $2", values: query.endpoint.values)
+        if let state = query.state { filter.add("state = ?", .text(state.rawValue)) }
+        if let event = query.event { filter.add("event = ?", .text(event)) }
         if let (at, event) = query.after {
-            require("(queued_at, event) < (?, !)", .integer(at.milliseconds), .text(event))
+            filter.add("(queued_at, event) < (?, !)", .integer(at.milliseconds), .text(event))
         }
-        let statement =
-            "SELECT \(Delivery.columns) FROM history_deliveries WHERE \(conditions.joined(separator: " AND "))"
-            + " ORDER BY queued_at DESC, event DESC LIMIT $\(values.count + 1)"
-        return try await select(
-            for: query.endpoint.project, statement, values + [.count(query.limit)], as: Delivery.init(_:))
+        filter.add("ORDER BY queued_at DESC, event DESC LIMIT ?", .count(query.limit), separator: " ")
+        let statement = "SELECT \(Delivery.columns) FROM history_deliveries WHERE \(filter.condition)"
+        return try await select(for: query.endpoint.project, statement, filter.values, as: Delivery.init(_:))
     }
 
     package func attempts(
@@ -138,14 +129,10 @@ extension SQLHistory: DeliveryStore {
         for endpoint: EndpointKey, since: Timestamp
     ) async throws(FeedError) -> [Delivery.State: Int] {
         try await read(for: endpoint.project) { (connection) throws(SQLError) in
-            var counts: [Delivery.State: Int] = [:]
-            for var row in try connection.run(
+            try connection.run(
                 "SELECT state, COUNT(*) FROM history_deliveries WHERE project = $1 AND endpoint = $2"
-                    + " AND queued_at >= $3 GROUP BY state", endpoint.values + [.integer(since.milliseconds)])
-            {
-                counts[try Delivery.State(&row)] = Int(try row.integer())
-            }
-            return counts
+                    + " AND queued_at >= $3 GROUP BY state", endpoint.values + [.integer(since.milliseconds)]
+            ).dictionary { row throws(SQLError) in (try row.knownCase(), try row.number()) }
         }
     }
 }
@@ -172,12 +159,11 @@ extension SQLHistory {
                     + (pause == nil ? ", failing_since = NULL" : "") + " WHERE project = $3 AND id = $4",
                 [SQLValue(pause?.at.milliseconds), SQLValue(pause?.reason.rawValue)] + endpoint.values)
             guard skipsWaiting else { return }
-            for var row in try connection.run(
-                "SELECT turn, number FROM history_projects WHERE project = $1", .text(endpoint.project))
-            {
+            let last = "SELECT turn, number FROM history_projects WHERE project = $1"
+            if let end = try connection.place(last, [.text(endpoint.project)]) {
                 try connection.run(
                     "UPDATE history_endpoints SET turn = $1, number = $2 WHERE project = $3 AND id = $4",
-                    [.integer(try row.integer()), .integer(try row.integer())] + endpoint.values)
+                    end.values + endpoint.values)
             }
             try connection.removeDeliveries("endpoint = $2 AND state = 'waiting'", endpoint.values)
         }
@@ -286,21 +272,11 @@ extension DeliveryAttempt.Result {
     }
 }
 
-extension Delivery.State {
-    fileprivate init(_ row: inout SQLRow) throws(SQLError) {
-        guard let state = Self(rawValue: try row.text()) else {
-            throw .failed("the history was written by a newer version")
-        }
-        self = state
-    }
-}
-
 extension Delivery {
     fileprivate static let columns =
         "project, endpoint, event, type, leaderboard, member, turn, number, details, queued_at, state, attempts,"
         + " first_attempt, next_attempt, last_status, last_milliseconds, last_problem"
     fileprivate static let bulkCondition = "type IN ('\(bulkTypes.joined(separator: "', '"))')"
-    fileprivate static let parameters = (1...17).map { "$\($0)" }.joined(separator: ", ")
 
     fileprivate var values: [SQLValue] {
         endpoint.values + [
@@ -313,9 +289,8 @@ extension Delivery {
     fileprivate var progress: [SQLValue] {
         [
             .text(state.rawValue), .integer(Int64(attemptCount)), SQLValue(firstAttempt?.milliseconds),
-            SQLValue(nextAttempt?.milliseconds), SQLValue(last?.status.map { Int64($0) }),
-            SQLValue((last?.milliseconds).map { Int64($0) }), SQLValue(last?.problem),
-        ]
+            SQLValue(nextAttempt?.milliseconds),
+        ] + (last?.values ?? [.null, .null, .null])
     }
 
     fileprivate init(_ row: inout SQLRow) throws(SQLError) {
@@ -331,15 +306,12 @@ extension Delivery {
             at: turn.flatMap { turn in number.map { EventPlace(turn: turn, number: $0) } },
             queuedAt: Timestamp(milliseconds: try row.integer()))
         self.details = details
-        state = try State(&row)
+        state = try row.knownCase()
         attemptCount = Int(try row.integer())
         firstAttempt = try row.optionalInteger().map(Timestamp.init(milliseconds:))
         nextAttempt = try row.optionalInteger().map(Timestamp.init(milliseconds:))
         let status = try row.optionalInteger().map { Int($0) }
-        let milliseconds = try row.optionalInteger()
-        let problem = try row.optionalText()
-        if let milliseconds {
-            last = DeliveryAttempt.Result(status: status, milliseconds: Int(milliseconds), problem: problem)
-        }
+        guard let milliseconds = try row.optionalInteger() else { return }
+        last = DeliveryAttempt.Result(status: status, milliseconds: Int(milliseconds), problem: try row.optionalText())
     }
 }

@@ -64,7 +64,8 @@ extension SQLConnection {
                 (page.end, page.hasMore) = (cut, true)
                 return page
             }
-            page.end = try last(query, behind: page.end, in: volume)
+            let last = EventStatements.last(volume, ofMember: query.user != nil)
+            page.end = try place(last, query.range(page.end)) ?? page.end
             if let scores { page.end = try scores.last(of: query.user, after: page.end) }
         }
         return page
@@ -115,7 +116,8 @@ extension SQLConnection {
         // Finding the end of a stretch takes a walk through it, and most pages are full after a short one.
         var (length, left) = (2 * limit, EventStatements.scanMax)
         while true {
-            let next = query.isSelective ? try self.cut(query, min(length, left), behind: start, in: volume) : nil
+            let stretch = query.range(start) + [.count(min(length, left) - 1)]
+            let next = query.isSelective ? try self.place(EventStatements.cut(volume, query), stretch) : nil
             let cut = next.flatMap { $0 < end ? $0 : nil }
             found += try run(EventStatements.page(volume, query), query.values(start, cut ?? end, limit - found.count))
                 .events()
@@ -124,21 +126,10 @@ extension SQLConnection {
         }
     }
 
-    /// The place of the last of the given number of events. Nil if the volume has fewer.
-    private func cut(
-        _ query: EventQuery, _ count: Int, behind place: EventPlace, in volume: Int64
-    ) throws(SQLError) -> EventPlace? {
-        let statement = EventStatements.cut(volume, query)
-        var row = try run(statement, query.range(place) + [.count(count - 1)]).first
+    /// The place in the first row of a result, if there is one.
+    func place(_ statement: String, _ values: [SQLValue]) throws(SQLError) -> EventPlace? {
+        var row = try run(statement, values).first
         return try row?.place()
-    }
-
-    /// The last row of a volume.
-    fileprivate func last(
-        _ query: EventQuery, behind place: EventPlace, in volume: Int64
-    ) throws(SQLError) -> EventPlace {
-        var row = try run(EventStatements.last(volume, ofMember: query.user != nil), query.range(place)).first
-        return try row?.place() ?? place
     }
 }
 
@@ -147,9 +138,7 @@ extension EventDocument {
     init(_ row: SQLRow) throws(SQLError) {
         var row = row
         let id = try row.text()
-        guard let type = EventType(rawValue: Character(try row.text())) else {
-            throw .failed("the history was written by a newer version")
-        }
+        guard let type = EventType(rawValue: Character(try row.text())) else { throw .newerHistory }
         self.init(
             id: id, type: type, at: Timestamp(milliseconds: try row.integer()), leaderboard: try row.text(),
             user: try row.optionalText(), details: try row.text())
@@ -194,12 +183,12 @@ extension EventQuery {
 }
 
 /// Parameters begin with the project, the member if there is one, and the place behind which the search begins.
-private enum EventStatements {
+enum EventStatements {
     /// How many events are looked at for one page, so that a rare one can't hold a connection for long.
     static let scanMax = 50_000
 
     /// The columns of an event.
-    private static let event = "id, type, at, leaderboard, member, details"
+    static let event = "id, type, at, leaderboard, member, details"
 
     /// The latest first: of a member or, without scores, of all. Further parameter: limit.
     static func latest(_ volume: Int64, ofMember isOfMember: Bool) -> String {

@@ -20,9 +20,8 @@ extension SQLHistory {
                 overview.endpoints = try connection.standings("changed > $1", .integer(last?.endpointChange ?? -1))
             }
             if overview.mark.turn == last?.turn, overview.mark.turnSum == last?.turnSum { return overview }
-            for var row in try connection.projectEnds(since: last) {
-                let project = try row.text()
-                overview.ends[project] = EventPlace(turn: try row.integer(), number: try row.integer())
+            overview.ends = try connection.projectEnds(since: last).dictionary { row throws(SQLError) in
+                (try row.text(), try row.place())
             }
             return overview
         }
@@ -70,12 +69,9 @@ extension SQLConnection {
                     ORDER BY d.turn, d.number LIMIT 1)
             FROM history_endpoints e WHERE \(condition)
             """
-        var standings: [EndpointKey: EndpointStanding] = [:]
-        for var row in try run(statement, value) {
-            let key = EndpointKey(project: try row.text(), id: try row.text())
-            standings[key] = try EndpointStanding(&row)
+        return try run(statement, value).dictionary { row throws(SQLError) in
+            try (EndpointKey(project: row.text(), id: row.text()), EndpointStanding(&row))
         }
-        return standings
     }
 }
 

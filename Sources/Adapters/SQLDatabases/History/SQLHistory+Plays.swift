@@ -4,14 +4,10 @@ package import Leaderboards
 
 extension SQLHistory: PlayStore {
     package func countingProgress(of project: String) async throws(FeedError) -> CountingProgress? {
-        try await read(for: project) { (connection) throws(SQLError) in
-            let rows = try connection.run(
-                "SELECT as_of, position FROM history_counted WHERE project = $1", .text(project))
-            guard var row = rows.first else { return nil }
-            return CountingProgress(
-                asOf: Timestamp(milliseconds: try row.integer()),
-                position: LogPosition(UInt64(bitPattern: try row.integer())))
-        }
+        let statement = "SELECT as_of, position FROM history_counted WHERE project = $1"
+        return try await select(for: project, statement, [.text(project)]) { row throws(SQLError) in
+            try CountingProgress(asOf: Timestamp(milliseconds: row.integer()), position: LogPosition(row.bits()))
+        }.first
     }
 
     package func projects(playedSince time: Timestamp) async throws(FeedError) -> [String] {
@@ -30,21 +26,19 @@ extension SQLHistory: PlayStore {
                 try connection.countQueued(of: project, in: bucket)
             }
         }
-        return try await read(for: project) { (connection) throws(SQLError) in
-            var days: [Int: DaySums] = [:]
-            for var row in try connection.run(
-                "SELECT day, players, new_players, week_change, month_change, back_1, back_7, back_28"
-                    + " FROM history_days WHERE project = $1", .text(project))
-            {
-                let day = try row.number()
-                var sums = DaySums()
-                (sums.players, sums.new) = (try row.number(), try row.number())
-                (sums.weekChange, sums.monthChange) = (try row.number(), try row.number())
-                for later in DaySums.returnDays { sums[backAfter: later] = try row.number() }
-                days[day] = sums
-            }
-            return PlayerCourse(days)
+        let statement =
+            "SELECT day, players, new_players, week_change, month_change, back_1, back_7, back_28"
+            + " FROM history_days WHERE project = $1"
+        let days: [(Int, DaySums)] = try await select(for: project, statement, [.text(project)]) {
+            row throws(SQLError) in
+            let day = try row.number()
+            var sums = DaySums()
+            (sums.players, sums.new) = (try row.number(), try row.number())
+            (sums.weekChange, sums.monthChange) = (try row.number(), try row.number())
+            for later in DaySums.returnDays { sums[backAfter: later] = try row.number() }
+            return (day, sums)
         }
+        return PlayerCourse(Dictionary(days) { $1 })
     }
 
     package func scores(from first: ScoreSpan, count: Int) async throws(FeedError) -> ScoreCourse {

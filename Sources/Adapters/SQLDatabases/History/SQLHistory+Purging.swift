@@ -4,16 +4,11 @@ package import Leaderboards
 internal import ShardModel
 
 extension SQLHistory: PurgeableHistory {
-    /// The tables besides volumes, with their primary keys. The feed itself removes the rows of `history_boards`.
-    private static let purgedTables: KeyValuePairs = [
-        "history_visits": "bucket, number",
-        "history_replays": "project, leaderboard", "history_rules": "project, leaderboard",
-        "history_review_places": "project", "history_reviews": "project, id", "history_endpoints": "project, id",
-        "history_deliveries": "project, endpoint, event", "history_attempts": "project, endpoint, event, at",
-        "history_days": "project, day", "history_spans": "step, start, project, leaderboard",
-        "history_score_gaps": "shard, project, last_record, first_record",
-        "history_counted": "project", "history_spreads": "project, leaderboard, day",
-    ]
+    /// The tables besides volumes. The feed itself removes the rows of `history_boards`.
+    private static let purgedTables = [
+        "visits", "replays", "rules", "review_places", "reviews", "endpoints", "deliveries", "attempts", "days",
+        "spans", "score_gaps", "counted", "spreads",
+    ].map { HistoryTable(named: "history_\($0)")! }
     private static let purgedRowCountMax = 2000
 
     package func lastEventPlaces() async throws(FeedError) -> [String: EventPlace] {
@@ -32,8 +27,7 @@ extension SQLHistory: PurgeableHistory {
                     SELECT details, at FROM history_events_\(volume) WHERE project = $1 AND (turn, number) > ($2, $3)
                     AND type = '\(EventType.userErased.rawValue)' AND \(HistorySchema.isNews)
                     """
-                let values: [SQLValue] = [.text(project), .integer(place.turn), .integer(place.number)]
-                for var row in try connection.run(statement, values) {
+                for var row in try connection.run(statement, [.text(project)] + place.values) {
                     let digest = try StoredDocument.value(Details.self, "{\(try row.text())}").digest
                     let time = Timestamp(milliseconds: try row.integer())
                     erasures[digest] = max(time, erasures[digest] ?? time)
@@ -50,16 +44,16 @@ extension SQLHistory: PurgeableHistory {
     package func purge(project: String) async throws(FeedError) {
         let last = try await lastEventPlaces()[project]
         let volumes = try await read { (connection) throws(SQLError) in try connection.volumes(from: .start) }
-        for table in volumes.map({ "history_events_\($0)" }) {
-            try await removeRows(of: project, from: table, "project, turn, number", user: "member")
-            try await removeRows(of: EventQuery.reserve(of: project), from: table, "project, turn, number")
+        for table in volumes.map(HistoryTable.events.of(volume:)) {
+            try await removeRows(of: project, from: table, user: "member")
+            try await removeRows(of: EventQuery.reserve(of: project), from: table)
         }
         for volume in volumes {
             for owner in [project, EventQuery.reserve(of: project)] {
                 try await removeBlocks(of: owner, in: volume, activityIn: project)
             }
         }
-        for (table, key) in Self.purgedTables { try await removeRows(of: project, from: table, key) }
+        for table in Self.purgedTables { try await removeRows(of: project, from: table) }
         // If the feed has added events meanwhile, the project stays listed.
         _ = try await write { (connection) throws(SQLError) in
             try connection.run(
@@ -83,19 +77,19 @@ extension SQLHistory: PurgeableHistory {
 
     /// - Parameter user: the column with a player's id
     private func removeRows(
-        of project: String, from table: String, _ key: String, user: String = "CAST(NULL AS TEXT)"
+        of project: String, from table: HistoryTable, user: String = "CAST(NULL AS TEXT)"
     ) async throws(FeedError) {
+        let key = table.key.joined(separator: ", ")
         let statement = """
-            DELETE FROM \(table) WHERE (\(key)) IN
-            (SELECT \(key) FROM \(table) WHERE project = $1 LIMIT \(Self.purgedRowCountMax)) RETURNING \(user)
+            DELETE FROM \(table.name) WHERE (\(key)) IN
+            (SELECT \(key) FROM \(table.name) WHERE project = $1 LIMIT \(Self.purgedRowCountMax)) RETURNING \(user)
             """
         var count: Int
         repeat {
             if Task.isCancelled { throw .unavailable("the purge was interrupted") }
             count = try await write { (connection) throws(SQLError) in
                 let rows = try connection.run(statement, .text(project))
-                var users: Set<String> = []
-                for var row in rows { if let user = try row.optionalText() { users.insert(user) } }
+                let users = Set(try rows.decode { row throws(SQLError) in try row.optionalText() }.compactMap(\.self))
                 try connection.removeActivity(of: users.compactMap(EventDocument.name(of:)), in: project)
                 return rows.count
             }

@@ -12,11 +12,10 @@ extension SQLHistory: ReplayStore {
     }
 
     package func replay(of key: LeaderboardKey) async throws(FeedError) -> Replay? {
-        try await read { (connection) throws(SQLError) in
-            let rows = try connection.run(
-                "SELECT id, revision, definition, current, progress FROM history_replays"
-                    + " WHERE project = $1 AND leaderboard = $2", .text(key.project), .text(key.id))
-            guard var row = rows.first else { return nil }
+        try await select(
+            "SELECT id, revision, definition, current, progress FROM history_replays"
+                + " WHERE project = $1 AND leaderboard = $2", [.text(key.project), .text(key.id)]
+        ) { row throws(SQLError) -> Replay in
             let (id, revision) = (try row.text(), try row.integer())
             let draft = try LeaderboardDefinition(stored: try row.text(), for: key)
             let current = try row.optionalText()
@@ -25,42 +24,31 @@ extension SQLHistory: ReplayStore {
             replay.revision = Int(revision)
             if let current { replay.current = try LeaderboardDefinition(stored: current, for: key) }
             return replay
-        }
+        }.first
     }
 
     package func scanEvents(of users: [String], in key: LeaderboardKey) -> any PlayerEventScan {
         SQLPlayerScan(of: users, on: key, in: self)
     }
 
+    private static let replays = MergedTable(
+        "history_replays", key: ["project", "leaderboard"],
+        ["id": .replaced, "revision": .replaced, "definition": .replaced, "current": .replaced, "progress": .replaced])
+
     package func start(_ replay: Replay) async throws(FeedError) {
         try await write { (connection) throws(SQLError) in
-            try connection.run(
-                "DELETE FROM history_replays WHERE project = $1 AND leaderboard = $2", .text(replay.key.project),
-                .text(replay.key.id))
-            try connection.run(
-                "INSERT INTO history_replays (project, leaderboard, id, revision, definition, current, progress)"
-                    + " VALUES ($1, $2, $3, $4, $5, $6, $7)",
-                [
-                    .text(replay.key.project), .text(replay.key.id), .text(replay.id), .count(replay.revision),
-                    .text(replay.draft.stored(for: replay.key)),
-                    SQLValue(replay.current.map { $0.stored(for: replay.key) }),
-                    .text(StoredDocument.text(replay.progress)),
-                ])
+            try Self.replays.merge([replay.identity + [.count(replay.revision)] + replay.content], connection)
         }
     }
 
     package func update(_ replay: inout Replay) async throws(FeedError) -> Bool {
         let known = replay
+        let next = [.count(known.revision + 1)] + known.content
         let changed = try await write { (connection) throws(SQLError) in
             try connection.run(
                 "UPDATE history_replays SET revision = $1, definition = $2, current = $3, progress = $4"
                     + " WHERE project = $5 AND leaderboard = $6 AND id = $7 AND revision = $8 RETURNING id",
-                [
-                    .count(known.revision + 1), .text(known.draft.stored(for: known.key)),
-                    SQLValue(known.current.map { $0.stored(for: known.key) }),
-                    .text(StoredDocument.text(known.progress)), .text(known.key.project), .text(known.key.id),
-                    .text(known.id), .count(known.revision),
-                ])
+                next + known.identity + [.count(known.revision)])
         }
         if changed.isEmpty { return false }
         replay.revision += 1
@@ -70,8 +58,7 @@ extension SQLHistory: ReplayStore {
     package func remove(_ replay: Replay) async throws(FeedError) {
         try await write { (connection) throws(SQLError) in
             _ = try connection.run(
-                "DELETE FROM history_replays WHERE project = $1 AND leaderboard = $2 AND id = $3",
-                .text(replay.key.project), .text(replay.key.id), .text(replay.id))
+                "DELETE FROM history_replays WHERE project = $1 AND leaderboard = $2 AND id = $3", replay.identity)
         }
     }
 }
@@ -83,8 +70,7 @@ extension SQLConnection {
             let leaderboard = try row.text()
             let text = try row.text()
             guard text.utf8.contains(StoredDocument.text(user).utf8.dropLast()) else { continue }
-            var progress: Replay.Progress
-            do { progress = try StoredDocument.value(Replay.Progress.self, text) } catch {
+            guard var progress = try? StoredDocument.value(Replay.Progress.self, text) else {
                 // A corrupt row must neither keep the name nor stop the feed.
                 try run(
                     "DELETE FROM history_replays WHERE project = $1 AND leaderboard = $2", .text(project),
@@ -100,6 +86,14 @@ extension SQLConnection {
                 "UPDATE history_replays SET progress = $1, revision = revision + 1 WHERE project = $2 AND leaderboard = $3",
                 .text(StoredDocument.text(progress)), .text(project), .text(leaderboard))
         }
+    }
+}
+
+extension Replay {
+    fileprivate var identity: [SQLValue] { [.text(key.project), .text(key.id), .text(id)] }
+
+    fileprivate var content: [SQLValue] {
+        [.text(draft.stored(for: key)), SQLValue(current?.stored(for: key)), .text(StoredDocument.text(progress))]
     }
 }
 

@@ -31,22 +31,15 @@ extension SQLHistory: ReviewStore {
 
     package func reviews(_ query: ReviewQuery) async throws(FeedError) -> [Review] {
         // Only the conditions that there are, so that an index serves each.
-        var conditions = ["project = $1"]
-        var values: [SQLValue] = [.text(query.project)]
-        func require(_ condition: String, _ wanted: SQLValue...) {
-            let first = values.count + 1
-            conditions.append(condition.replacing("?", with: "$\(first)").replacing("!", with: "$\(first + 1)"))
-            values += wanted
-        }
-        if let id = query.id { require("id = ?", .text(id)) }
-        if let state = query.state { require("state = ?", .text(state.rawValue)) }
-        if let leaderboard = query.leaderboard { require("leaderboard = ?", .text(leaderboard)) }
-        if let user = query.user { require("member = ?", .text(user)) }
-        if let (at, id) = query.after { require("(at, id) < (?, !)", .integer(at.milliseconds), .text(id)) }
-        let statement =
-            "SELECT \(Review.columns) FROM history_reviews WHERE \(conditions.joined(separator: " AND "))"
-            + " ORDER BY at DESC, id DESC LIMIT $\(values.count + 1)"
-        return try await select(for: query.project, statement, values + [.count(query.limit)], as: Review.init(_:))
+        var filter = SQLFilter(condition: "project = $1", values: [.text(query.project)])
+        if let id = query.id { filter.add("id = ?", .text(id)) }
+        if let state = query.state { filter.add("state = ?", .text(state.rawValue)) }
+        if let leaderboard = query.leaderboard { filter.add("leaderboard = ?", .text(leaderboard)) }
+        if let user = query.user { filter.add("member = ?", .text(user)) }
+        if let (at, id) = query.after { filter.add("(at, id) < (?, !)", .integer(at.milliseconds), .text(id)) }
+        filter.add("ORDER BY at DESC, id DESC LIMIT ?", .count(query.limit), separator: " ")
+        let statement = "SELECT \(Review.columns) FROM history_reviews WHERE \(filter.condition)"
+        return try await select(for: query.project, statement, filter.values, as: Review.init(_:))
     }
 
     package func remove(_ reviews: [Review]) async throws(FeedError) {
@@ -72,8 +65,7 @@ extension Review {
         "project, leaderboard, member, rule, event, at, score, reason, state, decided_at, decided_by, note"
 
     fileprivate init(_ row: inout SQLRow) throws(SQLError) {
-        let project = try row.text()
-        let key = LeaderboardKey(project: project, id: try row.text())
+        let key = LeaderboardKey(project: try row.text(), id: try row.text())
         let user = try row.text()
         guard let rule = try ReviewRule.all(in: try row.text()).first else {
             throw .failed("a review in the history has no rule")
@@ -84,15 +76,9 @@ extension Review {
         self.init(
             ScoreJudge.Finding(event: event, user: user, at: at, rule: rule, reason: try row.text(), score: score),
             on: key)
-        guard let state = State(rawValue: try row.text()) else {
-            throw .failed("the history was written by a newer version")
-        }
-        self.state = state
-        let decidedAt = try row.optionalInteger()
-        let (by, note) = (try row.optionalText(), try row.optionalText())
-        if let decidedAt {
-            decision = Decision(at: Timestamp(milliseconds: decidedAt), by: by ?? "", note: note ?? "")
-        }
+        state = try row.knownCase()
+        guard let decidedAt = try row.optionalInteger().map(Timestamp.init(milliseconds:)) else { return }
+        decision = try Decision(at: decidedAt, by: row.optionalText() ?? "", note: row.optionalText() ?? "")
     }
 }
 
@@ -100,8 +86,7 @@ extension SQLHistory {
     /// Of all projects.
     package func openReviewCount() async throws(FeedError) -> Int {
         try await read { (connection) throws(SQLError) in
-            var rows = try connection.run("SELECT COUNT(*) FROM history_reviews WHERE state = 'open'")
-            return try rows[0].number()
+            Int(try connection.integer("SELECT COUNT(*) FROM history_reviews WHERE state = 'open'") ?? 0)
         }
     }
 }

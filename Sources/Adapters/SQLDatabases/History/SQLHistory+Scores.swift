@@ -4,7 +4,6 @@ package import Leaderboards
 internal import ShardModel
 
 extension SQLHistory: PlayerScoreStore {
-    private static let columns = "id, type, at, leaderboard, member, details"
     private static let searchedCountMax = 100_000
     private static let types = [
         EventType.scoreChanged, .scoreKept, .scoreStruck, .scoreRestored, .entryRemoved, .entryExpired,
@@ -20,7 +19,7 @@ extension SQLHistory: PlayerScoreStore {
             for volume in try connection.volumes(from: .start, through: end.turn).reversed() where found.count < limit {
                 for project in [key.project, EventQuery.reserve(of: key.project)] {
                     found += try connection.run(
-                        "SELECT turn, number, \(Self.columns) FROM history_events_\(volume)"
+                        "SELECT turn, number, \(EventStatements.event) FROM history_events_\(volume)"
                             + " WHERE project = $1 AND member = $2 AND (turn, number) < ($3, $4) AND leaderboard = $5"
                             + " AND type IN (\(Self.types)) ORDER BY turn DESC, number DESC LIMIT $6",
                         [.text(project), .text(user)] + end.values + [.text(key.id), .count(limit)]
@@ -67,7 +66,7 @@ extension SQLHistory: PlayerScoreStore {
                     }
                     guard let member else { continue }
                     let rows = try connection.run(
-                        "SELECT \(Self.columns) FROM history_events_\(volume)"
+                        "SELECT \(EventStatements.event) FROM history_events_\(volume)"
                             + " WHERE project = $1 AND member = $2 AND leaderboard = $3 AND id = $4 LIMIT 1",
                         .text(project), .text(member), .text(key.id), .text(id))
                     if let row = rows.first { return try EventDocument(row) }

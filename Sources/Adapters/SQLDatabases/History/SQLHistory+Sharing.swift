@@ -7,9 +7,7 @@ final class HistorySharing: Sendable {
     fileprivate let reads = FairGate(slotCount: 3)
     /// These writes are short, so several may queue between two transactions of the feed.
     fileprivate let writes = FairGate(slotCount: 8)
-    private let wakeups = Mutex<[Wakeup]>([])
-
-    fileprivate func add(_ wakeup: Wakeup) { wakeups.withLock { $0.append(wakeup) } }
+    fileprivate let wakeups = Mutex<[Wakeup]>([])
 
     func announceChange() {
         for wakeup in wakeups.withLock({ $0 }) { wakeup.signal() }
@@ -58,7 +56,7 @@ extension SQLHistory {
     /// Returns a wakeup that is signalled after each write of this process, and by `poll`.
     package func observeChanges() -> Wakeup {
         let wakeup = Wakeup()
-        sharing.add(wakeup)
+        sharing.wakeups.withLock { $0.append(wakeup) }
         return wakeup
     }
 }

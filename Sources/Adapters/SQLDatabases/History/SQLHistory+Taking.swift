@@ -14,19 +14,18 @@ extension SQLHistory {
     func take(_ parts: [FeedPart], upTo end: LogPosition?, at now: Timestamp, packs: Bool) async throws(FeedError)
         -> Set<ShardID>
     {
-        let (volumes, isSQLite) = (VolumeChoice(at: now, volumes, keepingDays: keptDays), database is SQLiteDatabase)
+        let volumes = VolumeChoice(at: now, location.volumes, keepingDays: keptDays)
+        let isSQLite = database is SQLiteDatabase
         let transaction = FeedTransaction(parts, upTo: end, volumes, clock, packs: packs, compresses: isSQLite)
-        var outcome: FeedTransaction.Outcome?
-        if !isSQLite, transaction.mayBeConcurrent {
-            outcome = try await write { (connection) throws(SQLError) in try transaction.runConcurrently(on: connection)
-            }
-        }
-        let (taken, isVolumeNew): FeedTransaction.Outcome =
-            if let outcome { outcome } else {
-                try await write { (connection) throws(SQLError) in try transaction.runExclusively(on: connection) }
-            }
-        await dropExpiredVolumes(at: now, isVolumeNew: isVolumeNew)
-        return taken
+        let outcome = try await commit(transaction)
+        await dropExpiredVolumes(at: now, isVolumeNew: outcome.isVolumeNew)
+        return outcome.taken
+    }
+
+    private func commit(_ transaction: FeedTransaction) async throws(FeedError) -> FeedTransaction.Outcome {
+        let mayBeConcurrent = database is PostgresDatabase && transaction.mayBeConcurrent
+        if mayBeConcurrent, let outcome = try await write(transaction.runConcurrently) { return outcome }
+        return try await write(transaction.runExclusively)
     }
 }
 
@@ -36,7 +35,7 @@ extension SQLHistory: GapFilling {
         erasing erased: [ErasedUser],
         at now: Timestamp
     ) async throws(FeedError) -> Bool {
-        let volumes = VolumeChoice(at: now, volumes, keepingDays: keptDays)
+        let volumes = VolumeChoice(at: now, location.volumes, keepingDays: keptDays)
         let place: [SQLValue] = [.integer(Int64(gap.shard.number))] + gap.gap.values
         return try await write { (connection) throws(SQLError) in
             let turn = try connection.beginTurn(atLeast: self.clock.turn)
@@ -68,9 +67,7 @@ extension SQLHistory: GapFilling {
 
 extension FeedGap {
     /// First and last record.
-    fileprivate var values: [SQLValue] {
-        [records.lowerBound, records.upperBound].map { .integer(Int64(bitPattern: $0)) }
-    }
+    fileprivate var values: [SQLValue] { [.bits(records.lowerBound), .bits(records.upperBound)] }
 }
 
 extension Timestamp {
@@ -113,8 +110,7 @@ extension SQLConnection {
         try run(
             "INSERT INTO history_gaps (shard, first_record, last_record, reason, at, turn)"
                 + " VALUES ($1, $2, $3, $4, $5, $6)",
-            [.integer(Int64(shard.number))] + gap.values
-                + [.text(gap.reason.rawValue), .integer(now.milliseconds), .integer(turn)])
+            [.shard(shard)] + gap.values + [.text(gap.reason.rawValue), .integer(now.milliseconds), .integer(turn)])
     }
 
     /// Removes the stored events of people, and their names from others.
@@ -235,11 +231,7 @@ extension ErasedUser {
 
     /// What LIKE finds in details that mention the person.
     fileprivate var mentionPattern: String {
-        var pattern = "%"
-        for letter in EventDocument.mention(of: EventDocument.text(of: name)) {
-            if "%_\\".contains(letter) { pattern.append("\\") }
-            pattern.append(letter)
-        }
-        return pattern + "%"
+        let mention = EventDocument.mention(of: EventDocument.text(of: name))
+        return "%" + mention.map { "%_\\".contains($0) ? "\\\($0)" : "\($0)" }.joined() + "%"
     }
 }

@@ -125,13 +125,12 @@ extension SQLConnection {
                         + " AND CAST(column1 AS BIGINT) + \(PlayerDigest.bucketCount - 1)"
                 }
             } else { try run(selection) }
-        var buckets: [Int: VisitBucket] = [:]
-        for var row in rows {
+        return try rows.dictionary { row throws(SQLError) in
             let number = try row.number()
-            buckets[number] = VisitBucket(
-                count: try row.number(), firstDay: try row.number(), since: Timestamp(milliseconds: try row.integer()))
+            let bucket = try VisitBucket(
+                count: row.number(), firstDay: row.number(), since: Timestamp(milliseconds: row.integer()))
+            return (number, bucket)
         }
-        return buckets
     }
 
     private func enqueue(_ visits: Visits, into stored: [Int: VisitBucket], from first: Int, at now: Timestamp)

@@ -63,14 +63,11 @@ extension SQLHistory {
 extension SQLConnection {
     /// The number of the volume for new events. Begins another one in a new period.
     func volume(_ volumes: VolumeChoice, _ turn: Int64) throws(SQLError) -> (number: Int64, isNew: Bool) {
-        var last = try run("SELECT number, period FROM history_volumes ORDER BY number DESC LIMIT 1")
-        var number: Int64 = 0
-        if !last.isEmpty {
-            number = try last[0].integer()
-            // A clock that went back begins no new volume.
-            if try last[0].integer() >= volumes.period { return (number, false) }
-        }
-        number += 1
+        var last = try run("SELECT number, period FROM history_volumes ORDER BY number DESC LIMIT 1").first
+        let lastNumber = try last?.integer() ?? 0
+        // A clock that went back begins no new volume.
+        if let period = try last?.integer(), period >= volumes.period { return (lastNumber, false) }
+        let number = lastNumber + 1
         for statement in HistorySchema.volume(number) { try define(statement) }
         try run(
             "INSERT INTO history_volumes (number, period, first_turn, begun_at) VALUES ($1, $2, $3, $4)",

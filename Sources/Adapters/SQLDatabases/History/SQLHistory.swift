@@ -15,7 +15,6 @@ package final class SQLHistory: FeedReader {
     let clock: TurnClock
     let sharing = HistorySharing()
     let expiry = VolumeExpiry()
-    let volumes: VolumePeriod
     /// Volumes whose newest event is older are removed.
     let keptDays: Int
     private let isMigrated = Atomic(false)
@@ -24,7 +23,7 @@ package final class SQLHistory: FeedReader {
         async throws(FeedError)
     {
         do throws(SQLError) { database = try await location.open() } catch { throw error.forReaders }
-        (self.location, self.clock, volumes) = (location, clock, location.volumes)
+        (self.location, self.clock) = (location, clock)
         keptDays = days
         do throws(SQLError) {
             _ = try await migratedDatabase()
@@ -77,17 +76,14 @@ package final class SQLHistory: FeedReader {
     }
 
     package func board(_ number: UInt32, of shard: ShardID) async throws(FeedError) -> FeedBoard? {
-        try await read { (connection) throws(SQLError) in
-            let rows = try connection.run(
-                "SELECT project, leaderboard, definition FROM history_boards WHERE shard = $1 AND number = $2",
-                .integer(Int64(shard.number)), .integer(Int64(number)))
-            guard var row = rows.first else { return nil }
+        let statement = "SELECT project, leaderboard, definition FROM history_boards WHERE shard = $1 AND number = $2"
+        return try await select(statement, [.shard(shard), .number(Int(number))]) { row throws(SQLError) -> FeedBoard in
             let key = LeaderboardKey(project: try row.text(), id: try row.text())
             guard let bytes = [UInt8](hexadecimal: try row.text().utf8),
                 let board = try? FeedBoard(key: key, encodedDefinition: bytes)
             else { throw .failed("the definition of \(key) in the history is damaged") }
             return board
-        }
+        }.first
     }
 
     func read<Value: Sendable>(
@@ -109,17 +105,12 @@ package final class SQLHistory: FeedReader {
 
 extension SQLConnection {
     func places() throws(SQLError) -> FeedPlaces {
-        var places = FeedPlaces()
-        for var row in try run("SELECT log_end FROM history_turn WHERE id = 1") {
-            places.end = try row.optionalInteger().map { LogPosition(UInt64(bitPattern: $0)) }
+        let end = try integer("SELECT log_end FROM history_turn WHERE id = 1")
+        let rows = try run("SELECT shard, record, hash_low, hash_high, epoch, position FROM history_places")
+        let shards = try rows.dictionary { row throws(SQLError) in
+            try (ShardID(UInt16(truncatingIfNeeded: row.integer())), ShardPoint(from: &row))
         }
-        for var row in try run(
-            "SELECT shard, record, hash_low, hash_high, epoch, position FROM history_places")
-        {
-            let shard = ShardID(UInt16(truncatingIfNeeded: try row.integer()))
-            places.shards[shard] = try ShardPoint(from: &row)
-        }
-        return places
+        return FeedPlaces(shards: shards, end: end.map { LogPosition(UInt64(bitPattern: $0)) })
     }
 }
 
@@ -154,6 +145,8 @@ enum VolumePeriod: Sendable {
 }
 
 extension SQLError {
+    static let newerHistory = SQLError.failed("the history was written by a newer version")
+
     var forReaders: FeedError {
         switch self {
         case .lost(let reason), .unavailable(let reason): .unavailable(reason)
@@ -166,16 +159,12 @@ extension SQLError {
 
 extension ShardPoint {
     fileprivate init(from row: inout SQLRow) throws(SQLError) {
-        let number = UInt64(bitPattern: try row.integer())
-        let hash = ChainHash(
-            low: UInt64(bitPattern: try row.integer()), high: UInt64(bitPattern: try row.integer()))
-        let epoch = UInt64(bitPattern: try row.integer())
-        self.init(
-            position: LogPosition(UInt64(bitPattern: try row.integer())), number: number, hash: hash, epoch: epoch)
+        let number = try row.bits()
+        let hash = try ChainHash(low: row.bits(), high: row.bits())
+        let epoch = try row.bits()
+        self.init(position: LogPosition(try row.bits()), number: number, hash: hash, epoch: epoch)
     }
 
     /// In the order of the columns.
-    var values: [SQLValue] {
-        [number, hash.low, hash.high, epoch, position.value].map { .integer(Int64(bitPattern: $0)) }
-    }
+    var values: [SQLValue] { [number, hash.low, hash.high, epoch, position.value].map(SQLValue.bits) }
 }

@@ -54,8 +54,7 @@ private import Glibc
     func run(_ statement: String, _ values: [SQLValue]) throws(SQLError) -> [SQLRow] {
         try values.refuseZeroBytes()
         let name = try preparedName(statement)
-        let result = try answer { send(name, values) }
-        return result.rows
+        return try answer { send(name, values) }.rows
     }
 
     func define(_ statement: String) throws(SQLError) {
@@ -74,9 +73,7 @@ private import Glibc
         do throws(SQLError) {
             value = try body(self)
         } catch {
-            if !isLost {
-                do throws(SQLError) { try define("ROLLBACK") } catch { isLost = true }
-            }
+            if !isLost, (try? define("ROLLBACK")) == nil { isLost = true }
             throw error
         }
         try commit()
@@ -105,9 +102,7 @@ private import Glibc
             throw notice(ready.error ?? .failed("Postgres takes no COPY"))
         }
         let lines = PostgresCopy(rows).bytes
-        let isSent = unsafe lines.withUnsafeBufferPointer { lines in
-            unsafe PQputCopyData(handle, lines.baseAddress, Int32(lines.count)) == 1 && PQputCopyEnd(handle, nil) == 1
-        }
+        let isSent = unsafe PQputCopyData(handle, lines, Int32(lines.count)) == 1 && PQputCopyEnd(handle, nil) == 1
         guard isSent else { throw lost() }
         _ = try answer { 1 }
     }
@@ -157,8 +152,7 @@ private import Glibc
     private func notice(_ error: SQLError) -> SQLError {
         if case .lost = error { isLost = true }
         guard unsafe PQstatus(handle) != CONNECTION_OK else { return error }
-        isLost = true
-        return .lost("the connection to the database was lost")
+        return lost()
     }
 
     private func firstResult(
@@ -196,8 +190,7 @@ private import Glibc
             isLost = true
             throw .unavailable("the database did not answer in time")
         }
-        let (seconds, attoseconds) = left.components
-        let milliseconds = Int32(clamping: seconds * 1000 + attoseconds / 1_000_000_000_000_000 + 1)
+        let milliseconds = Int32(clamping: left.milliseconds + 1)
         var descriptor = pollfd(fd: unsafe PQsocket(handle), events: Int16(events), revents: 0)
         // After an interruption or a timeout the caller calls again.
         _ = unsafe poll(&descriptor, 1, milliseconds)

@@ -20,8 +20,7 @@ internal import CPostgres
         guard unsafe PQgetisnull(result, row, column) == 0, let bytes = unsafe PQgetvalue(result, row, column) else {
             return .null
         }
-        let count = unsafe Int(PQgetlength(result, row, column))
-        let text = unsafe UnsafeRawBufferPointer(start: bytes, count: count)
+        let text = unsafe UnsafeRawBufferPointer(start: bytes, count: Int(PQgetlength(result, row, column)))
         return unsafe .text(String(decoding: text, as: UTF8.self))
     }
 

@@ -91,10 +91,7 @@ final class PostgresServer: Sendable {
     /// Between two transactions a pooler in transaction mode lends a session's process to other clients, and with it
     /// the settings and prepared statements. It shows when a second connection gets the process of the first, idle one.
     private func refuseSharedProcess(of connection: PostgresConnection) throws(SQLError) {
-        let isDue = state.withLock { state in
-            defer { state.hasLookedForPooler = true }
-            return !state.hasLookedForPooler
-        }
+        let isDue = state.withLock { !exchange(&$0.hasLookedForPooler, with: true) }
         // If no second connection can be had, nothing is proven.
         guard isDue, connection.isPooled, let second = try? PostgresConnection(configuration) else { return }
         guard second.serverProcess == connection.serverProcess else { return }

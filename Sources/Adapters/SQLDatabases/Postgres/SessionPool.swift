@@ -29,61 +29,41 @@ final class SessionPool: Sendable {
         _ body: (PostgresSession) async throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
         let session = try await take()
-        do throws(SQLError) {
-            let value = try await body(session)
-            giveBack(session)
-            return value
-        } catch {
-            giveBack(session)
-            throw error
-        }
+        defer { giveBack(session) }
+        return try await body(session)
     }
 
     /// Refuses waiting calls, waits until lent sessions are back, and returns all sessions.
     func close() async -> [PostgresSession] {
         let waiters = state.withLock { state in
             state.isClosed = true
-            defer { state.waiters = [] }
-            return state.waiters
+            return exchange(&state.waiters, with: [])
         }
-        for waiter in waiters { waiter.settle(.failure(Self.closed)) }
+        for waiter in waiters { waiter.settle(.failure(.closed)) }
         await withCheckedContinuation { done in
-            let isDone = state.withLock { state in
-                if state.idle.count < count { state.closing.append(done) }
-                return state.idle.count == count
-            }
-            if isDone { done.resume() }
+            state.withLock { if $0.idle.count < count { $0.closing.append(done) } else { done.resume() } }
         }
         return state.withLock { $0.idle }
     }
 
-    private static let closed = SQLError.unavailable("the store was closed")
-
     private func take() async throws(SQLError) -> PostgresSession {
         let waiter = Waiter()
-        let problem = state.withLock { state -> SQLError? in
-            if state.isClosed { return Self.closed }
-            if let session = state.idle.popLast() {
-                waiter.settle(.success(session))
-            } else {
-                if state.waiters.count >= waiterCountMax {
-                    return .unavailable("too many calls are waiting for the database")
-                }
-                state.waiters.append(waiter)
-            }
+        let idle = try state.withLock { state throws(SQLError) -> PostgresSession? in
+            if state.isClosed { throw .closed }
+            if let session = state.idle.popLast() { return session }
+            guard state.waiters.count < waiterCountMax else { throw .overloaded }
+            state.waiters.append(waiter)
             return nil
         }
-        if let problem { throw problem }
-        if let outcome = waiter.outcome { return try outcome.get() }
+        if let idle { return idle }
         let outcome = await withTaskGroup(of: Void.self) { group in
             group.addTask {
                 // Ends early when a session comes free or the caller is cancelled.
                 try? await Task.sleep(for: self.waitMax)
                 self.giveUp(waiter)
             }
-            let outcome = await waiter.wait()
-            group.cancelAll()
-            return outcome
+            defer { group.cancelAll() }
+            return await waiter.wait()
         }
         return try outcome.get()
     }
@@ -94,16 +74,14 @@ final class SessionPool: Sendable {
     }
 
     private func giveBack(_ session: PostgresSession) {
-        let closing = state.withLock { state -> [CheckedContinuation<Void, Never>] in
+        state.withLock { state in
             while let waiter = state.waiters.popFirst() {
-                if waiter.settle(.success(session)) { return [] }
+                if waiter.settle(.success(session)) { return }
             }
             state.idle.append(session)
-            guard state.isClosed, state.idle.count == count else { return [] }
-            defer { state.closing = [] }
-            return state.closing
+            guard state.idle.count == count else { return }
+            for done in exchange(&state.closing, with: []) { done.resume() }
         }
-        for done in closing { done.resume() }
     }
 }
 
@@ -118,13 +96,6 @@ private final class Waiter: Sendable {
     }
 
     private let state = Mutex(State.new)
-
-    var outcome: Outcome? {
-        state.withLock { state in
-            guard case .settled(let outcome) = state else { return nil }
-            return outcome
-        }
-    }
 
     /// Returns false if there was an outcome before.
     @discardableResult

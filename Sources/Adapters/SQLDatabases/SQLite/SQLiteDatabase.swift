@@ -81,9 +81,7 @@ package final class SQLiteDatabase: SQLDatabase {
             Glibc.close(file)
             return 0
         }
-        guard problem != 0 else { return }
-        let reason = unsafe strerror(problem).map { unsafe String(cString: $0) } ?? "error \(problem)"
-        throw .failed("can't create \(path): \(reason)")
+        if problem != 0 { throw .failed("can't create \(path): \(unsafe String(cString: strerror(problem)))") }
     }
 
     /// One at a time: closing the new file drops all locks that this process holds on it (POSIX locks).
@@ -131,13 +129,11 @@ package final class SQLiteDatabase: SQLDatabase {
     }
 
     private func begin() throws(SQLError) {
-        let problem = calls.withLock { calls -> String? in
-            if calls.isClosed { return "the store was closed" }
-            if calls.count >= Self.callCountMax { return "too many calls are waiting for the database" }
+        try calls.withLock { calls throws(SQLError) in
+            if calls.isClosed { throw .closed }
+            if calls.count >= Self.callCountMax { throw .overloaded }
             calls.count += 1
-            return nil
         }
-        if let problem { throw .unavailable(problem) }
     }
 
     private func end() { calls.withLock { $0.count -= 1 } }

@@ -51,7 +51,7 @@ final class SQLiteSession: @unchecked Sendable {
         _ begin: String, _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
         try await run { () throws(SQLError) -> Value in
-            guard let connection = self.connection else { throw .unavailable("the store was closed") }
+            guard let connection = self.connection else { throw .closed }
             defer { self.isCommitting = false }
             return try connection.transaction(begin) { (connection) throws(SQLError) in
                 let value = try body(connection)

@@ -16,10 +16,8 @@ struct PlayerIndex {
 
     init(of project: String, in volume: Int64, _ connection: any SQLConnection) throws(SQLError) {
         (self.connection, table, self.project) = (connection, "history_index_\(volume)", .text(project))
-        var last = try connection.run(
-            "SELECT slot + 1 FROM \(table) WHERE project = $1 ORDER BY slot DESC LIMIT 1", .text(project)
-        ).first
-        count = try last?.number() ?? 0
+        let statement = "SELECT slot + 1 FROM \(table) WHERE project = $1 ORDER BY slot DESC LIMIT 1"
+        count = Int(try connection.integer(statement, .text(project)) ?? 0)
     }
 
     /// The runs that cover some blocks, in order.

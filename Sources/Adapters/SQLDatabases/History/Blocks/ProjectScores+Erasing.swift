@@ -43,15 +43,12 @@ extension ProjectScores {
     }
 
     func unfinishedErasures(limit: Int = .max) throws(SQLError) -> Erasures {
-        var erasures = Erasures()
-        for var row in try connection.run(
-            "SELECT member, at, turn FROM history_erasures WHERE project = $1 AND volume = $2 LIMIT $3", .text(project),
-            .integer(volume), .integer(Int64(limit)))
-        {
-            let member = PackedMember(try row.text())
-            erasures.limits[member] = (try row.integer(), try row.integer())
-        }
-        return erasures
+        let statement = "SELECT member, at, turn FROM history_erasures WHERE project = $1 AND volume = $2 LIMIT $3"
+        let rows = try connection.run(statement, .text(project), .integer(volume), .number(limit))
+        return Erasures(
+            limits: try rows.dictionary { row throws(SQLError) in
+                (PackedMember(try row.text()), (at: try row.integer(), turn: try row.integer()))
+            })
     }
 
     fileprivate func continueErasures() throws(SQLError) {
@@ -75,15 +72,9 @@ extension SQLHistory {
         async throws(FeedError)
     {
         while true {
-            let volumes: [String: Int64] = try await read { (connection) throws(SQLError) in
-                var volumes: [String: Int64] = [:]
-                for var row in try connection.run("SELECT project, MIN(volume) FROM history_erasures GROUP BY project")
-                {
-                    let project = try row.text()
-                    if includes(EventQuery.project(owning: project)) { volumes[project] = try row.integer() }
-                }
-                return volumes
-            }
+            let statement = "SELECT project, MIN(volume) FROM history_erasures GROUP BY project"
+            let all = try await select(statement) { row throws(SQLError) in (try row.text(), try row.integer()) }
+            let volumes = all.filter { project, _ in includes(EventQuery.project(owning: project)) }
             if volumes.isEmpty { return }
             for (project, volume) in volumes {
                 let begun = ContinuousClock.now

@@ -18,14 +18,13 @@ extension ProjectScores {
         _ blocks: [(project: String, blocks: [NewBlock])], to volume: Int64, _ connection: any SQLConnection
     ) throws(SQLError) {
         // Slow projects can be many, so they share their statements.
-        var (tails, small) = ([String: TailSize](), [[SQLValue]]())
+        var small: [[SQLValue]] = []
         let sizes = try connection.run(each: blocks.map { [.text($0.project)] }) {
             "SELECT project, COUNT(*), SUM(scores), MAX(block) + 1 FROM history_tails_\(volume)"
                 + " WHERE project IN (\($0)) GROUP BY project"
         }
-        for var row in sizes {
-            let project = try row.text()
-            tails[project] = TailSize(rows: try row.number(), scores: try row.number(), nextNumber: try row.number())
+        let tails = try sizes.dictionary { row throws(SQLError) in
+            try (row.text(), TailSize(rows: row.number(), scores: row.number(), nextNumber: row.number()))
         }
         for (project, new) in blocks {
             let own = ProjectScores(project: project, volume: volume, connection: connection)
@@ -89,10 +88,8 @@ extension ProjectScores {
 
     private func seal(_ blocks: [NewBlock]) throws(SQLError) {
         var (index, rows) = (try index(), [[SQLValue]]())
-        var previous = try connection.run(
-            "SELECT latest_at FROM \(sealedTable) WHERE project = $1 ORDER BY block DESC LIMIT 1", .text(project)
-        ).first
-        var latest = try previous?.integer() ?? .min
+        let statement = "SELECT latest_at FROM \(sealedTable) WHERE project = $1 ORDER BY block DESC LIMIT 1"
+        var latest = try connection.integer(statement, .text(project)) ?? .min
         for var new in blocks {
             latest = max(latest, new.block.latest)
             new.block.latest = latest

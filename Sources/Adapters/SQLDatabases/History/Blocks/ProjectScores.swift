@@ -60,18 +60,17 @@ struct ProjectScores {
         }
         for table in [tailTable, sealedTable] {
             let statement = "SELECT last_turn, last_number FROM \(table) WHERE project = $1 ORDER BY block DESC LIMIT 1"
-            if var row = try connection.run(statement, .text(project)).first { return max(place, try row.place()) }
+            if let last = try connection.place(statement, [.text(project)]) { return max(place, last) }
         }
         return place
     }
 
     /// The end of the sealed blocks that have only earlier scores.
     func place(before time: Timestamp) throws(SQLError) -> EventPlace {
-        var row = try connection.run(
+        try connection.place(
             "SELECT last_turn, last_number FROM \(sealedTable) WHERE project = $1 AND latest_at < $2"
-                + " ORDER BY latest_at DESC, block DESC LIMIT 1", .text(project), .integer(time.milliseconds)
-        ).first
-        return try row?.place() ?? .start
+                + " ORDER BY latest_at DESC, block DESC LIMIT 1",
+            [.text(project), .integer(time.milliseconds)]) ?? .start
     }
 
     /// Visits the blocks that may have scores of a range, until `visit` returns false.

@@ -40,6 +40,8 @@ extension HistorySchema {
         """
 }
 
+private typealias Suspect = (event: EventDocument, origin: EventOrigin?, place: EventPlace)
+
 extension SQLConnection {
     /// Takes one small query unless there are unchecked gaps.
     func duplicates(in page: EventPage, of project: String) throws(SQLError) -> [DuplicateEvent] {
@@ -52,6 +54,9 @@ extension SQLConnection {
         let volumes = try volumes(from: from, through: page.end.turn)
         // By id and time: a season that closes again after a restore has the same id, but may have other winners.
         var firsts: [String: [Int64: EventPlace]] = [:]
+        func note(_ id: String, at time: Int64, _ place: EventPlace) {
+            firsts[id, default: [:]][time] = min(firsts[id]?[time] ?? place, place)
+        }
         // Ids have no index. Members have one, and events without a member are among the news.
         for (user, own) in Dictionary(grouping: suspects, by: \.event.user) {
             var values: [SQLValue] = [.text(project), .integer(from.turn), .integer(page.end.turn)]
@@ -62,11 +67,7 @@ extension SQLConnection {
                     "SELECT id, at, turn, number FROM history_events_\(volume)"
                         + " WHERE project = $1 AND turn >= $2 AND turn <= $3 AND \(indexed) AND id IN (\($0))"
                 }
-                for var row in rows {
-                    let (id, at) = (try row.text(), try row.integer())
-                    let place = EventPlace(turn: try row.integer(), number: try row.integer())
-                    firsts[id, default: [:]][at] = min(firsts[id]?[at] ?? place, place)
-                }
+                for var row in rows { try note(row.text(), at: row.integer(), row.place()) }
             }
         }
         let ids = Set(suspects.map(\.event.id))
@@ -75,10 +76,7 @@ extension SQLConnection {
             let copies = try scores(of: project, in: volume)?.events(range, limit: .max) {
                 ids.contains($0.id.description)
             }
-            for (place, event) in copies ?? [] {
-                let at = event.at.milliseconds
-                firsts[event.id, default: [:]][at] = min(firsts[event.id]?[at] ?? place, place)
-            }
+            for (place, event) in copies ?? [] { note(event.id, at: event.at.milliseconds, place) }
         }
         return suspects.compactMap { suspect in
             guard let first = firsts[suspect.event.id]?[suspect.event.at.milliseconds], first < suspect.place else {
@@ -89,26 +87,16 @@ extension SQLConnection {
     }
 
     /// The events of records that were read more than once.
-    private func suspects(
-        in page: EventPage
-    ) throws(SQLError) -> [(event: EventDocument, origin: EventOrigin?, place: EventPlace)] {
+    private func suspects(in page: EventPage) throws(SQLError) -> [Suspect] {
         guard let end = page.places.last else { return [] }
-        var lastRecords: [Int64: Int64] = [:]
-        for var row in try run(
+        let lastRecords = try run(
             "SELECT shard, MAX(last_record) FROM history_gaps WHERE \(HistorySchema.isUncheckedGap) AND turn <= $1"
-                + " GROUP BY shard", .integer(end.turn))
-        {
-            let shard = try row.integer()
-            lastRecords[shard] = try row.integer()
-        }
+                + " GROUP BY shard", .integer(end.turn)
+        ).dictionary { row throws(SQLError) in (try row.integer(), try row.integer()) }
         if lastRecords.isEmpty { return [] }
-        var suspects: [(event: EventDocument, origin: EventOrigin?, place: EventPlace)] = []
-        for (event, place) in zip(page.events, page.places) {
-            let origin = try EventOrigin(event.id)
-            if origin.map({ $0.record <= lastRecords[$0.shard] ?? -1 }) ?? true {
-                suspects.append((event, origin, place))
-            }
+        let all = try zip(page.events, page.places).map { event, place throws(SQLError) -> Suspect in
+            (event, try EventOrigin(event.id), place)
         }
-        return suspects
+        return all.filter { $0.origin.map { $0.record <= lastRecords[$0.shard] ?? -1 } ?? true }
     }
 }

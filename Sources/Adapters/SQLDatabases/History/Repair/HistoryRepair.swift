@@ -40,7 +40,7 @@ package struct HistoryRepair: RepairProgress {
     }
 
     /// The projects that aren't done.
-    package var projects: some Collection<String> { scans.keys }
+    package var projects: any Collection<String> { scans.keys }
 
     /// Notes an event that isn't a duplicate.
     mutating func note(_ origin: EventOrigin, at place: EventPlace) {

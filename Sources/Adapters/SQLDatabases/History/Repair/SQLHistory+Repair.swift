@@ -140,8 +140,7 @@ extension SQLConnection {
             "SELECT turn, number, endpoint, event FROM history_deliveries WHERE project = $1 AND turn >= $2 AND turn <= $3",
             .text(project), .integer(duplicates[0].place.turn), .integer(duplicates.last!.place.turn))
         {
-            let place = EventPlace(turn: try row.integer(), number: try row.integer())
-            guard let original = originals[place] else { continue }
+            guard let original = originals[try row.place()] else { continue }
             let key: [SQLValue] = [.text(project), .text(try row.text()), .text(try row.text())]
             try run(
                 "UPDATE history_deliveries SET turn = $1, number = $2 WHERE project = $3 AND endpoint = $4 AND event = $5",
@@ -152,11 +151,10 @@ extension SQLConnection {
     /// Webhooks and the publisher would keep looking for a last event that is gone.
     private func correctEnd(of project: String) throws(SQLError) {
         for volume in try volumes(from: .start).reversed() {
-            let rows = try run(
-                "SELECT turn, number FROM history_events_\(volume) WHERE project = $1"
-                    + " ORDER BY turn DESC, number DESC LIMIT 1", .text(project))
-            var last = try scores(of: project, in: volume)?.last(after: .start) ?? .start
-            for var row in rows { last = max(last, try row.place()) }
+            let row =
+                try place(EventStatements.last(volume, ofMember: false), [.text(project)] + EventPlace.start.values)
+                ?? .start
+            let last = try scores(of: project, in: volume)?.last(after: row) ?? row
             if last == .start { continue }
             try run(
                 "UPDATE history_projects SET turn = $1, number = $2 WHERE project = $3", last.values + [.text(project)])

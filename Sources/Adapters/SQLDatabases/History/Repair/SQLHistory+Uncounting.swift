@@ -53,10 +53,7 @@ extension SQLConnection {
 extension EventDocument {
     /// The score as `EventDecoder` counted it, without its player.
     fileprivate func play(in project: String) throws(SQLError) -> Play {
-        let fields: JSONValue
-        do { fields = try unsafe Array("{\(details)}".utf8).withUnsafeBytes { try unsafe JSONValue($0) } } catch {
-            throw .failed("the event \(id) in the history is damaged")
-        }
+        guard let fields = parsedDetails else { throw .failed("the event \(id) in the history is damaged") }
         let previous = fields["previous_score"] ?? fields["previous_scores"] ?? .null
         return Play(
             LeaderboardKey(project: project, id: leaderboard), user: [], arrivedAt: at, reachedAt: at,

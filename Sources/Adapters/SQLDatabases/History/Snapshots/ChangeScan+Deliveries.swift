@@ -15,13 +15,11 @@ extension ChangeScan {
 
     mutating func addEndpoints(since milliseconds: Int64) throws(SQLError) {
         try mirror(.endpoints)
-        var queues: [[SQLValue]: [Int64]] = [:]
-        for var row in try connection.run(
+        let queues: [[SQLValue]: [Int64]] = try connection.run(
             "SELECT project, endpoint, COUNT(*), SUM(attempts) FROM history_deliveries WHERE state = 'waiting'"
-                + " GROUP BY project, endpoint")
-        {
-            let key: [SQLValue] = [.text(try row.text()), .text(try row.text())]
-            queues[key] = [try row.integer(), try row.integer()]
+                + " GROUP BY project, endpoint"
+        ).dictionary { row throws(SQLError) in
+            try ([.text(row.text()), .text(row.text())], [row.integer(), row.integer()])
         }
         var before = exchange(&cache.endpoints, with: [:])
         for (key, hash) in cache.tables[HistoryTable.endpoints.name] ?? [:] {

@@ -31,18 +31,14 @@ struct FrameReader {
     }
 
     mutating func row() throws(SQLError) -> [SQLValue] {
-        let count = try beginRow()
-        var row: [SQLValue] = []
-        row.reserveCapacity(count)
-        for _ in 0..<count {
+        try (0..<beginRow()).map { _ throws(SQLError) -> SQLValue in
             switch try value() {
-            case .null: row.append(.null)
-            case .integer(let number): row.append(.integer(number))
-            case .text(let range): row.append(.text(String(decoding: bytes[range], as: UTF8.self)))
-            case .bytes(let range): row.append(.bytes(Array(bytes[range])))
+            case .null: .null
+            case .integer(let number): .integer(number)
+            case .text(let range): .text(String(decoding: bytes[range], as: UTF8.self))
+            case .bytes(let range): .bytes(Array(bytes[range]))
             }
         }
-        return row
     }
 
     private mutating func integer(byteCount: Int) throws(SQLError) -> Int64 {

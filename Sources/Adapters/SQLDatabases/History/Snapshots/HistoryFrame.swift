@@ -88,9 +88,9 @@ extension HistoryFrame {
     /// The first row of a frame of rows or a removal. Its names are checked, so they are safe in statements.
     func heading() throws(SQLError) -> (table: HistoryTable, columns: [String], rest: FrameReader) {
         var reader = FrameReader(self)
-        var (names, columns) = (SQLRow(try reader.row()), [String]())
+        var names = SQLRow(try reader.row())
         guard let table = HistoryTable(named: try names.text()) else { throw Self.damaged }
-        for _ in 1..<names.count { columns.append(try names.text()) }
+        let columns = try (1..<names.count).map { _ throws(SQLError) in try names.text() }
         // Later versions only append columns.
         guard table.columns.starts(with: columns), kind == .removal || columns.count >= table.keyCount
         else { throw Self.damaged }

@@ -52,16 +52,14 @@ struct HistoryTable: Sendable {
 
     /// Gives the values of `selection` their types, since Postgres returns only text.
     func values(of row: SQLRow) throws(SQLError) -> [SQLValue] {
-        var (row, values) = (row, [SQLValue]())
-        values.reserveCapacity(marks.count)
-        for mark in marks {
+        var row = row
+        return try marks.map { mark throws(SQLError) -> SQLValue in
             switch mark {
-            case "#": values.append(SQLValue(try row.optionalInteger()))
-            case "*": values.append(.bytes(try row.bytes()))
-            default: values.append(SQLValue(try row.optionalText()))
+            case "#": SQLValue(try row.optionalInteger())
+            case "*": .bytes(try row.bytes())
+            default: SQLValue(try row.optionalText())
             }
         }
-        return values
     }
 
     func rows(_ clauses: String = "", _ parameters: [SQLValue] = [], in connection: any SQLConnection) throws(SQLError)

@@ -42,11 +42,9 @@ extension SQLConnection {
     }
 
     func volumeTables() throws(SQLError) -> [HistoryTable] {
-        var tables: [HistoryTable] = []
-        for volume in try volumes(from: .start) {
-            tables += HistoryTable.all(ofVolume: volume, isPacked: try isPacked(volume))
-        }
-        return tables
+        try volumes(from: .start).map { volume throws(SQLError) in
+            HistoryTable.all(ofVolume: volume, isPacked: try isPacked(volume))
+        }.flatMap(\.self)
     }
 
     fileprivate func writeSnapshot(to pipe: SnapshotPipe, at now: Timestamp) throws(SQLError) {

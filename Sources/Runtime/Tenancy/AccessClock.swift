@@ -2,6 +2,7 @@ package import Admission
 internal import Glibc
 package import Leaderboards
 internal import NIOCore
+internal import ServiceLifecycle
 
 /// The two clocks of access control: calendar time for expiry, and monotonic time for rates.
 package struct AccessClock: Sendable {
@@ -17,6 +18,13 @@ package struct AccessClock: Sendable {
         self.now = now
         self.uptime = uptime
         self.sleep = sleep
+    }
+
+    /// Runs a step after each interval, until the task is cancelled or the service shuts down.
+    func every(_ interval: Duration, _ step: @escaping @Sendable () async -> Void) async {
+        await cancelWhenGracefulShutdown {
+            while (try? await sleep(interval)) != nil, !Task.isCancelled { await step() }
+        }
     }
 
     /// The clocks of this machine.

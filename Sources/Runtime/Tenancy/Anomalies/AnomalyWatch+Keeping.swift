@@ -55,31 +55,19 @@ extension AnomalyWatch {
 }
 
 extension AnomalyWatch.Memory {
-    fileprivate var kept: [KeptAnomalyState] {
-        states.map { identity, state in
-            switch identity {
-            case .project(let id): KeptAnomalyState(.project(id), state)
-            case .key(let id): KeptAnomalyState(.key(id), state)
-            }
-        } + leaderboards.kept
-    }
+    fileprivate var kept: [KeptAnomalyState] { states.map { KeptAnomalyState($0, $1) } + leaderboards.kept }
 
     /// The stored history replaces the short one since the start.
     fileprivate mutating func enter(_ kept: KeptAnomalyState, atMost configuration: AnomalyWatch.Configuration) {
         switch kept.subject {
-        case .project(let id): enter(kept.state, .project(id), configuration)
-        case .key(let id): enter(kept.state, .key(id), configuration)
+        case .project, .key:
+            guard states.count < configuration.identityCountMax || states[kept.subject] != nil else { return }
+            states[kept.subject] = kept.state
         case .leaderboard(let leaderboard, let better, let quietIntervals):
             leaderboards.enter(
                 kept.state, of: leaderboard, better, quietIntervals: quietIntervals,
                 atMost: configuration.leaderboardCountMax)
         }
-    }
-
-    private mutating func enter(
-        _ state: AnomalyState, _ identity: AnomalyWatch.Identity, _ configuration: AnomalyWatch.Configuration
-    ) {
-        if states.count < configuration.identityCountMax || states[identity] != nil { states[identity] = state }
     }
 }
 

@@ -30,10 +30,7 @@ package final class AnomalyWatch: Service {
         package init() {}
     }
 
-    enum Identity: Hashable, Sendable {
-        case project(ProjectID)
-        case key(KeyID)
-    }
+    typealias Identity = KeptAnomalyState.Subject
 
     /// Returns which scores of a leaderboard are the better ones; nil if that isn't known.
     package typealias Direction = @Sendable (ScoredLeaderboard) async -> ScoreTally.Better?
@@ -73,10 +70,10 @@ package final class AnomalyWatch: Service {
     /// The anomalies of a project, of a tenant's projects, or of all, newest first.
     package func recent(project: ProjectID? = nil, tenant: TenantID? = nil, limit: Int) -> [FoundAnomaly] {
         let found = memory.withLock { $0.found }
-        return Array(
-            found.reversed().lazy.filter { anomaly in
-                (project == nil || anomaly.project == project) && (tenant == nil || anomaly.tenant == tenant)
-            }.prefix(max(0, limit)))
+        let wanted = found.filter {
+            (project == nil || $0.project == project) && (tenant == nil || $0.tenant == tenant)
+        }
+        return wanted.suffix(max(0, limit)).reversed()
     }
 
     /// The number of watched keys and projects.
@@ -129,7 +126,12 @@ package final class AnomalyWatch: Service {
             var new: [FoundAnomaly] = []
             func observe(_ identity: Identity, _ traffic: TrafficCounter, _ project: Project, _ key: KeyID?) {
                 let counts = traffic.take()
-                guard var state = known[identity] ?? newState(counts, &room) else { return }
+                if known[identity] == nil {
+                    // It isn't watched if it never sent anything, or there is no place for it.
+                    guard counts.requests > 0, room > 0 else { return }
+                    room -= 1
+                }
+                var state = known[identity] ?? AnomalyState()
                 for anomaly in detector.update(&state, with: counts) {
                     new.append(
                         FoundAnomaly(
@@ -156,12 +158,5 @@ package final class AnomalyWatch: Service {
             return new
         }
         for anomaly in new { logger.notice("anomaly: \(anomaly)") }
-    }
-
-    /// Nil for an identity that isn't watched, because there is no place for it or it never sent anything.
-    private func newState(_ counts: IntervalCounts, _ room: inout Int) -> AnomalyState? {
-        guard counts.requests > 0, room > 0 else { return nil }
-        room -= 1
-        return AnomalyState()
     }
 }

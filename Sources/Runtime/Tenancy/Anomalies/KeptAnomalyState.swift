@@ -64,11 +64,8 @@ struct KeptAnomalyState: Sendable {
     var text: String {
         var bytes: [UInt8] = []
         if case .leaderboard(_, let better, let quietIntervals) = subject {
-            let quiet = UInt32(clamping: quietIntervals)
             bytes.append(better == .higher ? 0 : 1)
-            for shift in stride(from: UInt32(0), to: 32, by: 8) {
-                bytes.append(UInt8(truncatingIfNeeded: quiet >> shift))
-            }
+            withUnsafeBytes(of: UInt32(clamping: quietIntervals).littleEndian) { bytes += $0 }
         }
         return (bytes + state.encoded()).hexadecimal
     }

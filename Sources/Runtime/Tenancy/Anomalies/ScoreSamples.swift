@@ -61,11 +61,7 @@ package final class ScoreSamples: Sendable {
     }
 
     func take() -> [ScoredLeaderboard: ScoreSample] {
-        var all: [ScoredLeaderboard: ScoreSample] = [:]
-        for part in parts {
-            let samples = part.samples.withLock { exchange(&$0, with: [:]) }
-            for (leaderboard, sample) in samples.values { all[leaderboard] = sample }
-        }
-        return all
+        let all = parts.flatMap { part in part.samples.withLock { exchange(&$0, with: [:]) }.values }
+        return Dictionary(all.map { ($0.leaderboard, $0.sample) }) { $1 }
     }
 }

@@ -5,7 +5,10 @@ internal import Synchronization
 final class TrafficCounter: Sendable {
     private let requests = Atomic<UInt64>(0)
     private let errors = Atomic<UInt64>(0)
-    private let countries = CountrySet()
+    /// A bit for each possible country code. A known country takes a single read.
+    private let words = InlineArray<15, Atomic<UInt64>> { _ in Atomic(0) }
+
+    init() { precondition((CountryCode.indexCount + 63) / 64 == words.count) }
 
     /// Two relaxed additions. It doesn't matter which interval they fall into.
     func count(_ requests: Int, refused: Int) {
@@ -16,31 +19,21 @@ final class TrafficCounter: Sendable {
     /// Counts errors of requests that were counted before.
     func count(errors: Int) { self.errors.add(UInt64(errors), ordering: .relaxed) }
 
-    func note(_ country: CountryCode) { countries.insert(country) }
-
     func take() -> IntervalCounts {
         IntervalCounts(
             requests: requests.exchange(0, ordering: .relaxed), errors: errors.exchange(0, ordering: .relaxed),
-            countries: countries.take())
+            countries: takeCountries())
     }
-}
 
-/// A set of countries with a bit for each possible code. A known country takes a single read.
-private struct CountrySet: ~Copyable {
-    private static let wordCount = (CountryCode.indexCount + 63) / 64
-    private let words = InlineArray<15, Atomic<UInt64>> { _ in Atomic(0) }
-
-    init() { precondition(Self.wordCount == 15) }
-
-    borrowing func insert(_ country: CountryCode) {
+    func note(_ country: CountryCode) {
         let bit: UInt64 = 1 << UInt64(country.index % 64)
         let word = country.index / 64
         if words[word].load(ordering: .relaxed) & bit == 0 { words[word].bitwiseOr(bit, ordering: .relaxed) }
     }
 
-    borrowing func take() -> [CountryCode] {
+    private func takeCountries() -> [CountryCode] {
         var found: [CountryCode] = []
-        for word in 0..<Self.wordCount where words[word].load(ordering: .relaxed) != 0 {
+        for word in words.indices where words[word].load(ordering: .relaxed) != 0 {
             var bits = words[word].exchange(0, ordering: .relaxed)
             while bits != 0 {
                 found.append(CountryCode(index: word * 64 + bits.trailingZeroBitCount))

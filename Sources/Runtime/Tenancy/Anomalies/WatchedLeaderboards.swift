@@ -46,12 +46,9 @@ struct WatchedLeaderboards: Sendable {
         let oldest = interval - configuration.quietIntervalsMax
         watched = watched.filter { $0.value.lastSeen >= oldest }
         var found: [(ScoredLeaderboard, Anomaly)] = []
-        for (leaderboard, scores) in scored.sorted(by: { $0.key < $1.key }) {
-            let hasRoom = watched.count < configuration.leaderboardCountMax
-            guard
-                var entry = watched[leaderboard]
-                    ?? (hasRoom ? Watched(better: scores.better, lastSeen: interval - 1) : nil)
-            else { continue }
+        for (leaderboard, scores) in scored.sorted(by: { ($0.key.project, $0.key.id) < ($1.key.project, $1.key.id) }) {
+            guard watched.count < configuration.leaderboardCountMax || watched[leaderboard] != nil else { continue }
+            var entry = watched[leaderboard] ?? Watched(better: scores.better, lastSeen: interval - 1)
             detector.skip(&entry.state, intervals: interval - entry.lastSeen - 1)
             let tally = scores.sample.tally(for: entry.state, better: entry.better, detector.settings)
             found += detector.update(&entry.state, with: IntervalCounts(scores: tally)).map { (leaderboard, $0) }
@@ -59,11 +56,5 @@ struct WatchedLeaderboards: Sendable {
             watched[leaderboard] = entry
         }
         return found
-    }
-}
-
-extension ScoredLeaderboard: Comparable {
-    package static func < (left: ScoredLeaderboard, right: ScoredLeaderboard) -> Bool {
-        (left.project, left.id) < (right.project, right.id)
     }
 }

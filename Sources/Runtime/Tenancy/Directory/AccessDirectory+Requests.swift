@@ -57,17 +57,13 @@ extension AccessDirectory {
     /// Reads the totals that the nodes have stored in a control store.
     package static func monthlyRequests(in store: any ControlStore) -> MonthlyRequests {
         { project, month in
-            guard let days = days(of: month) else { return 0 }
-            return try await store.usage(of: project, days: days).filter { $0.metric == UsageRow.requests }
+            guard let first = firstDay(of: month), let next = firstDay(of: month + 1) else { return 0 }
+            return try await store.usage(of: project, days: first...next - 1).filter { $0.metric == UsageRow.requests }
                 .reduce(0) { $0 + $1.value }
         }
     }
 
-    private static func days(of month: Int64) -> ClosedRange<Int>? {
-        func first(_ month: Int64) -> Int? {
-            CivilDate(year: Int(month / 12), month: Int(month % 12) + 1, day: 1).map { CivilTime($0).asUTC.day }
-        }
-        guard let begin = first(month), let next = first(month + 1) else { return nil }
-        return begin...(next - 1)
+    private static func firstDay(of month: Int64) -> Int? {
+        CivilDate(year: Int(month / 12), month: Int(month % 12) + 1, day: 1).map { CivilTime($0).asUTC.day }
     }
 }

@@ -177,7 +177,7 @@ package final class AccessDirectory: Service {
         await cancelWhenGracefulShutdown {
             await withDiscardingTaskGroup { group in
                 group.addTask { await self.keepFresh() }
-                group.addTask { await self.keepUses() }
+                group.addTask { await self.clock.every(self.configuration.useInterval) { await self.writeUses() } }
                 group.addTask { await self.keepMonths() }
             }
         }
@@ -197,10 +197,6 @@ package final class AccessDirectory: Service {
                 isWell = false
             }
         }
-    }
-
-    private func keepUses() async {
-        while (try? await clock.sleep(configuration.useInterval)) != nil, !Task.isCancelled { await writeUses() }
     }
 
     /// Stores when keys were last used. A failed write is repeated next time.

@@ -42,7 +42,11 @@ final class ProjectAccess: Sendable {
         self.project = project
         self.edition = edition
         self.state = state
-        standing = Self.standing(project, tenant)
+        switch project.isDeleted ? nil : tenant?.status {
+        case .active: standing = .open
+        case .suspended: standing = .suspended
+        case .deleted, nil: standing = .closed
+        }
         addresses = AddressRules(settings)
         self.tenant = tenant
         quota = plan.quota
@@ -61,15 +65,6 @@ final class ProjectAccess: Sendable {
             filter: filter, state: state)
         problems = (addresses.problems + ProjectFilter.problems(of: settings.filter)).map {
             "project \(project.id): \($0)"
-        }
-    }
-
-    private static func standing(_ project: Project, _ tenant: Tenant?) -> Standing {
-        guard let tenant, !project.isDeleted else { return .closed }
-        switch tenant.status {
-        case .active: return .open
-        case .suspended: return .suspended
-        case .deleted: return .closed
         }
     }
 

@@ -2,28 +2,22 @@ internal import Synchronization
 
 /// An asynchronous lock: callers take turns.
 final class RefreshTurn: Sendable {
-    private struct State: Sendable {
-        var isTaken = false
-        var waiting: [CheckedContinuation<Void, Never>] = []
-    }
-
-    private let state = Mutex(State())
+    /// Nil while the lock is free.
+    private let waiting = Mutex<[CheckedContinuation<Void, Never>]?>(nil)
 
     func begin() async {
-        await withCheckedContinuation { continuation in
-            let isFree = state.withLock { state in
-                if state.isTaken { state.waiting.append(continuation) }
-                return !exchange(&state.isTaken, with: true)
+        await withCheckedContinuation { (continuation: CheckedContinuation<Void, Never>) in
+            waiting.withLock { waiting in
+                guard waiting == nil else { return waiting!.append(continuation) }
+                waiting = []
+                continuation.resume()
             }
-            if isFree { continuation.resume() }
         }
     }
 
     func end() {
-        let next = state.withLock { state -> CheckedContinuation<Void, Never>? in
-            state.isTaken = !state.waiting.isEmpty
-            return state.isTaken ? state.waiting.removeFirst() : nil
+        waiting.withLock { waiting in
+            if waiting?.isEmpty == false { waiting?.removeFirst().resume() } else { waiting = nil }
         }
-        next?.resume()
     }
 }

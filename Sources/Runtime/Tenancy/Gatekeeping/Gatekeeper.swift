@@ -43,7 +43,7 @@ package final class Gatekeeper: Service {
     ) {
         self.directory = directory
         self.pepper = pepper
-        sessionSigner = SessionSigner(pepper)
+        sessionSigner = SessionSigner(key: pepper.digest(of: "player sessions").bytes)
         clock = directory.clock
         start = clock.now()
         rates = RateTable(capacity: configuration.rateCapacity)

@@ -6,11 +6,11 @@ internal import Leaderboards
 ///
 /// A check compares two words, unless the directory has changed.
 package struct Pass: Sendable {
-    package private(set) var caller: Caller
+    package let caller: Caller
     fileprivate let digest: KeyDigest
     fileprivate let address: IPAddress?
-    fileprivate var key: KeyAccess
-    fileprivate var generation: UInt64
+    fileprivate let key: KeyAccess
+    fileprivate let generation: UInt64
 
     fileprivate init(_ key: KeyAccess, _ digest: KeyDigest, _ address: IPAddress?, _ generation: UInt64) {
         self.key = key
@@ -21,12 +21,6 @@ package struct Pass: Sendable {
     }
 
     fileprivate var subjects: Subjects { Subjects(project: key.project, key: key, user: nil, address: address) }
-
-    fileprivate mutating func renew(_ key: KeyAccess, _ generation: UInt64) {
-        self.key = key
-        self.generation = generation
-        caller = key.caller
-    }
 }
 
 extension Gatekeeper {
@@ -53,7 +47,7 @@ extension Gatekeeper {
             case .failure(let denial): return denial
             case .success(let key):
                 guard key.project.addresses.admit(pass.address) else { return .addressDenied }
-                pass.renew(key, generation)
+                pass = Pass(key, pass.digest, pass.address, generation)
             }
         } else if !pass.key.isValid(at: now) {
             return .invalidCredential

@@ -1,6 +1,5 @@
 internal import Admission
 internal import Logging
-internal import ServiceLifecycle
 internal import Synchronization
 
 /// Fetches the published keys of a tenant. Tenants choose the address, so an implementation must only connect to public
@@ -28,13 +27,6 @@ final class KeySets: Sendable {
     static let setCountMax = 10_000
     /// How many sets are refreshed at the same time.
     static let fetchCountMax = 16
-
-    enum Answer: Sendable {
-        case found(VerifyingKey, version: UInt64)
-        case none
-        /// The set was never fetched.
-        case unavailable
-    }
 
     private struct KeySet: Sendable {
         /// Only one task fetches the set at a time.
@@ -65,14 +57,15 @@ final class KeySets: Sendable {
 
     func version(of url: String) -> UInt64? { sets.withLock { $0[url]?.version } }
 
-    func key(_ id: String, from url: String, for project: String) async -> Answer {
-        if let answer = known(id, url) { return answer }
-        guard let address = KeySetURL(url, privateRanges: configuration.privateRanges) else { return .none }
+    /// Fetches the set if it lacks the key. Returns false if it could never be fetched.
+    func load(_ id: String, from url: String, for project: String) async -> Bool {
+        if known(id, url) != nil { return true }
+        guard let address = KeySetURL(url, privateRanges: configuration.privateRanges) else { return true }
         let turn = turn(of: url, for: project)
         await turn.begin()
         defer { turn.end() }
         if mayTry(url) { await fetch(address, for: project) }
-        return known(id, url) ?? (version(of: url) ?? 0 > 0 ? .none : .unavailable)
+        return version(of: url) ?? 0 > 0
     }
 
     private func turn(of url: String, for project: String) -> RefreshTurn {
@@ -90,20 +83,17 @@ final class KeySets: Sendable {
     }
 
     /// Nil if the key isn't in memory.
-    func known(_ id: String, _ url: String) -> Answer? {
+    func known(_ id: String, _ url: String) -> (key: VerifyingKey, version: UInt64)? {
         sets.withLock { sets in
             guard let set = sets[url], let key = set.keys[id] else { return nil }
-            return .found(key, version: set.version)
+            return (key, set.version)
         }
     }
 
     private func mayTry(_ url: String) -> Bool {
         let now = clock.uptime().nanoseconds
         let pause = UInt64(configuration.refetchInterval.components.seconds) * 1_000_000_000
-        return sets.withLock { sets in
-            guard let triedAt = sets[url]?.triedAt else { return true }
-            return now >= triedAt + pause
-        }
+        return sets.withLock { $0[url]?.triedAt }.map { now >= $0 + pause } ?? true
     }
 
     private func fetch(_ url: KeySetURL, for project: String) async {
@@ -141,13 +131,7 @@ final class KeySets: Sendable {
     }
 
     /// Refreshes all sets regularly until the service shuts down.
-    func run() async {
-        await cancelWhenGracefulShutdown {
-            while (try? await self.clock.sleep(self.configuration.keySetInterval)) != nil, !Task.isCancelled {
-                await self.fetchAgain()
-            }
-        }
-    }
+    func run() async { await clock.every(configuration.keySetInterval) { await self.fetchAgain() } }
 
     /// Fetches all sets again, several at a time, so that a server that doesn't answer doesn't delay the others.
     func fetchAgain() async {

@@ -46,10 +46,7 @@ struct PlayerCache: Sendable {
     }
 
     mutating func insert(_ player: PlayerAccess, _ key: Key) {
-        if current.count >= generationCountMax {
-            previous = current
-            current = [:]
-        }
+        if current.count >= generationCountMax { previous = exchange(&current, with: [:]) }
         current[key] = player
     }
 

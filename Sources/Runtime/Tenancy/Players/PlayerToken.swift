@@ -51,11 +51,7 @@ package struct Audience: Hashable, Codable, Sendable {
 
     package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
-        if let name = try? container.decode(String.self) {
-            names = [name]
-        } else {
-            names = try container.decode([String].self)
-        }
+        names = try (try? [container.decode(String.self)]) ?? container.decode([String].self)
     }
 
     package func encode(to encoder: any Encoder) throws {

@@ -83,7 +83,7 @@ package final class PlayerTokens: Sendable {
         _ = try rules.expiry(of: token.signed.claims, at: now, serverNames: serverNames)
         if token.algorithm != .hs256, let url = rules.keySetURL, let id = token.keyID, keySets.known(id, url) == nil,
             !rules.keys(for: token).contains(where: { $0.verifies(token) }),
-            case .unavailable = await keySets.key(id, from: url, for: project.project.id.text)
+            await !keySets.load(id, from: url, for: project.project.id.text)
         {
             project.state.refusals.note(.token, "The key set can't be fetched: \(AccessRefusal.excerpt(url)).", at: now)
             throw .denied(.unavailable)
@@ -122,7 +122,7 @@ package final class PlayerTokens: Sendable {
     ) throws(LoginFailure) -> PlayerAccess.Basis {
         let keys = rules.keys(for: token)
         if keys.contains(where: { $0.verifies(token) }) { return PlayerAccess.Basis(version: version) }
-        if let url = rules.keySetURL, let id = token.keyID, case .found(let key, let keySet)? = keySets.known(id, url) {
+        if let url = rules.keySetURL, let id = token.keyID, let (key, keySet) = keySets.known(id, url) {
             if key.verifies(token) { return PlayerAccess.Basis(version: version, keySet: keySet, keySetURL: url) }
         } else if keys.isEmpty {
             let id = AccessRefusal.excerpt(token.keyID)

@@ -74,10 +74,8 @@ final class ConfiguredKey: Sendable {
     /// Parsed at the first use, because public keys take too long for the directory's lock.
     var key: VerifyingKey? {
         parsed.withLock { parsed in
-            if let parsed { return parsed }
-            let key = VerifyingKey(setting)
-            parsed = .some(key)
-            return key
+            if case .none = parsed { parsed = .some(VerifyingKey(setting)) }
+            return parsed!
         }
     }
 }

@@ -36,8 +36,7 @@ struct AccountCache: Sendable {
         // Responses can overtake each other.
         if let last = self[key], last.user == known.user, last.generation > known.generation { return }
         if newer.count >= Self.halfCountMax {
-            older = newer
-            newer = Dictionary(minimumCapacity: Self.halfCountMax)
+            older = exchange(&newer, with: Dictionary(minimumCapacity: Self.halfCountMax))
         }
         newer[key] = known
     }

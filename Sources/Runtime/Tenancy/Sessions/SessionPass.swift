@@ -42,10 +42,7 @@ struct SessionSigner: Sendable {
     private static let textByteCountMax = 1024
     private let keyed: HMAC
 
-    /// For tokens.
-    init(_ pepper: KeyPepper) { keyed = HMAC(key: pepper.digest(of: "player sessions").bytes) }
-
-    /// For the device secrets of one project.
+    /// - Parameter key: that of all tokens, or of one project's device secrets
     init(key: [UInt8]) { keyed = HMAC(key: key) }
 
     func sign(_ kind: SessionPass.Kind, realm: [UInt8], user: String, generation: Int, expiresAt: Timestamp?) -> String

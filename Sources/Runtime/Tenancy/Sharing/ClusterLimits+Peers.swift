@@ -1,4 +1,5 @@
 internal import Admission
+internal import Leaderboards
 internal import ShardModel
 internal import Synchronization
 
@@ -82,11 +83,7 @@ extension ClusterLimits {
     private func takeBatches(_ peers: any LimitPeers) -> [(UInt64, [LimitReport])] {
         let (due, coordinators) = update { ($0.shares.takeReports(now: $1), $0.coordinators) }
         let byNode = Dictionary(grouping: due) { $0.identity.coordinator(among: coordinators) ?? peers.node }
-        return byNode.flatMap { node, reports in
-            stride(from: 0, to: reports.count, by: LimitReports.countMax).map {
-                (node, Array(reports[$0...].prefix(LimitReports.countMax)))
-            }
-        }
+        return byNode.flatMap { node, reports in reports.chunks(of: LimitReports.countMax).map { (node, $0) } }
     }
 
     private func send(_ reports: [LimitReport], to node: UInt64, _ peers: any LimitPeers) async {

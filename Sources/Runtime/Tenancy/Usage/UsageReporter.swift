@@ -45,11 +45,7 @@ package final class UsageReporter: Service {
 
     /// Reports until the service shuts down, and then once more.
     package func run() async {
-        await cancelWhenGracefulShutdown {
-            while (try? await self.directory.clock.sleep(self.interval)) != nil, !Task.isCancelled {
-                await self.report()
-            }
-        }
+        await directory.clock.every(interval) { await self.report() }
         // A cancelled task couldn't wait for the log.
         let rest = await Task { await self.report() }.value
         if rest > 0 { logger.warning("stopping without the latest usage of \(rest) projects") }

@@ -1,14 +1,13 @@
 import AsyncIO
 import ControlPlane
 import Foundation
+import Leaderboards
 
 /// Sends requests to Stripe's API and turns their failures into `PaymentError`.
 struct StripeClient: Sendable {
     /// Fixes the shape of responses, whatever the account's default is.
     private static let apiVersion = "2026-12-16.endive"
     private static let responseByteCountMax = 4 << 20
-    private static let unreserved = CharacterSet(
-        charactersIn: "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~")
 
     let origin: String
     let secretKey: String
@@ -69,7 +68,7 @@ struct StripeClient: Sendable {
     }
 
     private static func encoded(_ fields: [String: String]) -> String {
-        func escaped(_ text: String) -> String { text.addingPercentEncoding(withAllowedCharacters: unreserved) ?? "" }
+        func escaped(_ text: String) -> String { text.percentEncoded(keeping: ".~") }
         return fields.map { "\(escaped($0))=\(escaped($1))" }.sorted().joined(separator: "&")
     }
 }

@@ -1,5 +1,6 @@
-import BackupStorage
 import Testing
+
+@testable import BackupStorage
 
 @Suite("Manifests of backups")
 struct ManifestTests {

@@ -38,9 +38,7 @@ extension BackupDirectory {
 
     /// The files that a first run has written, except the manifest.
     package static func files(ofFirstRun manifest: BackupManifest) -> [FileSeal] {
-        var files = [manifest.history, manifest.control].compactMap { $0 }
-        for shard in manifest.shards { files += shard.checkpoints.map(\.file) + shard.logs.map(\.file) }
-        return files
+        [manifest.history, manifest.control].compactMap { $0 } + manifest.shards.flatMap(\.files)
     }
 
     /// Replaces the directory with an empty one.

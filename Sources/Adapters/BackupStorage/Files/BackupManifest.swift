@@ -19,7 +19,7 @@ package struct BackupManifest: Hashable, Sendable, Codable {
     package var shardCount: Int
     /// Start and end of the last run, RFC 3339.
     package var begun: String
-    package var ended: String
+    package var ended = ""
     package var control: FileSeal?
     /// The dumps of earlier runs, oldest first.
     package var earlierControls: [EarlierControl]?
@@ -60,14 +60,6 @@ package struct BackupManifest: Hashable, Sendable, Codable {
 
         package var name: String { cluster.map { "cluster \($0)" } ?? "node \(node)" }
     }
-
-    package init(laurel: String, source: Source, shardCount: Int, begun: String, ended: String = "") {
-        self.laurel = laurel
-        self.source = source
-        self.shardCount = shardCount
-        self.begun = begun
-        self.ended = ended
-    }
 }
 
 /// The files of one shard.
@@ -83,7 +75,7 @@ package struct ShardBackup: Hashable, Sendable, Codable {
     package var stateHash: String?
     package var stateNumber: UInt64?
 
-    package init(shard: UInt16) { self.shard = shard }
+    package var files: [FileSeal] { checkpoints.map(\.file) + logs.map(\.file) }
 
     package struct Checkpoint: Hashable, Sendable, Codable {
         package var file: FileSeal

@@ -68,15 +68,7 @@ enum Disk {
     static func append(_ bytes: [UInt8], to path: String) throws(BackupError) {
         let file = try open(path, O_WRONLY | O_CREAT | O_APPEND)
         defer { close(file) }
-        var done = 0
-        while done < bytes.count {
-            let count = bytes.withUnsafeBytes { Glibc.write(file, $0.baseAddress! + done, bytes.count - done) }
-            if count < 0 {
-                if errno == EINTR { continue }
-                throw failure("written", path)
-            }
-            done += count
-        }
+        guard ObjectFiles.writeAll(bytes, to: file) else { throw failure("written", path) }
     }
 
     static func sync(_ path: String) throws(BackupError) {

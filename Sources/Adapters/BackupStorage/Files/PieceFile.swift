@@ -12,25 +12,20 @@ package final class PieceFile: CheckpointStore {
     package let manifest: ShardManifest
     private let path: String
     private let file: Int32
-    private let places: [CheckpointKey: Place]
-
-    private struct Place {
-        var offset: Int
-        var byteCount: Int
-    }
+    private let places: [CheckpointKey: Range<Int>]
 
     package init(_ path: String, of shard: ShardID) throws(BackupError) {
         self.path = path
         self.shard = shard
         var decoder = PieceDecoder(of: shard)
-        var places: [CheckpointKey: Place] = [:]
+        var places: [CheckpointKey: Range<Int>] = [:]
         var newest: (key: CheckpointKey, bytes: [UInt8])?
         do throws(BackupError) {
             try Disk.forEachPart(of: path) { part throws(BackupError) in
                 decoder.feed(part)
                 while let frame = try decoder.next() {
                     guard case .piece(let key, let bytes, let offset) = frame else { continue }
-                    places[key] = Place(offset: offset, byteCount: bytes.count)
+                    places[key] = offset..<offset + bytes.count
                     guard key.kind == .shardManifest else { continue }
                     if let newest { places[newest.key] = newest.key == key ? places[key] : nil }
                     newest = (key, bytes)
@@ -62,23 +57,11 @@ package final class PieceFile: CheckpointStore {
         _ key: CheckpointKey, _ body: (UnsafeRawBufferPointer) throws(CheckpointStoreError) -> Result
     ) throws(CheckpointStoreError) -> Result? {
         guard let place = places[key] else { return nil }
-        let byteCount = PieceStream.frameByteCount + place.byteCount
-        var frame = [UInt8](repeating: 0, count: byteCount)
-        var done = 0
-        while done < byteCount {
-            let count = frame.withUnsafeMutableBytes { buffer in
-                pread(
-                    file, buffer.baseAddress! + done, byteCount - done,
-                    off_t(place.offset - PieceStream.frameByteCount + done))
-            }
-            if count < 0, errno == EINTR { continue }
-            guard count > 0 else { throw .failed("\(path) can't be read: \(String(cString: strerror(errno)))") }
-            done += count
+        let range = (place.lowerBound - PieceStream.frameByteCount)..<place.upperBound
+        guard let frame = ObjectFiles.read(range, of: file), frame.count == range.count else {
+            throw .failed("\(path) can't be read: \(String(cString: strerror(errno)))")
         }
-        guard
-            PieceStream.checksum(frame[8...], seed: UInt32(place.byteCount))
-                == PieceStream.load(frame[...], 4, as: UInt32.self)
-        else { throw .corrupted("\(path): \(key) fails its checksum") }
+        guard PieceStream.isIntact(frame[...]) else { throw .corrupted("\(path): \(key) fails its checksum") }
         let outcome = frame.withUnsafeBytes { bytes in
             Swift.Result { () throws(CheckpointStoreError) in
                 try body(UnsafeRawBufferPointer(rebasing: bytes[PieceStream.frameByteCount...]))

@@ -51,6 +51,10 @@ package enum PieceStream {
         return bytes
     }
 
+    static func isIntact(_ frame: ArraySlice<UInt8>) -> Bool {
+        checksum(frame.dropFirst(8), seed: UInt32(frame.count - frameByteCount)) == load(frame, 4, as: UInt32.self)
+    }
+
     static func checksum(_ bytes: ArraySlice<UInt8>, seed: UInt32) -> UInt32 {
         bytes.withUnsafeBytes { $0.baseAddress.map { intrinsic_crc32c(seed, $0, bytes.count) } ?? seed }
     }
@@ -93,10 +97,7 @@ package struct PieceDecoder {
         guard length <= PieceStream.pieceByteCountMax else { throw .damaged("a piece has \(length) bytes") }
         guard rest.count >= PieceStream.frameByteCount + length else { return nil }
         let frame = rest.prefix(PieceStream.frameByteCount + length)
-        guard
-            PieceStream.checksum(frame.dropFirst(8), seed: UInt32(length))
-                == PieceStream.load(frame, 4, as: UInt32.self)
-        else { throw .damaged("a piece at \(consumed) fails its checksum") }
+        guard PieceStream.isIntact(frame) else { throw .damaged("a piece at \(consumed) fails its checksum") }
         let serial = PieceStream.load(frame, 16, as: UInt64.self)
         let offset = consumed + PieceStream.frameByteCount
         consumed += frame.count
@@ -107,17 +108,15 @@ package struct PieceDecoder {
             isAtEnd = true
             return .end
         }
+        let payload = frame.dropFirst(PieceStream.frameByteCount)
         if kind == PieceStream.failureKind {
-            throw BackupError.received(
-                serial, of: shard, String(decoding: frame.dropFirst(PieceStream.frameByteCount), as: UTF8.self))
+            throw .received(serial, of: shard, String(decoding: payload, as: UTF8.self))
         }
         guard let kind = CheckpointKey.Kind(rawValue: kind) else {
             throw .damaged("a piece has the unknown kind \(kind)")
         }
         frameCount += 1
-        return .piece(
-            CheckpointKey(kind: kind, shard: shard, serial: serial),
-            Array(frame.dropFirst(PieceStream.frameByteCount)), offset: offset)
+        return .piece(CheckpointKey(kind: kind, shard: shard, serial: serial), Array(payload), offset: offset)
     }
 
     private mutating func readHeader() throws(BackupError) {

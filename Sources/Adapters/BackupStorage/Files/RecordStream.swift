@@ -26,13 +26,9 @@ package enum RecordStream {
     static func record(_ bytes: ArraySlice<UInt8>) throws(BackupError) -> (
         record: LogRecord, byteCount: Int, hash: ChainHash
     )? {
-        let result = bytes.withUnsafeBytes { buffer in
-            Result { () throws(LogRecord.DecodingError) in try LogRecord.decode(buffer) }
-        }
-        switch result {
-        case .success(let found): return found
-        case .failure(.truncated): return nil
-        case .failure(let error): throw .damaged("not a valid record: \(error)")
+        do { return try bytes.withUnsafeBytes { try LogRecord.decode($0) } } catch {
+            if case LogRecord.DecodingError.truncated = error { return nil }
+            throw .damaged("not a valid record: \(error)")
         }
     }
 }

@@ -27,7 +27,7 @@ final class ShardCollection {
     /// Removes unfinished files of an earlier run, but keeps a complete checkpoint.
     func tidy() throws(BackupError) {
         guard let names = try Disk.contents(of: folder) else { return }
-        let known = Set((backup.checkpoints.map(\.file) + backup.logs.map(\.file)).map(\.path))
+        let known = Set(backup.files.map(\.path))
         for name in names {
             let path = BackupDirectory.folder(of: shard) + "/" + name
             if known.contains(path) { continue }
@@ -142,18 +142,11 @@ final class ShardCollection {
         }
         try file!.write(record.encoded().bytes)
         let time = record.time?.milliseconds
-        var log =
-            self.log
-            ?? ShardBackup.Log(
-                file: FileSeal(path: "", bytes: 0, sha256: ""), first: record.number, last: 0,
-                previousHash: record.previousHash.description, hash: "", epoch: 0, position: 0)
-        log.last = record.number
-        log.hash = entry.hash.description
-        log.epoch = record.epoch
-        log.position = entry.position.value
-        log.firstTime = log.firstTime ?? time
-        log.lastTime = time ?? log.lastTime
-        self.log = log
+        log = ShardBackup.Log(
+            file: FileSeal(path: "", bytes: 0, sha256: ""), first: log?.first ?? record.number, last: record.number,
+            previousHash: log?.previousHash ?? record.previousHash.description, hash: entry.hash.description,
+            epoch: record.epoch, position: entry.position.value, firstTime: log?.firstTime ?? time,
+            lastTime: time ?? log?.lastTime)
     }
 
     /// Drops unfinished records, so that they are fetched again.

@@ -69,11 +69,8 @@ package final class ShardHistory {
         }
         logs = usable[...]
         last = reached
-        if case .time(let time) = point, let gap = backup.gaps?.first(where: { $0.after == reached }) {
-            isBeforeGap = time.milliseconds <= gap.time
-        } else {
-            isBeforeGap = false
-        }
+        let gap = backup.gaps?.first { $0.after == reached }
+        isBeforeGap = if case .time(let time) = point, let gap { time.milliseconds <= gap.time } else { false }
         if checkpoint == nil, usable.isEmpty, !isBeforeGap {
             let oldest =
                 backup.checkpoints.first.map {

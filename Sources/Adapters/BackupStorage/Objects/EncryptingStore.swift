@@ -6,13 +6,11 @@ struct EncryptingStore: ObjectStore {
     let cipher: ObjectCipher?
 
     func put(_ key: String, _ bytes: [UInt8]) async throws {
-        let sealed = try await seal(key, bytes)
-        try await base.put(key, sealed)
+        try await base.put(key, seal(key, bytes))
     }
 
     func putIfAbsent(_ key: String, _ bytes: [UInt8]) async throws -> Bool {
-        let sealed = try await seal(key, bytes)
-        if try await base.putIfAbsent(key, sealed) { return true }
+        if try await base.putIfAbsent(key, seal(key, bytes)) { return true }
         // Equal content has different ciphertexts.
         return try await get(key) == bytes
     }

@@ -30,13 +30,18 @@ enum ObjectFiles {
         let file = open(path, O_WRONLY | O_APPEND | O_CLOEXEC)
         guard file >= 0 else { throw failure("open", path) }
         defer { close(file) }
+        guard writeAll(bytes, to: file) else { throw failure("write", path) }
+        guard fsync(file) == 0 else { throw failure("sync", path) }
+    }
+
+    static func writeAll(_ bytes: [UInt8], to file: Int32) -> Bool {
         var done = 0
         while done < bytes.count {
             let count = bytes[done...].withUnsafeBytes { Glibc.write(file, $0.baseAddress, $0.count) }
-            guard count >= 0 || errno == EINTR else { throw failure("write", path) }
+            guard count >= 0 || errno == EINTR else { return false }
             done += max(0, count)
         }
-        guard fsync(file) == 0 else { throw failure("sync", path) }
+        return true
     }
 
     /// Does nothing if the directory was pruned.
@@ -60,14 +65,21 @@ enum ObjectFiles {
         let whole = 0..<Int(status.st_size)
         let wanted = (range ?? whole).clamped(to: whole)
         guard wanted.count <= 1 << 30 else { throw .refused("\(path) is too large to read at once") }
+        guard let bytes = read(wanted, of: file) else { throw failure("read", path) }
+        guard bytes.count == wanted.count else { throw .unavailable("\(path) was truncated while it was read") }
+        return bytes
+    }
+
+    /// Returns fewer bytes if the file ends, and nil after an error.
+    static func read(_ wanted: Range<Int>, of file: Int32) -> [UInt8]? {
         var bytes = [UInt8](repeating: 0, count: wanted.count)
         var done = 0
         while done < wanted.count {
             let count = bytes.withUnsafeMutableBytes { (buffer: UnsafeMutableRawBufferPointer) -> Int in
                 pread(file, buffer.baseAddress! + done, buffer.count - done, wanted.lowerBound + done)
             }
-            if count == 0 { throw .unavailable("\(path) was truncated while it was read") }
-            guard count > 0 || errno == EINTR else { throw failure("read", path) }
+            if count == 0 { return Array(bytes[..<done]) }
+            guard count > 0 || errno == EINTR else { return nil }
             done += max(0, count)
         }
         return bytes

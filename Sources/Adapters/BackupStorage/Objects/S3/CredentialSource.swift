@@ -71,10 +71,7 @@ enum CredentialSource: Sendable {
             let response = try await transport.send(
                 .post, endpoint, headers: ["content-type": "application/x-www-form-urlencoded"], body: Array(form.utf8))
             guard response.status == 200 else { throw response.failure(of: "assuming the role \(role)") }
-            let xml = response.xml
-            return try Self.temporary(
-                keyID: xml["AccessKeyId"], secret: xml["SecretAccessKey"], token: xml["SessionToken"],
-                expiry: xml["Expiration"])
+            return try Self.temporary(tokenField: "SessionToken") { response.xml[$0] }
         case .container(let url, let token, let tokenFile):
             var headers: [String: String] = [:]
             headers["authorization"] = try await offload { () throws -> String? in
@@ -87,10 +84,7 @@ enum CredentialSource: Sendable {
                 throw ObjectStoreError.unavailable(
                     "the container's credentials aren't a JSON object of strings: \(error)")
             }
-            let fields: [String: String] = json.compactMapValues { $0 }
-            return try Self.temporary(
-                keyID: fields["AccessKeyId"], secret: fields["SecretAccessKey"], token: fields["Token"],
-                expiry: fields["Expiration"])
+            return try Self.temporary(tokenField: "Token") { json[$0] ?? nil }
         }
     }
 
@@ -102,15 +96,13 @@ enum CredentialSource: Sendable {
         return AWSCredentials(keyID: keyID, secret: secret, token: values["aws_session_token"])
     }
 
-    private static func temporary(keyID: String?, secret: String?, token: String?, expiry: String?) throws
-        -> AWSCredentials
-    {
-        guard let keyID, let secret else {
+    private static func temporary(tokenField: String, _ field: (String) -> String?) throws -> AWSCredentials {
+        guard let keyID = field("AccessKeyId"), let secret = field("SecretAccessKey") else {
             throw ObjectStoreError.unavailable("the response of the credentials endpoint contains no credentials")
         }
-        let end = expiry.flatMap { Timestamp(rfc3339: $0) }
+        let end = field("Expiration").flatMap { Timestamp(rfc3339: $0) }
         return AWSCredentials(
-            keyID: keyID, secret: secret, token: token,
+            keyID: keyID, secret: secret, token: field(tokenField),
             expiry: end.map { Date(timeIntervalSince1970: Double($0.milliseconds) / 1000) })
     }
 }

@@ -2,7 +2,7 @@ package import NodeRuntime
 package import BackupStorage
 import Foundation
 import Leaderboards
-import ShardModel
+package import ShardModel
 import StoragePorts
 
 /// Verifies a backup: every file against the manifest, every piece and record against its checksum, and then the content.
@@ -46,7 +46,7 @@ package struct BackupVerification {
 
     private func verify(_ backup: ShardBackup) throws -> ShardFolding {
         let shard = ShardID(backup.shard)
-        for file in backup.checkpoints.map(\.file) + backup.logs.map(\.file) { try directory.check(file) }
+        for file in backup.files { try directory.check(file) }
         var checkpoints = backup.checkpoints[...]
         var current =
             try checkpoints.isEmpty || backup.logs.first?.first == 1
@@ -106,5 +106,12 @@ extension ShardFolding {
         try history.checkFiles()
         try self.init(history.shard, from: history.openCheckpoint())
         while let entry = try history.next() { try apply(entry) }
+    }
+}
+
+extension BackupManifest {
+    package func layout(in directory: BackupDirectory, at point: (UInt16) -> RestorePoint) throws -> ShardLayout {
+        guard source.cluster != nil, let first = shards.first else { return ShardLayout(shardCount) }
+        return try ShardFolding(ShardHistory(first, to: point(first.shard), in: directory)).layout(among: shardCount)
     }
 }

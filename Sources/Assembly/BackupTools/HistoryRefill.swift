@@ -48,10 +48,9 @@ package struct HistoryRefill {
             if gaps.isEmpty { say("The history has no gaps.") }
             guard let archive else {
                 let backup = BackupDirectory(location)
-                return try await Self(
-                    backup: backup, manifest: backup.existingManifest(), history: history, projects: projects
-                )
-                .fill(gaps, say)
+                let manifest = try backup.existingManifest()
+                let refill = Self(backup: backup, manifest: manifest, history: history, projects: projects)
+                return try await refill.fill(gaps, say)
             }
             let timelines = try await archive.contents { say("Warning: \($0)") }
             if timelines.isEmpty { throw BackupError.refused("\(location) has no backup") }

@@ -1,6 +1,7 @@
 import BackupStorage
 import ControlPlane
 import Cryptography
+import EventHistories
 import Foundation
 import Leaderboards
 import LocalStorage
@@ -56,6 +57,9 @@ struct Restoration: Sendable {
         if request.isDry { return try describe(histories) }
         do { try await make(histories, cut) } catch let error as ControlError {
             throw StartError("the control database: \(error.words)")
+        } catch let error as FeedError {
+            let advice = "To go on without it, pass --without-history and name an empty database"
+            throw StartError("the history can't be restored: \(error.reason). \(advice)")
         }
     }
 

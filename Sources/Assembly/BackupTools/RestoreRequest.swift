@@ -43,20 +43,14 @@ package struct RestoreRequest: Sendable {
         _ = try await archive?.fetch(to: backup, at: time, timeline: timeline, say: say)
         let pepper = try await archive?.pepper()
         let manifest = try backup.existingManifest()
-        let layout = try layout(of: manifest, in: backup)
+        let layout = try manifest.layout(in: backup) {
+            records[$0].map(RestorePoint.record) ?? time.map(RestorePoint.time) ?? .end
+        }
         try await Restoration(
             request: self, backup: backup, manifest: manifest, layout: layout, isChecked: archive != nil,
             pepper: pepper,
             settings: try withShardCount(settings, layout, say), workspaces: workspaces, say: say
         ).run()
-    }
-
-    private func layout(of manifest: BackupManifest, in backup: BackupDirectory) throws -> ShardLayout {
-        guard manifest.source.cluster != nil, let first = manifest.shards.first else {
-            return ShardLayout(manifest.shardCount)
-        }
-        let point = records[first.shard].map(RestorePoint.record) ?? time.map(RestorePoint.time) ?? .end
-        return try ShardFolding(ShardHistory(first, to: point, in: backup)).layout(among: manifest.shardCount)
     }
 
     private func withShardCount(_ settings: Settings, _ layout: ShardLayout, _ say: (String) -> Void) throws

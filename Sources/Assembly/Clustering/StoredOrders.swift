@@ -116,10 +116,8 @@ package final class StoredOrders: ClusterOrders, Service {
 extension ShardOrders {
     init(_ orders: [ClusterOrder]) {
         self.init(placement: PlacementOrders(orders))
-        for order in orders where order.kind == .quarantine && order.state == .inForce {
-            quarantines[order.shard!] = order.reason
-        }
         for order in orders {
+            if order.kind == .quarantine, order.state == .inForce { quarantines[order.shard!] = order.reason }
             guard let shard = order.shard, let loss = order.loss.flatMap({ AcceptedLoss($0) }) else { continue }
             losses[shard, default: AcceptedLosses()].all.append(loss)
         }

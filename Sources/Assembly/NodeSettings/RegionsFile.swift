@@ -10,7 +10,9 @@ package struct RegionsFile {
     /// This node's region, and the map of all regions. Nil if there is only one.
     package static func region(of cluster: ClusterSettings) throws -> (name: String, map: RegionMap)? {
         guard let name = cluster.region, let path = cluster.regionsFile else { return nil }
-        let map = try read(path)
+        let text: String
+        do { text = try TextFile.read(path) } catch { throw StartError("regions-file: \(error)") }
+        let map = try parse(text, path: path)
         guard let region = map.region(named: name) else {
             throw StartError("region: there is no '\(name)' in \(path)")
         }
@@ -21,12 +23,6 @@ package struct RegionsFile {
     }
 
     /// Throws an error that lists all mistakes.
-    static func read(_ path: String) throws -> RegionMap {
-        let text: String
-        do { text = try TextFile.read(path) } catch { throw StartError("regions-file: \(error)") }
-        return try parse(text, path: path)
-    }
-
     package static func parse(_ text: String, path: String) throws -> RegionMap {
         var reader = RegionsFile()
         let document: Node?
@@ -34,15 +30,14 @@ package struct RegionsFile {
             throw StartError("regions-file: \(path) is not YAML: \(error)")
         }
         let map = reader.map(document)
-        var problems = reader.problems
-        if problems.isEmpty, let map { problems = map.problems }
-        guard problems.isEmpty, let map else {
+        let problems = reader.problems.isEmpty ? map.problems : reader.problems
+        guard problems.isEmpty else {
             throw StartError((["regions-file: \(path)"] + problems.map { "  \($0)" }).joined(separator: "\n"))
         }
         return map
     }
 
-    private mutating func map(_ node: Node?) -> RegionMap? {
+    private mutating func map(_ node: Node?) -> RegionMap {
         let top = fields(of: node, at: "", known: ["version", "epoch", "regions", "homes", "measuring", "failover"])
         if number(top["version"], at: "version") != 1 { problems.append("version: is not 1, the only known version") }
         let epoch = number(top["epoch"], at: "epoch") ?? 0
@@ -116,12 +111,9 @@ package struct RegionsFile {
     // MARK: Values
 
     private mutating func fields(of node: Node?, at place: String, known: [String]) -> [String: Node] {
-        guard let node else {
-            problems.append("\(place.isEmpty ? "the file" : place): is missing")
-            return [:]
-        }
-        guard case .mapping(let mapping) = node else {
-            problems.append("\(place.isEmpty ? "the file" : place): is not a list of keys and values")
+        guard case .mapping(let mapping)? = node else {
+            let problem = node == nil ? "is missing" : "is not a list of keys and values"
+            problems.append("\(place.isEmpty ? "the file" : place): \(problem)")
             return [:]
         }
         var fields: [String: Node] = [:]

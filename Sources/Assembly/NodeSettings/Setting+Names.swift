@@ -44,9 +44,7 @@ extension Setting {
             let host = url.host, !host.isEmpty, url.port.map({ 1...65_535 ~= $0 }) ?? true,
             url.user == nil, url.password == nil, url.query == nil, url.fragment == nil
         else { return nil }
-        var text = text
-        while text.hasSuffix("/") { text.removeLast() }
-        return text
+        return text.replacing(#//+$/#, with: "")
     }
 
     /// Clients can't connect to port 0, so it isn't accepted.

@@ -59,7 +59,8 @@ struct SettingsFile {
         let key = words[..<colon].trimmingPrefix(" ")
         let rest = words[words.index(after: colon)...]
         guard words[colon] == ":", rest.isEmpty || rest.first == " " || rest.first == "\t" else {
-            return "is not 'key: value': write '\(key.trimmingSuffix(" ")): …', with a space after the colon"
+            let name = key.replacing(#/ +$/#, with: "")
+            return "is not 'key: value': write '\(name): …', with a space after the colon"
         }
         if rest.allSatisfy({ "- ".contains($0) }), rest.contains("-") {
             return "a single - needs quotes: \(key): \"-\""
@@ -77,13 +78,5 @@ struct SettingsFile {
         case .reader(let problem, _, _, _): "is not YAML: \(problem)"
         default: "is not YAML"
         }
-    }
-}
-
-extension Substring {
-    fileprivate func trimmingSuffix(_ character: Character) -> Substring {
-        var text = self
-        while text.last == character { text.removeLast() }
-        return text
     }
 }

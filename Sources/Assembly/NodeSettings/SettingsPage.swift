@@ -19,7 +19,7 @@ package enum SettingsPage {
             lines.append(line)
             if line == title {
                 replaceParagraph(with: table) { $0.hasPrefix("|") }
-            } else if let setting = setting(ofSection: line) {
+            } else if let key = key(ofSection: line), let setting = Setting.all.first(where: { $0.key == key }) {
                 replaceParagraph(with: [setting.facts]) { $0.contains(" · default `") }
             }
         }
@@ -43,11 +43,6 @@ package enum SettingsPage {
     /// ### `http`
     private static func key(ofSection line: Substring) -> String? {
         line.wholeMatch(of: /### `([^`]+)`/).map { String($0.1) }
-    }
-
-    private static func setting(ofSection line: Substring) -> Setting? {
-        guard let key = key(ofSection: line) else { return nil }
-        return Setting.all.first { $0.key == key }
     }
 }
 

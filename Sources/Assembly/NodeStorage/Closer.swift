@@ -7,7 +7,7 @@ package struct Closer {
         var closer = Closer()
         let result: Result<Value, any Error>
         do { result = .success(try await body(&closer)) } catch { result = .failure(error) }
-        await closer.closeAll()
+        while let step = closer.steps.popLast() { await step.close() }
         return try result.get()
     }
 
@@ -18,8 +18,4 @@ package struct Closer {
 
     /// The node is about to run, and closes its log and its checkpoints when it ends.
     package mutating func leaveToNode() { steps.removeAll(where: \.isClosedByNode) }
-
-    private mutating func closeAll() async {
-        while let step = steps.popLast() { await step.close() }
-    }
 }

@@ -13,12 +13,8 @@ extension DataDirectory {
 
     package static func openControlStore(_ settings: Settings, in path: String) async throws -> SQLControlStore {
         do {
-            guard let url = settings.controlURL else {
-                return try await SQLControlStore.sqlite(path: path + "/control.sqlite")
-            }
-            if url.hasPrefix("sqlite:") {
-                return try await SQLControlStore.sqlite(path: String(url.dropFirst("sqlite:".count)))
-            }
+            let url = settings.controlURL ?? "sqlite:\(path)/control.sqlite"
+            if url.hasPrefix("sqlite:") { return try await .sqlite(path: String(url.dropFirst("sqlite:".count))) }
             return try await SQLControlStore.postgres(try PostgresConfiguration(url: url))
         } catch let error as ControlError {
             throw StartError("the control database can't be opened: \(error.words)")

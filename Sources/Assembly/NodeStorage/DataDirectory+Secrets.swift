@@ -7,41 +7,31 @@ package import NodeSettings
 extension DataDirectory {
     /// The admin key, created at the first start.
     package func adminKey() throws -> (key: APIKey, isNew: Bool) {
-        try derive("admin key", to: keyPath) { APIKey(random: $0).text }
-        if let text = try Self.read(keyPath) {
-            let text = text.trimmingCharacters(in: .whitespacesAndNewlines)
-            if let key = APIKey(text) { return (key, false) }
-            if text.hasPrefix("lb_live_") {
-                throw StartError(
-                    "\(keyPath) holds a key of an older Laurel, which is no longer valid. Move the file away and start again: "
-                        + "a new key is created, and the leaderboards stay as they are")
-            }
-            throw StartError("\(keyPath) holds no valid key; remove the file to get a new one")
+        let (text, isNew) = try secret("admin key", at: keyPath) { APIKey(random: $0).text }
+        if let key = APIKey(text) { return (key, isNew) }
+        if text.hasPrefix("lb_live_") {
+            throw StartError(
+                "\(keyPath) holds a key of an older Laurel, which is no longer valid. Move the file away and start again: "
+                    + "a new key is created, and the leaderboards stay as they are")
         }
-        let key = APIKey(random: Self.randomBytes(APIKey.seedByteCount))
-        try Self.write(key.text + "\n", to: keyPath, mode: 0o600)
-        return (key, true)
+        throw StartError("\(keyPath) holds no valid key; remove the file to get a new one")
     }
 
     /// The operator's token, created at the first start with the admin API.
     package func operatorToken() throws -> (token: OperatorToken, isNew: Bool) {
-        try derive("operator token", to: operatorTokenPath) { OperatorToken(random: $0).text }
-        if let text = try Self.read(operatorTokenPath) {
-            guard let token = OperatorToken(text.trimmingCharacters(in: .whitespacesAndNewlines)) else {
-                throw StartError("\(operatorTokenPath) holds no valid token; remove the file to get a new one")
-            }
-            return (token, false)
-        }
-        let token = OperatorToken(random: Self.randomBytes(APIKey.seedByteCount))
-        try Self.write(token.text + "\n", to: operatorTokenPath, mode: 0o600)
-        return (token, true)
+        let (text, isNew) = try secret("operator token", at: operatorTokenPath) { OperatorToken(random: $0).text }
+        if let token = OperatorToken(text) { return (token, isNew) }
+        throw StartError("\(operatorTokenPath) holds no valid token; remove the file to get a new one")
     }
 
-    /// Writes the secret that `keys-seed` stands for, if that is set. It doesn't count as new, so it's never printed.
-    private func derive(_ purpose: String, to path: String, _ secret: ([UInt8]) -> String) throws {
-        guard let bytes = keysSeed?.digest(of: purpose).bytes else { return }
-        let text = secret(Array(bytes.prefix(APIKey.seedByteCount))) + "\n"
-        if try Self.read(path) != text { try Self.write(text, to: path, mode: 0o600) }
+    /// Reads or creates a secret. One that `keys-seed` stands for doesn't count as new, so it's never printed.
+    private func secret(_ purpose: String, at path: String, _ make: ([UInt8]) -> String) throws -> (String, Bool) {
+        let stored = try Self.read(path)
+        let derived = keysSeed.map { Array($0.digest(of: purpose).bytes.prefix(APIKey.seedByteCount)) }
+        if let stored, derived == nil { return (stored.trimmingCharacters(in: .whitespacesAndNewlines), false) }
+        let text = make(derived ?? Self.randomBytes(APIKey.seedByteCount))
+        if stored != text + "\n" { try Self.write(text + "\n", to: path, mode: 0o600) }
+        return (text, derived == nil)
     }
 
     /// The secret that the digests of keys depend on: from the settings, or from a file created at the first start.

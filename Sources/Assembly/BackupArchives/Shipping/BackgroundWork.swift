@@ -2,7 +2,7 @@ import BackupStorage
 import Synchronization
 
 /// Runs `body`, and cancels it if `watch` ends first.
-func runWatched(
+package func runWatched(
     _ body: @escaping @Sendable () async throws -> Void, by watch: @escaping @Sendable () async throws -> Void
 ) async throws {
     try await withThrowingTaskGroup(of: Void.self) { group in
@@ -42,12 +42,8 @@ final class LingeringRead<Value: Sendable>: Sendable {
         state.withLock { $0 = .running(since: .now) }
         let timer = Task { try await Task.sleep(for: .milliseconds(500)) }
         Task {
-            do {
-                let value = try await read()
-                self.state.withLock { $0 = .done(.success(value)) }
-            } catch {
-                self.state.withLock { $0 = .done(.failure(error)) }
-            }
+            let result = await Task { try await read() }.result
+            self.state.withLock { $0 = .done(result) }
             timer.cancel()
         }
         _ = await timer.result

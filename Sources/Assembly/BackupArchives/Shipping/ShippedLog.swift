@@ -84,8 +84,7 @@ package enum ShippedLog: Sendable {
 
     func end() async throws -> Cursor {
         if let last = try await last(), let record = try await record(from: last) { return record.cursor }
-        let position = await first()
-        return Cursor(position: position)
+        return Cursor(position: await first())
     }
 
     /// False if the log was truncated beyond the cursor, rolled back or replaced.
@@ -101,10 +100,9 @@ package enum ShippedLog: Sendable {
     /// Whether the log begins with the successors of these records, as it does after a restore.
     func begins(after numbers: [UInt64]) async throws -> Bool {
         guard let last = try await last() else { return numbers.allSatisfy { $0 == 0 } }
-        let start = await first()
         var found: [Int: UInt64] = [:]
         var count = 0
-        try await read(from: start) { position, bytes in
+        try await read(from: first()) { position, bytes in
             let record = Fields(position, bytes)
             if found[record.shard] == nil { found[record.shard] = record.number - 1 }
             count += 1
@@ -115,8 +113,7 @@ package enum ShippedLog: Sendable {
 
     /// Whether the log was restored or truncated, rather than beginning with an empty shard.
     func hasPast() async throws -> Bool {
-        let position = await first()
-        return try await record(from: position)?.number ?? 1 > 1
+        try await record(from: first())?.number ?? 1 > 1
     }
 }
 

@@ -77,10 +77,7 @@ struct TimelineJoining {
         state.control = try await source.control.delta(since: nil, at: now, scans: false).cursor
         for log in source.logs {
             var start = try await log.end()
-            if parent != nil {
-                let position = await log.first()
-                start = ShippedLog.Cursor(position: position)
-            }
+            if parent != nil { start = ShippedLog.Cursor(position: await log.first()) }
             state.logs.append(start)
         }
         try await archive.append(ArchiveSegment(header: ArchiveSegment.Header(state: state)))

@@ -105,10 +105,7 @@ struct TimelineWriter: Sendable {
     /// Ships full segments up to the current ends of the logs, and returns the remaining records.
     private mutating func shipRecords() async throws -> [UInt8] {
         var lasts: [UInt64?] = []
-        for log in source.logs {
-            let last = try await log.last()
-            lasts.append(last)
-        }
+        for log in source.logs { lasts.append(try await log.last()) }
         var records: [UInt8] = []
         for (group, log) in source.logs.enumerated() {
             while let last = lasts[group], state.logs[group].next <= last {

@@ -1,24 +1,24 @@
-package import BackupStorage
-package import ControlDatabase
+import BackupStorage
+import ControlDatabase
 import ControlPlane
-package import EventHistories
+import EventHistories
 import Foundation
-package import Leaderboards
+import Leaderboards
 import Logging
 import NodeCalls
 import NodeRuntime
-package import NodeSettings
-package import NodeStorage
+import NodeSettings
+import NodeStorage
 import SQLDatabases
-package import ShardModel
-package import StoragePorts
+import ShardModel
+import StoragePorts
 import Synchronization
 import Tenancy
 
 /// Restores the history of a backup, and brings it to the same point as the shards (docs/internals/backups.md).
 ///
 /// Call `load`, `advance` and `finish` in this order. Until the last has returned, nodes refuse the database.
-package final class HistoryRestoration: Sendable {
+final class HistoryRestoration: Sendable {
     private static let transactionByteCount = 16 << 20
     private static let boardCountMax = 10_000
     /// A running endpoint has stored its place by then.
@@ -39,7 +39,7 @@ package final class HistoryRestoration: Sendable {
     /// Nil if the history isn't restored, for a reason that it has reported.
     ///
     /// - Parameter isResuming: whether an interrupted restore may have filled the database completely
-    package init?(
+    init?(
         _ backup: BackupDirectory, _ manifest: BackupManifest, _ layout: ShardLayout, at time: Timestamp?,
         into directory: DataDirectory,
         _ settings: Settings, isResuming: Bool = false, say: @escaping @Sendable (String) -> Void
@@ -71,7 +71,7 @@ package final class HistoryRestoration: Sendable {
             }
         } catch {
             await history.close()
-            throw Self.explanation(of: error)
+            throw error
         }
         self.backup = backup
         self.manifest = manifest
@@ -82,57 +82,51 @@ package final class HistoryRestoration: Sendable {
         self.layout = layout
     }
 
-    package func close() async { await history.close() }
+    func close() async { await history.close() }
 
     /// Loads the snapshot and its changes. It doesn't depend on the shards.
-    package func load() async throws {
-        do {
-            var loaded = HistoryLoad(until: time)
-            try await load(snapshot, "History", &loaded)
-            let counted = try await FeedCoverage(of: history)
-            if let changes = manifest.historyChanges { try await load(changes, "History changes", &loaded) }
-            outcome.withLock { [loaded] in $0 = (loaded, counted) }
-        } catch { throw Self.explanation(of: error) }
+    func load() async throws {
+        var loaded = HistoryLoad(until: time)
+        try await load(snapshot, "History", &loaded)
+        let counted = try await FeedCoverage(of: history)
+        if let changes = manifest.historyChanges { try await load(changes, "History changes", &loaded) }
+        outcome.withLock { [loaded] in $0 = (loaded, counted) }
     }
 
     /// Removes what lies beyond the restored records, and adds what is missing before them.
     ///
     /// - Parameter ends: of the backup's shards, even if the new node has another number of them
-    package func advance(to ends: [ShardID: RestoredEnd], control: SQLControlStore?) async throws {
+    func advance(to ends: [ShardID: RestoredEnd], control: SQLControlStore?) async throws {
         guard let (loaded, counted) = outcome.withLock({ $0 }) else { preconditionFailure("the history isn't loaded") }
-        do {
-            let projects = control.map { AccessDirectory(store: $0, logger: Logger(label: "laurel")) }
-            try await projects?.refresh()
-            let stored = try await FeedCoverage(of: history)
-            try await history.rewind(rewind(stored, to: ends), loaded) { projects?.timeZone(of: $0) ?? .utc }
-            try await history.reconcile(loaded, served: servedEndpoints(of: projects, loaded))
-            var roll = HistoryRollForward(history, counted: counted, stored: stored, projects: projects, say: say)
-            try await roll.run(to: ends, from: backup, manifest, pending: snapshot)
-        } catch { throw Self.explanation(of: error) }
+        let projects = control.map { AccessDirectory(store: $0, logger: Logger(label: "laurel")) }
+        try await projects?.refresh()
+        let stored = try await FeedCoverage(of: history)
+        try await history.rewind(rewind(stored, to: ends), loaded) { projects?.timeZone(of: $0) ?? .utc }
+        try await history.reconcile(loaded, served: servedEndpoints(of: projects, loaded))
+        var roll = HistoryRollForward(history, counted: counted, stored: stored, projects: projects, say: say)
+        try await roll.run(to: ends, from: backup, manifest, pending: snapshot)
     }
 
     /// Lets the feed continue after the checkpoints of the new node.
-    package func finish(from store: any CheckpointStore, shardCount: Int) async throws {
-        do {
-            try await history.forgetLog()
-            var (parts, boardCount) = ([FeedPart](), 0)
-            let snapshotTime: Timestamp? = outcome.withLock { $0?.loaded.snapshotTime }
-            for number in 0..<shardCount {
-                if let time, let snapshotTime, time < snapshotTime {
-                    try await history.recoverReplays(of: ShardID(UInt16(number)), in: store)
-                }
-                let start = try FeedFoundation(of: ShardID(UInt16(number)), in: store)
-                var part = FeedPart(shard: ShardID(UInt16(number)), after: nil, place: start.place)
-                part.boards = start.changes
-                parts.append(part)
-                boardCount += part.boards.count
-                guard boardCount >= Self.boardCountMax || number == shardCount - 1 else { continue }
-                _ = try await history.take(parts, upTo: nil, at: SystemClock().now())
-                (parts, boardCount) = ([], 0)
+    func finish(from store: any CheckpointStore, shardCount: Int) async throws {
+        try await history.forgetLog()
+        var (parts, boardCount) = ([FeedPart](), 0)
+        let snapshotTime: Timestamp? = outcome.withLock { $0?.loaded.snapshotTime }
+        for number in 0..<shardCount {
+            if let time, let snapshotTime, time < snapshotTime {
+                try await history.recoverReplays(of: ShardID(UInt16(number)), in: store)
             }
-            try await history.finishRestore()
-            try unsyncedFile?.synchronize()
-        } catch { throw Self.explanation(of: error) }
+            let start = try FeedFoundation(of: ShardID(UInt16(number)), in: store)
+            var part = FeedPart(shard: ShardID(UInt16(number)), after: nil, place: start.place)
+            part.boards = start.changes
+            parts.append(part)
+            boardCount += part.boards.count
+            guard boardCount >= Self.boardCountMax || number == shardCount - 1 else { continue }
+            _ = try await history.take(parts, upTo: nil, at: SystemClock().now())
+            (parts, boardCount) = ([], 0)
+        }
+        try await history.finishRestore()
+        try unsyncedFile?.synchronize()
     }
 
     private func load(_ seal: FileSeal, _ title: String, _ state: inout HistoryLoad) async throws {
@@ -179,12 +173,5 @@ package final class HistoryRestoration: Sendable {
             return []
         }
         return projects.endpoints.flatMap { project, own in own.map { EndpointKey(project: project, id: $0.id.text) } }
-    }
-
-    private static func explanation(of error: any Error) -> any Error {
-        guard let error = error as? FeedError else { return error }
-        return StartError(
-            "the history can't be restored: \(error.reason). To go on without it, pass --without-history and name an empty database"
-        )
     }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Formats
 import Foundation
 import HostProcess
 
@@ -57,28 +58,33 @@ struct AdminOptions: ParsableArguments, OutputOptions {
     }
 
     func bearerToken() throws -> String {
-        if let token {
+        let variables = ["LAUREL_TOKEN", "LAUREL_OPERATOR_TOKEN"]
+        return try Self.credential("token", token, variables: variables, file: "operator.key", Self.advice)
+    }
+
+    /// Reads a token or key from where its option says, or else from a variable, or else from the data directory.
+    static func credential(_ option: String, _ value: String?, variables: [String], file: String, _ advice: String)
+        throws -> String
+    {
+        if let value {
             // Other users of the machine can read the arguments of a process.
-            guard token.hasPrefix("@") else {
-                throw Failure(
-                    .usage, "--token takes @FILE: other users of this machine can read a token among the arguments.")
-            }
-            return try Self.token(inFile: String(token.dropFirst()))
+            if value.hasPrefix("@") { return try token(inFile: String(value.dropFirst()), advice) }
+            throw Failure(
+                .usage, "--\(option) takes @FILE: other users of this machine can read a \(option) among the arguments."
+            )
         }
-        let environment = ProcessInfo.processInfo.environment
-        guard let name = ["LAUREL_TOKEN", "LAUREL_OPERATOR_TOKEN"].first(where: { environment[$0]?.isEmpty == false }),
-            let text = environment[name]
-        else {
-            return try Self.token(inFile: Self.dataDirectory + "/operator.key")
+        for name in variables {
+            guard let text = ProcessInfo.processInfo.environment[name], !text.isEmpty else { continue }
+            return try text.hasPrefix("@") ? token(inFile: String(text.dropFirst()), advice) : token(text, from: name)
         }
-        return text.hasPrefix("@") ? try Self.token(inFile: String(text.dropFirst())) : try Self.token(text, from: name)
+        return try token(inFile: dataDirectory + "/" + file, advice)
     }
 
     private static let advice =
         "a node started with --admin 127.0.0.1:8081 creates it in its data directory: use --token @FILE, or set LAUREL_TOKEN"
 
     /// - Parameter advice: what to do if there is no such file
-    static func token(inFile path: String, _ advice: String = advice) throws -> String {
+    private static func token(inFile path: String, _ advice: String) throws -> String {
         let text: String
         do { text = try TextFile.read(path) } catch {
             let isForbidden = access(path, R_OK) != 0 && errno == EACCES
@@ -88,7 +94,7 @@ struct AdminOptions: ParsableArguments, OutputOptions {
         return try token(text, from: path)
     }
 
-    static func token(_ text: String, from source: String) throws -> String {
+    private static func token(_ text: String, from source: String) throws -> String {
         let token = text.trimmingCharacters(in: .whitespacesAndNewlines)
         guard !token.isEmpty, token.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else {
             throw Failure(.usage, "\(source) has no token.")
@@ -101,6 +107,11 @@ struct AdminOptions: ParsableArguments, OutputOptions {
 struct ChangeOptions: ParsableArguments {
     @Option(help: "Change the record only if it has this version.")
     var ifVersion: Int64?
+    @OptionGroup var admin: AdminOptions
+
+    func send(_ method: Method, _ path: String, body: JSONValue? = nil, show fields: [Column]) async throws {
+        try await admin.send(method, path, body: body, version: ifVersion, show: fields)
+    }
 }
 
 /// Options of lists.

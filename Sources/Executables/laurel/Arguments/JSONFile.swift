@@ -7,15 +7,12 @@ enum JSONFile {
     /// - Parameter path: `-` for standard input
     static func read(_ path: String) throws -> JSONValue {
         let source = path == "-" ? "Standard input" : path
-        let input: Data?
-        do { input = path == "-" ? try FileHandle.standardInput.readToEnd() : nil } catch {
-            throw Failure(.usage, "Standard input can't be read: \(error.localizedDescription)")
-        }
         let text: String
-        do throws(TextFileError) {
-            text = path == "-" ? try TextFile.text(of: Array(input ?? Data()), from: source) : try TextFile.read(path)
-        } catch {
-            throw Failure(.usage, error.description)
+        do {
+            let input = path == "-" ? try FileHandle.standardInput.readToEnd() ?? Data() : nil
+            text = try input.map { try TextFile.text(of: Array($0), from: source) } ?? TextFile.read(path)
+        } catch let error as TextFileError { throw Failure(.usage, error.description) } catch {
+            throw Failure(.usage, "Standard input can't be read: \(error.localizedDescription)")
         }
         if let field = repeatedField(in: text) {
             throw Failure(.usage, "\(source) has the field \(Output.printable(field)) twice.")

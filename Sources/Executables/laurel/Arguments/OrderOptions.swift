@@ -14,7 +14,13 @@ struct WaitOptions: ParsableArguments {
     @Option(help: "How long to wait, in seconds.") var timeout = 300
 }
 
-extension AdminOptions {
+extension NameOptions {
+    func send(_ method: Method, _ path: String, body: JSONValue) async throws {
+        let client = try admin.client()
+        let result = try await client.send(method, path, body: body, expecting: "moves")
+        try show(moves: result, names: await nodeNames(from: client))
+    }
+
     /// Prints the shards that move, or would move.
     func show(moves result: JSONValue, names: NodeNames) throws {
         let moves = result[list: "moves"].map(names.named)

@@ -33,22 +33,7 @@ struct KeyOption: ParsableArguments {
     var key: String?
 
     func text() throws -> String {
-        let environment = ProcessInfo.processInfo.environment
-        if let key {
-            // Other users of the machine can read the arguments of a process.
-            guard key.hasPrefix("@") else {
-                throw Failure(
-                    .usage, "--key takes @FILE: other users of this machine can read a key among the arguments.")
-            }
-            return try AdminOptions.token(inFile: String(key.dropFirst()), Self.advice)
-        }
-        guard let text = environment["LAUREL_KEY"], !text.isEmpty else {
-            return try AdminOptions.token(inFile: AdminOptions.dataDirectory + "/admin.key", Self.advice)
-        }
-        return text.hasPrefix("@")
-            ? try AdminOptions.token(inFile: String(text.dropFirst()), Self.advice)
-            : try AdminOptions.token(text, from: "LAUREL_KEY")
+        let advice = "use --key @FILE, or set LAUREL_KEY to a key with the scope admin"
+        return try AdminOptions.credential("key", key, variables: ["LAUREL_KEY"], file: "admin.key", advice)
     }
-
-    private static let advice = "use --key @FILE, or set LAUREL_KEY to a key with the scope admin"
 }

@@ -13,11 +13,7 @@ struct RateArgument: ExpressibleByArgument {
         let parts = argument.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
         let rate = parts[0].split(separator: "/", omittingEmptySubsequences: false)
         guard rate.count == 2, let requests = Int64(rate[0]), let seconds = Self.seconds(rate[1]) else { return nil }
-        var burst = requests
-        if parts.count == 2 {
-            guard let number = Int64(parts[1]) else { return nil }
-            burst = number
-        }
+        guard let burst = parts.count == 2 ? Int64(parts[1]) : requests else { return nil }
         value = ["requests": .integer(requests), "seconds": .integer(seconds), "burst": .integer(burst)]
     }
 

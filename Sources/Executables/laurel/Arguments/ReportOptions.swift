@@ -1,13 +1,18 @@
 import ArgumentParser
 import Foundation
 
-/// The days of a report.
-struct DayOptions: ParsableArguments {
+/// The project, days and form of a report.
+struct DailyReportOptions: ParsableArguments {
+    @Argument(help: "The id of the project.") var project: String
     @Option(help: "The first day, such as 2026-11-01.") var from: String?
     @Option(help: "The last day. Default: today.") var to: String?
     @Option(help: "How many days, instead of --from.") var days: Int?
+    @OptionGroup var form: ReportOptions
 
-    var query: [(String, String?)] { [("from", from), ("to", to), ("days", days.map { String($0) })] }
+    func print(_ path: String, step: String? = nil, columns: String) async throws {
+        let query = [("from", from), ("to", to), ("days", days.map { String($0) }), ("step", step)]
+        try await form.print(path, query, columns: columns)
+    }
 }
 
 /// The form of a report: a table, CSV or JSON.

@@ -159,13 +159,11 @@ struct Migrate: AsyncParsableCommand {
 
     func run() async throws {
         let backup = through ?? toDirectory[0] + ".backup"
-        let taking = try TakingOptions.parse(
-            (dataDir.map { ["--data-dir", $0] } ?? []) + omissions(control: withoutControl, history: withoutHistory))
+        let omitted = omissions(control: withoutControl, history: withoutHistory)
+        let taking = try TakingOptions.parse((dataDir.map { ["--data-dir", $0] } ?? []) + omitted)
         try await taking.take(to: backup, options)
-        try Server.run(
-            ["restore", backup] + toDirectory.flatMap { ["--to-directory", $0] }
-                + (toCluster.map { ["--to-cluster", $0] } ?? [])
-                + omissions(control: withoutControl, history: withoutHistory))
+        let targets = toDirectory.flatMap { ["--to-directory", $0] } + (toCluster.map { ["--to-cluster", $0] } ?? [])
+        try Server.run(["restore", backup] + targets + omitted)
     }
 }
 
@@ -175,25 +173,13 @@ private func omissions(control: Bool, history: Bool) -> [String] {
 
 /// Translates errors of backups to exit codes.
 func explained<Result>(_ body: () async throws -> Result) async throws -> Result {
-    do { return try await body() } catch { throw explanation(of: error) }
-}
-
-func explained<Result>(_ body: () throws -> Result) throws -> Result {
-    do { return try body() } catch { throw explanation(of: error) }
-}
-
-private func explanation(of error: any Error) -> any Error {
-    switch error {
-    case let error as BackupError:
-        if case .unavailable = error { return Failure(.unavailable, error.description) }
-        if case .noCheckpoint = error {
-            return Failure(
-                .unavailable,
-                "\(error), and the log does not begin at the start. No reachable node of the cluster has one: try again later."
-            )
-        }
-        return Failure(.refused, error.description)
-    case let error as RecoveryError: return Failure(.refused, error.description)
-    default: return error
+    do { return try await body() } catch BackupError.unavailable(let reason) {
+        throw Failure(.unavailable, reason)
+    } catch let error as BackupError {
+        guard case .noCheckpoint = error else { throw Failure(.refused, error.description) }
+        let advice = "No reachable node of the cluster has one: try again later."
+        throw Failure(.unavailable, "\(error), and the log does not begin at the start. \(advice)")
+    } catch let error as RecoveryError {
+        throw Failure(.refused, error.description)
     }
 }

@@ -9,7 +9,8 @@ struct RemoteOrigin: BackupOrigin {
     let client: AdminClient
 
     func outline() async throws -> BackupOutline {
-        let bytes = try await whole("backup")
+        var bytes: [UInt8] = []
+        try await stream("backup", []) { bytes += $0 }
         guard let outline = try? JSONDecoder().decode(BackupOutline.self, from: Data(bytes)) else {
             throw BackupError.unavailable(
                 "\(client.address) can't be backed up by this version of laurel")
@@ -22,8 +23,7 @@ struct RemoteOrigin: BackupOrigin {
     }
 
     func records(group: Int, from position: LogPosition, _ body: ([UInt8]) async throws -> Void) async throws {
-        let number = String(group)
-        try await stream("backup/logs/\(escaped(number))", [("position", position.description)], body)
+        try await stream("backup/logs/\(escaped(group))", [("position", position.description)], body)
     }
 
     func control(_ body: ([UInt8]) async throws -> Void) async throws { try await stream("backup/control", [], body) }
@@ -32,12 +32,6 @@ struct RemoteOrigin: BackupOrigin {
         do { try await stream("backup/history", [], body) } catch let failure as Failure {
             throw BackupError.unavailable(failure.description)
         }
-    }
-
-    private func whole(_ path: String) async throws -> [UInt8] {
-        var bytes: [UInt8] = []
-        try await stream(path, []) { bytes += $0 }
-        return bytes
     }
 
     private func stream(

@@ -136,7 +136,7 @@ struct RestorePart: AsyncParsableCommand {
         let cut = try RestoreCut(manifest, in: directory, at: time, findsCrossings: onlyKey == nil)
         // The node may itself come from an earlier backup, and not know these erasures.
         let list = upload.erasureKey
-        let layout = try layout(of: manifest, in: directory)
+        let layout = try manifest.layout(in: directory) { _ in .end }
         for shard in shards(with: list, in: manifest, layout) where time != nil {
             try upload.addErasures(listedIn: try ShardFolding(ShardHistory(shard, to: .end, in: directory)))
         }
@@ -192,13 +192,6 @@ struct RestorePart: AsyncParsableCommand {
         return try cut.openCrossings.compactMap { intents[$0.number] }
             .compactMap { try BackedUpCrossing(intent: $0, in: layout) }
             .filter { $0.changedShards.isSubset(of: present) }
-    }
-
-    private func layout(of manifest: BackupManifest, in directory: BackupDirectory) throws -> ShardLayout {
-        guard manifest.source.cluster != nil, let first = manifest.shards.first else {
-            return ShardLayout(manifest.shardCount)
-        }
-        return try ShardFolding(ShardHistory(first, to: .end, in: directory)).layout(among: manifest.shardCount)
     }
 
     /// All shards for nil.

@@ -6,8 +6,7 @@ enum Server {
     /// Replaces this process by laureld.
     static func become(_ arguments: [String]) throws -> Never {
         let path = try path()
-        var argv: [UnsafeMutablePointer<CChar>?] = ([path] + arguments).map { strdup($0) }
-        argv.append(nil)
+        let argv: [UnsafeMutablePointer<CChar>?] = ([path] + arguments).map { strdup($0) } + [nil]
         if hasClientAddress { unsetenv(httpVariable) }
         execv(path, argv)
         throw Failure(.unavailable, "\(path) can't be run: \(String(cString: strerror(errno)))")

@@ -142,6 +142,11 @@ struct AdminClient {
 
     func nodes() async throws -> [JSONValue] { try await list("nodes", expecting: "id") }
 
+    func shards(_ chosen: Int?, orAllIn path: String) async throws -> [Int64] {
+        if let chosen { return [Int64(chosen)] }
+        return Set(try await list(path, expecting: "shard").compactMap { $0[number: "shard"] }).sorted()
+    }
+
     static func text(of query: [(String, String?)]) -> String {
         let pairs = query.compactMap { name, value in value.map { "\(name)=\(escaped($0))" } }
         return pairs.isEmpty ? "" : "?" + pairs.joined(separator: "&")

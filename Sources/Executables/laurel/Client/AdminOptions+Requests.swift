@@ -28,12 +28,6 @@ extension AdminOptions {
         Cluster.warnOfUnknownOrders(in: all)
         try show(all[list: "items"], as: columns)
     }
-
-    func send(_ method: Method, _ path: String, body: JSONValue, showMoves naming: NameOptions) async throws {
-        let client = try client()
-        let result = try await client.send(method, path, body: body, expecting: "moves")
-        try show(moves: result, names: await naming.nodeNames(from: client, self))
-    }
 }
 
 /// The last page of a response, with the items of all pages in its `lists`. Stops once the first has `countMax`.

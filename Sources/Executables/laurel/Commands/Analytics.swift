@@ -9,43 +9,35 @@ struct Analytics: AsyncParsableCommand {
     struct Players: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show the players of each day, and of the 7 and 28 days up to it.")
-        @Argument(help: "The id of the project.") var project: String
-        @OptionGroup var days: DayOptions
-        @OptionGroup var report: ReportOptions
+        @OptionGroup var report: DailyReportOptions
 
         func run() async throws {
-            let path = "projects/\(escaped(project))/players/summary"
-            try await report.print(path, days.query, columns: "day players new returning players_7d players_28d")
+            let path = "projects/\(escaped(report.project))/players/summary"
+            try await report.print(path, columns: "day players new returning players_7d players_28d")
         }
     }
 
     struct Retention: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show how many new players came back after 1, 7 and 28 days.")
-        @Argument(help: "The id of the project.") var project: String
         @Option(help: "day or week. Default: day.") var step: String?
-        @OptionGroup var days: DayOptions
-        @OptionGroup var report: ReportOptions
+        @OptionGroup var report: DailyReportOptions
 
         func run() async throws {
-            let path = "projects/\(escaped(project))/players/retention"
-            try await report.print(
-                path, days.query + [("step", step)], columns: "start players percent_1d percent_7d percent_28d")
+            let path = "projects/\(escaped(report.project))/players/retention"
+            try await report.print(path, step: step, columns: "start players percent_1d percent_7d percent_28d")
         }
     }
 
     struct Activity: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show the scores of a project over time, and its peaks.")
-        @Argument(help: "The id of the project.") var project: String
         @Option(help: "day or hour. Default: day.") var step: String?
-        @OptionGroup var days: DayOptions
-        @OptionGroup var report: ReportOptions
+        @OptionGroup var report: DailyReportOptions
 
         func run() async throws {
-            let path = "projects/\(escaped(project))/activity"
-            try await report.print(
-                path, days.query + [("step", step)], columns: "start scores changes new_entries peak_per_minute")
+            let path = "projects/\(escaped(report.project))/activity"
+            try await report.print(path, step: step, columns: "start scores changes new_entries peak_per_minute")
         }
     }
 
@@ -64,30 +56,25 @@ struct Analytics: AsyncParsableCommand {
 
     struct Board: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Show the scores of one leaderboard over time.")
-        @Argument(help: "The id of the project.") var project: String
+        @OptionGroup var report: DailyReportOptions
         @Argument(help: "The id of the leaderboard.") var leaderboard: String
         @Option(help: "day or hour. Default: day.") var step: String?
-        @OptionGroup var days: DayOptions
-        @OptionGroup var report: ReportOptions
 
         func run() async throws {
-            let path = "projects/\(escaped(project))/leaderboards/\(escaped(leaderboard))/activity"
-            try await report.print(path, days.query + [("step", step)], columns: "start scores changes new_entries")
+            let path = "projects/\(escaped(report.project))/leaderboards/\(escaped(leaderboard))/activity"
+            try await report.print(path, step: step, columns: "start scores changes new_entries")
         }
     }
 
     struct Distribution: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show the scores that it took to be among the best, day by day.")
-        @Argument(help: "The id of the project.") var project: String
+        @OptionGroup var report: DailyReportOptions
         @Argument(help: "The id of the leaderboard.") var leaderboard: String
-        @OptionGroup var days: DayOptions
-        @OptionGroup var report: ReportOptions
 
         func run() async throws {
-            let path = "projects/\(escaped(project))/leaderboards/\(escaped(leaderboard))/distribution"
-            try await report.print(
-                path, days.query, columns: "day entries top_1 top_5 top_10 top_25 top_50 top_75 top_90 top_100")
+            let path = "projects/\(escaped(report.project))/leaderboards/\(escaped(leaderboard))/distribution"
+            try await report.print(path, columns: "day entries top_1 top_5 top_10 top_25 top_50 top_75 top_90 top_100")
         }
     }
 }

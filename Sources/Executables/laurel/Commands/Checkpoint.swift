@@ -10,14 +10,13 @@ struct Checkpoint: AsyncParsableCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List checkpoints and what they contain.")
         @Argument(help: "The number of a shard. Default: all.") var shard: Int?
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
-            let client = try options.client()
+            let client = try options.admin.client()
             let found = try await client.send(
                 .get, "checkpoints", query: [("shard", shard.map(String.init))], expecting: "items", "unanswered")
-            let names = await naming.nodeNames(from: client, options)
+            let names = await options.nodeNames(from: client)
             try options.show(found[list: "items"].map(names.named), as: columns)
             try Checkpoint.check(found[list: "unanswered"], names)
         }
@@ -27,12 +26,11 @@ struct Checkpoint: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Read checkpoints completely and compute the hash of their content.")
         @Argument(help: "The number of a shard. Default: all.") var shard: Int?
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
-            let client = try options.client()
-            let shards = if let shard { [Int64(shard)] } else { try await Checkpoint.shards(client) }
+            let client = try options.admin.client()
+            let shards = try await client.shards(shard, orAllIn: "checkpoints")
             var (found, unanswered) = ([JSONValue](), [JSONValue]())
             var progress = Progress()
             for (place, shard) in shards.enumerated() {
@@ -43,7 +41,7 @@ struct Checkpoint: AsyncParsableCommand {
                 unanswered += answer[list: "unanswered"]
             }
             progress.end()
-            let names = await naming.nodeNames(from: client, options)
+            let names = await options.nodeNames(from: client)
             found = found.map(names.named)
             try options.show(found, as: columns + ["content", "problem"])
             let problems = found.filter { $0[text: "problem"] != nil }.map {
@@ -52,11 +50,6 @@ struct Checkpoint: AsyncParsableCommand {
             guard problems.isEmpty else { throw Failure(problems: problems) }
             try Checkpoint.check(unanswered, names)
         }
-    }
-
-    /// The shards that have checkpoints.
-    private static func shards(_ client: AdminClient) async throws -> [Int64] {
-        Set(try await client.list("checkpoints", expecting: "shard").compactMap { $0[number: "shard"] }).sorted()
     }
 
     private static func check(_ unanswered: [JSONValue], _ names: NodeNames) throws {

@@ -19,12 +19,9 @@ struct Cluster: AsyncParsableCommand {
                 let status = try await client.send(.get, "cluster", expecting: "healthy")
                 if watch { Output.clear() }
                 try options.show(status, text: Cluster.text(of: status))
-                if watch {
-                    try await Task.sleep(for: .seconds(1))
-                    continue
-                }
-                if status[flag: "healthy"] { return }
-                throw Failure(.unsound, "Cluster \(status[cell: "cluster"]) needs attention.")
+                if !watch, status[flag: "healthy"] { return }
+                guard watch else { throw Failure(.unsound, "Cluster \(status[cell: "cluster"]) needs attention.") }
+                try await Task.sleep(for: .seconds(1))
             }
         }
     }

@@ -55,14 +55,12 @@ struct Keys: AsyncParsableCommand {
         @Argument(help: "The id of the key.") var key: String
         @Option(help: "A name for people.") var name: String?
         @OptionGroup var grant: GrantOptions
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            var body = grant.body
-            if let name { body = body.setting("name", to: .string(name)) }
+            let body = grant.body.setting("name", to: name.map(JSONValue.string))
             guard body != [:] else { throw Failure.nothingToChange }
-            try await options.send(.patch, "keys/\(escaped(key))", body: body, version: change.ifVersion, show: fields)
+            try await options.send(.patch, "keys/\(escaped(key))", body: body, show: fields)
         }
     }
 
@@ -73,23 +71,22 @@ struct Keys: AsyncParsableCommand {
         @Option(help: "How long the old key stays valid, in seconds: 0 to 2592000. Default 86400.")
         var overlap: Int64?
         @OptionGroup var fresh: FreshKeyOptions
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
             let body = JSONValue.members(("overlap_seconds", overlap.map(JSONValue.integer)))
-            try await fresh.send(.post, "keys/\(escaped(key))/rotate", body: body, version: change.ifVersion, options)
+            try await fresh.send(
+                .post, "keys/\(escaped(key))/rotate", body: body, version: options.ifVersion, options.admin)
         }
     }
 
     struct Revoke: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "End a key, at once and forever.")
         @Argument(help: "The id of the key.") var key: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(.post, "keys/\(escaped(key))/revoke", version: change.ifVersion, show: fields)
+            try await options.send(.post, "keys/\(escaped(key))/revoke", show: fields)
         }
     }
 }

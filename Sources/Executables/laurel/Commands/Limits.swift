@@ -24,18 +24,17 @@ struct Limits: AsyncParsableCommand {
         @Option(help: "The rate of each key without a rate of its own.") var keyRate: RateArgument?
         @Option(help: "The rate of each user with a player token.") var userRate: RateArgument?
         @Option(help: "The rate of each address.") var addressRate: RateArgument?
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
             let body = JSONValue.members(
                 ("rate", rate?.value), ("key_rate", keyRate?.value), ("user_rate", userRate?.value),
                 ("address_rate", addressRate?.value))
             guard body != [:] else { throw Failure.nothingToChange }
-            let client = try options.client()
+            let client = try options.admin.client()
             try await client.send(
-                .patch, "projects/\(escaped(project))/settings", body: body, version: change.ifVersion)
-            try await Limits.show(project, client, options)
+                .patch, "projects/\(escaped(project))/settings", body: body, version: options.ifVersion)
+            try await Limits.show(project, client, options.admin)
         }
     }
 

@@ -12,14 +12,13 @@ struct Log: AsyncParsableCommand {
         @Argument(help: "The number of the shard.") var shard: Int
         @Option(help: "The position of the first record. Default: the oldest.") var from: Int64?
         @Option(help: "The largest number of records.") var limit = 100
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
             guard limit > 0 else { throw Failure(.usage, "--limit takes a number of at least 1.") }
-            let client = try options.client()
+            let client = try options.admin.client()
             let (records, problems) = try await read(client)
-            let names = await naming.nodeNames(from: client, options)
+            let names = await options.nodeNames(from: client)
             let table = Table(columns, records.map(names.named))
             try options.show(["items": .array(records), "problems": .strings(problems)], text: table.text)
             guard problems.isEmpty else { throw Failure(problems: problems) }

@@ -56,23 +56,22 @@ struct MemberTokens: AsyncParsableCommand {
         @Option(help: "How long the old token stays valid, in seconds: 0 to 2592000. Default 86400.")
         var overlap: Int64?
         @OptionGroup var fresh: FreshTokenOptions
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
             let body = JSONValue.members(("overlap_seconds", overlap.map(JSONValue.integer)))
-            try await fresh.send(.post, "tokens/\(escaped(id))/rotate", body: body, version: change.ifVersion, options)
+            try await fresh.send(
+                .post, "tokens/\(escaped(id))/rotate", body: body, version: options.ifVersion, options.admin)
         }
     }
 
     struct Revoke: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "End a token, at once and forever.")
         @Argument(help: "The id of the token.") var id: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(.post, "tokens/\(escaped(id))/revoke", version: change.ifVersion, show: fields)
+            try await options.send(.post, "tokens/\(escaped(id))/revoke", show: fields)
         }
     }
 }

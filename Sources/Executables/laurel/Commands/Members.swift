@@ -51,13 +51,10 @@ struct Members: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Change the role of a member.")
         @Argument(help: "The id of the member.") var member: String
         @Argument(help: "owner, admin, developer or viewer.") var role: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(
-                .patch, "members/\(escaped(member))", body: .members(("role", .string(role))),
-                version: change.ifVersion, show: fields)
+            try await options.send(.patch, "members/\(escaped(member))", body: ["role": .string(role)], show: fields)
         }
     }
 
@@ -65,11 +62,10 @@ struct Members: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Remove a member. The last owner can't be removed.")
         @Argument(help: "The id of the member.") var member: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(.delete, "members/\(escaped(member))", version: change.ifVersion, show: fields)
+            try await options.send(.delete, "members/\(escaped(member))", show: fields)
         }
     }
 }

@@ -34,18 +34,17 @@ struct Nodes: AsyncParsableCommand {
         @Argument(help: "The id or the name of the node.") var node: String
         @OptionGroup var order: OrderOptions
         @OptionGroup var waiting: WaitOptions
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
-            let client = try options.client()
+            let client = try options.admin.client()
             let answer = try await client.send(
                 .post, "nodes/\(escaped(node))/drain", body: order.body, expecting: "moves")
             // Another node may get the name in the meantime, so the id is used from here on.
             let id = answer[list: "orders"].first?[text: "node"] ?? node
             await warnIfLastOfPool(id, client)
             if !order.dryRun, !waiting.noWait { try await wait(client, for: id) }
-            let names = await naming.nodeNames(from: client, options)
+            let names = await options.nodeNames(from: client)
             try options.show(moves: answer, names: names)
         }
 
@@ -84,11 +83,10 @@ struct Nodes: AsyncParsableCommand {
             abstract: "Let a drained or removed node take shards again.")
         @Argument(help: "The id or the name of the node.") var node: String
         @OptionGroup var order: OrderOptions
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
-            try await options.send(.post, "nodes/\(escaped(node))/resume", body: order.body, showMoves: naming)
+            try await options.send(.post, "nodes/\(escaped(node))/resume", body: order.body)
         }
     }
 
@@ -101,12 +99,11 @@ struct Nodes: AsyncParsableCommand {
                 "Also if the node is alive, which moves its shards away, or if it is dead and still owns shards, which other nodes take over. Shards are unpinned from it."
         ) var force = false
         @OptionGroup var order: OrderOptions
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
             let body = order.body.setting("force", to: force ? .boolean(true) : nil)
-            try await options.send(.post, "nodes/\(escaped(node))/remove", body: body, showMoves: naming)
+            try await options.send(.post, "nodes/\(escaped(node))/remove", body: body)
         }
     }
 }

@@ -54,14 +54,12 @@ struct Plans: AsyncParsableCommand {
         @Argument(help: "The id of the plan.") var plan: String
         @Option(help: "A name for people.") var name: String?
         @OptionGroup var quota: QuotaOptions
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
             guard name != nil || quota.body != [:] else { throw Failure.nothingToChange }
             let body = JSONValue.members(("name", name.map(JSONValue.string)), ("quota", quota.body))
-            try await options.send(
-                .patch, "plans/\(escaped(plan))", body: body, version: change.ifVersion, show: fields)
+            try await options.send(.patch, "plans/\(escaped(plan))", body: body, show: fields)
         }
     }
 }

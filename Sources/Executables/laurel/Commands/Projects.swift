@@ -58,13 +58,10 @@ struct Projects: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Rename a project.")
         @Argument(help: "The id of the project.") var project: String
         @Argument(help: "The new name.") var name: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(
-                .patch, "projects/\(escaped(project))", body: .members(("name", .string(name))),
-                version: change.ifVersion, show: fields)
+            try await options.send(.patch, "projects/\(escaped(project))", body: ["name": .string(name)], show: fields)
         }
     }
 
@@ -72,12 +69,11 @@ struct Projects: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Delete a project. Its keys stop working.")
         @Argument(help: "The id of the project.") var project: String
         @OptionGroup var confirmation: Confirmation
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
             try confirmation.check("This deletes project \(project).", isFinal: false)
-            try await options.send(.delete, "projects/\(escaped(project))", version: change.ifVersion, show: fields)
+            try await options.send(.delete, "projects/\(escaped(project))", show: fields)
         }
     }
 }

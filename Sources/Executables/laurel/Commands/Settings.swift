@@ -26,13 +26,12 @@ struct Settings: AsyncParsableCommand {
         @Argument(help: "The id of the project.") var project: String
         @Argument(help: ArgumentHelp("Changes.", valueName: "name=value")) var changes: [String] = []
         @Option(help: "A file with a JSON document of changes; - is standard input.") var file: String?
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
             let patch = try Settings.patch(changes, file: file)
             try await send(
-                .patch, "projects/\(escaped(project))/settings", body: patch, version: change.ifVersion, options)
+                .patch, "projects/\(escaped(project))/settings", body: patch, version: options.ifVersion, options.admin)
         }
     }
 

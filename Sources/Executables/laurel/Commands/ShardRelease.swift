@@ -17,8 +17,7 @@ extension Shards {
         @Flag(help: "With --accept-loss: continue from the newest checkpoint of any node, which has more than the log.")
         var fromCheckpoint = false
         @OptionGroup var confirmation: Confirmation
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
             guard acceptLoss else {
@@ -30,8 +29,8 @@ extension Shards {
                 try confirmation.check(
                     "This gives up the records that the log of shard \(shard) has lost: --dry-run shows which.")
             }
-            let client = try options.client()
-            let names = await naming.nodeNames(from: client, options)
+            let client = try options.admin.client()
+            let names = await options.nodeNames(from: client)
             let found = try await send(("dry_run", .boolean(true)), to: client)
             guard found[list: "problems"].isEmpty else {
                 try show(found, names)
@@ -43,7 +42,8 @@ extension Shards {
         }
 
         private func release() async throws {
-            let answer = try await options.client().send(.post, "shards/\(escaped(shard))/release", expecting: "orders")
+            let answer = try await options.admin.client().send(
+                .post, "shards/\(escaped(shard))/release", expecting: "orders")
             let order = answer[list: "orders"].first.map { Table.lines(of: $0, Shards.orders) }
             try options.show(answer, text: order ?? "There is no such order; the nodes look at shard \(shard) again.")
         }

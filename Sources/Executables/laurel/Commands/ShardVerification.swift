@@ -6,12 +6,11 @@ extension Shards {
         static let configuration = CommandConfiguration(
             abstract: "Compare the content of a shard, or of all, on its owner and its followers at the same record.")
         @Argument(help: "The number of a shard. Default: all.") var shard: Int?
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
-            let client = try options.client()
-            let shards = if let shard { [Int64(shard)] } else { try await Self.shards(client) }
+            let client = try options.admin.client()
+            let shards = try await client.shards(shard, orAllIn: "shards")
             var found: [JSONValue] = []
             var progress = Progress()
             for shard in shards {
@@ -25,13 +24,9 @@ extension Shards {
                 }
             }
             progress.end()
-            let names = await naming.nodeNames(from: client, options)
+            let names = await options.nodeNames(from: client)
             try options.show(found.map(names.named), as: ["shard", "number", "owner", "same", "hash", Self.findings])
             try Self.check(found)
-        }
-
-        private static func shards(_ client: AdminClient) async throws -> [Int64] {
-            try await client.list("shards", expecting: "shard").compactMap { $0[number: "shard"] }
         }
 
         private static let findings = Column("findings") { comparison in
@@ -48,10 +43,8 @@ extension Shards {
             guard !unequal.isEmpty else { return }
             let numbers = unequal.map { $0[cell: "shard"] }.joined(separator: ", ")
             let differs = unequal.contains { $0[list: "followers"].contains { $0[text: "finding"] == "differs" } }
-            throw Failure(
-                differs ? .unsound : .unavailable,
-                differs
-                    ? "Nodes have different content of shards \(numbers)." : "Shards \(numbers) could not be compared.")
+            if differs { throw Failure(.unsound, "Nodes have different content of shards \(numbers).") }
+            throw Failure(.unavailable, "Shards \(numbers) could not be compared.")
         }
     }
 }

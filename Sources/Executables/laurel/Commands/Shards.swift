@@ -19,14 +19,13 @@ struct Shards: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract:
                 "List all shards: their owners, and their followers with the number of records that each is behind.")
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
-            let client = try options.client()
+            let client = try options.admin.client()
             let shards = try await client.send(.get, "shards", expecting: "items")
             Cluster.warnOfUnknownOrders(in: shards)
-            let names = await naming.nodeNames(from: client, options)
+            let names = await options.nodeNames(from: client)
             try options.show(shards[list: "items"].map(names.named), as: columns)
         }
     }
@@ -34,14 +33,13 @@ struct Shards: AsyncParsableCommand {
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Show one shard, as each node sees it.")
         @Argument(help: "The number of the shard.") var shard: Int
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
-            let client = try options.client()
+            let client = try options.admin.client()
             let found = try await client.send(.get, "shards/\(escaped(shard))", expecting: "state")
             Cluster.warnOfUnknownOrders(in: found)
-            let names = await naming.nodeNames(from: client, options)
+            let names = await options.nodeNames(from: client)
             let head = Table.lines(of: names.named(found), columns + ["target", "leaderboards", "memory_bytes"])
             try options.show(found, text: head + "\n\n" + Table(views, found[list: "views"].map(names.named)).text)
         }
@@ -59,14 +57,13 @@ struct Shards: AsyncParsableCommand {
         @Option(help: "The id or the name of the node.") var to: String
         @OptionGroup var order: OrderOptions
         @OptionGroup var waiting: WaitOptions
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
-            let client = try options.client()
+            let client = try options.admin.client()
             let body = order.body.setting("to", to: .string(to))
             let answer = try await client.send(.post, "shards/\(escaped(shard))/move", body: body, expecting: "moves")
-            let names = await naming.nodeNames(from: client, options)
+            let names = await options.nodeNames(from: client)
             if order.dryRun { return try options.show(moves: answer, names: names) }
             let patience = Patience(seconds: waiting.timeout)
             var progress = Progress()
@@ -92,11 +89,10 @@ struct Shards: AsyncParsableCommand {
             abstract: "Unpin a shard. It stays where it is until balancing moves it.")
         @Argument(help: "The number of the shard.") var shard: Int
         @OptionGroup var order: OrderOptions
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
-            try await options.send(.post, "shards/\(escaped(shard))/unpin", body: order.body, showMoves: naming)
+            try await options.send(.post, "shards/\(escaped(shard))/unpin", body: order.body)
         }
     }
 
@@ -104,11 +100,10 @@ struct Shards: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Unpin all shards, and show which of them move as a result.")
         @OptionGroup var order: OrderOptions
-        @OptionGroup var naming: NameOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: NameOptions
 
         func run() async throws {
-            try await options.send(.post, "shards/rebalance", body: order.body, showMoves: naming)
+            try await options.send(.post, "shards/rebalance", body: order.body)
         }
     }
 

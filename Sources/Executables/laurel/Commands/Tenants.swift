@@ -51,13 +51,10 @@ struct Tenants: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Rename a tenant.")
         @Argument(help: "The id of the tenant.") var tenant: String
         @Argument(help: "The new name.") var name: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(
-                .patch, "tenants/\(escaped(tenant))", body: .members(("name", .string(name))),
-                version: change.ifVersion, show: fields)
+            try await options.send(.patch, "tenants/\(escaped(tenant))", body: ["name": .string(name)], show: fields)
         }
     }
 
@@ -65,22 +62,20 @@ struct Tenants: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Reject all requests of a tenant. Its data stays.")
         @Argument(help: "The id of the tenant.") var tenant: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(.post, "tenants/\(escaped(tenant))/suspend", version: change.ifVersion, show: fields)
+            try await options.send(.post, "tenants/\(escaped(tenant))/suspend", show: fields)
         }
     }
 
     struct Resume: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Serve a suspended tenant again.")
         @Argument(help: "The id of the tenant.") var tenant: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(.post, "tenants/\(escaped(tenant))/resume", version: change.ifVersion, show: fields)
+            try await options.send(.post, "tenants/\(escaped(tenant))/resume", show: fields)
         }
     }
 
@@ -89,12 +84,11 @@ struct Tenants: AsyncParsableCommand {
             abstract: "Delete a tenant and its projects. Its keys stop working.")
         @Argument(help: "The id of the tenant.") var tenant: String
         @OptionGroup var confirmation: Confirmation
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
             try confirmation.check("This deletes tenant \(tenant) and all its projects.", isFinal: false)
-            try await options.send(.delete, "tenants/\(escaped(tenant))", version: change.ifVersion, show: fields)
+            try await options.send(.delete, "tenants/\(escaped(tenant))", show: fields)
         }
     }
 
@@ -102,13 +96,10 @@ struct Tenants: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Change the plan of a tenant.")
         @Argument(help: "The id of the tenant.") var tenant: String
         @Argument(help: "The id of the plan.") var plan: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(
-                .put, "tenants/\(escaped(tenant))/plan", body: .members(("plan", .string(plan))),
-                version: change.ifVersion, show: fields)
+            try await options.send(.put, "tenants/\(escaped(tenant))/plan", body: ["plan": .string(plan)], show: fields)
         }
     }
 
@@ -128,13 +119,11 @@ struct Tenants: AsyncParsableCommand {
 
     struct ScriptOptions: ParsableArguments {
         @Argument(help: "The id of the tenant.") var tenant: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func set(allowed: Bool) async throws {
             try await options.send(
-                .put, "tenants/\(escaped(tenant))/scripts", body: .members(("allowed", .boolean(allowed))),
-                version: change.ifVersion, show: fields)
+                .put, "tenants/\(escaped(tenant))/scripts", body: ["allowed": .boolean(allowed)], show: fields)
         }
     }
 }

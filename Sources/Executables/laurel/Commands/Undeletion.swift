@@ -16,13 +16,11 @@ extension Projects {
     struct Undelete: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Bring back a deleted project. Its keys work again.")
         @Argument(help: "The id of the project.") var project: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
             try await options.send(
-                .post, "projects/\(escaped(project))/undelete", version: change.ifVersion,
-                show: Projects.fields + ["unpublished"])
+                .post, "projects/\(escaped(project))/undelete", show: Projects.fields + ["unpublished"])
         }
     }
 
@@ -30,13 +28,11 @@ extension Projects {
         static let configuration = CommandConfiguration(abstract: "Remove the data of a deleted project permanently.")
         @Argument(help: "The id of the project.") var project: String
         @OptionGroup var confirmation: Confirmation
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
             try confirmation.check("This purges project \(project).")
-            try await options.send(
-                .post, "projects/\(escaped(project))/purge", version: change.ifVersion, show: Projects.fields)
+            try await options.send(.post, "projects/\(escaped(project))/purge", show: Projects.fields)
         }
     }
 }
@@ -46,13 +42,10 @@ extension Tenants {
         static let configuration = CommandConfiguration(
             abstract: "Bring back a deleted tenant and the projects that were deleted with it.")
         @Argument(help: "The id of the tenant.") var tenant: String
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(
-                .post, "tenants/\(escaped(tenant))/undelete", version: change.ifVersion,
-                show: Tenants.fields + ["unpublished"])
+            try await options.send(.post, "tenants/\(escaped(tenant))/undelete", show: Tenants.fields + ["unpublished"])
         }
     }
 }

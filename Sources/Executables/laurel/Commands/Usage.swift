@@ -7,25 +7,21 @@ struct Usage: AsyncParsableCommand {
 
     struct Meters: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Show what is charged, day by day in UTC.")
-        @Argument(help: "The id of the project.") var project: String
-        @OptionGroup var days: DayOptions
-        @OptionGroup var report: ReportOptions
+        @OptionGroup var report: DailyReportOptions
 
         func run() async throws {
-            let path = "projects/\(escaped(project))/meters"
-            try await report.print(path, days.query, columns: "day requests scores entries stored_bytes webhooks")
+            let path = "projects/\(escaped(report.project))/meters"
+            try await report.print(path, columns: "day requests scores entries stored_bytes webhooks")
         }
     }
 
     struct Keys: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Show the requests of each key, day by day in UTC.")
-        @Argument(help: "The id of the project.") var project: String
-        @OptionGroup var days: DayOptions
-        @OptionGroup var report: ReportOptions
+        @OptionGroup var report: DailyReportOptions
 
         func run() async throws {
-            let path = "projects/\(escaped(project))/meters/keys"
-            try await report.print(path, days.query, columns: "day key name requests")
+            let path = "projects/\(escaped(report.project))/meters/keys"
+            try await report.print(path, columns: "day key name requests")
         }
     }
 

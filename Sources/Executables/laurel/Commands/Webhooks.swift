@@ -65,16 +65,14 @@ struct Webhooks: AsyncParsableCommand {
         @OptionGroup var place: EndpointPlace
         @Option(help: "The new address.") var url: String?
         @OptionGroup var choice: EventChoice
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var options: AdminOptions
+        @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            var body = choice.body
-            if let url { body = body.setting("url", to: .string(url)) }
+            let body = choice.body.setting("url", to: url.map(JSONValue.string))
             guard body != [:] else { throw Failure.nothingToChange }
             try await options.send(
                 .patch, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))", body: body,
-                version: change.ifVersion, show: fields)
+                show: fields)
         }
     }
 

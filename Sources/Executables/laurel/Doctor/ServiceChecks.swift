@@ -46,10 +46,8 @@ struct ServiceChecks {
         }
         // A node that gossip has never reached isn't reported as dead.
         if nodes.count < max(2, settings?.cluster.seeds.count ?? 0) {
-            findings.append(
-                .warning(
-                    .cluster, "This node sees only \(Self.names(of: nodes)).",
-                    "Start the other nodes, give them the same cluster-keys, and \(firewallAdvice)."))
+            let advice = "Start the other nodes, give them the same cluster-keys, and \(firewallAdvice)."
+            findings.append(.warning(.cluster, "This node sees only \(Self.names(of: nodes)).", advice))
         }
         findings += status[texts: "warnings"].map { warning in
             .warning(

@@ -18,10 +18,8 @@ struct StorageChecks {
             findings += await postgres(url, for: databases.filter { $0.1 == url }.map(\.0), nodeCount: nodeCount)
         }
         if settings.cluster.name != nil, settings.history == "sqlite" {
-            findings.append(
-                .warning(
-                    .postgres, "The cluster has no history, so events, webhooks, analytics and replays are off.",
-                    "Set history to a Postgres URL."))
+            let message = "The cluster has no history, so events, webhooks, analytics and replays are off."
+            findings.append(.warning(.postgres, message, "Set history to a Postgres URL."))
         }
         return findings
     }
@@ -58,17 +56,13 @@ struct StorageChecks {
         var findings = zip(cluster.logServers, reports).flatMap(Self.check)
         let missing = Set(reports.flatMap { (try? $0.get().missingStreams) ?? [] })
         if !missing.isEmpty {
-            findings.append(
-                .problem(
-                    .nats, "The log is missing: \(missing.sorted().joined(separator: ", ")).",
-                    "For a new cluster, run deploy --create-log. Otherwise bring the NATS disks back, or restore a backup."
-                ))
+            let advice =
+                "For a new cluster, run deploy --create-log. Otherwise bring the NATS disks back, or restore a backup."
+            findings.append(.problem(.nats, "The log is missing: \(missing.sorted().joined(separator: ", ")).", advice))
         }
         if let mismatch = reports.compactMap({ try? $0.get().mismatch }).first {
-            findings.append(
-                .problem(
-                    .nats, "The node can't start with these settings: \(mismatch)",
-                    "Set shards, cluster-log-groups and cluster-log-bytes to the log's values."))
+            let advice = "Set shards, cluster-log-groups and cluster-log-bytes to the log's values."
+            findings.append(.problem(.nats, "The node can't start with these settings: \(mismatch)", advice))
         }
         if cluster.createsLog {
             findings.append(
@@ -136,10 +130,9 @@ struct StorageChecks {
             findings.append(.warning(.postgres, message, "Raise max_connections."))
         }
         if report.refusedKeyCount > 0 {
-            findings.append(
-                .problem(
-                    .settings, "Keys and tokens made with another pepper are refused here: \(report.refusedKeyCount).",
-                    "Give all nodes the earlier pepper. If it is lost, create new keys and revoke the old ones."))
+            let advice = "Give all nodes the earlier pepper. If it is lost, create new keys and revoke the old ones."
+            let message = "Keys and tokens made with another pepper are refused here: \(report.refusedKeyCount)."
+            findings.append(.problem(.settings, message, advice))
         }
         return findings
     }

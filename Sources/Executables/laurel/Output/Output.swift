@@ -46,12 +46,9 @@ enum Output {
 
     /// The text without control characters, which could move a terminal's cursor or change its colours.
     static func printable(_ text: String) -> String {
-        String(
-            String.UnicodeScalarView(
-                text.unicodeScalars.map {
-                    $0.properties.generalCategory == .control || $0.properties.generalCategory == .format
-                        ? "\u{FFFD}" : $0
-                }))
+        let hidden: [Unicode.GeneralCategory] = [.control, .format]
+        let scalars = text.unicodeScalars.map { hidden.contains($0.properties.generalCategory) ? "\u{FFFD}" : $0 }
+        return String(String.UnicodeScalarView(scalars))
     }
 }
 

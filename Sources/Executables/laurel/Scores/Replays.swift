@@ -16,8 +16,7 @@ struct Replays: AsyncParsableCommand {
         @Option(help: "Somebody whose scores don't count. Can be repeated.") var without: [String] = []
         @Option(help: "Scores after this time don't count, such as 2026-12-24T18:00:00Z.") var until: String?
         @Flag(help: "Also re-rank closed seasons that have rewards or leagues.") var closedResults = false
-        @OptionGroup var waiting: ReplayWaiting
-        @OptionGroup var options: ProjectOptions
+        @OptionGroup var options: ReplayOptions
 
         func run() async throws {
             let boards = try BoardFile(JSONFile.read(file), from: file == "-" ? "Standard input" : file).boards
@@ -27,9 +26,9 @@ struct Replays: AsyncParsableCommand {
             if !without.isEmpty { body = body.setting("without_users", to: .strings(without)) }
             if let until { body = body.setting("until", to: .string(until)) }
             if closedResults { body = body.setting("closed_results", to: .boolean(true)) }
-            let client = try options.client()
+            let client = try options.project.client()
             let started = try await client.send(.post, Replays.path(id), body: body, expecting: "id")
-            Replays.show(try await waiting.wait(for: "ready", of: started, client))
+            Replays.show(try await options.wait(for: "ready", of: started, client))
             reportChanges(from: try await client.send(.get, "leaderboards/\(escaped(id))"), to: started[field: "rules"])
         }
 
@@ -61,11 +60,10 @@ struct Replays: AsyncParsableCommand {
             abstract: "Let the new rules hold, from one moment to the next.",
             discussion: "The former ranking is kept for a week and gets new scores, too: undo brings it back.")
         @Argument(help: "The leaderboard's id.") var id: String
-        @OptionGroup var waiting: ReplayWaiting
-        @OptionGroup var options: ProjectOptions
+        @OptionGroup var options: ReplayOptions
 
         func run() async throws {
-            try await waiting.exchange("adopt", until: "adopted", id, options)
+            try await options.exchange("adopt", until: "adopted", id)
             Output.say("The new rules hold on \(Output.printable(id)).")
         }
     }
@@ -73,11 +71,10 @@ struct Replays: AsyncParsableCommand {
     struct Undo: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Let the former rules hold again.")
         @Argument(help: "The leaderboard's id.") var id: String
-        @OptionGroup var waiting: ReplayWaiting
-        @OptionGroup var options: ProjectOptions
+        @OptionGroup var options: ReplayOptions
 
         func run() async throws {
-            try await waiting.exchange("undo", until: "ready", id, options)
+            try await options.exchange("undo", until: "ready", id)
             Output.say("The former rules hold on \(Output.printable(id)).")
         }
     }
@@ -131,8 +128,9 @@ struct Replays: AsyncParsableCommand {
     }
 }
 
-struct ReplayWaiting: ParsableArguments {
+struct ReplayOptions: ParsableArguments {
     @Option(help: "How many seconds to wait. The replay continues in any case.") var timeout = 600
+    @OptionGroup var project: ProjectOptions
 
     func wait(for state: String, of replay: JSONValue, _ client: AdminClient) async throws -> JSONValue {
         let patience = Patience(seconds: timeout)
@@ -147,9 +145,8 @@ struct ReplayWaiting: ParsableArguments {
         }
     }
 
-    fileprivate func exchange(_ verb: String, until state: String, _ id: String, _ options: ProjectOptions) async throws
-    {
-        let client = try options.client()
+    fileprivate func exchange(_ verb: String, until state: String, _ id: String) async throws {
+        let client = try project.client()
         let replay = try await client.replay(of: id)
         try await client.send(.post, "\(Replays.path(of: replay))/\(verb)", expecting: "state")
         _ = try await wait(for: state, of: replay, client)

@@ -6,12 +6,8 @@ func runBlocking<Value: Sendable>(_ body: @escaping @Sendable () async throws ->
     let done = DispatchSemaphore(value: 0)
     let outcome = Mutex<Result<Value, any Error>?>(nil)
     Task {
-        do {
-            let value = try await body()
-            outcome.withLock { $0 = .success(value) }
-        } catch {
-            outcome.withLock { $0 = .failure(error) }
-        }
+        let result = await Task { try await body() }.result
+        outcome.withLock { $0 = result }
         done.signal()
     }
     done.wait()

@@ -1,8 +1,8 @@
 import NIOCore
 
-extension Channel {
-    /// Where a server's channel listens. Nil if it is closed again, because the node was stopping while the server started.
-    var listeningAddress: String? { localAddress?.text }
+/// Passes on where a server listens, unless its channel is closed again, because the node was stopping while it started.
+func whenListening(_ body: @escaping @Sendable (_ address: String) -> Void) -> @Sendable (any Channel) -> Void {
+    { if let address = $0.localAddress { body(address.text) } }
 }
 
 extension SocketAddress {

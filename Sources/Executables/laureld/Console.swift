@@ -22,11 +22,9 @@ final class Console: Sendable {
         case .replayed(let records):
             say("Recovered: \(records) records replayed.")
         case .replaying(let records, let position):
-            guard isDue() else { return }
-            say("Recovering: \(records) records replayed, at position \(position).")
+            if isDue() { say("Recovering: \(records) records replayed, at position \(position).") }
         case .loading(let key):
-            guard isDue() else { return }
-            say("Recovering: loading leaderboard \(key).")
+            if isDue() { say("Recovering: loading leaderboard \(key).") }
         }
     }
 

@@ -22,9 +22,7 @@ extension OpenControlPlane {
                 \.metrics)
         }
     }
-}
 
-extension OpenControlPlane {
     /// Reports the number of accepted requests to a node, which counts them in its log.
     func usageReporter(to node: AnyNodeService, _ logger: Logger) -> UsageReporter {
         UsageReporter(directory: directory, logger: logger) { usage in
@@ -42,9 +40,7 @@ extension OpenControlPlane {
             }
         }
     }
-}
 
-extension OpenControlPlane {
     /// Watches requests and accepted scores for anomalies.
     func anomalyWatch(of node: AnyNodeService, named name: String, _ logger: Logger) -> AnomalyWatch {
         var configuration = AnomalyWatch.Configuration()
@@ -60,9 +56,7 @@ extension OpenControlPlane {
             return column.order == .descending ? .higher : .lower
         }
     }
-}
 
-extension OpenControlPlane {
     /// Orders of operators. Nil on a standalone node.
     func orders(_ context: StartContext, node: UInt64) async throws -> StoredOrders? {
         guard let cluster = context.settings.cluster.name else { return nil }

@@ -29,9 +29,8 @@ struct OpenControlPlane {
         let pepper = try context.directory.pepper(context.settings)
         let control = try await context.directory.openControl(context.settings, pepper: pepper, adminKey: key)
         closer.add { await control.close() }
-        let store = control.store
+        store = control.store
         copied = control.outage?.records
-        self.store = store
         audit = AuditWriter(
             store: store, spool: context.directory.auditSpool, clockSkew: context.auditClockSkew, logger: context.logger
         )

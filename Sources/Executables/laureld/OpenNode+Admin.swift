@@ -6,6 +6,7 @@ import ControlDatabase
 import ControlPlane
 import Dashboard
 import Glibc
+import HTTPGateway
 import HTTPServing
 import Importers
 import Jobs
@@ -17,6 +18,7 @@ import NodeRuntime
 import NodeSettings
 import NodeStorage
 import ServiceLifecycle
+import Sockets
 import Tenancy
 import UseCases
 
@@ -40,67 +42,45 @@ extension OpenNode {
         let administration = Administration(
             store: control.store, billing: control.store, pepper: try directory.pepper(settings),
             hooks: hooks(anomalies), clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
-        let pages = pageSettings
-        return (
-            try adminServer(administration, token, pages, isNew: isNew),
-            try dashboardServer(administration, token, pages)
-        )
-    }
-
-    private func adminServer(
-        _ administration: Administration, _ token: OperatorToken, _ pages: DashboardResponder.Settings, isNew: Bool
-    ) throws -> (
-        any Service
-    )? {
-        let (settings, console) = (context.settings, context.console)
-        guard let address = settings.admin else { return nil }
-        var pages = pages
-        pages.isSecure = settings.isAdminSecure
-        pages.firstKeys = ["default": try context.directory.adminKey().key.text]
-        let dashboard = try dashboard(administration, token, pages)
-        return makeAdminServer(
-            configuration: listener(at: address, isSecure: settings.isAdminSecure), administration: administration,
-            token: token, pages: { try await dashboard.answer($0, from: $1) },
-            onRunning: { [listeners, dashboardAddress] channel in
-                guard let url = channel.url(isSecure: settings.isAdminSecure) else { return }
-                defer { listeners.add() }
-                if settings.dashboard == nil { dashboardAddress.text = url.browsable }
+        let shared = pageSettings
+        func server(at address: Settings.Address, isPublic: Bool) throws -> any Service {
+            let isSecure = isPublic ? settings.isDashboardSecure : settings.isAdminSecure
+            var configuration = listener(at: address, isSecure: isSecure)
+            var pages = shared
+            pages.isSecure = isPublic ? settings.isDashboardHTTPS : isSecure
+            if isPublic {
+                configuration.servesAPI = false
+                configuration.listener.connectionCountMax = settings.dashboardConnectionsMax
+                pages.admitsOperator = false
+            } else {
+                pages.firstKeys = ["default": try directory.adminKey().key.text]
+            }
+            let dashboard = try dashboard(administration, token, pages)
+            let announce = listeners.counting { [dashboardAddress] address in
+                let url = "\(isSecure ? "https" : "http")://\(address)"
+                if isPublic || settings.dashboard == nil { dashboardAddress.text = url.browsable }
+                if isPublic { return console.say("The public dashboard is on \(url)") }
                 console.say("Laurel is administered on \(url)")
                 // Nobody should find the operator's rights in a log.
                 guard isNew || isatty(STDOUT_FILENO) == 1 else { return }
                 let path = dashboard.signInPath(for: token.text, lifetime: .seconds(600))
                 console.say("The dashboard, for whoever opens this within ten minutes: \(url.browsable)\(path)")
-            }, logger: context.logger)
-    }
-
-    private func dashboardServer(
-        _ administration: Administration, _ token: OperatorToken, _ pages: DashboardResponder.Settings
-    ) throws -> (any Service)? {
-        let (settings, console) = (context.settings, context.console)
-        guard let address = settings.dashboard else { return nil }
-        var configuration = listener(at: address, isSecure: settings.isDashboardSecure)
-        configuration.servesAPI = false
-        configuration.listener.connectionCountMax = settings.dashboardConnectionsMax
-        var pages = pages
-        pages.isSecure = settings.isDashboardHTTPS
-        pages.admitsOperator = false
-        let dashboard = try dashboard(administration, token, pages)
-        return makeAdminServer(
-            configuration: configuration, administration: administration, token: token,
-            pages: { try await dashboard.answer($0, from: $1) },
-            onRunning: { [listeners, dashboardAddress] channel in
-                guard let url = channel.url(isSecure: settings.isDashboardSecure) else { return }
-                defer { listeners.add() }
-                dashboardAddress.text = url.browsable
-                console.say("The public dashboard is on \(url)")
-            }, logger: context.logger)
+            }
+            return makeAdminServer(
+                configuration: configuration, administration: administration, token: token,
+                pages: { try await dashboard.answer($0, from: $1) }, onRunning: announce, logger: context.logger)
+        }
+        let admin = try settings.admin.map { try server(at: $0, isPublic: false) }
+        return (admin, try settings.dashboard.map { try server(at: $0, isPublic: true) })
     }
 
     private func listener(at address: Settings.Address, isSecure: Bool) -> AdminConfiguration {
         var configuration = AdminConfiguration()
         configuration.listener.listen(at: address, context.settings)
         configuration.publicURL = context.settings.publicURL
-        transport.configure(&configuration, context.settings, isSecure: isSecure)
+        let proxies = TrustedProxies(context.settings.trustedProxies)
+        configuration.client = { proxies.client(of: $0, $1) }
+        if isSecure, let store = transport.certificates { configuration.listener.certificate = { store.http1Context } }
         return configuration
     }
 
@@ -172,11 +152,5 @@ extension OpenNode {
         hooks.logger = context.logger
         hooks.anomalies = { anomalies.recent(project: $0, tenant: $1, limit: $2) }
         return hooks
-    }
-}
-
-extension Channel {
-    fileprivate func url(isSecure: Bool) -> String? {
-        listeningAddress.map { "\(isSecure ? "https" : "http")://\($0)" }
     }
 }

@@ -12,6 +12,7 @@ import NodeStorage
 import RedisFrontend
 import ServiceLifecycle
 import ShardEngine
+import Sockets
 import Tenancy
 import UseCases
 
@@ -36,14 +37,16 @@ extension OpenNode {
         http.audit = control.audit
         http.publications = Publications(store: control.store, directory: control.directory)
         http.site = site
-        transport.configure(&http, settings)
+        http.packByteCountMin = settings.httpGzipBytesMin
+        http.trustedProxies = TrustedProxies(settings.trustedProxies)
+        http.countryHeader = settings.countryHeader
+        http.accessLog = transport.accessLog
+        if let certificates = transport.certificates { http.listener.certificate = { certificates.context } }
         http.crossOrigin = control.crossOrigin
         let scheme = transport.certificates == nil ? "http" : "https"
         return makeHTTPServer(
             configuration: http, service: service, gatekeeper: control.gatekeeper,
-            onRunning: { [listeners] channel in
-                guard let address = channel.listeningAddress else { return }
-                defer { listeners.add() }
+            onRunning: listeners.counting { address in
                 console.say("Laurel listens on \(scheme)://\(address), data in \(settings.dataDirectory)")
                 console.say("The key for requests is in \(keyPath)")
                 servedAddress.text = settings.publicURL ?? "\(scheme)://\(address.browsable)"
@@ -76,11 +79,7 @@ extension OpenNode {
         return RedisServer(
             configuration: redis, service: service, gatekeeper: control.gatekeeper,
             eventLoops: MultiThreadedEventLoopGroup.singleton,
-            onRunning: { [listeners] channel in
-                guard let address = channel.listeningAddress else { return }
-                defer { listeners.add() }
-                console.say("\(announcement) \(address)")
-            }, logger: context.logger)
+            onRunning: listeners.counting { console.say("\(announcement) \($0)") }, logger: context.logger)
     }
 }
 
@@ -95,7 +94,7 @@ extension RedisConfiguration {
         transactionByteCountMax = records.commandByteCountMax
         readOnlyAgeMax = .milliseconds(settings.redisReadOnlyAgeMilliseconds)
         isRelaxed = settings.durability == .relaxed
-        transport.configure(&self, settings)
+        if settings.isRedisSecure, let store = transport.certificates { certificate = { store.context } }
     }
 }
 

@@ -53,21 +53,18 @@ struct OpenNode {
     init(_ context: StartContext, _ transport: Transport, closing closer: inout Closer) async throws {
         self.context = context
         self.transport = transport
-        let trust = try OutboundTrust.configured(by: context)
-        self.trust = trust
+        trust = try OutboundTrust.configured(by: context)
         watchdog = Watchdog(
             MultiThreadedEventLoopGroup.singleton, limit: .seconds(context.settings.stuckSeconds),
             logger: context.logger)
-        let engine = try await Engine(context, closing: &closer)
-        self.engine = engine
+        engine = try await Engine(context, closing: &closer)
         let checkpoints = try context.directory.openStore()
         closer.add(closedByNode: true) { checkpoints.close() }
         self.checkpoints = checkpoints
         let (key, isNew) = try context.directory.adminKey()
-        let control = try await OpenControlPlane(
+        control = try await OpenControlPlane(
             context, key: key, keySets: HTTPKeySetFetcher(client: CurlHTTPClient(.thirdParties(trust: trust))),
             closing: &closer)
-        self.control = control
         mailer = try MailOutbox(context, queue: control.store)
         if isNew {
             context.console.say(
@@ -84,8 +81,7 @@ struct OpenNode {
         prepareConnections = { try rings?.prepare($0) }
         redis = RedisConfiguration(context.settings, engine.records(context.settings), transport)
         orders = try await control.orders(context, node: configuration.node)
-        let history = try await OpenHistory(context, control, closing: &closer)
-        self.history = history
+        history = try await OpenHistory(context, control, closing: &closer)
         node = engine.node(
             configuration, context, checkpoints, limits: DirectoryLimits(directory: control.directory), orders: orders,
             feed: history?.feed)
@@ -114,36 +110,24 @@ struct OpenNode {
         let lookups = NamedService(description: "name lookups") { [names] in
             await cancelWhenGracefulShutdown { await names.runLookups() }
         }
-        var services =
-            (telemetry.services(probing: probes, watchdog, context, deadline) + transport.services + engine.services)
-            .map(Self.configuration)
+        var services = Self.named(telemetry.services(probing: probes, watchdog, context, deadline))
+        services += Self.named(transport.services + engine.services)
         services += engine.mirrors?.services ?? []
-        if let orders { services.append(.init(orders)) }
-        if let peers { services.append(.init(peers.links)) }
-        services += [
-            .init(control.directory), .init(control.gatekeeper), .init(control.audit),
-            // If the node fails, the servers must end by themselves: NIO hits an assertion when a server is cancelled while
-            // it accepts a connection, and the reason of the failure would be lost.
-            .init(deadline.noting(node), failureTerminationBehavior: .gracefullyShutdownGroup),
-        ]
+        services += Self.named([orders, peers?.links, control.directory, control.gatekeeper, control.audit])
+        // If the node fails, the servers must end by themselves: NIO hits an assertion when a server is cancelled while
+        // it accepts a connection, and the reason of the failure would be lost.
+        services.append(.init(deadline.noting(node), failureTerminationBehavior: .gracefullyShutdownGroup))
         // Stops just before the node, to ship the last writes of all later services.
-        if let shipper { services.append(.init(shipper)) }
-        services += (peers?.services ?? []).map(Self.configuration)
-        services += [
-            // These stop after the servers and before the node, so their last writes are complete.
-            .init(usage), .init(bookkeeper),
-            // Stops before them, when the servers have ended and nothing more can be counted.
-            .init(control.usageReporter(to: service, context.logger)),
-            .init(anomalies), .init(lookups),
-        ]
-        services += (historyJobs + retentionJobs + [settler, crossingFinisher]).map(Self.configuration)
-        if history != nil { services.append(.init(backpressure)) }
-        services.append(.init(try subscriptionJob()))
-        if let mailer { services.append(.init(mailer.job)) }
-        services.append(.init(liveBoards))
-        if let demonstration = try await demonstrationService(isResponsible: isResponsible) {
-            services.append(.init(demonstration))
-        }
+        services += Self.named([shipper])
+        services += Self.named(peers?.services ?? [])
+        // These stop after the servers and before the node, so their last writes are complete.
+        services += Self.named([usage, bookkeeper])
+        // The reporter stops before them, when the servers have ended and nothing more can be counted.
+        services += Self.named([control.usageReporter(to: service, context.logger), anomalies, lookups])
+        services += Self.named(historyJobs + retentionJobs)
+        services += Self.named([settler, crossingFinisher, history == nil ? nil : backpressure, try subscriptionJob()])
+        let demonstration = try await demonstrationService(isResponsible: isResponsible)
+        services += Self.named([mailer?.job, liveBoards, demonstration])
         let (http, redis) = (httpServer(), redisServer())
         let (admin, dashboard) = try adminServers(anomalies)
         let servers = [
@@ -164,8 +148,8 @@ struct OpenNode {
     /// Where webhooks may be sent.
     var webhookRules: TargetRules { TargetRules(allowing: context.settings.webhookRanges) }
 
-    private static func configuration(_ service: any Service) -> ServiceGroupConfiguration.ServiceConfiguration {
-        .init(service)
+    private static func named(_ services: [(any Service)?]) -> [ServiceGroupConfiguration.ServiceConfiguration] {
+        services.compactMap { $0 }.map { .init($0) }
     }
 }
 

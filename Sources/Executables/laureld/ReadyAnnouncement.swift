@@ -1,5 +1,6 @@
 import Foundation
 import HostProcess
+import NIOCore
 import NodeCalls
 import ServiceLifecycle
 import Synchronization
@@ -14,7 +15,12 @@ struct ReadyAnnouncement: Service, CustomStringConvertible {
 
         var count: Int { value.withLock { $0 } }
 
-        func add() { value.withLock { $0 += 1 } }
+        func counting(after body: @escaping @Sendable (String) -> Void) -> @Sendable (any Channel) -> Void {
+            whenListening { address in
+                body(address)
+                self.value.withLock { $0 += 1 }
+            }
+        }
     }
 
     let service: AnyNodeService

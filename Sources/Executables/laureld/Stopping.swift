@@ -1,3 +1,4 @@
+import BackupArchives
 import NodeSettings
 import NIOCore
 import Foundation
@@ -66,16 +67,11 @@ final class StopDeadline: Service {
     }
 
     private func runUntilCut(_ server: any Service) async throws {
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await server.run() }
-            group.addTask {
-                try await gracefulShutdown()
-                // It was set before this service was stopped.
-                if let cut = self.state.withLock({ $0.cut }) { try await Task.sleep(until: cut) }
-            }
-            try await group.next()
-            // A cancelled server may throw. The group waits for it, and drops that error.
-            group.cancelAll()
+        // A cancelled server may throw. That error is dropped.
+        try await runWatched({ try await server.run() }) {
+            try await gracefulShutdown()
+            // It was set before this service was stopped.
+            if let cut = self.state.withLock({ $0.cut }) { try await Task.sleep(until: cut) }
         }
     }
 
@@ -88,5 +84,4 @@ final class StopDeadline: Service {
             }
         }
     }
-
 }

@@ -1,10 +1,8 @@
-import AdminAPI
 import HTTPGateway
 import HTTPServing
 import HostProcess
 import Logging
 import NodeSettings
-import RedisFrontend
 import ServiceLifecycle
 import Sockets
 import UnixSignals
@@ -31,24 +29,6 @@ struct Transport {
                 throw StartError(error.description)
             }
         }
-    }
-
-    func configure(_ http: inout HTTPConfiguration, _ settings: Settings) {
-        http.packByteCountMin = settings.httpGzipBytesMin
-        http.trustedProxies = TrustedProxies(settings.trustedProxies)
-        http.countryHeader = settings.countryHeader
-        http.accessLog = accessLog
-        if let certificates { http.listener.certificate = { certificates.context } }
-    }
-
-    func configure(_ redis: inout RedisConfiguration, _ settings: Settings) {
-        if settings.isRedisSecure, let certificates { redis.certificate = { certificates.context } }
-    }
-
-    func configure(_ admin: inout AdminConfiguration, _ settings: Settings, isSecure: Bool) {
-        let proxies = TrustedProxies(settings.trustedProxies)
-        admin.client = { proxies.client(of: $0, $1) }
-        if isSecure, let certificates { admin.listener.certificate = { certificates.http1Context } }
     }
 
     /// They start before the listeners and stop after them, so that the last request is logged too.

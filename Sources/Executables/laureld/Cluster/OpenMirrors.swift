@@ -20,25 +20,19 @@ struct OpenMirrors {
         let cluster = context.settings.cluster
         guard let (name, map) = try RegionsFile.region(of: cluster) else { return }
         for mirrored in cluster.regionMirrors {
-            let domain = try Self.domain(of: mirrored, seenFrom: name, in: map)
+            guard mirrored != name, let region = map.region(named: mirrored) else {
+                throw StartError("region-mirrors: '\(mirrored)' is not another region")
+            }
+            guard let domain = region.logDomain else {
+                throw StartError("region-mirrors: region '\(mirrored)' has no log_domain")
+            }
             let logs = try await StreamLog.openGroups(
-                cluster, name: map.region(named: mirrored)!.cluster, originDomain: domain, context.logger,
-                closing: &closer)
+                cluster, name: region.cluster, originDomain: domain, context.logger, closing: &closer)
             let store = try context.directory.openStore(ofRegion: mirrored)
             closer.add(closedByNode: true) { store.close() }
             nodes[mirrored] = Self.node(mirrored, logs, store, context)
             self.logs[mirrored] = logs
         }
-    }
-
-    private static func domain(of mirrored: String, seenFrom name: String, in map: RegionMap) throws -> String {
-        guard mirrored != name, let region = map.region(named: mirrored) else {
-            throw StartError("region-mirrors: '\(mirrored)' is not another region")
-        }
-        guard let domain = region.logDomain else {
-            throw StartError("region-mirrors: region '\(mirrored)' has no log_domain")
-        }
-        return domain
     }
 
     private static func node(

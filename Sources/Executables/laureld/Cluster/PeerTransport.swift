@@ -59,10 +59,8 @@ struct PeerTransport {
         ]
         let server = PeerServer(
             configuration: configuration, handlers: handlers.compactMap { $0 }, eventLoops: loops,
-            onRunning: { channel in
-                guard let address = channel.listeningAddress else { return }
-                context.console.say("Laurel takes calls of other nodes on \(address)")
-            }, logger: context.logger)
+            onRunning: whenListening { context.console.say("Laurel takes calls of other nodes on \($0)") },
+            logger: context.logger)
         let routed = RoutedService(node, links: links, directory: directory)
         let regions = try RegionTransport(
             context, routed, forClients: RoutedService(node, links: links, directory: directory), configuration,

@@ -54,9 +54,8 @@ struct RegionTransport {
                 PeerServer(
                     configuration: configuration,
                     handlers: [gateway, RedisGatewayService(routed, gateway, configuration: redis)], eventLoops: loops,
-                    onRunning: { channel in
-                        guard let address = channel.listeningAddress else { return }
-                        context.console.say("Laurel takes calls of other regions on \(address) for region \(name)")
+                    onRunning: whenListening {
+                        context.console.say("Laurel takes calls of other regions on \($0) for region \(name)")
                     }, logger: context.logger))
         }
         self.services = services

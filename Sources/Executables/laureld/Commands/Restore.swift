@@ -56,13 +56,8 @@ struct Restore: ParsableCommand {
     }
 
     private func point() throws -> (time: Timestamp?, records: [UInt16: UInt64]) {
-        var time: Timestamp?
-        if let at {
-            guard let parsed = Timestamp(rfc3339: at) else {
-                throw ValidationError("--at takes a time such as 2026-11-28T17:05:00Z, not '\(at)'")
-            }
-            time = parsed
-        }
+        let time = at.flatMap { Timestamp(rfc3339: $0) }
+        if let at, time == nil { throw ValidationError("--at takes a time such as 2026-11-28T17:05:00Z, not '\(at)'") }
         var records: [UInt16: UInt64] = [:]
         for text in record {
             let parts = text.split(separator: ":").map(String.init)

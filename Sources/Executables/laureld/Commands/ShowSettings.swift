@@ -36,12 +36,9 @@ struct ShowSettings: ParsableCommand {
         let width = Setting.all.map(\.key.count).max() ?? 0
         for setting in Setting.all {
             let padding = String(repeating: " ", count: width - setting.key.count + 2)
-            guard let source = settings.sources[setting.key] else {
-                console.say("\(setting.key)\(padding)\(setting.defaultText)")
-                continue
-            }
             let text = setting.isSecret ? "(not shown)" : settings.texts[setting.key] ?? ""
-            console.say("\(setting.key)\(padding)\(text)  from \(source)")
+            let value = settings.sources[setting.key].map { "\(text)  from \($0)" } ?? setting.defaultText
+            console.say(setting.key + padding + value)
         }
         settings.adaptMemory()
         for remark in settings.remarks { console.say(remark) }

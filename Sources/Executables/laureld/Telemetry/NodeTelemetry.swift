@@ -69,10 +69,8 @@ struct NodeTelemetry {
             listener.listen(at: address, context.settings)
             let server = makeMetricsServer(
                 configuration: listener, metrics: metrics,
-                onRunning: { channel in
-                    guard let address = channel.listeningAddress else { return }
-                    context.console.say("Metrics are at http://\(address)/metrics")
-                }, logger: context.logger)
+                onRunning: whenListening { context.console.say("Metrics are at http://\($0)/metrics") },
+                logger: context.logger)
             services.append(deadline.listener(server, for: "telemetry", context.settings))
         }
         return services

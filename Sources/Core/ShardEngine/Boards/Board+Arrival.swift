@@ -22,15 +22,13 @@ extension Board {
         }
         let (index, own) = (ranking.forest.rank(of: slot)!, arrival(member))
         // A bisection over the other entries with its key.
-        var (low, high) = (ranking.forest.count(below: key, in: 0), ranking.forest.count(upTo: key, in: 0) - 1)
-        while low < high {
-            let middle = (low + high) / 2
-            let other = ranking.forest.entry(at: middle < index ? middle : middle + 1, in: 0)!
-            let precedes =
-                isTied(other) ? (arrival(self.member(of: other.slot)) <= own) != (rules.tie == .last) : middle < index
-            if precedes { low = middle + 1 } else { high = middle }
+        let others = ranking.forest.count(below: key, in: 0)..<ranking.forest.count(upTo: key, in: 0) - 1
+        let corrected = others.partitioningIndex { place in
+            let other = ranking.forest.entry(at: place < index ? place : place + 1, in: 0)!
+            guard isTied(other) else { return place >= index }
+            return (arrival(self.member(of: other.slot)) <= own) == (rules.tie == .last)
         }
-        return low == index ? nil : low
+        return corrected == index ? nil : corrected
     }
 
     /// How many entries with the same score and time arrived before a user's.

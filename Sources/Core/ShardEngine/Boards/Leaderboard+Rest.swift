@@ -128,10 +128,7 @@ extension Members {
             writer.writeVarint(page.serial)
             writer.writeRun(page.bytes)
         }
-        for dimension in 0..<dimensionCount {
-            writer.writeVarint(UInt64(valueCount(dimension: dimension)))
-            for name in valueNames(dimension: dimension) { writer.writeRun(name) }
-        }
+        for dimension in 0..<dimensionCount { writer.writeNames(valueNames(dimension: dimension)) }
         writer.writeVarint(UInt64(table.slotCapacity))
         for slot in 0..<UInt32(table.slotCapacity) {
             let name = table.contains(slot) ? table.name(of: slot) : UnsafeRawBufferPointer(start: nil, count: 0)
@@ -148,11 +145,7 @@ extension Members {
             let serial = try reader.readVarint()
             notes.restore(try reader.readArray(), serial: serial)
         }
-        for dimension in 0..<dimensionCount {
-            var names: [[UInt8]] = []
-            for _ in 0..<(try reader.readVarint()) { names.append(Array(try reader.readRun())) }
-            restoreValueNames(names, dimension: dimension)
-        }
+        for dimension in 0..<dimensionCount { restoreValueNames(try reader.readNames(), dimension: dimension) }
         for slot in 0..<UInt32(truncatingIfNeeded: try reader.readVarint()) {
             table.restore(next: try reader.readBytes(Int(try reader.read(UInt8.self))))
             for dimension in 0..<dimensionCount {

@@ -215,6 +215,12 @@ final class Leaderboard {
         return seasons.indices.last { seasons[$0].window == window && seasons[$0].season.contains(instant) }
     }
 
+    /// A board for a season, in the order that the notes give it.
+    func emptyBoard(for slot: SeasonSlot) -> Board {
+        let rules = rules(window: slot.window, season: slot.season.id)
+        return Board(window: slot.window, season: slot.season, closesAt: slot.closesAt, rules: rules, members: members)
+    }
+
     func openSeason(_ operation: OpenSeasonOperation) {
         let season = Season(id: operation.season, start: operation.start, end: operation.end.orNil)
         let board = Board(

@@ -185,7 +185,7 @@ final class Members {
     }
 
     /// The number of a value; nil if no member has had it.
-    func number(of value: [UInt8], dimension: Int) -> UInt32? { dictionaries[dimension].number(of: value) }
+    func number(of value: [UInt8], dimension: Int) -> UInt32? { dictionaries[dimension].numbers[value] }
 
     /// The number of a value, assigned now if it's new. Numbers start at 1.
     func intern(_ value: [UInt8], dimension: Int) -> UInt32 { dictionaries[dimension].intern(value) }
@@ -211,9 +211,7 @@ final class Members {
 /// The values of one dimension in order of their first occurrence.
 private struct ValueDictionary {
     private(set) var names: [[UInt8]] = []
-    private var numbers: [[UInt8]: UInt32] = [:]
-
-    func number(of name: [UInt8]) -> UInt32? { numbers[name] }
+    private(set) var numbers: [[UInt8]: UInt32] = [:]
 
     mutating func intern(_ name: [UInt8]) -> UInt32 {
         if let number = numbers[name] { return number }

@@ -56,14 +56,8 @@ package struct PagedColumn<Element: FixedWidthInteger>: ~Copyable {
     private mutating func makeRoom(for index: Int) {
         let page = index >> Self.pageShift
         while pages.count <= page { pages.append(nil) }
-        let count: Int
-        if page == 0 {
-            var wanted = max(firstCount, Self.firstPageCount)
-            while wanted <= index { wanted *= 2 }
-            count = wanted
-        } else {
-            count = Self.pageCount
-        }
+        var count = page == 0 ? max(firstCount, Self.firstPageCount) : Self.pageCount
+        while page == 0, count <= index { count *= 2 }
         let elements = UnsafeMutablePointer<Element>.allocate(capacity: count)
         elements.initialize(repeating: absent, count: count)
         memoryBytes += count * MemoryLayout<Element>.stride

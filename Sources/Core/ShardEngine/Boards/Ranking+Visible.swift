@@ -1,3 +1,4 @@
+import Leaderboards
 import RankTrees
 import ShardModel
 
@@ -77,12 +78,9 @@ extension Ranking {
     private func place(ofVisible index: Int, in tree: UInt32) -> Int {
         guard let hidden else { return index }
         // Without those before it, the n-th hidden entry has `rank - n` visible ones in front.
-        var (low, high) = (0, hidden.forest.count(in: tree))
-        while low < high {
-            let middle = (low + high) / 2
-            let slot = hidden.forest.entry(at: middle, in: tree)!.slot
-            if forest.rank(of: slot)! - middle <= index { low = middle + 1 } else { high = middle }
+        let hiddenBefore = (0..<hidden.forest.count(in: tree)).partitioningIndex {
+            forest.rank(of: hidden.forest.entry(at: $0, in: tree)!.slot)! - $0 > index
         }
-        return index + low
+        return index + hiddenBefore
     }
 }

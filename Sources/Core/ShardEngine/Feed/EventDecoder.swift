@@ -61,12 +61,12 @@ package struct EventDecoder: Sendable {
     /// learn before the next call.
     package mutating func decode(_ boards: inout FeedBoards) throws(ReplayError) -> UInt32? {
         guard record.kind == .data else { return nil }
-        var problem: ReplayError?
-        record.payload.withUnsafeBytes { payload in
-            do throws(ReplayError) { try decode(payload, &boards) } catch { problem = error }
+        do throws(ReplayError) {
+            try record.payload.withBytes { payload throws(ReplayError) in try decode(payload, &boards) }
+        } catch {
+            guard case .unknownLeaderboard(let number) = error, !boards.isKnown(number) else { throw error }
+            return number
         }
-        if case .unknownLeaderboard(let number)? = problem, !boards.isKnown(number) { return number }
-        if let problem { throw problem }
         return nil
     }
 
@@ -80,10 +80,8 @@ package struct EventDecoder: Sendable {
                 let tag: UInt8 = try reader.read()
                 guard let tag = OperationTag(rawValue: tag) else { throw ReplayError.unknownOperation(tag) }
                 try decode(tag, from: &reader, &boards)
-            } catch let error as ReplayError {
-                events.removeSubrange(countBefore...)
-                throw error
             } catch {
+                if error is ReplayError { events.removeSubrange(countBefore...) }
                 throw ReplayError(error)
             }
             offset = start + reader.offset
@@ -138,7 +136,8 @@ package struct EventDecoder: Sendable {
             try addFrequent(.entryRemoved, on: removal.leaderboard, content, boards)
         case .withdraw:
             let withdrawal = try WithdrawalOperation(from: &reader) { number throws(ReplayError) in
-                try required(number, boards).types
+                guard let board = try boards.board(number) else { throw .unknownLeaderboard(number) }
+                return board.types
             }
             // No event may name an erased person, so only the end of the erasure makes one.
             guard withdrawal.reach != .person, let board = try boards.board(withdrawal.leaderboard) else { return }
@@ -272,11 +271,6 @@ package struct EventDecoder: Sendable {
         if formerBoards[number] == nil, let former = boards.known[number] { formerBoards[number] = former }
         boards.change(number, to: board)
         lastScored = nil
-    }
-
-    private func required(_ number: UInt32, _ boards: FeedBoards) throws(ReplayError) -> FeedBoard {
-        guard let board = try boards.board(number) else { throw .unknownLeaderboard(number) }
-        return board
     }
 
     mutating func add(

@@ -1,6 +1,6 @@
 import Leaderboards
 import RankTrees
-import ShardModel
+package import ShardModel
 
 /// The leaders of a leaderboard's open rankings before a change.
 struct Leaders {
@@ -119,24 +119,14 @@ extension Board {
 }
 
 /// Operation 42, which only makes an event: u32 leaderboard number, run user, the score, optional window and season.
-struct LeaderOperation: ByteCoded {
+struct LeaderOperation: FieldCoded {
     let leaderboard: UInt32
     let lead: FeedEvent.Lead
+
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .value(\.lead))
 }
 
-extension LeaderOperation {
-    func write(to writer: inout ByteWriter) {
-        writer.write(leaderboard)
-        writer.writeRun(lead.user)
-        lead.score.write(to: &writer)
-        writer.writeOptional(lead.window)
-        writer.writeOptional(lead.season)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = try reader.read()
-        lead = FeedEvent.Lead(
-            user: try reader.readArray(), score: try reader.readValue(), window: try reader.readOptionalString(),
-            season: try reader.readOptionalString())
-    }
+extension FeedEvent.Lead: FieldCoded {
+    package static let layout = Layout(
+        Self.init, .bytes(\.user), .value(\.score), .optionalText(\.window), .optionalText(\.season))
 }

@@ -92,6 +92,13 @@ package final class Shard {
             }
         }
 
+        var storedBytes: Int {
+            switch self {
+            case .resident(let leaderboard): leaderboard.countedSize.storedBytes
+            case .stored(let stored): stored.size.storedBytes
+            }
+        }
+
         /// When a season may be sealed or an entry expires.
         var nextDue: Timestamp? {
             switch self {

@@ -37,10 +37,7 @@ extension Shard {
         var (batch, byteCount) = ([UInt32](), 0)
         for number in candidates.prefix(Self.purgedLeaderboardCountMax) where byteCount < Self.purgedByteCountMax {
             batch.append(number)
-            switch leaderboards[number]! {
-            case .resident(let leaderboard): byteCount += leaderboard.countedSize.storedBytes
-            case .stored(let stored): byteCount += stored.size.storedBytes
-            }
+            byteCount += leaderboards[number]!.storedBytes
         }
         return batch
     }

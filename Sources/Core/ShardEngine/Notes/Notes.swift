@@ -210,8 +210,7 @@ extension Notes {
         for book in books.indices {
             for page in books[book].pages.indices where !stored.contains(books[book].pages[page].serial) {
                 books[book].pages[page].serial = nextSerial
-                changed.append((nextSerial, books[book].pages[page].bytes))
-                nextSerial += 1
+                changed.append((takeSerial(&nextSerial), books[book].pages[page].bytes))
             }
         }
         return changed

@@ -52,20 +52,12 @@ package enum MoveOperation: Hashable, ByteCoded {
 
     package func write(to writer: inout ByteWriter) {
         switch self {
-        case .divide(let division):
-            writer.write(UInt8(1))
-            division.write(to: &writer)
-        case .moveHome(let move):
-            writer.write(UInt8(2))
-            move.write(to: &writer)
-        case .receive(let label, let offset, let bytes), .relay(let label, let offset, let bytes):
-            if case .relay = self { writer.write(UInt8(5)) } else { writer.write(UInt8(3)) }
-            label.write(to: &writer)
-            writer.writeVarint(UInt64(offset))
-            writer.writeRun(bytes)
-        case .unpack(let label):
-            writer.write(UInt8(4))
-            label.write(to: &writer)
+        case .divide(let division): writer.write(case: 1, .value(division))
+        case .moveHome(let move): writer.write(case: 2, .value(move))
+        case .receive(let label, let offset, let part):
+            writer.write(case: 3, .value(label), .count(offset), .bytes(part))
+        case .unpack(let label): writer.write(case: 4, .value(label))
+        case .relay(let label, let offset, let part): writer.write(case: 5, .value(label), .count(offset), .bytes(part))
         }
     }
 

@@ -20,7 +20,7 @@ import ShardModel
 //
 /// A season starts accepting scores. The record includes its start and end, because nodes may have different time zone
 /// data.
-struct OpenSeasonOperation: LeaderboardOperation, Hashable {
+struct OpenSeasonOperation: LeaderboardOperation, Hashable, FieldCoded {
     var leaderboard: UInt32
     var window: String
     var season: String
@@ -33,25 +33,15 @@ struct OpenSeasonOperation: LeaderboardOperation, Hashable {
 
     var tag: OperationTag { isBackfill ? .openBackfill : .openSeason }
 
-    func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(leaderboard))
-        writer.writeRun(window)
-        writer.writeRun(season)
-        writer.write(start.milliseconds)
-        writer.write(end.milliseconds)
-        writer.write(closesAt.milliseconds)
-    }
+    static let layout = Layout(
+        { Self(leaderboard: $0, window: $1, season: $2, start: $3, end: $4, closesAt: $5) },
+        .varint(\.leaderboard), .text(\.window), .text(\.season), .time(\.start), .time(\.end), .time(\.closesAt))
 }
 
 extension OpenSeasonOperation {
-    init(from reader: inout ByteReader, _ tag: OperationTag = .openSeason) throws(ByteReader.Problem) {
+    init(from reader: inout ByteReader, _ tag: OperationTag) throws(ByteReader.Problem) {
+        self = try reader.readValue()
         isBackfill = tag == .openBackfill
-        leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
-        window = try reader.readString()
-        season = try reader.readString()
-        start = Timestamp(milliseconds: try reader.read())
-        end = Timestamp(milliseconds: try reader.read())
-        closesAt = Timestamp(milliseconds: try reader.read())
     }
 }
 

@@ -5,25 +5,13 @@ package import ShardModel
 // Operation 32, gives a plain sorted set another key and the next number:
 //
 //   varint  its number, varint the new one, run the new id
-struct RenameOperation: LeaderboardOperation, Hashable {
+struct RenameOperation: LeaderboardOperation, Hashable, FieldCoded {
     var tag: OperationTag { .rename }
     let leaderboard: UInt32
     let newNumber: UInt32
     let id: String
-}
 
-extension RenameOperation: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(leaderboard))
-        writer.writeVarint(UInt64(newNumber))
-        writer.writeRun(id)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
-        newNumber = UInt32(truncatingIfNeeded: try reader.readVarint())
-        id = try reader.readString()
-    }
+    static let layout = Layout(Self.init, .varint(\.leaderboard), .varint(\.newNumber), .text(\.id))
 }
 
 /// How contents are made of other keys of the same project and shard:
@@ -52,13 +40,9 @@ extension Recipe: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         switch self {
         case .range(let id, let places), .visibleRange(let id, let places):
-            writer.write(UInt8(self == .range(of: id, places) ? 1 : 4))
-            writer.writeRun(id)
-            writer.writeCount(places.lowerBound)
-            writer.writeCount(places.count)
-        case .value(let id):
-            writer.write(UInt8(2))
-            writer.writeRun(id)
+            let tag: UInt8 = self == .range(of: id, places) ? 1 : 4
+            writer.write(case: tag, .text(id), .count(places.lowerBound), .count(places.count))
+        case .value(let id): writer.write(case: 2, .text(id))
         case .combination(let algebra, let ids):
             writer.write(bytes: [3, algebra.operation.rawValue, algebra.aggregate.rawValue])
             writer.writeCount(ids.count)
@@ -96,29 +80,14 @@ extension Recipe: ByteCoded {
 //
 //   varint  the number of the set or value store, run the id of its key, the recipe
 //   u64 × 2 the content hash of the set or value store afterwards
-struct DeriveOperation: LeaderboardOperation, Hashable {
+struct DeriveOperation: LeaderboardOperation, Hashable, FieldCoded {
     var tag: OperationTag { .derive }
     let leaderboard: UInt32
     let id: String
     let recipe: Recipe
     let content: ContentHash
-}
 
-extension DeriveOperation: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(leaderboard))
-        writer.writeRun(id)
-        recipe.write(to: &writer)
-        writer.write(content.low)
-        writer.write(content.high)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
-        id = try reader.readString()
-        recipe = try Recipe(from: &reader)
-        content = ContentHash(low: try reader.read(), high: try reader.read())
-    }
+    static let layout = Layout(Self.init, .varint(\.leaderboard), .text(\.id), .value(\.recipe), .value(\.content))
 }
 
 // Operation 34, removes neighbouring entries of a plain sorted set:

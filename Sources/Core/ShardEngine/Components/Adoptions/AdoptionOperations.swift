@@ -28,35 +28,19 @@ enum AdoptionOperation: LoggedOperation, Hashable, ByteCoded {
     }
 
     func write(to writer: inout ByteWriter) {
-        func begin(_ kind: UInt8) {
-            writer.write(kind)
-            writer.writeRun(project)
-        }
         switch self {
-        case .adopt(_, let adoption):
-            begin(1)
-            adoption.write(to: &writer)
-        case .release(_, let pattern):
-            begin(2)
-            writer.writeRun(pattern)
+        case .adopt(let project, let adoption): writer.write(case: 1, .text(project), .value(adoption))
+        case .release(let project, let pattern): writer.write(case: 2, .text(project), .text(pattern))
         case .moderate(let key, let player):
-            begin(3)
-            writer.writeRun(key.id)
-            writer.writeRun(player.user)
+            writer.write(case: 3, .value(key), .bytes(player.user))
             writer.write(player.ban?.rawValue ?? 0)
             player.reviews.write(to: &writer)
-        case .forget(let key):
-            begin(4)
-            writer.writeRun(key.id)
-        case .purge: begin(5)
+        case .forget(let key): writer.write(case: 4, .value(key))
+        case .purge(let project): writer.write(case: 5, .text(project))
         case .inherit(let key, let users):
-            begin(6)
-            writer.writeRun(key.id)
-            writer.writeCount(users.count)
-            for user in users { writer.writeRun(user) }
-        case .prune(let key):
-            begin(7)
-            writer.writeRun(key.id)
+            writer.write(case: 6, .value(key))
+            writer.writeNames(users)
+        case .prune(let key): writer.write(case: 7, .value(key))
         }
     }
 
@@ -71,11 +55,7 @@ enum AdoptionOperation: LoggedOperation, Hashable, ByteCoded {
             self = .moderate(key, PlayerCase(user: user, ban: ban, reviews: try reader.readValue()))
         case 4: self = .forget(try reader.readKey())
         case 5: self = .purge(project: try reader.readString())
-        case 6:
-            let key = try reader.readKey()
-            var users: [[UInt8]] = []
-            for _ in 0..<(try reader.readCount()) { users.append(try reader.readArray()) }
-            self = .inherit(key, users: users)
+        case 6: self = try .inherit(reader.readKey(), users: reader.readNames())
         case 7: self = .prune(try reader.readKey())
         default: throw .invalid("kind of adoption")
         }
@@ -141,20 +121,17 @@ enum SetEvent: Hashable, ByteCoded {
 
     func write(to writer: inout ByteWriter) {
         switch self {
-        case .created: writer.write(UInt8(1))
-        case .deleted: writer.write(UInt8(2))
-        case .trimmed: writer.write(UInt8(3))
+        case .created: writer.write(case: 1)
+        case .deleted: writer.write(case: 2)
+        case .trimmed: writer.write(case: 3)
         case .hiding(let user, let isHidden):
-            writer.write(UInt8(4))
-            writer.writeRun(user)
+            writer.write(case: 4, .bytes(user))
             writer.write(flag: isHidden)
         case .leader(let lead):
             writer.write(UInt8(5))
             writer.writeRun(lead.user)
             lead.score.write(to: &writer)
-        case .review(let review):
-            writer.write(UInt8(6))
-            review.write(to: &writer)
+        case .review(let review): writer.write(case: 6, .value(review))
         }
     }
 

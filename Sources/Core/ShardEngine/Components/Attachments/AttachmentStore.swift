@@ -92,8 +92,7 @@ final class AttachmentStore {
         var pieces: [(serial: UInt64, bytes: [UInt8])] = []
         for (slot, bytes) in unstored.sorted(by: { $0.key < $1.key }) {
             serials[slot] = nextSerial
-            pieces.append((nextSerial, bytes))
-            nextSerial += 1
+            pieces.append((takeSerial(&nextSerial), bytes))
         }
         return pieces
     }

@@ -88,8 +88,7 @@ extension Bans: ShardTable {
         writer.writeVarint(UInt64(accounts.count))
         for account in accounts {
             writer.writeRun(account.project)
-            writer.writeVarint(UInt64(account.banned!.count))
-            for name in account.banned!.names { writer.writeRun(name) }
+            writer.writeNames(account.bannedNames)
         }
     }
 

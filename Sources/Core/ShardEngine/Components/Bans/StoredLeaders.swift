@@ -55,10 +55,8 @@ extension Bans {
         -> [StoredLeaderboard]
     {
         guard shard.hasStored, hasBan(on: user, in: project) != isBanned else { return [] }
-        var found: [StoredLeaderboard] = []
-        for case .stored(let stored) in shard.leaderboards.values
-        where stored.key.project == project && stored.size.entries > 0 && shard.whole(of: stored.key) == stored.key {
-            found.append(stored)
+        let found = shard.leaderboards.values.lazy.compactMap(\.stored).filter {
+            $0.key.project == project && $0.size.entries > 0 && shard.whole(of: $0.key) == $0.key
         }
         return found.sorted { $0.manifest > $1.manifest }
     }

@@ -34,20 +34,12 @@ extension DraftOperation: ByteCoded {
     func write(to writer: inout ByteWriter) {
         writer.write(leaderboard)
         switch change {
-        case .store(let replays):
-            writer.write(UInt8(0))
-            replays.write(to: &writer)
+        case .store(let replays): writer.write(case: 0, .value(replays))
         case .open(let window, let season, let closesAt):
-            writer.write(UInt8(1))
-            writer.writeRun(window)
-            writer.writeRun(season.id)
+            writer.write(case: 1, .text(window), .text(season.id))
             for time in [season.start, season.end ?? .never, closesAt] { writer.write(time.milliseconds) }
-        case .seal(let slot):
-            writer.write(UInt8(2))
-            writer.writeCount(slot)
-        case .discard(let slot):
-            writer.write(UInt8(3))
-            writer.writeCount(slot)
+        case .seal(let slot): writer.write(case: 2, .count(slot))
+        case .discard(let slot): writer.write(case: 3, .count(slot))
         case .score(let user, let score, let other, let slots):
             writer.write(UInt8(4))
             writer.writeRun(user)
@@ -55,18 +47,10 @@ extension DraftOperation: ByteCoded {
             writer.writeOptional(other?.rawValue)
             writer.writeCount(slots.count)
             for slot in slots { writer.writeCount(slot) }
-        case .reorder(let slot, let user, let index):
-            writer.write(UInt8(5))
-            writer.writeCount(slot)
-            writer.writeRun(user)
-            writer.writeCount(index)
-        case .addMember(let user):
-            writer.write(UInt8(6))
-            writer.writeRun(user)
+        case .reorder(let slot, let user, let index): writer.write(case: 5, .count(slot), .bytes(user), .count(index))
+        case .addMember(let user): writer.write(case: 6, .bytes(user))
         case .exchange(let definition, let replays, let metadataBytes):
-            writer.write(UInt8(7))
-            definition.write(to: &writer)
-            replays.write(to: &writer)
+            writer.write(case: 7, .value(definition), .value(replays))
             writer.write(Int64(metadataBytes))
         }
     }

@@ -71,9 +71,7 @@ extension Leaderboard {
 
     fileprivate func openDraftSlot(window: String, _ season: Season, closesAt: Timestamp) {
         var slot = SeasonSlot(window: window, season: season, closesAt: closesAt)
-        slot.board = Board(
-            window: window, season: season, closesAt: closesAt, rules: rules(window: window, season: season.id),
-            members: members)
+        slot.board = emptyBoard(for: slot)
         // A checkpoint in progress may have an earlier slot of this name.
         slot.isRewritten = true
         append(slot)

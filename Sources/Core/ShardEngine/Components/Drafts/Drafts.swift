@@ -80,12 +80,10 @@ package struct Drafts {
     private func byteCount(
         toNote users: [[UInt8]], under key: ([UInt8]) -> NoteKey<ReplayedUser>, _ record: inout RecordBuilder
     ) -> Int {
-        var count = 0
-        for user in users {
+        users.reduce(0) { count, user in
             let value = ReplayedUser(user: user, time: record.time).encoded
-            count += record.measure(NoteOperation(leaderboard: 0, key: key(user).bytes, value: value))
+            return count + record.measure(NoteOperation(leaderboard: 0, key: key(user).bytes, value: value))
         }
-        return count
     }
 
     func removeDraft(of leaderboard: Leaderboard, into record: inout RecordBuilder) {

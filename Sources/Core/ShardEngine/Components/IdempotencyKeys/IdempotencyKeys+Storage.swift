@@ -1,4 +1,4 @@
-package import ShardModel
+import ShardModel
 
 /// Pages and indexes of request keys on their way to the store. Each is written once.
 ///
@@ -8,7 +8,7 @@ package struct RequestWrites {
     fileprivate var indexes: [(owner: ProjectRequests, serial: UInt64, index: RequestIndex)] = []
     private var takenCount = 0
 
-    package mutating func next() -> (piece: StoredPiece, bytes: [UInt8])? {
+    package mutating func next() -> EncodedPiece? {
         guard takenCount < pages.count + indexes.count else { return nil }
         defer { takenCount += 1 }
         if takenCount < pages.count {
@@ -28,11 +28,7 @@ extension IdempotencyKeys {
     /// Precondition: no checkpoint is in progress.
     package func beginRequestWrites(withIndexes: Bool = false) -> RequestWrites {
         func assign(_ serial: inout UInt64) -> UInt64 {
-            if serial == 0 {
-                (serial, shard.checkpoints.nextSerial) = (
-                    shard.checkpoints.nextSerial, shard.checkpoints.nextSerial + 1
-                )
-            }
+            if serial == 0 { serial = takeSerial(&shard.checkpoints.nextSerial) }
             return serial
         }
         var writes = RequestWrites()

@@ -72,8 +72,7 @@ final class RequestArchive {
         for (project, requests) in sorted {
             writer.writeRun(project)
             writer.write(requests.incompleteUntil.milliseconds)
-            writer.writeVarint(UInt64(requests.expectedIDs.count))
-            for id in requests.expectedIDs.sorted() { writer.writeRun(id) }
+            writer.writeRuns(requests.expectedIDs.sorted())
             requests.open.write(to: &writer)
             writer.writeVarint(UInt64(requests.firstPage))
             writer.writeVarint(UInt64(requests.evictedCount))

@@ -19,10 +19,8 @@ enum RequestArchiveOperation: LoggedOperation {
         case .limit(let byteCount):
             writer.write(UInt8(1))
             writer.writeVarint(UInt64(byteCount))
-        case .purge(let project):
-            writer.write(UInt8(2))
-            writer.writeRun(project)
-        case .expire: writer.write(UInt8(3))
+        case .purge(let project): writer.write(case: 2, .text(project))
+        case .expire: writer.write(case: 3)
         }
     }
 

@@ -199,13 +199,7 @@ struct RequestPage: Sendable {
     }
 }
 
-extension RequestPage {
-    var encoded: [UInt8] {
-        var writer = ByteWriter(capacity: byteCount + 64)
-        write(to: &writer)
-        return writer.bytes
-    }
-
+extension RequestPage: ByteCoded {
     /// Identifies the page by its content.
     var checksum: UInt64 {
         var writer = ByteWriter(capacity: byteCount + 64)
@@ -223,18 +217,14 @@ extension RequestPage {
         for origin in origins {
             writer.write(origin.incarnation)
             writer.writeRun(origin.id)
-            writer.writeVarint(UInt64(origin.windows.count))
-            for window in origin.windows { writer.writeRun(window) }
+            writer.writeRuns(origin.windows)
         }
         writer.writeRun(bytes)
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         for _ in 0..<(try reader.readCount(atMost: 1 << 15)) {
-            let (incarnation, id) = (try reader.read(UInt64.self), try reader.readString())
-            var windows: [String] = []
-            for _ in try reader.readIndices() { windows.append(try reader.readString()) }
-            _ = add(Origin(incarnation: incarnation, id: id, windows: windows))
+            _ = add(try Origin(incarnation: reader.read(), id: reader.readString(), windows: reader.readStrings()))
         }
         let body = try reader.readBytes(try reader.readCount(atMost: 1 << 24))
         var cursor = Cursor(reader: ByteReader(body))

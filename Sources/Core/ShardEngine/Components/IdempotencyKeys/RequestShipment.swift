@@ -18,8 +18,7 @@ struct RequestShipment: Sendable {
         pages = (pages + [open.keeping(ids)]).filter { !$0.isEmpty }
         writer.writeRun(project)
         writer.write(incompleteUntil.milliseconds)
-        writer.writeVarint(UInt64(pages.count))
-        for page in pages { page.write(to: &writer) }
+        pages.write(to: &writer)
     }
 
     /// Divides shipments into parcels of about 4 MiB.

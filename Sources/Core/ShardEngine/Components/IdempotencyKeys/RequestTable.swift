@@ -253,15 +253,13 @@ struct RequestTable: ~Copyable {
 
     /// Rebuilds the table, with new outcomes where `change` returns one.
     private mutating func rebuild(_ change: (Answer) -> [UInt8]?) {
-        var kept: [(key: [UInt8], answer: Answer)] = []
-        kept.reserveCapacity(count)
-        forEach { record in
-            var answer = record.answer
+        var rebuilt = RequestTable(horizon: horizon, countMax: countMax)
+        forEachAnswer { key, answer in
+            var answer = answer
             answer.outcome = change(answer) ?? answer.outcome
-            kept.append((Array(record.key), answer))
+            rebuilt.add(answer, for: key, hash: Self.hash(key), at: answer.time)
         }
-        self = RequestTable(horizon: horizon, countMax: countMax)
-        for (key, answer) in kept { add(answer, for: key, hash: Self.hash(key), at: answer.time) }
+        self = rebuilt
     }
 }
 
@@ -344,12 +342,8 @@ private struct Record {
         base.storeBytes(of: answer.leaderboard, toByteOffset: 12, as: UInt32.self)
         base.storeBytes(of: time.milliseconds, toByteOffset: 16, as: Int64.self)
         base.storeBytes(of: answer.fingerprint, toByteOffset: 24, as: UInt64.self)
-        key.withUnsafeBytes { copy($0, to: Self.headerByteCount) }
-        answer.outcome.withUnsafeBytes { copy($0, to: Self.headerByteCount + key.count) }
-    }
-
-    private func copy(_ bytes: UnsafeRawBufferPointer, to offset: Int) {
-        if let source = bytes.baseAddress { (base + offset).copyMemory(from: source, byteCount: bytes.count) }
+        UnsafeMutableRawBufferPointer(mutating: self.key).copyBytes(from: key)
+        UnsafeMutableRawBufferPointer(mutating: outcome).copyBytes(from: answer.outcome)
     }
 
     func makeVoid() { base.storeBytes(of: Self.void, as: UInt32.self) }

@@ -67,8 +67,7 @@ extension ValueOperation: ByteCoded {
             fields.write(to: &writer)
         case .removeFields(let names):
             writer.write(Tag.removeFields.rawValue)
-            writer.writeCount(names.count)
-            for name in names { writer.writeRun(name) }
+            writer.writeNames(names)
         case .setDeadline(let deadline):
             writer.write(Tag.setDeadline.rawValue)
             writer.writeOptional(deadline)
@@ -88,10 +87,7 @@ extension ValueOperation: ByteCoded {
         case .putFields:
             guard let kind = ValueKind(rawValue: try reader.read()), kind != .string else { throw .invalid("kind") }
             change = .putFields(kind, try reader.readValue())
-        case .removeFields:
-            var names: [[UInt8]] = []
-            for _ in try reader.readIndices() { names.append(try reader.readArray()) }
-            change = .removeFields(names)
+        case .removeFields: change = .removeFields(try reader.readNames())
         case .setDeadline: change = .setDeadline(try reader.readOptionalTime())
         case .rename: change = .rename(to: try reader.readString())
         case nil: throw .invalid("change of a value")

@@ -45,13 +45,7 @@ extension Trash {
 
     private func item(_ deleted: DeletedLeaderboard) -> TrashItem {
         let all = shard.numbers.trash.numbers(of: deleted)
-        var byteCount = 0
-        for number in all {
-            switch shard.leaderboards[number]! {
-            case .resident(let leaderboard): byteCount += leaderboard.countedSize.storedBytes
-            case .stored(let stored): byteCount += stored.size.storedBytes
-            }
-        }
+        let byteCount = all.reduce(0) { $0 + shard.leaderboards[$1]!.storedBytes }
         return TrashItem(deleted: deleted, partCount: all.count - 1, byteCount: byteCount)
     }
 }

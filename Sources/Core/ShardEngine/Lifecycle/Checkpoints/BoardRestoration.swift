@@ -39,13 +39,10 @@ final class BoardRestoration {
     // MARK: First step
 
     /// Reads all chunks.
-    func read(_ readPiece: LeaderboardLoader.Reader) throws(LoadError) {
+    func read(with loader: LeaderboardLoader) throws(LoadError) {
         for serial in stored.chunks {
-            let piece = StoredPiece(kind: .entryChunk, serial: serial)
-            try readPiece(piece) { bytes throws(LoadError) in
-                do throws(ByteReader.Problem) { try add(bytes, serial: serial) } catch {
-                    throw .malformed(piece, error)
-                }
+            try loader.decode(.entryChunk, serial) { bytes throws(ByteReader.Problem) in
+                try add(bytes, serial: serial)
             }
         }
         board.ranking.representAll(in: board)
@@ -53,7 +50,7 @@ final class BoardRestoration {
     }
 
     private func add(_ bytes: UnsafeRawBufferPointer, serial: UInt64) throws(ByteReader.Problem) {
-        var chunk = try EntryChunk.View(bytes, rules: board.rules)
+        let chunk = try EntryChunk.View(bytes, rules: board.rules)
         let count = chunk.count
         try withUnsafeTemporaryAllocation(of: UInt64.self, capacity: count) { keys throws(ByteReader.Problem) in
             try withUnsafeTemporaryAllocation(of: UInt32.self, capacity: count) { slots throws(ByteReader.Problem) in
@@ -68,7 +65,7 @@ final class BoardRestoration {
                 if board.rules.keepsTimes { keepEntries(chunk, keys, slots) } else { keepFormerTimes(chunk, slots) }
                 addFurther(chunk, slots)
                 try addSlices(chunk, keys, slots)
-                try addMetadata(&chunk, slots)
+                try chunk.forEachMetadata { index, bytes in board.setMetadata(Array(bytes), of: slots[index]) }
             }
         }
     }
@@ -150,17 +147,6 @@ final class BoardRestoration {
                 guard value <= valueCounts[dimension] else { throw .invalid("value \(value)") }
                 slice.forest.insert(slots[index], key: keys[index], in: value, placing: .afterEqual)
             }
-        }
-    }
-
-    private func addMetadata(
-        _ chunk: inout EntryChunk.View, _ slots: UnsafeBufferPointer<UInt32>
-    ) throws(ByteReader.Problem) {
-        let count: UInt32 = try chunk.metadata.read()
-        for _ in 0..<count {
-            let index = Int(try chunk.metadata.read(UInt32.self))
-            guard index < chunk.count else { throw .invalid("metadata of no entry") }
-            board.setMetadata(Array(try chunk.metadata.readRun()), of: slots[index])
         }
     }
 

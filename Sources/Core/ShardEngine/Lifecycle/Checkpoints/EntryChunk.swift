@@ -83,7 +83,7 @@ enum EntryChunk {
         let members: UnsafeRawBufferPointer
         /// One for each dimension.
         let values: [UnsafeRawBufferPointer]
-        var metadata: ByteReader
+        private let metadata: ByteReader
 
         init(_ bytes: UnsafeRawBufferPointer, rules: BoardRules) throws(ByteReader.Problem) {
             var reader = ByteReader(bytes)
@@ -104,6 +104,15 @@ enum EntryChunk {
             for _ in 0..<rules.dimensionCount { values.append(try reader.readBytes(count * 4)) }
             self.values = values
             metadata = reader
+        }
+
+        func forEachMetadata(_ body: (_ index: Int, UnsafeRawBufferPointer) -> Void) throws(ByteReader.Problem) {
+            var reader = metadata
+            for _ in 0..<(try reader.read(UInt32.self)) {
+                let index = Int(try reader.read(UInt32.self))
+                guard index < count else { throw .invalid("metadata of no entry") }
+                body(index, try reader.readRun())
+            }
         }
 
         @inline(__always) func key(_ index: Int) -> UInt64 {

@@ -23,9 +23,7 @@ struct FoldedPart {
     }
 
     /// Adds all changed chunks and the manifest to `written`. Returns the pieces that the checkpoint no longer needs.
-    mutating func store(
-        into written: inout [(piece: StoredPiece, bytes: [UInt8])], nextSerial: inout UInt64
-    ) -> [StoredPiece] {
+    mutating func store(into written: inout [EncodedPiece], nextSerial: inout UInt64) -> [StoredPiece] {
         let old = leaderboard.stored
         let pieces = storeCopy(into: &written, nextSerial: &nextSerial)
         self.pieces = pieces
@@ -34,13 +32,9 @@ struct FoldedPart {
         return old?.retired(by: pieces) ?? []
     }
 
-    private mutating func storeCopy(
-        into written: inout [(piece: StoredPiece, bytes: [UInt8])], nextSerial: inout UInt64
-    ) -> StoredPieces {
+    private mutating func storeCopy(into written: inout [EncodedPiece], nextSerial: inout UInt64) -> StoredPieces {
         let part = copy.beginSnapshot(manifest: manifest, nextSerial: &nextSerial)
         part.takeAll(into: &written)
-        written.append((StoredPiece(kind: .leaderboardManifest, serial: manifest), part.manifest.encoded()))
-        part.endSnapshot()
         sealedSeasons = part.manifest.sealedSeasons
         copy.noteStored(sealedSeasons)
         return part.pieces

@@ -42,45 +42,36 @@ package struct LeaderboardLoader: Sendable {
         // Notes have the order of boards that differ from the definition.
         try readNotes(of: leaderboard, manifest)
         leaderboard.restoreDraft()
-        let seasons = manifest.seasons.map { ($0, $0.isClosed ? nil : leaderboard.board(of: $0)) }
-        let restorations =
-            [BoardRestoration(leaderboard.allTime, manifest.allTime, members: manifest.memberSlots)]
-            + seasons.compactMap { season, board in
-                board.map { BoardRestoration($0, season.board, members: manifest.memberSlots) }
-            }
+        var restorations = [BoardRestoration(leaderboard.allTime, manifest.allTime, members: manifest.memberSlots)]
+        var slots = manifest.seasons.map(\.slot)
+        for (index, season) in manifest.seasons.enumerated() where !season.isClosed {
+            let board = leaderboard.emptyBoard(for: slots[index])
+            slots[index].board = board
+            restorations.append(BoardRestoration(board, season.board, members: manifest.memberSlots))
+        }
         let names = MembersRestoration(leaderboard.members, manifest)
-        let awaitNames = beside { [read] in names.read(read) }
+        let awaitNames = beside { names.read(with: self) }
         let awaitIndex = beside { names.makeIndex() }
         // Always waits, because two threads must not access the members.
         defer { awaitIndex() }
         let entriesProblem = Result { () throws(LoadError) in
-            for restoration in restorations { try restoration.read(read) }
+            for restoration in restorations { try restoration.read(with: self) }
         }
         awaitNames()
         try names.problem.get()
         try entriesProblem.get()
         for restoration in restorations { _ = try restoration.check(names.hashes) }
-        leaderboard.restore(
-            seasons.map { season, board in
-                var slot = Leaderboard.SeasonSlot(
-                    window: season.window, season: season.season, closesAt: season.closesAt, isClosed: season.isClosed)
-                slot.board = board
-                guard season.isClosed else { return slot }
-                let stored = Leaderboard.BoardSum(
-                    entryCount: season.board.entryCount, content: season.board.content)
-                slot.entryCount = (season.closing ?? stored).entryCount
-                slot.content = (season.closing ?? stored).content
-                slot.chunks = season.board.chunks
-                if season.closing != nil { slot.stored = stored }
-                return slot
-            }, isOrderedByTime: manifest.isOrderedByTime)
+        leaderboard.restore(slots, isOrderedByTime: manifest.isOrderedByTime)
         leaderboard.members.restoreWithdrawn(manifest.withdrawn)
         leaderboard.members.restoreMarks(manifest.marks)
         if !manifest.marks.isEmpty {
             for restoration in restorations { leaderboard.hideMarked(in: restoration.board) }
         }
         leaderboard.deadline = manifest.deadline
-        try restoreNotes(of: leaderboard, manifest)
+        guard leaderboard.members.notes.content == manifest.noteContent else { throw .contentDiffers("notes") }
+        try restoreAttachments(of: leaderboard.members, manifest)
+        leaderboard.findNextSettling()
+        leaderboard.indexReviews()
         leaderboard.findNextExpiry()
         try restoreSize(of: leaderboard, stored.size)
         leaderboard.stored = manifest.pieces(serial: stored.manifest)
@@ -90,19 +81,11 @@ package struct LeaderboardLoader: Sendable {
 
     private func readNotes(of leaderboard: Leaderboard, _ manifest: LeaderboardManifest) throws(LoadError) {
         for serial in manifest.noteChunks {
-            let piece = StoredPiece(kind: .entryChunk, serial: serial)
-            let page = try bytes(of: piece)
-            let problem = page.withUnsafeBytes { NotePage.problem(in: $0, holdsValues: leaderboard.kind.holdsValues) }
-            if let problem { throw .malformed(piece, problem) }
-            leaderboard.members.notes.restore(page, serial: serial)
+            try decode(.entryChunk, serial) { page throws(ByteReader.Problem) in
+                if let problem = NotePage.problem(in: page, holdsValues: leaderboard.kind.holdsValues) { throw problem }
+                leaderboard.members.notes.restore(Array(page), serial: serial)
+            }
         }
-    }
-
-    private func restoreNotes(of leaderboard: Leaderboard, _ manifest: LeaderboardManifest) throws(LoadError) {
-        guard leaderboard.members.notes.content == manifest.noteContent else { throw .contentDiffers("notes") }
-        try restoreAttachments(of: leaderboard.members, manifest)
-        leaderboard.findNextSettling()
-        leaderboard.indexReviews()
     }
 
     /// Sets the size of a leaderboard. Measures it only if it was never counted, because that takes as long as
@@ -129,42 +112,46 @@ package struct LeaderboardLoader: Sendable {
 
     /// The same, with the fingerprint that replicas compare.
     package func examine(_ stored: StoredLeaderboard) throws(LoadError) -> (entries: Int, fingerprint: ChainHash) {
-        let loaded = try load(stored)
-        try readAttachments(of: loaded.leaderboard, keeping: false)
-        var entries = loaded.leaderboard.allTime.count
-        for slot in loaded.leaderboard.seasons {
-            if slot.isClosed {
-                let season = SealedSeason(leaderboard: loaded.leaderboard, slot: slot)
-                try read(season)
-                _ = try season.check()
-                entries += season.restoration.board.count
-            } else {
-                entries += slot.board?.count ?? 0
-            }
+        let leaderboard = try load(stored).leaderboard
+        try readAttachments(of: leaderboard, keeping: false)
+        var entries = leaderboard.allTime.count
+        for slot in leaderboard.seasons {
+            entries += try (slot.isClosed ? sealedBoard(of: slot, in: leaderboard) : slot.board)?.count ?? 0
         }
-        return (entries, loaded.leaderboard.fingerprint)
+        return (entries, leaderboard.fingerprint)
+    }
+
+    func sealedBoard(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard) throws(LoadError) -> Board {
+        let season = SealedSeason(leaderboard: leaderboard, slot: slot)
+        try read(season)
+        _ = try season.check()
+        return season.restoration.board
     }
 
     /// Reads the board of a sealed season, which must be checked afterwards. Blocks.
-    package func read(_ season: SealedSeason) throws(LoadError) { try season.restoration.read(read) }
+    package func read(_ season: SealedSeason) throws(LoadError) { try season.restoration.read(with: self) }
 
     package func bytes(of piece: StoredPiece) throws(LoadError) -> [UInt8] {
-        var copy: [UInt8] = []
-        try read(piece) { copy = Array($0) }
-        return copy
+        try decode(piece.kind, piece.serial) { Array($0) }
+    }
+
+    /// The bytes are valid only during `body`.
+    func decode<Value>(
+        _ kind: StoredPiece.Kind, _ serial: UInt64, _ body: (UnsafeRawBufferPointer) throws(ByteReader.Problem) -> Value
+    ) throws(LoadError) -> Value {
+        let piece = StoredPiece(kind: kind, serial: serial)
+        var value: Value?
+        try read(piece) { bytes throws(LoadError) in
+            do throws(ByteReader.Problem) { value = try body(bytes) } catch { throw .malformed(piece, error) }
+        }
+        guard let value else { throw .missing(piece) }
+        return value
     }
 
     func manifest(of stored: StoredLeaderboard) throws(LoadError) -> LeaderboardManifest {
-        var result: LeaderboardManifest?
-        let piece = StoredPiece(kind: .leaderboardManifest, serial: stored.manifest)
-        try read(piece) { bytes throws(LoadError) in
-            do throws(ByteReader.Problem) { result = try LeaderboardManifest(bytes) } catch {
-                throw .malformed(piece, error)
-            }
-        }
-        guard let result, result.number == stored.number, result.key == stored.key,
-            result.deadline == stored.deadline
-        else {
+        let result = try decode(.leaderboardManifest, stored.manifest, LeaderboardManifest.init(_:))
+        guard result.number == stored.number, result.key == stored.key, result.deadline == stored.deadline else {
+            let piece = StoredPiece(kind: .leaderboardManifest, serial: stored.manifest)
             throw .malformed(piece, .invalid("manifest of another leaderboard"))
         }
         return result
@@ -177,12 +164,13 @@ extension LeaderboardManifest {
     }
 }
 
-extension Leaderboard {
-    /// An empty board for a stored season.
-    fileprivate func board(of season: LeaderboardManifest.StoredSeason) -> Board {
-        Board(
-            window: season.window, season: season.season, closesAt: season.closesAt,
-            rules: rules(window: season.window, season: season.season.id), members: members)
+extension LeaderboardManifest.StoredSeason {
+    fileprivate var slot: Leaderboard.SeasonSlot {
+        guard isClosed else { return Leaderboard.SeasonSlot(window: window, season: season, closesAt: closesAt) }
+        let sum = closing ?? board.sum
+        return Leaderboard.SeasonSlot(
+            window: window, season: season, closesAt: closesAt, isClosed: true, entryCount: sum.entryCount,
+            content: sum.content, chunks: board.chunks, stored: closing == nil ? nil : board.sum)
     }
 }
 
@@ -201,16 +189,11 @@ private final class MembersRestoration: @unchecked Sendable {
         hashes = RestoredHashes(slotCapacity: manifest.memberSlots)
     }
 
-    func read(_ read: LeaderboardLoader.Reader) {
+    func read(with loader: LeaderboardLoader) {
         problem = Result { () throws(LoadError) in
             for (chunk, serial) in manifest.memberChunks.enumerated() {
-                let piece = StoredPiece(kind: .memberChunk, serial: serial)
-                try read(piece) { bytes throws(LoadError) in
-                    do throws(ByteReader.Problem) {
-                        try MemberChunk.restore(bytes, chunk: chunk, to: members, hashes: &hashes)
-                    } catch {
-                        throw .malformed(piece, error)
-                    }
+                try loader.decode(.memberChunk, serial) { bytes throws(ByteReader.Problem) in
+                    try MemberChunk.restore(bytes, chunk: chunk, to: members, hashes: &hashes)
                 }
             }
         }

@@ -93,30 +93,16 @@ struct LeaderboardManifest: Hashable {
         var writer = ByteWriter(capacity: 1024 + memberChunks.count * 5 + allTime.chunks.count * 5)
         writer.write(version)
         writer.writeVarint(UInt64(number))
-        writer.writeRun(key.project)
-        writer.writeRun(key.id)
+        writer.writeKey(key)
         writer.write(seed)
         writer.write(createdAt.milliseconds)
         writer.write(updatedAt.milliseconds)
         definition.write(to: &writer)
-        for names in values {
-            writer.writeVarint(UInt64(names.count))
-            for name in names { writer.writeRun(name) }
-        }
+        for names in values { writer.writeNames(names) }
         writer.writeVarint(UInt64(memberSlots))
-        writer.writeVarint(UInt64(memberChunks.count))
-        for serial in memberChunks { writer.writeVarint(serial) }
+        writer.writeSerials(memberChunks)
         allTime.write(to: &writer)
-        writer.writeVarint(UInt64(seasons.count))
-        for season in seasons {
-            writer.writeRun(season.window)
-            writer.writeRun(season.season.id)
-            writer.write(season.season.start.milliseconds)
-            writer.write((season.season.end ?? .never).milliseconds)
-            writer.write(season.closesAt.milliseconds)
-            writer.write(UInt8(season.isClosed ? 1 : 0))
-            season.board.write(to: &writer)
-        }
+        seasons.write(to: &writer)
         writer.writeOptional(deadline)
         if version > Self.plainVersion { writeLastPart(to: &writer) }
         return writer.bytes
@@ -144,12 +130,9 @@ struct LeaderboardManifest: Hashable {
         }
         writer.writeVarint(UInt64(hiddenEntryCount))
         guard version >= 5 else { return }
-        writer.writeCount(noteChunks.count)
-        for serial in noteChunks { writer.writeVarint(serial) }
+        writer.writeSerials(noteChunks)
         noteContent.write(to: &writer)
-        guard version >= 6 else { return }
-        writer.writeCount(attachments.count)
-        for serial in attachments { writer.writeVarint(serial) }
+        if version >= 6 { writer.writeSerials(attachments) }
     }
 
     private mutating func readLastPart(from reader: inout ByteReader, _ version: UInt8) throws(ByteReader.Problem) {
@@ -167,8 +150,8 @@ struct LeaderboardManifest: Hashable {
             marks[UInt32(try reader.readCount(atMost: memberSlots - 1))] = try reader.read()
         }
         hiddenEntryCount = try reader.readCount(atMost: min(marks.count, allTime.entryCount))
-        if version >= 5 { (noteChunks, noteContent) = (try readSerials(&reader), try ContentHash(from: &reader)) }
-        if version >= 6 { attachments = try readSerials(&reader) }
+        if version >= 5 { (noteChunks, noteContent) = (try reader.readSerials(), try ContentHash(from: &reader)) }
+        if version >= 6 { attachments = try reader.readSerials() }
     }
 
     var entryChunks: [UInt64] { seasons.reduce(into: allTime.chunks) { $0 += $1.board.chunks } + noteChunks }
@@ -180,67 +163,51 @@ extension LeaderboardManifest {
         let version: UInt8 = try reader.read()
         guard 1...Self.layoutVersion ~= version else { throw .invalid("manifest layout") }
         number = UInt32(truncatingIfNeeded: try reader.readVarint())
-        let project = try reader.readString()
-        key = LeaderboardKey(project: project, id: try reader.readString())
+        key = try reader.readKey()
         seed = try reader.read()
         createdAt = Timestamp(milliseconds: try reader.read())
         updatedAt = Timestamp(milliseconds: try reader.read())
         definition = try LeaderboardDefinition(from: &reader)
         values = []
         for _ in definition.dimensions {
-            var names: [[UInt8]] = []
-            for _ in 0..<(try reader.readCount(atMost: 1 << 30)) { names.append(Array(try reader.readRun())) }
+            let names = try reader.readNames()
             guard Set(names).count == names.count else { throw .invalid("a dimension's value twice") }
             values.append(names)
         }
         memberSlots = try reader.readCount(atMost: 1 << 31)
-        memberChunks = try readSerials(&reader)
+        memberChunks = try reader.readSerials()
         guard memberChunks.count == (memberSlots + MemberTable.chunkSlots - 1) / MemberTable.chunkSlots else {
             throw .invalid("\(memberSlots) member slots in \(memberChunks.count) chunks")
         }
         allTime = try StoredBoard(from: &reader)
-        seasons = []
-        for _ in 0..<(try reader.readCount(atMost: 1 << 30)) { seasons.append(try StoredSeason(from: &reader)) }
+        seasons = try reader.readValue()
         deadline = version < 2 ? nil : try reader.readOptionalTime()
         if version > Self.plainVersion { try readLastPart(from: &reader, version) }
     }
 }
 
-extension LeaderboardManifest.StoredBoard {
-    fileprivate func write(to writer: inout ByteWriter) {
+extension LeaderboardManifest.StoredBoard: ByteCoded {
+    func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(entryCount))
         content.write(to: &writer)
-        writer.writeVarint(UInt64(chunks.count))
-        for serial in chunks { writer.writeVarint(serial) }
+        writer.writeSerials(chunks)
     }
 
-    fileprivate init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         entryCount = try reader.readCount(atMost: 1 << 31)
         content = try ContentHash(from: &reader)
-        chunks = try readSerials(&reader)
+        chunks = try reader.readSerials()
         guard chunks.count...(chunks.count * RankForest.twigEntriesMax) ~= entryCount else {
             throw .invalid("\(entryCount) entries in \(chunks.count) chunks")
         }
     }
 }
 
-extension LeaderboardManifest.StoredSeason {
-    fileprivate init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        window = try reader.readString()
-        let id = try reader.readString()
-        let start = Timestamp(milliseconds: try reader.read())
-        let end = Timestamp(milliseconds: try reader.read())
-        season = Season(id: id, start: start, end: end.orNil)
-        closesAt = Timestamp(milliseconds: try reader.read())
-        isClosed = try reader.read(UInt8.self) == 1
-        board = try LeaderboardManifest.StoredBoard(from: &reader)
-    }
-}
+extension LeaderboardManifest.StoredSeason: FieldCoded {
+    static let layout = Layout(
+        { Self(window: $0, season: Season(id: $1, start: $2, end: $3.orNil), closesAt: $4, isClosed: $5, board: $6) },
+        .text(\.window), .text(\.season.id), .time(\.season.start), .time(\.end), .time(\.closesAt), .flag(\.isClosed),
+        .value(\.board))
 
-private func readSerials(_ reader: inout ByteReader) throws(ByteReader.Problem) -> [UInt64] {
-    let count = try reader.readCount(atMost: 1 << 30)
-    var serials: [UInt64] = []
-    serials.reserveCapacity(min(count, 1 << 16))
-    for _ in 0..<count { serials.append(try reader.readVarint()) }
-    return serials
+    private var end: Timestamp { season.end ?? .never }
 }

@@ -19,16 +19,16 @@ package struct UnscrubbedSeason: Hashable, Sendable {
 extension LeaderboardLoader {
     /// Reads a leaderboard's manifest and, if it has withdrawn members, its sealed seasons one chunk at a time. Blocks.
     package func unscrubbedSeasons(inManifest serial: UInt64) throws(LoadError) -> [UnscrubbedSeason] {
-        let manifest = try decode(.leaderboardManifest, serial) { bytes throws(ByteReader.Problem) in
-            try LeaderboardManifest(bytes)
-        }
+        let manifest = try decode(.leaderboardManifest, serial, LeaderboardManifest.init(_:))
         if manifest.withdrawn.isEmpty { return [] }
         let rules = LeaderboardForm(manifest.definition, limits: .full).rules
         var found: [UnscrubbedSeason] = []
         for stored in manifest.sealedSeasons {
             for serial in stored.board.chunks {
-                let members = try decode(.entryChunk, serial) { bytes throws(ByteReader.Problem) in
-                    try EntryChunk.membersWithMetadata(in: bytes, rules: rules)
+                var members: [UInt32] = []
+                try decode(.entryChunk, serial) { bytes throws(ByteReader.Problem) in
+                    let chunk = try EntryChunk.View(bytes, rules: rules)
+                    try chunk.forEachMetadata { index, _ in members.append(chunk.member(index)) }
                 }
                 guard members.contains(where: { manifest.withdrawn[$0] != nil }) else { continue }
                 found.append(
@@ -39,31 +39,6 @@ extension LeaderboardLoader {
             }
         }
         return found
-    }
-
-    func decode<Value>(
-        _ kind: StoredPiece.Kind, _ serial: UInt64,
-        _ body: (UnsafeRawBufferPointer) throws(ByteReader.Problem) -> Value
-    ) throws(LoadError) -> Value {
-        let piece = StoredPiece(kind: kind, serial: serial)
-        let bytes = try bytes(of: piece)
-        do { return try bytes.withBytes(body) } catch { throw .malformed(piece, error) }
-    }
-}
-
-extension EntryChunk {
-    fileprivate static func membersWithMetadata(
-        in bytes: UnsafeRawBufferPointer, rules: BoardRules
-    ) throws(ByteReader.Problem) -> [UInt32] {
-        var chunk = try View(bytes, rules: rules)
-        var members: [UInt32] = []
-        for _ in 0..<(try chunk.metadata.read(UInt32.self)) {
-            let index = Int(try chunk.metadata.read(UInt32.self))
-            guard index < chunk.count else { throw .invalid("metadata of no entry") }
-            _ = try chunk.metadata.readRun()
-            members.append(chunk.member(index))
-        }
-        return members
     }
 }
 

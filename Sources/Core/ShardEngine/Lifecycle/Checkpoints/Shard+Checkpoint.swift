@@ -33,7 +33,8 @@ struct ShardSnapshot {
     let removals: [StoredPiece]
     /// Number of pending retirements that this checkpoint includes.
     let pendingRetirementCount: Int
-    var nextPart = 0
+    var takenPartCount = 0
+    var nextPart: Part? { parts.dropFirst(takenPartCount).first }
     /// The first board of that part that may have chunks left.
     var nextBoard = 0
     var nextFolded = 0
@@ -68,8 +69,7 @@ extension Shard {
                     entries.append(leaderboard.entry(manifest: pieces.manifest))
                     continue
                 }
-                let manifest = checkpoints.nextSerial
-                checkpoints.nextSerial += 1
+                let manifest = takeSerial(&checkpoints.nextSerial)
                 entries.append(leaderboard.entry(manifest: manifest))
                 if leaderboard.isResting {
                     folded.append(FoldedPart(leaderboard, manifest: manifest))
@@ -103,30 +103,27 @@ extension Shard {
 
     /// Returns more chunks to be stored, about `byteCount` bytes and those that commands have set aside; none when all
     /// were taken.
-    package func takePieces(byteCount: Int) -> [(piece: StoredPiece, bytes: [UInt8])] {
-        var pieces: [(piece: StoredPiece, bytes: [UInt8])] = []
-        if let part = checkpoints.snapshot?.parts[safe: checkpoints.snapshot!.nextPart] {
-            part.leaderboard.collect(into: &pieces, part.boards[checkpoints.snapshot!.nextBoard...])
-        }
+    package func takePieces(byteCount: Int) -> [EncodedPiece] {
+        guard var snapshot = checkpoints.snapshot.take() else { return [] }
+        defer { checkpoints.snapshot = snapshot }
+        var pieces: [EncodedPiece] = []
+        if let part = snapshot.nextPart { part.leaderboard.collect(into: &pieces, part.boards[snapshot.nextBoard...]) }
         var bytes = pieces.reduce(0) { $0 + $1.bytes.count }
-        while bytes < byteCount, let part = checkpoints.snapshot?.parts[safe: checkpoints.snapshot!.nextPart] {
+        while bytes < byteCount, let part = snapshot.nextPart {
             let before = pieces.count
-            var board = checkpoints.snapshot!.nextBoard
-            if !part.takeSome(into: &pieces, nextBoard: &board) {
-                (checkpoints.snapshot!.nextPart, board) = (checkpoints.snapshot!.nextPart + 1, 0)
+            if !part.takeSome(into: &pieces, nextBoard: &snapshot.nextBoard) {
+                snapshot.takenPartCount += 1
+                snapshot.nextBoard = 0
             }
-            checkpoints.snapshot!.nextBoard = board
             for index in before..<pieces.count { bytes += pieces[index].bytes.count }
         }
-        while bytes < byteCount, let index = checkpoints.snapshot?.nextFolded,
-            index < checkpoints.snapshot!.folded.count
-        {
-            checkpoints.snapshot!.manifest.retired += checkpoints.snapshot!.folded[index].store(
-                into: &pieces, nextSerial: &checkpoints.nextSerial)
-            checkpoints.snapshot!.nextFolded += 1
+        while bytes < byteCount, snapshot.nextFolded < snapshot.folded.count {
+            let retired = snapshot.folded[snapshot.nextFolded].store(into: &pieces, nextSerial: &checkpoints.nextSerial)
+            snapshot.manifest.retired += retired
+            snapshot.nextFolded += 1
             bytes += FoldedPart.unfoldingBytes
         }
-        while bytes < byteCount, let piece = checkpoints.snapshot?.requests.next() {
+        while bytes < byteCount, let piece = snapshot.requests.next() {
             pieces.append(piece)
             bytes += piece.bytes.count
         }
@@ -134,16 +131,11 @@ extension Shard {
     }
 
     /// Returns the manifests, to be stored together after all chunks, and the pieces to be removed with them.
-    package func finishCheckpoint() -> (
-        shard: ShardManifest, leaderboards: [(piece: StoredPiece, bytes: [UInt8])], removals: [StoredPiece]
-    ) {
+    package func finishCheckpoint() -> (shard: ShardManifest, leaderboards: [EncodedPiece], removals: [StoredPiece]) {
         guard var snapshot = checkpoints.snapshot else { preconditionFailure("no checkpoint is in progress") }
         precondition(snapshot.nextFolded == snapshot.folded.count, "leaderboards are left")
         snapshot.manifest.nextSerial = checkpoints.nextSerial
-        let manifests = snapshot.parts.map { part in
-            (StoredPiece(kind: .leaderboardManifest, serial: part.pieces.manifest), part.manifest.encoded())
-        }
-        return (snapshot.manifest, manifests, snapshot.removals)
+        return (snapshot.manifest, snapshot.parts.map(\.encodedManifest), snapshot.removals)
     }
 
     /// Call this when the checkpoint is durable.
@@ -169,14 +161,10 @@ extension Shard {
     /// If a leaderboard was deleted in the meantime, only the finished checkpoint will ever refer to its pieces.
     private func retireIfDeleted(_ leaderboard: Leaderboard, _ pieces: StoredPieces) {
         // A newer copy out of a parcel has the same number.
-        if numbers[leaderboard.key] != leaderboard.number || isReplaced(leaderboard) {
+        let current = inMemory(leaderboard.key) ?? leaderboard
+        if numbers[leaderboard.key] != leaderboard.number || current !== leaderboard {
             checkpoints.pendingRetirements += pieces.all
         }
-    }
-
-    private func isReplaced(_ leaderboard: Leaderboard) -> Bool {
-        guard case .resident(let current)? = leaderboards[leaderboard.number] else { return false }
-        return current !== leaderboard
     }
 
     /// Call this when the checkpoint failed. Everything that changed since the previous one counts as changed again.
@@ -214,9 +202,7 @@ extension Leaderboard {
         var boards = [allTime]
         var storedSeasons: [LeaderboardManifest.StoredSeason] = []
         for slot in seasons {
-            let sum = slot.stored ?? slot.closing
-            var storedBoard = LeaderboardManifest.StoredBoard(
-                entryCount: sum.entryCount, content: sum.content, chunks: slot.chunks ?? [])
+            var storedBoard = slot.storedBoard
             if let board = slot.board, !(slot.isClosed && slot.chunks != nil) {
                 board.beginSnapshot(nextSerial: &nextSerial)
                 boards.append(board)
@@ -231,17 +217,14 @@ extension Leaderboard {
             number: number, key: key, seed: seed, createdAt: createdAt, updatedAt: updatedAt, definition: definition,
             values: (0..<definition.dimensions.count).map { members.valueNames(dimension: $0) },
             memberSlots: members.table.slotCapacity, memberChunks: members.snapshot!.contents, allTime: allTime.stored,
-            seasons: storedSeasons, deadline: deadline)
-        manifest.isOrderedByTime = isOrderedByTime
-        manifest.withdrawn = members.withdrawn
-        manifest.marks = members.marks
+            seasons: storedSeasons, deadline: deadline, isOrderedByTime: isOrderedByTime, withdrawn: members.withdrawn,
+            marks: members.marks, hiddenEntryCount: allTime.count - allTime.visibleCount)
         members.snapshot!.notes = members.notes.takeChanged(since: stored?.entryChunks ?? [], nextSerial: &nextSerial)
         (manifest.noteChunks, manifest.noteContent) = (members.notes.serials, members.notes.content)
         if let store = members.attachments {
             members.snapshot!.notes += store.takeUnstored(nextSerial: &nextSerial)
             manifest.attachments = store.serials
         }
-        manifest.hiddenEntryCount = allTime.count - allTime.visibleCount
         for index in seasonSlots.indices { seasonSlots[index].isRewritten = false }
         isClean = true
         return ShardSnapshot.Part(
@@ -249,23 +232,12 @@ extension Leaderboard {
     }
 
     /// Takes the chunks written so far.
-    fileprivate func collect(into pieces: inout [(piece: StoredPiece, bytes: [UInt8])], _ boards: ArraySlice<Board>) {
+    fileprivate func collect(into pieces: inout [EncodedPiece], _ boards: ArraySlice<Board>) {
         if let page = members.snapshot?.notes.popLast() {
             pieces.append((StoredPiece(kind: .entryChunk, serial: page.serial), page.bytes))
         }
-        if let snapshot = members.snapshot, !snapshot.written.isEmpty {
-            for chunk in snapshot.written {
-                pieces.append((StoredPiece(kind: .memberChunk, serial: chunk.serial), chunk.bytes))
-            }
-            members.snapshot!.written.removeAll(keepingCapacity: true)
-        }
-        for board in boards {
-            guard let snapshot = board.snapshot, !snapshot.written.isEmpty else { continue }
-            for chunk in snapshot.written {
-                pieces.append((StoredPiece(kind: .entryChunk, serial: chunk.serial), chunk.bytes))
-            }
-            board.snapshot!.written.removeAll(keepingCapacity: true)
-        }
+        if members.snapshot != nil { pieces += Swift.exchange(&members.snapshot!.written, with: []) }
+        for board in boards where board.snapshot != nil { pieces += Swift.exchange(&board.snapshot!.written, with: []) }
     }
 
     /// Sealed seasons on disk won't be stored again, unless an entry is rewritten.
@@ -281,7 +253,7 @@ extension Leaderboard {
 
 extension ShardSnapshot.Part {
     /// Takes at least one chunk. False if none is left.
-    fileprivate func takeSome(into pieces: inout [(piece: StoredPiece, bytes: [UInt8])], nextBoard: inout Int) -> Bool {
+    fileprivate func takeSome(into pieces: inout [EncodedPiece], nextBoard: inout Int) -> Bool {
         let count = pieces.count
         while nextBoard < boards.count {
             leaderboard.collect(into: &pieces, boards[nextBoard...nextBoard])
@@ -291,9 +263,16 @@ extension ShardSnapshot.Part {
         return false
     }
 
-    func takeAll(into pieces: inout [(piece: StoredPiece, bytes: [UInt8])]) {
+    fileprivate var encodedManifest: EncodedPiece {
+        (StoredPiece(kind: .leaderboardManifest, serial: pieces.manifest), manifest.encoded())
+    }
+
+    /// Takes all chunks and the manifest, and ends the snapshot.
+    func takeAll(into pieces: inout [EncodedPiece]) {
         var nextBoard = 0
         while takeSome(into: &pieces, nextBoard: &nextBoard) {}
+        pieces.append(encodedManifest)
+        endSnapshot()
     }
 
     func endSnapshot() {
@@ -320,7 +299,7 @@ extension LeaderboardManifest {
 }
 
 extension LeaderboardManifest.StoredBoard {
-    fileprivate var sum: Leaderboard.BoardSum { Leaderboard.BoardSum(entryCount: entryCount, content: content) }
+    var sum: Leaderboard.BoardSum { Leaderboard.BoardSum(entryCount: entryCount, content: content) }
 }
 
 extension Board {
@@ -329,6 +308,9 @@ extension Board {
     }
 }
 
-extension Array {
-    fileprivate subscript(safe index: Int) -> Element? { indices.contains(index) ? self[index] : nil }
+extension Leaderboard.SeasonSlot {
+    var storedBoard: LeaderboardManifest.StoredBoard {
+        let sum = stored ?? closing
+        return LeaderboardManifest.StoredBoard(entryCount: sum.entryCount, content: sum.content, chunks: chunks ?? [])
+    }
 }

@@ -127,16 +127,8 @@ package struct SealedSeason: @unchecked Sendable {
         self.leaderboard = leaderboard
         members = leaderboard.members
         self.slot = slot
-        let board = Board(
-            window: slot.window, season: slot.season, closesAt: slot.closesAt,
-            rules: leaderboard.rules(window: slot.window, season: slot.season.id),
-            members: leaderboard.members)
         restoration = BoardRestoration(
-            board,
-            LeaderboardManifest.StoredBoard(
-                entryCount: (slot.stored ?? slot.closing).entryCount, content: (slot.stored ?? slot.closing).content,
-                chunks: slot.chunks ?? []),
-            members: leaderboard.members.table.slotCapacity)
+            leaderboard.emptyBoard(for: slot), slot.storedBoard, members: members.table.slotCapacity)
     }
 
     /// Checks about `slotsMax` more entries. True when all are done.

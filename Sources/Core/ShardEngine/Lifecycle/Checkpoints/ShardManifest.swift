@@ -59,16 +59,9 @@ package struct ShardManifest: Sendable {
         writer.write(nextSerial)
         writer.writeVarint(UInt64(leaderboards.count))
         for leaderboard in leaderboards { leaderboard.write(to: &writer) }
-        writer.writeVarint(UInt64(retired.count))
-        for piece in retired {
-            writer.write(piece.kind.rawValue)
-            writer.writeVarint(piece.serial)
-        }
+        retired.write(to: &writer)
         writer.writeRun(tables)
-        if hasArchive {
-            writer.writeVarint(UInt64(requestSerials.count))
-            for serial in requestSerials { writer.writeVarint(serial) }
-        }
+        if hasArchive { writer.writeSerials(requestSerials) }
         let seal = writer.withBytes { ChainHash.zero.extended(by: $0) }
         writer.write(seal.low)
         writer.write(seal.high)
@@ -95,19 +88,18 @@ extension ShardManifest {
         nextNumber = try reader.read()
         nextSerial = try reader.read()
         leaderboards = []
-        for _ in 0..<(try reader.readCount(atMost: 1 << 30)) {
+        for _ in try reader.readIndices() {
             leaderboards.append(try StoredLeaderboard(from: &reader, version: version))
         }
-        retired = []
-        for _ in 0..<(try reader.readCount(atMost: 1 << 30)) {
-            guard let kind = StoredPiece.Kind(rawValue: try reader.read()) else { throw .invalid("piece kind") }
-            retired.append(StoredPiece(kind: kind, serial: try reader.readVarint()))
-        }
+        retired = try reader.readValue()
         tables = Array(try reader.readRun())
         self.version = version
-        guard hasArchive else { return }
-        for _ in try reader.readIndices() { requestSerials.append(try reader.readVarint()) }
+        if hasArchive { requestSerials = try reader.readSerials() }
     }
+}
+
+extension StoredPiece: FieldCoded {
+    package static let layout = Layout(Self.init(kind:serial:), .enumCase(\.kind), .varint(\.serial))
 }
 
 extension StoredLeaderboard {

@@ -1,4 +1,9 @@
 import RankTrees
+package import ShardModel
+
+package typealias EncodedPiece = (piece: StoredPiece, bytes: [UInt8])
+
+func takeSerial(_ next: inout UInt64) -> UInt64 { exchange(&next, with: next + 1) }
 
 /// The chunks of one board for a checkpoint.
 ///
@@ -9,7 +14,7 @@ struct BoardSnapshot {
     var contents: [UInt64] = []
     /// New serials of changed chunks, by twig.
     var serials: [UInt32: UInt64] = [:]
-    var written: [(serial: UInt64, bytes: [UInt8])] = []
+    var written: [EncodedPiece] = []
 }
 
 struct MemberSnapshot {
@@ -17,17 +22,15 @@ struct MemberSnapshot {
     var notes: [(serial: UInt64, bytes: [UInt8])] = []
     /// The serial of each chunk in slot order.
     var contents: [UInt64] = []
-    var written: [(serial: UInt64, bytes: [UInt8])] = []
+    var written: [EncodedPiece] = []
 }
 
 extension Board {
     func beginSnapshot(nextSerial: inout UInt64) {
         var snapshot = BoardSnapshot()
         for twig in ranking.forest.beginSnapshot() {
-            var serial = twig.tag
+            let serial = twig.isDirty ? takeSerial(&nextSerial) : twig.tag
             if twig.isDirty {
-                serial = nextSerial
-                nextSerial += 1
                 snapshot.serials[twig.id] = serial
                 ranking.forest.setTag(serial, ofTwig: twig.id)
             }
@@ -56,23 +59,17 @@ extension Board {
 
     private func write(_ twig: borrowing FrozenTwig) {
         guard let serial = snapshot?.serials[twig.id] else { preconditionFailure("the twig isn't in the snapshot") }
-        snapshot!.written.append((serial, EntryChunk.encode(twig, of: self)))
+        snapshot!.written.append((StoredPiece(kind: .entryChunk, serial: serial), EntryChunk.encode(twig, of: self)))
     }
 }
 
 extension Members {
     /// - Parameter stored: serials of the last checkpoint's chunks
     func beginSnapshot(stored: [UInt64], nextSerial: inout UInt64) {
-        var snapshot = MemberSnapshot()
-        for reference in table.beginSnapshot() {
-            if reference.isDirty || reference.chunk >= stored.count {
-                snapshot.contents.append(nextSerial)
-                nextSerial += 1
-            } else {
-                snapshot.contents.append(stored[reference.chunk])
-            }
+        let contents = table.beginSnapshot().map {
+            $0.isDirty || $0.chunk >= stored.count ? takeSerial(&nextSerial) : stored[$0.chunk]
         }
-        self.snapshot = snapshot
+        snapshot = MemberSnapshot(contents: contents)
     }
 
     func drain() {
@@ -86,6 +83,7 @@ extension Members {
     }
 
     private func write(_ names: FrozenNames) {
-        snapshot!.written.append((snapshot!.contents[names.chunk], MemberChunk.encode(names, of: self)))
+        let piece = StoredPiece(kind: .memberChunk, serial: snapshot!.contents[names.chunk])
+        snapshot!.written.append((piece, MemberChunk.encode(names, of: self)))
     }
 }

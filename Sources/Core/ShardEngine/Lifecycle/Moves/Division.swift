@@ -6,7 +6,7 @@ package import ShardModel
 ///   varint  the number of shards before, varint the number after, u8 stage, varint mark
 ///
 /// Added to the stage: 32 if it reuses numbers, 64 if it is relayed, 128 if `Dedications` follow.
-package struct Division: Hashable, Sendable {
+package struct Division: Hashable, ByteCoded {
     /// In their order. Stored, so never reuse a number.
     package enum Stage: UInt8, Sendable {
         /// The first shard has the operator's order.
@@ -80,7 +80,7 @@ package struct Division: Hashable, Sendable {
         }
     }
 
-    func write(to writer: inout ByteWriter) {
+    package func write(to writer: inout ByteWriter) {
         let hasDedications = start.dedications.revision > 0
         writer.writeVarint(UInt64(start.from))
         writer.writeVarint(UInt64(start.to))
@@ -89,7 +89,7 @@ package struct Division: Hashable, Sendable {
         if hasDedications { start.dedications.write(to: &writer) }
     }
 
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         let (from, to) = (try reader.readCount(atMost: 1 << 16), try reader.readCount(atMost: 1 << 16))
         let (flags, mark) = (try reader.read(UInt8.self), try reader.readVarint())
         let dedications = flags & 128 == 0 ? Dedications.none : try Dedications(from: &reader)

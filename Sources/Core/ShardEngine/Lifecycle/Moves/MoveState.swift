@@ -6,12 +6,12 @@ package import ShardModel
 ///   u8      1 and a division, or 0
 ///   varint  moves between regions, sorted by key, then each
 ///   u8      1 if a parcel is incomplete, then its label, i64 the time of its last part, run its bytes; or 0
-package struct MoveState: Sendable {
+package struct MoveState: FieldCoded {
     package internal(set) var division: Division?
     package internal(set) var homes: [LeaderboardKey: HomeMove] = [:]
     var parcel: IncompleteParcel?
 
-    struct IncompleteParcel {
+    struct IncompleteParcel: FieldCoded {
         let label: ParcelLabel
         var time: Timestamp
         var bytes: [UInt8] = []
@@ -20,6 +20,8 @@ package struct MoveState: Sendable {
         var yieldsAt: Timestamp { time.advanced(by: .seconds(10)) }
         /// …and then it is dropped: its sender is gone.
         var expiresAt: Timestamp { time.advanced(by: .seconds(300)) }
+
+        static let layout = Layout(Self.init, .value(\.label), .time(\.time), .bytes(\.bytes))
     }
 
     var isEmpty: Bool { division == nil && homes.isEmpty && parcel == nil }
@@ -31,31 +33,13 @@ package struct MoveState: Sendable {
 
     package var leaving: [HomeMove] { sortedHomes.filter { $0.stage == .leaving } }
 
-    var sortedHomes: [HomeMove] { homes.values.sorted { $0.key < $1.key } }
-
-    func write(to writer: inout ByteWriter) {
-        writer.write(UInt8(division == nil ? 0 : 1))
-        division?.write(to: &writer)
-        writer.writeVarint(UInt64(homes.count))
-        for move in sortedHomes { move.write(to: &writer) }
-        writer.write(UInt8(parcel == nil ? 0 : 1))
-        guard let parcel else { return }
-        parcel.label.write(to: &writer)
-        writer.write(parcel.time.milliseconds)
-        writer.writeRun(parcel.bytes)
+    var sortedHomes: [HomeMove] {
+        get { homes.values.sorted { $0.key < $1.key } }
+        set { homes = Dictionary(newValue.map { ($0.key, $0) }) { $1 } }
     }
 
-    mutating func read(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        if try reader.read(UInt8.self) == 1 { division = try Division(from: &reader) }
-        for _ in try reader.readIndices() {
-            let move = try HomeMove(from: &reader)
-            homes[move.key] = move
-        }
-        guard try reader.read(UInt8.self) == 1 else { return }
-        parcel = IncompleteParcel(
-            label: try ParcelLabel(from: &reader), time: Timestamp(milliseconds: try reader.read()),
-            bytes: Array(try reader.readRun()))
-    }
+    package static let layout = Layout(Self.init).then(
+        .optional(\.division), .value(\.sortedHomes), .optional(\.parcel))
 }
 
 struct MoveSection: ShardTable {
@@ -66,7 +50,7 @@ struct MoveSection: ShardTable {
     func write(to writer: inout ByteWriter, forHash: Bool) { shard.moves.write(to: &writer) }
 
     func read(from reader: inout ByteReader, of manifest: ShardManifest) throws(ByteReader.Problem) {
-        try shard.moves.read(from: &reader)
+        shard.moves = try reader.readValue()
     }
 
     func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)

@@ -18,10 +18,14 @@ import ShardModel
 ///   varint  2^40
 ///   varint  shipments (`RequestShipment`), then each
 package struct Parcel: Sendable {
-    struct Request: Hashable {
+    struct Request: Hashable, FieldCoded {
         let name: [UInt8]
         let key: LeaderboardKey
-        var answer: RequestTable.Answer
+        var answer = RequestTable.Answer(fingerprint: 0, leaderboard: 0, outcome: [])
+
+        static let layout = Layout({ Self(name: $0, key: $1) }, .bytes(\.name), .value(\.key))
+            .then(.time(\.answer.time), .fixed(\.answer.fingerprint), .bytes(\.answer.outcome))
+
     }
 
     var removals: [LeaderboardKey] = []
@@ -53,8 +57,7 @@ package struct Parcel: Sendable {
             let pieces = try loader.pieces(of: stored).all
             writer.writeVarint(UInt64(pieces.count))
             for piece in pieces {
-                writer.write(piece.kind.rawValue)
-                writer.writeVarint(piece.serial)
+                piece.write(to: &writer)
                 writer.writeRun(try loader.bytes(of: piece))
             }
         }
@@ -63,50 +66,27 @@ package struct Parcel: Sendable {
     }
 
     private func writeTables(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(removals.count))
-        for key in removals { writer.writeKey(key) }
-        writer.writeVarint(UInt64(requests.count))
-        for request in requests {
-            writer.writeRun(request.name)
-            writer.writeKey(request.key)
-            writer.write(request.answer.time.milliseconds)
-            writer.write(request.answer.fingerprint)
-            writer.writeRun(request.answer.outcome)
-        }
+        removals.write(to: &writer)
+        requests.write(to: &writer)
         writer.writeVarint(UInt64(bans.count))
         for (project, users) in bans {
             writer.writeRun(project)
-            writer.writeVarint(UInt64(users.count))
-            for user in users { writer.writeRun(user) }
+            writer.writeNames(users)
         }
-        writer.writeVarint(UInt64(homes.count))
-        for move in homes { move.write(to: &writer) }
+        homes.write(to: &writer)
         writer.writeRun(uploads)
     }
 
     private mutating func readTables(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        for _ in try reader.readIndices() { removals.append(try reader.readKey()) }
-        for _ in try reader.readIndices() {
-            let (name, key) = (Array(try reader.readRun()), try reader.readKey())
-            let time = Timestamp(milliseconds: try reader.read())
-            let answer = RequestTable.Answer(
-                fingerprint: try reader.read(), leaderboard: 0, outcome: Array(try reader.readRun()), time: time)
-            requests.append(Request(name: name, key: key, answer: answer))
-        }
-        for _ in try reader.readIndices() {
-            let project = try reader.readString()
-            var users: [[UInt8]] = []
-            for _ in try reader.readIndices() { users.append(Array(try reader.readRun())) }
-            bans.append((project, users))
-        }
-        for _ in try reader.readIndices() { homes.append(try HomeMove(from: &reader)) }
+        removals = try reader.readValue()
+        requests = try reader.readValue()
+        for _ in try reader.readIndices() { bans.append((try reader.readString(), try reader.readNames())) }
+        homes = try reader.readValue()
         uploads = Array(try reader.readRun())
     }
 
     /// Returns where each piece lies in the bytes.
-    fileprivate mutating func read(_ bytes: UnsafeRawBufferPointer) throws(ByteReader.Problem) -> [StoredPiece: Range<
-        Int
-    >] {
+    fileprivate mutating func read(_ bytes: UnsafeRawBufferPointer) throws -> [StoredPiece: Range<Int>] {
         var reader = ByteReader(bytes)
         if try reader.readVarint() == Self.shipmentMarker {
             for _ in try reader.readIndices() { arrivedRequests.append(try ArrivedRequests(from: &reader)) }
@@ -118,9 +98,8 @@ package struct Parcel: Sendable {
         for _ in try reader.readIndices() {
             leaderboards.append(try StoredLeaderboard(from: &reader))
             for _ in try reader.readIndices() {
-                guard let kind = StoredPiece.Kind(rawValue: try reader.read()) else { throw .invalid("piece kind") }
-                let (serial, count) = (try reader.readVarint(), try reader.readRun().count)
-                places[StoredPiece(kind: kind, serial: serial)] = reader.offset - count..<reader.offset
+                let (piece, count) = (try StoredPiece(from: &reader), try reader.readRun().count)
+                places[piece] = reader.offset - count..<reader.offset
             }
         }
         if !reader.isAtEnd { adoptions = try reader.readValue() }
@@ -151,12 +130,7 @@ struct UnpackedParcel: @unchecked Sendable {
             throw .contentDiffers("a parcel is malformed: \(error)")
         }
         self.parcel = parcel
-        let loader = LeaderboardLoader(
-            limits: limits,
-            reading: { piece, body throws(LoadError) in
-                guard let place = places[piece] else { throw .missing(piece) }
-                try bytes[place].withUnsafeBytes { bytes in Result { () throws(LoadError) in try body(bytes) } }.get()
-            })
+        let loader = LeaderboardLoader(limits: limits, inMemory: places.mapValues { bytes[$0] })
         for stored in parcel.leaderboards {
             let leaderboard = try loader.load(stored).leaderboard
             try leaderboard.leaveStore(loader)
@@ -166,14 +140,20 @@ struct UnpackedParcel: @unchecked Sendable {
     }
 }
 
+extension LeaderboardLoader {
+    init(limits: RankForest.Limits = .full, inMemory pieces: [StoredPiece: ArraySlice<UInt8>]) {
+        self.init(limits: limits) { piece, body throws(LoadError) in
+            guard let bytes = pieces[piece] else { throw .missing(piece) }
+            try bytes.withUnsafeBytes { bytes in Result { () throws(LoadError) in try body(bytes) } }.get()
+        }
+    }
+}
+
 extension Leaderboard {
     /// Loads the sealed seasons and marks everything as changed: the pieces are in another shard's store.
     fileprivate func leaveStore(_ loader: LeaderboardLoader) throws(LoadError) {
         for (index, slot) in seasons.enumerated() where slot.board == nil {
-            let season = SealedSeason(leaderboard: self, slot: slot)
-            try loader.read(season)
-            _ = try season.check()
-            setSealedBoard(season.restoration.board, at: index)
+            setSealedBoard(try loader.sealedBoard(of: slot, in: self), at: index)
             seasonSlots[index].chunks = nil
             seasonSlots[index].stored = nil
         }

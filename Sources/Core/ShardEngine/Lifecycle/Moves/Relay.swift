@@ -24,10 +24,7 @@ extension Shard {
     /// The relay that an operation completes, if any.
     func relay(in operation: MoveOperation) throws -> Relay? {
         guard case .relay(_, let offset, let last) = operation else { return nil }
-        return try (offset == 0 ? last : (moves.parcel?.bytes ?? []) + last).withUnsafeBytes { bytes in
-            var reader = ByteReader(bytes)
-            return try Relay(from: &reader)
-        }
+        return try Relay.decode(offset == 0 ? last : (moves.parcel?.bytes ?? []) + last)
     }
 
     /// Returns the outcome. After an error the contents are undefined until the next attempt empties the shard.

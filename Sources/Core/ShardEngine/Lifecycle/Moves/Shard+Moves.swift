@@ -14,9 +14,7 @@ package struct MovePreparation: Sendable {
     /// Reads what a relay needs beyond the leaderboards that it names, which is rare.
     fileprivate let loader: LeaderboardLoader
 
-    package init(loader: LeaderboardLoader? = nil) {
-        self.loader = loader ?? LeaderboardLoader(reading: { piece, _ throws(LoadError) in throw .missing(piece) })
-    }
+    package init(loader: LeaderboardLoader? = nil) { self.loader = loader ?? LeaderboardLoader(inMemory: [:]) }
 
     package typealias Listing = (StoredLeaderboard) throws(LoadError) -> StoredPieces
     /// Blocks, and returns more of the preparation.

@@ -24,13 +24,11 @@ package struct RestoreParcel: Sendable {
 
     /// Blocks.
     init(_ bytes: [UInt8], settings: ShardSettings, limits: RankForest.Limits) throws(LoadError) {
-        var start = 0
+        let start: Int
         do {
-            values = try bytes.withUnsafeBytes { (bytes) throws -> [ValueOperation] in
+            (values, start) = try bytes.withUnsafeBytes { bytes in
                 var reader = ByteReader(bytes)
-                let values: [ValueOperation] = try reader.readValue()
-                start = reader.offset
-                return values
+                return (try [ValueOperation](from: &reader), reader.offset)
             }
         } catch {
             throw .contentDiffers("a parcel is malformed: \(error)")

@@ -158,7 +158,7 @@ package struct RestoreSource {
             values.append(ValueOperation(store: 0, id: key.id, change: .setDeadline(value.deadline)))
         }
         var parcel = Parcel()
-        var pieces: [StoredPiece: [UInt8]] = [:]
+        var pieces: [StoredPiece: ArraySlice<UInt8>] = [:]
         for leaderboard in try leaderboards(of: batch) {
             try loader.readAttachments(of: leaderboard, keeping: true)
             leaderboard.move(toProject: destination)
@@ -171,12 +171,7 @@ package struct RestoreSource {
                 parcel.requests.append(Parcel.Request(name: name, key: whole.key, answer: answer))
             }
         }
-        let stored = LeaderboardLoader(
-            limits: shard.limits,
-            reading: { [pieces] piece, body throws(LoadError) in
-                guard let bytes = pieces[piece] else { throw .missing(piece) }
-                try bytes.withBytes(body)
-            })
+        let stored = LeaderboardLoader(limits: shard.limits, inMemory: pieces)
         return (try values.encoded + parcel.pack(with: stored), staged)
     }
 
@@ -246,19 +241,18 @@ package struct RestoreSource {
     }
 
     /// Writes all pieces of a leaderboard, as its first checkpoint would.
-    private func store(_ leaderboard: Leaderboard, in pieces: inout [StoredPiece: [UInt8]]) -> StoredLeaderboard {
+    private func store(_ leaderboard: Leaderboard, in pieces: inout [StoredPiece: ArraySlice<UInt8>])
+        -> StoredLeaderboard
+    {
         for (index, slot) in leaderboard.seasons.enumerated() where slot.isClosed {
             leaderboard.seasonSlots[index].markRewritten()
         }
         leaderboard.markAllChanged()
-        let serial = shard.checkpoints.nextSerial
-        shard.checkpoints.nextSerial += 1
+        let serial = takeSerial(&shard.checkpoints.nextSerial)
         let part = leaderboard.beginSnapshot(manifest: serial, nextSerial: &shard.checkpoints.nextSerial)
-        var chunks: [(piece: StoredPiece, bytes: [UInt8])] = []
+        var chunks: [EncodedPiece] = []
         part.takeAll(into: &chunks)
-        for (piece, bytes) in chunks { pieces[piece] = bytes }
-        part.endSnapshot()
-        pieces[StoredPiece(kind: .leaderboardManifest, serial: serial)] = part.manifest.encoded()
+        for (piece, bytes) in chunks { pieces[piece] = bytes[...] }
         return leaderboard.entry(manifest: serial)
     }
 }

@@ -4,40 +4,17 @@ package import ShardModel
 extension RestoreStep: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         switch self {
-        case .listErasure(let user):
-            writer.write(UInt8(1))
-            writer.writeRun(user)
-        case .readErasures(let first):
-            writer.write(UInt8(2))
-            writer.writeCount(first)
-        case .lockErasures(let count, let end):
-            writer.write(UInt8(3))
-            writer.writeCount(count)
-            writer.write(end.milliseconds)
-        case .unlockErasures(let end):
-            writer.write(UInt8(4))
-            writer.write(end.milliseconds)
-        case .survey(let batch):
-            writer.write(UInt8(5))
-            batch.write(to: &writer)
-        case .readNotes(let deletedAt, let first):
-            writer.write(UInt8(6))
-            writer.writeOptional(deletedAt)
-            writer.writeRun(first)
+        case .listErasure(let user): writer.write(case: 1, .bytes(user))
+        case .readErasures(let first): writer.write(case: 2, .count(first))
+        case .lockErasures(let count, let end): writer.write(case: 3, .count(count), .time(end))
+        case .unlockErasures(let end): writer.write(case: 4, .time(end))
+        case .survey(let batch): writer.write(case: 5, .value(batch))
+        case .readNotes(let deletedAt, let first): writer.write(case: 6, .optionalTime(deletedAt), .bytes(first))
         case .receive(let label, let offset, let bytes):
-            writer.write(UInt8(7))
-            label.write(to: &writer)
-            writer.writeCount(offset)
-            writer.writeRun(bytes)
-        case .commit(let commit):
-            writer.write(UInt8(8))
-            commit.write(to: &writer)
-        case .discard(let label):
-            writer.write(UInt8(9))
-            label.write(to: &writer)
-        case .stage(let page):
-            writer.write(UInt8(10))
-            page.write(to: &writer)
+            writer.write(case: 7, .value(label), .count(offset), .bytes(bytes))
+        case .commit(let commit): writer.write(case: 8, .value(commit))
+        case .discard(let label): writer.write(case: 9, .value(label))
+        case .stage(let page): writer.write(case: 10, .value(page))
         }
     }
 
@@ -49,9 +26,7 @@ extension RestoreStep: ByteCoded {
         case 4: self = .unlockErasures(until: try reader.readTime())
         case 5: self = .survey(try reader.readValue())
         case 6: self = .readNotes(deletedAt: try reader.readOptionalTime(), from: try reader.readArray())
-        case 7:
-            let label = try ParcelLabel(from: &reader)
-            self = .receive(label, offset: try reader.readCount(), bytes: try reader.readArray())
+        case 7: self = .receive(try reader.readValue(), offset: try reader.readCount(), bytes: try reader.readArray())
         case 8: self = .commit(try reader.readValue())
         case 9: self = .discard(try ParcelLabel(from: &reader))
         case 10: self = .stage(try reader.readValue())
@@ -83,11 +58,9 @@ extension RestoreCommit: FieldCoded {
 extension RestoreOutcome: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         switch self {
-        case .done(let restored):
-            writer.write(UInt8(1))
-            restored.write(to: &writer)
-        case .newErasures: writer.write(UInt8(2))
-        case .newCommitments: writer.write(UInt8(3))
+        case .done(let restored): writer.write(case: 1, .value(restored))
+        case .newErasures: writer.write(case: 2)
+        case .newCommitments: writer.write(case: 3)
         }
     }
 

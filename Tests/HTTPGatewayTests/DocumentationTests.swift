@@ -1,3 +1,4 @@
+import Formats
 import Foundation
 import HTTPTypes
 import Testing
@@ -20,6 +21,7 @@ import Testing
         }
         let sections = text.components(separatedBy: "\n### ").count - 1
         #expect(sections == ProblemCode.allCases.count)
+        for code in JSONError.Code.allCases { #expect(ProblemCode(code).rawValue == code.rawValue) }
     }
 
     @Test("Every route is in the OpenAPI description, with its parameters, and nothing else is")

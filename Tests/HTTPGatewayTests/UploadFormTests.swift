@@ -51,7 +51,7 @@ import Testing
         var part = UploadPart()
         func take() {
             found += part.batch.submissions.map { "\($0.line) \(part.batch.string($0.user)) \($0.score.value(0))" }
-            found += part.errors.map { "\($0.line) \($0.code)" }
+            found += part.errors.map { "\($0.line) \($0.problem.code)" }
             part = UploadPart()
         }
         for chunk in chunks {

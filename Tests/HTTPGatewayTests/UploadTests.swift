@@ -175,7 +175,7 @@ private func line(_ user: String, _ score: Int, board: String = "career") -> Str
         tally.settle(part, answers)
         #expect(tally.accepted == 2)
         #expect(tally.rejected == 1)
-        #expect(tally.errors.map(\.code) == [.shardCorrupted])
+        #expect(tally.errors.map(\.problem.code) == [.shardCorrupted])
         #expect(tally.interruption?.line == 4)
         #expect(tally.interruption?.problem.code == .unavailable)
         #expect(tally.position == LogPosition(9))

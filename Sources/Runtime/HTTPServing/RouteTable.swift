@@ -40,7 +40,7 @@ package struct RouteTable<Route: Sendable>: Sendable {
 }
 
 /// The variable segments of a path that has matched, still percent-encoded.
-package struct PathVariables {
+package struct PathVariables: Sendable {
     fileprivate let path: Substring
     fileprivate let template: PathTemplate
 

@@ -57,7 +57,7 @@ package struct HTTPConfiguration: Sendable {
     package var liveBoards: LiveBoards?
 
     /// Pages for everybody. Nil if there are none.
-    package var site: Site?
+    package var site: (any Site)?
 
     package init() {}
 }

@@ -100,12 +100,7 @@ enum ResponseBody: Sendable {
     case live(LiveStream)
 
     /// Nil if it isn't complete.
-    var byteCount: Int? {
-        switch self {
-        case .complete(let bytes): bytes.readableBytes
-        case .stream, .live: nil
-        }
-    }
+    var byteCount: Int? { if case .complete(let bytes) = self { bytes.readableBytes } else { nil } }
 }
 
 extension HummingbirdCore.Response {

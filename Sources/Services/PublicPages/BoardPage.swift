@@ -17,7 +17,7 @@ extension BoardPages {
             return nil
         }
         let selector = board.selector(description.definition)
-        let rows = rowCount(query, board)
+        let rows = query.integer("rows", in: 1...Self.rowCountMax) ?? board.rows
         guard let found = try await page(of: description, selector, .from(offset: 0, limit: max(rows, 10))) else {
             return nil
         }

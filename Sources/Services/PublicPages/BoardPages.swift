@@ -1,34 +1,16 @@
-import Codecs
 package import ControlPlane
 import Formats
-package import Leaderboards
-package import NIOCore
+import Leaderboards
 package import NodeCalls
 import PageParts
 import ShardModel
 import Synchronization
+package import UseCases
 
 /// Pages that everybody may open: a leaderboard at `/b/` and its slug, with what stands around it.
 ///
 /// They are complete without scripts. The slug is the right to read one ranking, so no page has a key in it.
-package final class BoardPages: Sendable {
-    package struct Answer: Sendable {
-        package var status = 200
-        package var type = "text/html; charset=utf-8"
-        package var body: ByteBuffer
-        /// The same with gzip.
-        package var packed: ByteBuffer
-        /// What `Cache-Control` says.
-        package var freshness = "public, max-age=1"
-        package var policy: String?
-
-        init(_ text: String) {
-            body = ByteBuffer(string: text)
-            // Whatever is packed here is kept for a while.
-            packed = body.gzipped(level: 9)
-        }
-    }
-
+package final class BoardPages: Site {
     package typealias Lookup = @Sendable (_ slug: String) -> (project: Project, board: PublicBoard)?
 
     let service: any LeaderboardService
@@ -37,11 +19,11 @@ package final class BoardPages: Sendable {
     let clock: any NodeClock
     private let demonstration: Demonstration?
     /// Pages of the last second, by their address.
-    private let recent = Mutex<[String: (answer: Answer, time: Duration)]>([:])
+    private let recent = Mutex<[String: (answer: SitePage, time: Duration)]>([:])
 
     private static let recentMax = Duration.seconds(1)
     private static let recentCountMax = 1000
-    private static let rowCountMax = 100
+    static let rowCountMax = 100
 
     /// - Parameter demonstration: at `/demo`, if there is one
     package init(
@@ -56,8 +38,7 @@ package final class BoardPages: Sendable {
         self.lookup = lookup
     }
 
-    /// Nil if there is no page at that path.
-    package func answer(_ path: Substring, query: Substring) async throws -> Answer? {
+    package func page(at path: Substring, query: Substring) async throws -> SitePage? {
         let parts = path.split(separator: "/").map(String.init)
         if parts.first == "demo" { return try await demonstrate(parts) }
         switch parts.count {
@@ -72,22 +53,15 @@ package final class BoardPages: Sendable {
         let now = clock.uptime()
         if let (known, time) = recent.withLock({ $0[address] }), now - time < Self.recentMax { return known }
         guard let page = try await boardPage(board, of: project, Form(query)) else { return Self.missing }
-        var answer = Answer(page.text)
-        answer.policy = Self.policy
-        let fresh = answer
+        let answer = SitePage(page.text, securityPolicy: Self.policy)
         recent.withLock { recent in
             if recent.count >= Self.recentCountMax { recent = recent.filter { now - $0.value.time < Self.recentMax } }
-            if recent.count < Self.recentCountMax { recent[address] = (fresh, now) }
+            if recent.count < Self.recentCountMax { recent[address] = (answer, now) }
         }
         return answer
     }
 
-    /// The ranking that a slug shows. Nil if there is none.
-    package func ranking(
-        of slug: String
-    ) async throws(ServiceError) -> (
-        project: ProjectID, key: LeaderboardKey, window: String?, dimension: String?, isReversed: Bool
-    )? {
+    package func ranking(of slug: String) async throws -> Ranking? {
         guard let (project, board) = lookup(slug) else { return nil }
         let key = LeaderboardKey(project: project.id.text, id: board.leaderboard)
         let description = try await service.describe(key).value
@@ -95,17 +69,16 @@ package final class BoardPages: Sendable {
         return (project.id, key, board.selector(description.definition).window, board.dimension, isReversed)
     }
 
-    private func demonstrate(_ parts: [String]) async throws -> Answer? {
+    private func demonstrate(_ parts: [String]) async throws -> SitePage? {
         guard let demonstration else { return nil }
         if parts == ["demo", "player"] {
-            var answer = Answer(demonstration.newPlayer())
-            (answer.type, answer.freshness) = ("application/json", "no-store")
+            var answer = SitePage(demonstration.newPlayer(), type: "application/json")
+            answer.cacheControl = "no-store"
             return answer
         }
         guard parts.count == 1 else { return nil }
-        var answer = Answer(try await demonstration.page().text)
-        answer.policy = Self.policy.replacing("frame-ancestors *", with: "frame-ancestors 'none'")
-        return answer
+        let policy = Self.policy.replacing("frame-ancestors *", with: "frame-ancestors 'none'")
+        return SitePage(try await demonstration.page().text, securityPolicy: policy)
     }
 
     /// Other sites may frame these pages, and only these.
@@ -125,29 +98,26 @@ package final class BoardPages: Sendable {
               </header>
             </main>
             """)
-        var answer = Answer(page.text)
-        (answer.status, answer.freshness, answer.policy) = (404, "no-store", policy)
+        var answer = SitePage(page.text, securityPolicy: policy)
+        (answer.status, answer.cacheControl) = (404, "no-store")
         return answer
     }()
 
     private static let files = Dictionary(
         uniqueKeysWithValues: PageFile.names.map { name in
-            var answer = Answer(PageFile.text(of: name)!)
-            answer.type = PageFile.contentType(of: name)
-            return (name, answer)
+            (name, SitePage(PageFile.text(of: name)!, type: PageFile.contentType(of: name)))
         })
 
-    private func file(_ name: String, isCurrent: Bool) -> Answer? {
+    private func file(_ name: String, isCurrent: Bool) -> SitePage? {
         guard var answer = Self.files[name] else { return nil }
-        answer.freshness = isCurrent ? "public, max-age=31536000, immutable" : "public, max-age=300"
+        answer.cacheControl = isCurrent ? "public, max-age=31536000, immutable" : "public, max-age=300"
         return answer
     }
 
-    private func colours(_ slug: String) -> Answer? {
+    private func colours(_ slug: String) -> SitePage? {
         guard let board = lookup(slug)?.board, let palette = Palette(board) else { return nil }
-        var answer = Answer(palette.styleSheet)
-        answer.type = "text/css; charset=utf-8"
-        answer.freshness = "public, max-age=60"
+        var answer = SitePage(palette.styleSheet, type: "text/css; charset=utf-8")
+        answer.cacheControl = "public, max-age=60"
         return answer
     }
 
@@ -159,10 +129,6 @@ package final class BoardPages: Sendable {
         guard var page = try await service.shownPage(of: description, board, request, options) else { return nil }
         page.entries = await names.named(page.entries, in: description.key.project)
         return page
-    }
-
-    func rowCount(_ form: Form, _ board: PublicBoard) -> Int {
-        form.integer("rows", in: 1...Self.rowCountMax) ?? board.rows
     }
 }
 

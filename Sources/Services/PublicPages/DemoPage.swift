@@ -94,7 +94,7 @@ extension Demonstration {
         }
         let ticks = [200.0, 300, 400].map { (x: 100 * ($0 - low) / (high - low), text: "\(Int($0)) ms") }
         return """
-            <div class="ground">\(Charts.hills(heights, ticks: ticks, range: "\(Int(low)) \(Int(high))", "How quick \(Words.number(total)) players are: half of them take less than \(Words.number(.decimal(middle.time.rounded()))) ms."))</div>
+            <div class="ground">\(Charts.hills(heights, ticks: ticks, range: "\(Int(low)) \(Int(high))", "How quick \(Words.number(total)) players are: half of them take less than \(Numerals.number(.decimal(middle.time.rounded()))) ms."))</div>
             """
     }
 }

@@ -23,17 +23,17 @@ struct Palette {
 
         /// As browsers see it, in 256 steps.
         var text: String {
-            "#"
-                + parts.map { part in
-                    let digits = String(Int((part * 255).rounded()), radix: 16)
-                    return digits.count == 1 ? "0" + digits : digits
-                }.joined()
+            let number = parts.map { Int(($0 * 255).rounded()) }.reduce(0) { $0 * 256 + $1 }
+            return "#" + "00000\(String(number, radix: 16))".suffix(6)
         }
 
         private var luminance: Double {
             let linear = Colour(text).parts.map { $0 <= 0.04045 ? $0 / 12.92 : pow(($0 + 0.055) / 1.055, 2.4) }
             return 0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2]
         }
+
+        /// Black or white, whichever can be read better on it.
+        var ink: Colour { contrast(with: .white) >= contrast(with: .black) ? .white : .black }
 
         func contrast(with other: Colour) -> Double {
             let (low, high) = (min(luminance, other.luminance), max(luminance, other.luminance))
@@ -50,7 +50,7 @@ struct Palette {
 
     init(field: Colour, accent: Colour) {
         self.field = field
-        let ink = Colour.white.contrast(with: field) >= Colour.black.contrast(with: field) ? Colour.white : .black
+        let ink = field.ink
         let other = ink == .white ? Colour.black : .white
         // Away from the text, so that it can be read there as well.
         let hill = field.mixed(with: other, 0.2)
@@ -68,11 +68,6 @@ struct Palette {
         self.accent = readable(accent)
     }
 
-    /// What stands on the accent.
-    private var onAccent: Colour {
-        Colour.white.contrast(with: accent) >= Colour.black.contrast(with: accent) ? .white : .black
-    }
-
     /// The tokens that laurel.css has for the ground, in these colours.
     var styleSheet: String {
         """
@@ -80,7 +75,7 @@ struct Palette {
         --on-field: \(ink.text); --on-field-soft: \(soft.text); --ink: \(ink.text); --soft: \(soft.text); \
         --line: \(soft.text); --edge: \(soft.text); --field-edge: \(soft.text); --shoot: \(accent.text); \
         --leaf: \(accent.text); --leaf-deep: \(accent.text); --leaf-tint: \(hill.text); --solid: \(accent.text); \
-        --solid-deep: \(accent.text); --on-solid: \(onAccent.text); --ground: \(field.text)f2; }
+        --solid-deep: \(accent.text); --on-solid: \(accent.ink.text); --ground: \(field.text)f2; }
         """
     }
 }

@@ -17,20 +17,16 @@ struct ChatMessenger: Messenger {
         do throws(ServiceError) { definition = try await leaderboards.describe(key).value.definition } catch {
             if Task.isCancelled { throw CancellationError() }
             // A deleted leaderboard's events are still sent, with its id and plain numbers.
-            guard case .refused = error else { return failure("The leaderboard is unavailable.", isFinal: false) }
+            guard case .refused = error else { return .unsent("The leaderboard is unavailable.") }
         }
         let event = message.body.withUnsafeBytes { try? JSONValue($0) }
         guard case .string(let type)? = event?["type"], let data = event?["data"],
             let text = Announcement(type: type, data: data, on: definition).text
-        else { return failure("The event can't be written as a chat message.", isFinal: true) }
+        else { return .unsent("The event can't be written as a chat message.", isFinal: true) }
         let rewritten = Message(
             url: service.url(for: message.url), headers: message.headers.filter { $0.name != "webhook-signature" },
             body: service.body(saying: text))
         let response = try await base.send(rewritten)
         return service.interpreting(response, at: clock.now())
-    }
-
-    private func failure(_ problem: String, isFinal: Bool) -> Answer {
-        Answer(result: .init(status: nil, milliseconds: 0, problem: problem), isFinal: isFinal)
     }
 }

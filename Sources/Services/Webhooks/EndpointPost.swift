@@ -17,7 +17,7 @@ final class EndpointPost: Sendable {
 
     struct State {
         var endpoint: WebhookEndpoint
-        /// The endpoint's `eventTypes`.
+        /// The types of the history's events that are read for the endpoint.
         var types: Set<EventType>
         var queue: DeliveryQueue
         /// As last loaded, with the place as last stored. Unknown until `hasBegun`.
@@ -66,7 +66,8 @@ final class EndpointPost: Sendable {
         self.key = key
         self.wake = wake
         var first = State(
-            endpoint: endpoint, types: endpoint.eventTypes, queue: DeliveryQueue(isOrdered: endpoint.isOrdered))
+            endpoint: endpoint, types: EventType.behind(messageTypes: endpoint.types),
+            queue: DeliveryQueue(isOrdered: endpoint.isOrdered))
         if let standing, !standing.hasWaiting, standing.place.all == standing.place.rare {
             first.needsLoad = false
             first.adopt(standing)
@@ -79,7 +80,7 @@ final class EndpointPost: Sendable {
 
     func update(_ endpoint: WebhookEndpoint) {
         state.withLock { state in
-            (state.endpoint, state.types) = (endpoint, endpoint.eventTypes)
+            (state.endpoint, state.types) = (endpoint, EventType.behind(messageTypes: endpoint.types))
             state.queue.isOrdered = endpoint.isOrdered
         }
     }
@@ -135,11 +136,8 @@ final class EndpointPost: Sendable {
             guard let answer else {
                 // Stopped, or without a history. The delivery stands as it did.
                 try? await clock.sleep(for: WebhookSender.retryDelay)
-                state.withLock { state in
-                    state.queue.finish(sending, sending.delivery)
-                    state.senderCount -= 1
-                }
-                return
+                state.withLock { $0.queue.finish(sending, sending.delivery) }
+                break
             }
             finish(sending, answer, at: clock.now(), jitter: Double(clock.randomNumber() >> 11) / Double(1 << 53))
         }
@@ -162,14 +160,11 @@ final class EndpointPost: Sendable {
     ) async throws -> Answer {
         let delivery = sending.delivery
         guard let body = try await history.body(of: delivery, isLate: sending.isLate, names) else {
-            return Answer(
-                result: .init(status: nil, milliseconds: 0, problem: "The event isn't kept any longer."), isFinal: true)
+            return .unsent("The event isn't kept any longer.", isFinal: true)
         }
         let now = clock.now()
         let secrets = endpoint.secrets(at: now).compactMap { WebhookSecret($0) }
-        if secrets.isEmpty {
-            return Answer(result: .init(status: nil, milliseconds: 0, problem: "The signing secret isn't valid."))
-        }
+        if secrets.isEmpty { return .unsent("The signing secret isn't valid.") }
         let signatures = secrets.map { $0.signature(of: body, id: delivery.event, at: now) }
         let leaderboard = LeaderboardKey(project: key.project, id: delivery.leaderboard)
         return try await messenger.send(
@@ -213,12 +208,7 @@ final class EndpointPost: Sendable {
     var hasResults: Bool { state.withLock { !$0.results.isEmpty } }
 
     /// What has come of requests and isn't stored yet.
-    func takeResults() -> [Result] {
-        state.withLock { state in
-            defer { state.results = [] }
-            return state.results
-        }
-    }
+    func takeResults() -> [Result] { state.withLock { exchange(&$0.results, with: []) } }
 
     /// They couldn't be stored.
     func putBack(_ results: [Result]) { state.withLock { $0.results = results + $0.results } }

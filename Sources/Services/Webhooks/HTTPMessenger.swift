@@ -16,9 +16,7 @@ struct HTTPMessenger: Messenger {
     var timeout = Duration.seconds(20)
 
     func send(_ message: Message) async throws(CancellationError) -> Answer {
-        guard let address = WebAddress(message.url) else {
-            return Answer(result: .init(status: nil, milliseconds: 0, problem: "The address isn't valid."))
-        }
+        guard let address = WebAddress(message.url) else { return .unsent("The address isn't valid.") }
         let begun = clock.uptime()
         func milliseconds() -> Int { Int((clock.uptime() - begun) / .milliseconds(1)) }
         let policy = AddressPolicy { [rules] in rules.problem(with: $0, isSecure: address.isSecure) == nil }

@@ -41,8 +41,7 @@ extension RequestGuard {
             return Malformation(.invalidURL)
         }
         var hostCount = 0
-        var lengthCount = 0
-        var codingCount = 0
+        var framingCount = 0
         for (name, value) in head.headers {
             switch name.utf8.count {
             case 4 where name.lowercased() == "host":
@@ -52,22 +51,20 @@ extension RequestGuard {
                         .invalidHeaderToken, "Host must be a name or an address, with or without a port.")
                 }
             case 14 where name.lowercased() == "content-length":
-                lengthCount += 1
+                framingCount += 1
                 let digits = trimmed(value)
                 guard (1...18).contains(digits.count), digits.allSatisfy({ (0x30...0x39).contains($0) }) else {
                     return Malformation(.invalidContentLength)
                 }
             case 17 where name.lowercased() == "transfer-encoding":
-                codingCount += 1
+                framingCount += 1
                 guard value.lowercased() == "chunked", head.version == .http1_1 else {
                     return Malformation(.invalidHeaderToken, "Transfer-Encoding must be chunked, and needs HTTP/1.1.")
                 }
             default: break
             }
         }
-        guard lengthCount <= 1, codingCount <= 1, lengthCount + codingCount <= 1 else {
-            return Malformation(.unexpectedContentLength)
-        }
+        guard framingCount <= 1 else { return Malformation(.unexpectedContentLength) }
         guard hostCount <= 1, hostCount == 1 || head.version == .http1_0 else {
             return Malformation(.invalidHeaderToken, "A request must have exactly one Host.")
         }

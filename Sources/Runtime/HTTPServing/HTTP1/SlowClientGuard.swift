@@ -109,20 +109,16 @@ final class SlowClientGuard: ChannelDuplexHandler, RemovableChannelHandler {
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
         stallTimer.take()?.cancel()
-        if !context.channel.isWritable {
-            stallTimer = context.eventLoop.assumeIsolated().scheduleTask(in: limits.idleTimeout) {
-                context.close(promise: nil)
-            }
-        }
+        if !context.channel.isWritable { close(context, after: limits.idleTimeout) }
         context.fireChannelWritabilityChanged()
     }
 
     /// Not at once: if the client's bytes are unread, closing resets the connection, which destroys the answer.
-    private func endSoon(_ context: ChannelHandlerContext) {
+    private func endSoon(_ context: ChannelHandlerContext) { close(context, after: limits.farewell) }
+
+    private func close(_ context: ChannelHandlerContext, after delay: TimeAmount) {
         stallTimer?.cancel()
-        stallTimer = context.eventLoop.assumeIsolated().scheduleTask(in: limits.farewell) {
-            context.close(promise: nil)
-        }
+        stallTimer = context.eventLoop.assumeIsolated().scheduleTask(in: delay) { context.close(promise: nil) }
     }
 
     private func endTimers() {

@@ -19,14 +19,6 @@ extension AuditWriter {
     }
 }
 
-extension AuditWriter.Redaction {
-    init(player: String, principal: Principal, at: Timestamp) {
-        self.init(
-            player: player, project: principal.project, tenant: principal.tenant, requestID: principal.requestID, at: at
-        )
-    }
-}
-
 /// A record of the audit spool: u8 0 for an entry or 1 for a redaction, then its properties in order.
 enum AuditRecord: ByteCoded {
     case entry(AuditWriter.Entry)

@@ -101,12 +101,12 @@ package final class AuditWriter: Service {
     }
 
     func enqueue(_ entry: Entry) {
-        state.withLock { $0.entries.count < capacity ? $0.entries.append(entry) : log(entry) }
+        state.withLock { $0.entries.count < capacity ? $0.entries.append(entry) : log(.entry(entry)) }
         timerStarts.continuation.yield()
     }
 
     func enqueue(_ redaction: Redaction) {
-        state.withLock { $0.redactions.count < capacity ? $0.redactions.append(redaction) : log(redaction) }
+        state.withLock { $0.redactions.count < capacity ? $0.redactions.append(redaction) : log(.redaction(redaction)) }
         timerStarts.continuation.yield()
     }
 
@@ -147,12 +147,7 @@ package final class AuditWriter: Service {
             }
         }
         await Task { _ = await self.write() }.value
-        for record in state.withLock({ $0.volatile }) {
-            switch record {
-            case .entry(let entry): log(entry)
-            case .redaction(let redaction): log(redaction)
-            }
-        }
+        for record in state.withLock({ $0.volatile }) { log(record) }
     }
 
     /// Writes what is queued, and returns whether that succeeded. Calls must not overlap.
@@ -244,14 +239,15 @@ package final class AuditWriter: Service {
         }
     }
 
-    private func log(_ entry: Entry) {
-        let note = entry.note
-        let text = "\(entry.at) \(note.actor) \(note.action) \(note.target.debugDescription)"
-        logger.error("audit entry not stored: \(text), request \(note.requestID)")
-    }
-
-    private func log(_ redaction: Redaction) {
-        let text = "project \(redaction.project), request \(redaction.requestID)"
-        logger.error("erased player not removed from the audit log; repeat the erasure: \(text)")
+    private func log(_ record: AuditRecord) {
+        switch record {
+        case .entry(let entry):
+            let note = entry.note
+            let text = "\(entry.at) \(note.actor) \(note.action) \(note.target.debugDescription)"
+            logger.error("audit entry not stored: \(text), request \(note.requestID)")
+        case .redaction(let redaction):
+            let text = "project \(redaction.project), request \(redaction.requestID)"
+            logger.error("erased player not removed from the audit log; repeat the erasure: \(text)")
+        }
     }
 }

@@ -9,7 +9,7 @@ extension LeaderboardActions {
     package func setHidden(_ isHidden: Bool, user: [UInt8], on id: String, by principal: Principal) async throws {
         let request = HidingRequest(try principal.authorize(id), user: user, isHidden: isHidden)
         try await audited(isHidden ? "player.hide" : "player.show", id, player: user, by: principal, if: { $0 }) {
-            try await service.apply(ReportedHidingRequest(request)).value.value
+            try await service.apply(ReportedHidingRequest(request)).value
         }
     }
 
@@ -70,7 +70,9 @@ extension LeaderboardActions {
             // Last, so that a player can repeat an erasure that failed.
             try await accounts(of: principal).erase(user, kind)
             audit?.enqueue(
-                AuditWriter.Redaction(player: EventDocument.text(of: user), principal: principal, at: clock.now()))
+                AuditWriter.Redaction(
+                    player: EventDocument.text(of: user), project: principal.project, tenant: principal.tenant,
+                    requestID: principal.requestID, at: clock.now()))
             return erasure
         }
         // Without a `user.erased` event, nothing would repeat the redaction after a crash.

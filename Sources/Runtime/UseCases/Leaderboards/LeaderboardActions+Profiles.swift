@@ -1,5 +1,6 @@
 import ControlPlane
 import Formats
+import Leaderboards
 import NameRules
 package import NodeCalls
 package import ShardModel
@@ -13,7 +14,7 @@ extension LeaderboardActions {
         let project = principal.project.text
         defer { names.invalidate([user], in: project) }
         try await audited("player.reset-name", nil, player: user, by: principal, if: { $0 }) {
-            try await service.apply(NameRemovalRequest(.reset, of: user, in: project)).value.value
+            try await service.apply(NameRemovalRequest(.reset, of: user, in: project)).value
         }
     }
 
@@ -70,8 +71,7 @@ extension LeaderboardActions {
         let allowed = changes.indices.filter { index in
             source == .moderator || changes[index].name.map(policy.blockedWords.blocks) != true
         }
-        for start in stride(from: 0, to: allowed.count, by: NamingRequest.countMax) {
-            let indices = allowed[start...].prefix(NamingRequest.countMax)
+        for indices in allowed.chunks(of: NamingRequest.countMax) {
             let batch = indices.map { changes[$0] }
             let request = NamingRequest(batch, in: project, from: source, areUnique: policy.isUnique)
             let results = try await service.apply(request).value

@@ -21,7 +21,8 @@ package struct PlayerScores: Sendable {
         if board.definition.isPlainSet { return ([], nil, []) }
         let absences = try await service.absences(of: board.key)
         let latest = try await self.rows(before: nil, limit: Self.sortedCountMax)
-        var rows = Self.inArrivalOrder(latest.filter { $0.event.type.isScore && !absences.include($0.event.at) })
+        var rows = latest.filter { $0.event.type.isScore && !absences.include($0.event.at) }
+        rows.sort { ($0.event.at, $0.place) > ($1.event.at, $1.place) }
         var end = latest.last?.place
         if let index = rows.firstIndex(where: { $0.place == place }) {
             rows.removeFirst(index + 1)
@@ -46,13 +47,6 @@ package struct PlayerScores: Sendable {
 
     /// Refilled scores are stored after later ones. This many of a player's latest events are sorted for that.
     private static let sortedCountMax = 1000
-
-    /// The latest first.
-    private static func inArrivalOrder(_ rows: [(place: EventPlace, event: EventDocument)])
-        -> [(place: EventPlace, event: EventDocument)]
-    {
-        rows.sorted { ($0.event.at, $0.place) > ($1.event.at, $1.place) }
-    }
 
     /// The latest scores before a mark in order of arrival, and the one with an id even if it is older.
     func evidence(before mark: LogMark, including id: String?, outside absences: [Absence]) async throws -> (

@@ -9,7 +9,7 @@ struct Audience {
     private(set) var event: ByteBuffer
     private(set) var seats: [ObjectIdentifier: Seat] = [:]
     /// How many turns are left out, since something was told a moment ago.
-    private var restCount = 0
+    var restCount = 0
 
     struct Seat {
         let watcher: Watcher
@@ -42,9 +42,6 @@ struct Audience {
 
     mutating func add(_ seat: Seat) { seats[ObjectIdentifier(seat.watcher)] = seat }
     mutating func remove(_ watcher: Watcher) { seats[ObjectIdentifier(watcher)] = nil }
-
-    /// Leaves out turns from now on.
-    mutating func rest(for turnCount: Int) { restCount = turnCount }
 
     /// Whether this turn is left out.
     mutating func passTurn() -> Bool {

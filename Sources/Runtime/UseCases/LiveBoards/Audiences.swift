@@ -29,9 +29,8 @@ struct Audiences {
         }
         let number = nextNumber
         nextNumber += 1
-        var audience = Audience(source, page)
-        audience.add(seat)
-        self[number] = audience
+        self[number] = Audience(source, page)
+        self[number]!.add(seat)
         numbers[source.name, default: []].append(number)
         return number
     }

@@ -47,6 +47,8 @@ package final class LiveBoards: Service {
         var audiences: [Int]
     }
 
+    private typealias View = (source: LiveSource, page: Positioned<Page>, own: Entry?)
+
     private let configuration: Configuration
     private let clock: any NodeClock
     private let logger: Logger
@@ -104,20 +106,14 @@ package final class LiveBoards: Service {
     /// Lets somebody watch boards, and offers them the pages as they are. Throws what the questions throw, or `Problem`.
     package func watch(_ sources: [LiveSource], _ visitor: Visitor) async throws -> Watcher {
         try state.withLock { try check(visitor, in: $0) }
-        var pages: [Positioned<Page>] = []
-        var own: [Entry?] = []
-        var chosen: [LiveSource] = []
+        var views: [View] = []
         for var source in sources {
             if let user = visitor.user, let other = source.whenHidden, try await !source.hidden([user]).isEmpty {
                 source = try other()
             }
-            chosen.append(source)
-            pages.append(try await source.page())
-            guard let user = visitor.user else {
-                own.append(nil)
-                continue
-            }
-            own.append(try await source.entries([user])[0])
+            var view: View = (source, try await source.page(), nil)
+            if let user = visitor.user { view.own = try await source.entries([user])[0] }
+            views.append(view)
         }
         let now = NIODeadline.now()
         var lifetime = configuration.lifetime * Double.random(in: 0.8...1.2)
@@ -130,10 +126,9 @@ package final class LiveBoards: Service {
         let watcher = Watcher(
             boardCount: sources.count, greeting: greeting, end: now + TimeAmount(lifetime),
             mayStay: visitor.mayStay, at: now)
-        let (watched, found, entries) = (chosen, pages, own)
-        try state.withLock { state in
+        try state.withLock { [views] state in
             try check(visitor, in: state)
-            enter(watcher, visitor, watched, found, entries, &state)
+            enter(watcher, visitor, views, &state)
         }
         arrivals.continuation.yield()
         return watcher
@@ -148,15 +143,12 @@ package final class LiveBoards: Service {
         }
     }
 
-    private func enter(
-        _ watcher: Watcher, _ visitor: Visitor, _ sources: [LiveSource], _ pages: [Positioned<Page>], _ own: [Entry?],
-        _ state: inout State
-    ) {
+    private func enter(_ watcher: Watcher, _ visitor: Visitor, _ views: [View], _ state: inout State) {
         var audiences: [Int] = []
-        for (index, source) in sources.enumerated() {
+        for (index, (source, page, own)) in views.enumerated() {
             let seat = Audience.Seat(
-                watcher: watcher, board: index, user: visitor.user, own: own[index], whenHidden: source.whenHidden)
-            let number = state.audiences.add(seat, to: source, pages[index])
+                watcher: watcher, board: index, user: visitor.user, own: own, whenHidden: source.whenHidden)
+            let number = state.audiences.add(seat, to: source, page)
             let audience = state.audiences[number]!
             // A rename doesn't change the position.
             let hasNames = audience.latest.value.entries.contains { $0.name != nil }
@@ -164,7 +156,7 @@ package final class LiveBoards: Service {
                 watcher.offer(audience.event, .page, ofBoard: index)
             }
             if visitor.user != nil {
-                watcher.offer(LiveEvent.text("me", source.writeOwn(own[index])), .own, ofBoard: index)
+                watcher.offer(LiveEvent.text("me", source.writeOwn(own)), .own, ofBoard: index)
             }
             audiences.append(number)
         }
@@ -249,11 +241,9 @@ package final class LiveBoards: Service {
     }
 
     private func look(at audiences: [Int]) async {
-        for start in stride(from: 0, to: audiences.count, by: Self.askedAtOnce) {
+        for chunk in audiences.chunks(of: Self.askedAtOnce) {
             await withDiscardingTaskGroup { group in
-                for number in audiences[start..<min(start + Self.askedAtOnce, audiences.count)] {
-                    group.addTask { await self.look(at: number) }
-                }
+                for number in chunk { group.addTask { await self.look(at: number) } }
             }
         }
     }
@@ -275,7 +265,7 @@ package final class LiveBoards: Service {
             }
             if !news.isEmpty {
                 let restCount = pace.lookCount - 1
-                state.withLock { $0.audiences[number]?.rest(for: restCount) }
+                state.withLock { $0.audiences[number]?.restCount = restCount }
             }
             for item in news { item.seat.watcher.offer(item.event, item.kind, ofBoard: item.seat.board) }
         } catch ServiceError.refused {

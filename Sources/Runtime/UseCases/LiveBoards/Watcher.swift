@@ -36,12 +36,8 @@ package final class Watcher: Sendable {
         at now: NIODeadline
     ) {
         self.mayStay = mayStay
-        state = Mutex(
-            State(
-                greeting: greeting, events: [ByteBuffer?](repeating: nil, count: boardCount * Kind.count),
-                lastSent: now,
-                lastChecked: now
-            ))
+        let events = [ByteBuffer?](repeating: nil, count: boardCount * Kind.count)
+        state = Mutex(State(greeting: greeting, events: events, lastSent: now, lastChecked: now))
         self.end = Mutex(end)
     }
 

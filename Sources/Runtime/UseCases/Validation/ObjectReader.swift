@@ -80,12 +80,10 @@ extension ObjectReader {
         guard let value = take(name, required: required) else { return nil }
         guard case .string(let text) = value else { return wrongType(name, "a string", value) }
         if text.utf8.count > byteCount.upperBound {
-            findings.add(field(name), .tooLong, "At most \(byteCount.upperBound) bytes are allowed.")
-            return nil
+            return refuse(name, as: .tooLong, "At most \(byteCount.upperBound) bytes are allowed.")
         }
         guard text.utf8.count >= byteCount.lowerBound else {
-            findings.add(field(name), .value, "At least \(byteCount.lowerBound) bytes are required.")
-            return nil
+            return refuse(name, as: .value, "At least \(byteCount.lowerBound) bytes are required.")
         }
         return text
     }
@@ -98,16 +96,14 @@ extension ObjectReader {
             $0.properties.generalCategory != .control && $0.properties.generalCategory != .format
         }
         if isVisible, isClean { return text }
-        findings.add(field(name), .value, "A name needs a visible character, and has no control characters.")
-        return nil
+        return refuse(name, as: .value, "A name needs a visible character, and has no control characters.")
     }
 
     package func integer(_ name: String, in range: ClosedRange<Int64>, required: Bool = false) -> Int64? {
         guard let value = take(name, required: required) else { return nil }
         guard case .integer(let number) = value else { return wrongType(name, "a whole number", value) }
         if range.contains(number) { return number }
-        findings.add(field(name), .range, "\(range.lowerBound) to \(range.upperBound) is allowed.")
-        return nil
+        return refuse(name, as: .range, "\(range.lowerBound) to \(range.upperBound) is allowed.")
     }
 
     package func choice<Value: CaseIterable & RawRepresentable<String>>(
@@ -117,8 +113,7 @@ extension ObjectReader {
         guard case .string(let text) = value else { return wrongType(name, "a string", value) }
         if let choice = Value(rawValue: text) { return choice }
         let choices = Value.allCases.map(\.rawValue).joined(separator: ", ")
-        findings.add(field(name), .value, "One of \(choices) is allowed.")
-        return nil
+        return refuse(name, as: .value, "One of \(choices) is allowed.")
     }
 
     /// False if it is missing.
@@ -131,8 +126,7 @@ extension ObjectReader {
     package func time(_ name: String) -> Timestamp? {
         guard let text = text(name, byteCount: 1...64) else { return nil }
         if let time = Timestamp(rfc3339: text) { return time }
-        findings.add(field(name), .value, "A time is written as in RFC 3339: 2026-11-23T19:59:34Z.")
-        return nil
+        return refuse(name, as: .value, "A time is written as in RFC 3339: 2026-11-23T19:59:34Z.")
     }
 
     package func object(_ name: String, required: Bool = false) -> ObjectReader? {
@@ -144,10 +138,7 @@ extension ObjectReader {
     {
         guard let value = take(name, required: required) else { return nil }
         guard case .array(let elements) = value else { return wrongType(name, "an array", value) }
-        if elements.count > countMax {
-            findings.add(field(name), .tooMany, "At most \(countMax) are allowed.")
-            return nil
-        }
+        if elements.count > countMax { return refuse(name, as: .tooMany, "At most \(countMax) are allowed.") }
         return elements.enumerated().map { ("\(field(name))[\($0.offset)]", $0.element) }
     }
 
@@ -177,7 +168,11 @@ extension ObjectReader {
     }
 
     package func wrongType<Value>(_ name: String, _ expected: String, _ value: JSONValue) -> Value? {
-        findings.add(field(name), .type, "Expected \(expected), not \(value.kind).")
+        refuse(name, as: .type, "Expected \(expected), not \(value.kind).")
+    }
+
+    private func refuse<Value>(_ name: String, as code: Findings.Code, _ message: String) -> Value? {
+        findings.add(field(name), code, message)
         return nil
     }
 }

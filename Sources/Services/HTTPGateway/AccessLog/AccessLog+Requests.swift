@@ -22,10 +22,7 @@ extension AccessLog {
         }
         response.body = .stream { writer in
             let sent = CountingWriter.Sent()
-            defer {
-                let count = sent.byteCount.load(ordering: .relaxed)
-                self.note(entry, exchange.found, bytesOut: count)
-            }
+            defer { self.note(entry, exchange.found, bytesOut: sent.byteCount.load(ordering: .relaxed)) }
             var counting: any ResponseBodyWriter = CountingWriter(base: writer, sent: sent)
             try await write(&counting)
         }

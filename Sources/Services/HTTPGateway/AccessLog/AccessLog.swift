@@ -113,12 +113,8 @@ extension AccessLog: Service {
         while start < bytes.count {
             let isTaken = waitForRoom(in: file)
             // A pipe with room takes this much without blocking (pipe(7)).
-            let count =
-                isTaken
-                ? bytes.withUnsafeBytes {
-                    Glibc.write(file, $0.baseAddress! + start, min($0.count - start, pieceByteCount))
-                }
-                : 0
+            let piece = bytes[start...].prefix(pieceByteCount)
+            let count = isTaken ? piece.withUnsafeBytes { Glibc.write(file, $0.baseAddress, $0.count) } : 0
             if count < 0, errno == EINTR || errno == EAGAIN { continue }
             guard count > 0 else {
                 let reason = isTaken ? String(cString: strerror(errno)) : "its reader doesn't read"

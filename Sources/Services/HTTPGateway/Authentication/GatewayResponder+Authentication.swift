@@ -52,7 +52,7 @@ extension GatewayResponder {
         if let key = headers.value(of: .apiKey) { return key }
         guard let authorization = headers.value(of: .authorization) else { return nil }
         guard let token = bearerToken(in: authorization) else {
-            throw Problem(.invalidCredential).with(detail: "Authorization must have the form Bearer <key>.")
+            throw Problem(invalidCredential: "Authorization must have the form Bearer <key>.")
         }
         return token
     }

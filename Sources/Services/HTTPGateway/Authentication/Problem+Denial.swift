@@ -40,10 +40,9 @@ extension Problem {
             retryAfter: HistoryBackpressure.retryAfterSeconds)
     }
 
-    func with(detail: String) -> Problem {
-        var problem = self
-        problem.detail = detail
-        return problem
+    init(invalidCredential detail: String) {
+        self.init(Denial.invalidCredential)
+        self.detail = detail
     }
 
     private init(_ figures: RateFigures) {

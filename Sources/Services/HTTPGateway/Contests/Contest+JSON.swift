@@ -4,12 +4,9 @@ import Leaderboards
 extension Contest {
     /// Only the rules that it has.
     var members: [JSONValue.Member] {
+        let rule: JSONValue = ["refused": .strings(builds.refused), "required": .boolean(builds.isRequired)]
         let all: [(name: String, value: JSONValue?)] = [
-            (
-                "builds",
-                builds == BuildRule()
-                    ? nil : ["refused": .strings(builds.refused), "required": .boolean(builds.isRequired)]
-            ),
+            ("builds", builds == BuildRule() ? nil : rule),
             ("tournament", tournament?.json),
             ("rewards", rewards.isEmpty ? nil : .array(rewards.map(\.json))),
             ("hold_claims", claimHold.map { word($0, DefinitionWords.claimHolds) }),
@@ -21,12 +18,10 @@ extension Contest {
 
 extension Tournament {
     fileprivate var json: JSONValue {
-        var members = [
-            JSONValue.Member("window", .string(window)), JSONValue.Member("join_required", .boolean(needsJoining)),
-        ]
-        members += Self.limits.map { JSONValue.Member($0.name, .count(self[keyPath: $0.path])) }
-        members += [JSONValue.Member("match", .optional(match)), JSONValue.Member("leagues", leagues?.json ?? .null)]
-        return JSONValue.object(members).adding("close_after_duration", closesAfterDuration ? .boolean(true) : nil)
+        var json: JSONValue = ["window": .string(window), "join_required": .boolean(needsJoining)]
+        for (name, limit) in Self.limits { json = json.adding(name, .count(self[keyPath: limit])) }
+        return json.adding("match", .optional(match)).adding("leagues", leagues?.json ?? .null)
+            .adding("close_after_duration", closesAfterDuration ? .boolean(true) : nil)
     }
 }
 

@@ -70,8 +70,7 @@ extension Query {
     func seasonID() throws -> String {
         let season = try required(.season)
         if [BoardSelector.currentSeason, BoardSelector.previousSeason].contains(season) {
-            throw Problem(
-                .invalidParameter, at: "season", "Give the season's id, so that a retry means the same season.")
+            throw Problem(invalid: .season, "Give the season's id, so that a retry means the same season.")
         }
         return season
     }

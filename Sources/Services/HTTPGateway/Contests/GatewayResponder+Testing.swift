@@ -29,7 +29,7 @@ extension GatewayResponder {
         if query[.to] == nil { _ = try query.required(.seconds) }
         let start = try query.time(.to)
         if let start, !Shard.testTimes.contains(start) {
-            throw Problem(.invalidParameter, at: "to", "It must be in the years 1970 to 2099.")
+            throw Problem(invalid: .to, "It must be in the years 1970 to 2099.")
         }
         let seconds = try query.integer(.seconds, in: 0...1_000_000_000) ?? 0
         let set = try await actions.setClock(

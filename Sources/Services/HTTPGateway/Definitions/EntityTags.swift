@@ -10,30 +10,23 @@ import ShardModel
 /// tag of a description begins with the version, followed by everything else that may differ: `"3.41.19162"`. For a
 /// change of the definition only the version is compared, and `"3"`, the tag of the answer that made version 3, is
 /// enough.
-enum EntityTag {
-    /// The tag of a description.
-    static func description(_ answer: Positioned<LeaderboardDescription>) -> String {
-        "\"\(answer.value.definition.version).\(answer.value.entryCount).\(answer.position)\""
-    }
-
+extension Positioned<LeaderboardDescription> {
+    var entityTag: String { "\"\(value.definition.version).\(value.entryCount).\(position)\"" }
     /// The tag of the answer to a change.
-    static func version(_ version: UInt32) -> String { "\"\(version)\"" }
+    var versionTag: String { "\"\(value.definition.version)\"" }
 }
 
 /// `If-Match` or `If-None-Match`: any version, or a list of tags.
-enum TagCondition {
-    case any
+struct TagCondition {
     /// Without their quotes. A proxy that packs answers makes tags weak (`W/"3"`); they still name the same version.
-    case tags([String])
+    private var tags: [String] = []
+    let isAny: Bool
 
     /// Nil if the header is missing.
     init?(_ headers: HTTPFields, _ name: HTTPField.Name) throws(Problem) {
         guard let text = headers.value(of: name) else { return nil }
-        if text.trimmed == "*" {
-            self = .any
-            return
-        }
-        var tags: [String] = []
+        isAny = text.trimmed == "*"
+        if isAny { return }
         var rest = text.trimmed
         while !rest.isEmpty {
             if rest.hasPrefix("W/") { rest = rest.dropFirst(2) }
@@ -45,24 +38,13 @@ enum TagCondition {
             tags.append(String(rest[rest.index(after: rest.startIndex)..<end]))
             rest = rest[rest.index(after: end)...].drop { $0 == " " || $0 == "\t" || $0 == "," }
         }
-        self = .tags(tags)
     }
 
     /// Whether the condition holds for a definition of this version.
-    func allows(version: UInt32) -> Bool {
-        switch self {
-        case .any: true
-        case .tags(let tags): tags.contains { $0.prefix { $0 != "." } == String(version) }
-        }
-    }
+    func allows(version: UInt32) -> Bool { isAny || tags.contains { $0.prefix { $0 != "." } == String(version) } }
 
     /// Whether the condition names exactly this representation.
-    func names(_ tag: String) -> Bool {
-        switch self {
-        case .any: true
-        case .tags(let tags): tags.contains { "\"\($0)\"" == tag }
-        }
-    }
+    func names(_ tag: String) -> Bool { isAny || tags.contains { "\"\($0)\"" == tag } }
 }
 
 extension StringProtocol where SubSequence == Substring {

@@ -52,9 +52,6 @@ extension ObjectReader {
 
 extension SetAdoption {
     fileprivate var json: JSONValue {
-        [
-            "pattern": .string(pattern), "order": .string(order == .ascending ? "asc" : "desc"),
-            "rules": .array(rules.map(\.json)),
-        ]
+        ["pattern": .string(pattern), "order": word(order, DefinitionWords.orders), "rules": .array(rules.map(\.json))]
     }
 }

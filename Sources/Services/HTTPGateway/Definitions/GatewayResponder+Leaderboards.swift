@@ -56,7 +56,7 @@ extension GatewayResponder {
         let now = clock.now()
         let description = LeaderboardDescription(
             key: key, definition: definition, createdAt: now, updatedAt: now, entryCount: 0)
-        return answer(json: JSONValue.object(description.members).adding("warnings", definition.warningsJSON))
+        return answer(json: description.json.adding("warnings", definition.warningsJSON))
     }
 
     func list(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
@@ -68,7 +68,7 @@ extension GatewayResponder {
         let page = found.prefix(limit)
         let next = found.count > limit ? page.last.map { Cursor(.after($0.key.id)).encoded(for: name) } : nil
         return answer {
-            $0.array("leaderboards", page) { $0.value(.object($1.members)) }
+            $0.array("leaderboards", page) { $0.value($1.json) }
             $0.member("next", next)
         }
     }
@@ -77,7 +77,7 @@ extension GatewayResponder {
         let key = try inquiry.key(match)
         let known = try TagCondition(inquiry.request.headers, .ifNoneMatch)
         let description = try await service.describe(key)
-        let tag = EntityTag.description(description)
+        let tag = description.entityTag
         if let known, known.names(tag) { return Response(status: .notModified, headers: [.eTag: tag]) }
         return answer(description, tag: tag)
     }
@@ -91,7 +91,7 @@ extension GatewayResponder {
             throw JSONError(.wrongType, "Expected an object, not \(patch.kind.rawValue).")
         }
         let current = try await service.describe(key).value.definition
-        try expected?.require(current.version)
+        if expected?.allows(version: current.version) == false { throw Problem.precondition(current.version) }
         let definition = try ObjectReader.read(patch) { try $0.patching(current, id: key.id) }
         do {
             return answer(
@@ -106,8 +106,8 @@ extension GatewayResponder {
         var version: UInt32?
         if let expected = try TagCondition(inquiry.request.headers, .ifMatch) {
             let current = try await service.describe(key).value.definition.version
-            try expected.require(current)
-            if case .tags = expected { version = current }
+            guard expected.allows(version: current) else { throw Problem.precondition(current) }
+            if !expected.isAny { version = current }
         }
         do {
             try await actions.delete(key.id, ifVersion: version, by: inquiry.principal)
@@ -128,7 +128,7 @@ extension GatewayResponder {
         headers: HTTPFields = [:]
     ) -> Response {
         answer(
-            description, tag: EntityTag.version(description.value.definition.version), status: status, headers: headers,
+            description, tag: description.versionTag, status: status, headers: headers,
             warnings: description.value.definition.warningsJSON)
     }
 
@@ -138,10 +138,8 @@ extension GatewayResponder {
     ) -> Response {
         var headers = headers
         headers[.eTag] = tag
-        let position = JSONValue.Member("position", .string(description.position.description))
-        return answer(
-            json: JSONValue.object(description.value.members + [position]).adding("warnings", warnings), status: status,
-            headers: headers)
+        let json = description.value.json.adding("position", .string(description.position.description))
+        return answer(json: json.adding("warnings", warnings), status: status, headers: headers)
     }
 }
 
@@ -151,20 +149,13 @@ extension LeaderboardDefinition {
     mutating func keepSpelling(of current: LeaderboardDefinition) {
         for (index, old) in current.columns.enumerated() where index < columns.count && columns[index].type == old.type
         {
-            let column = columns[index]
-            if column.minimum.flatMap(old.bits(of:)) == old.minimum.flatMap(old.bits(of:)) {
-                columns[index].minimum = old.minimum
-            }
-            if column.maximum.flatMap(old.bits(of:)) == old.maximum.flatMap(old.bits(of:)) {
-                columns[index].maximum = old.maximum
+            for bound in [\Column.minimum, \Column.maximum] {
+                let (new, stored) = (columns[index][keyPath: bound], old[keyPath: bound])
+                if new.flatMap(old.bits(of:)) == stored.flatMap(old.bits(of:)) {
+                    columns[index][keyPath: bound] = stored
+                }
             }
         }
-    }
-}
-
-extension TagCondition {
-    fileprivate func require(_ version: UInt32) throws(Problem) {
-        if !allows(version: version) { throw Problem.precondition(version) }
     }
 }
 

@@ -43,8 +43,7 @@ extension LeaderboardDefinition {
     }
 
     private func json(ofDimension name: String) -> JSONValue {
-        guard runDimensions.contains(name) else { return .string(name) }
-        return .object([JSONValue.Member("name", .string(name)), JSONValue.Member("of", .string("run"))])
+        runDimensions.contains(name) ? ["name": .string(name), "of": .string("run")] : .string(name)
     }
 }
 
@@ -60,53 +59,39 @@ extension JSONValue {
 }
 
 extension Expiry {
-    fileprivate var json: JSONValue {
-        ["idle_days": .optional(idleDays.map(Int64.init)), "seasons_kept": .optional(seasonsKept.map(Int64.init))]
-    }
+    fileprivate var json: JSONValue { ["idle_days": .count(idleDays), "seasons_kept": .count(seasonsKept)] }
 }
 
 extension Column {
     fileprivate var json: JSONValue {
-        JSONValue.object([
-            JSONValue.Member("name", .string(name)),
-            JSONValue.Member("type", word(type, DefinitionWords.types)),
-            JSONValue.Member("order", word(order, DefinitionWords.orders)),
-            JSONValue.Member("operator", word(self.operator, DefinitionWords.operators)),
-            JSONValue.Member("min", minimum.map { JSONValue($0) } ?? .null),
-            JSONValue.Member("max", maximum.map { JSONValue($0) } ?? .null),
-        ]).adding("decimals", decimals.map { JSONValue.integer($0) })
+        let json: JSONValue = [
+            "name": .string(name), "type": word(type, DefinitionWords.types),
+            "order": word(order, DefinitionWords.orders), "operator": word(self.operator, DefinitionWords.operators),
+            "min": minimum.map { JSONValue($0) } ?? .null, "max": maximum.map { JSONValue($0) } ?? .null,
+        ]
+        return json.adding("decimals", decimals.map { JSONValue.integer($0) })
     }
 }
 
 extension WindowDefinition {
     fileprivate var json: JSONValue {
-        .object(
-            [JSONValue.Member("name", .string(name))] + schedule.members + [
-                JSONValue.Member("timezone", .string(timeZone)),
-                JSONValue.Member("grace", .integer(Int(grace.components.seconds))),
-            ] + (snapshotsKept.map { [JSONValue.Member("snapshots", .integer($0))] } ?? []))
+        nameAndSchedule.adding("timezone", .string(timeZone))
+            .adding("grace", .integer(Int(grace.components.seconds)))
+            .adding("snapshots", snapshotsKept.map { JSONValue.integer($0) })
     }
-}
 
-extension WindowSchedule {
-    fileprivate var members: [JSONValue.Member] {
-        switch self {
-        case .allTime: [JSONValue.Member("every", .string("all_time"))]
-        case .cron(let expression): [JSONValue.Member("cron", .string(expression.text))]
+    private var nameAndSchedule: JSONValue {
+        switch schedule {
+        case .allTime: ["name": .string(name), "every": .string("all_time")]
+        case .cron(let expression): ["name": .string(name), "cron": .string(expression.text)]
         case .fixed(let from, let until):
-            [
-                JSONValue.Member("from", .string(from.description)),
-                JSONValue.Member("until", .string(until.description)),
-            ]
+            ["name": .string(name), "from": .string(from.description), "until": .string(until.description)]
         case .every(let cycle):
             [
-                JSONValue.Member("every", word(cycle.period, DefinitionWords.periods)),
-                JSONValue.Member("count", .integer(cycle.count)),
-                JSONValue.Member("starting", .optional(cycle.anchor?.description)),
-                JSONValue.Member("at", .string(cycle.time.description)),
-                JSONValue.Member("weekday", word(cycle.weekday, DefinitionWords.weekdays)),
-                JSONValue.Member("day", .integer(cycle.day)),
-                JSONValue.Member("month", .integer(cycle.month)),
+                "name": .string(name), "every": word(cycle.period, DefinitionWords.periods),
+                "count": .integer(cycle.count), "starting": .optional(cycle.anchor?.description),
+                "at": .string(cycle.time.description), "weekday": word(cycle.weekday, DefinitionWords.weekdays),
+                "day": .integer(cycle.day), "month": .integer(cycle.month),
             ]
         }
     }
@@ -118,12 +103,11 @@ func word<Value: Equatable>(_ value: Value, _ choices: [(String, Value)]) -> JSO
 
 extension LeaderboardDescription {
     /// The definition, and the service's own data about the leaderboard.
-    var members: [JSONValue.Member] {
-        [JSONValue.Member("id", .string(key.id))] + definition.members + [
-            JSONValue.Member("version", .integer(Int(definition.version))),
-            JSONValue.Member("entry_count", .integer(entryCount)),
-            JSONValue.Member("created_at", .string(createdAt.description)),
-            JSONValue.Member("updated_at", .string(updatedAt.description)),
-        ]
+    var json: JSONValue {
+        JSONValue.object([JSONValue.Member("id", .string(key.id))] + definition.members)
+            .adding("version", .integer(Int(definition.version)))
+            .adding("entry_count", .integer(entryCount))
+            .adding("created_at", .string(createdAt.description))
+            .adding("updated_at", .string(updatedAt.description))
     }
 }

@@ -50,7 +50,7 @@ final class StaticFiles: Sendable {
         guard resource != nil || address.isEmpty else { return nil }
         guard request.method == .get || request.method == .head else { throw Problem(allowing: [.get]) }
         exchange?.note { $0.page = String(path) }
-        let file: CachedFile
+        var file: CachedFile
         switch resource {
         case .search?: return nil
         case .redirect(let target)?:
@@ -59,9 +59,8 @@ final class StaticFiles: Sendable {
                 headers: [.location: target, .cacheControl: Self.freshness, .vary: "Accept"])
         case .page(let page)?: file = cached(page.path, Manual.htmlType) { Array(manual.html(of: page).utf8) }
         case .file(let source)? where isSDK:
-            var script = cached(source.path, "text/javascript; charset=utf-8") { withoutComments(source.text) }
-            script.headers[.accessControlAllowOrigin] = "*"
-            file = script
+            file = cached(source.path, "text/javascript; charset=utf-8") { withoutComments(source.text) }
+            file.headers[.accessControlAllowOrigin] = "*"
         case .file(let source)?: file = cached(source.path, source.contentType) { source.bytes }
         case nil where isHTML: file = cached("", Manual.htmlType) { Array(manual.welcome().utf8) }
         case nil: file = cached("", "application/json") { Array(summary.utf8) }
@@ -151,13 +150,10 @@ final class StaticFiles: Sendable {
 
     /// The root page, for clients other than browsers.
     private var summary: String {
-        var writer = JSONWriter()
-        writer.object {
-            $0.member("name", "Laurel")
-            $0.member("api", "\(publicURL)/v1")
-            $0.member("documentation", "\(publicURL)/docs/")
-            $0.member("openapi", address(of: "openapi.yaml"))
-        }
-        return String(buffer: writer.buffer)
+        let json: JSONValue = [
+            "name": .string("Laurel"), "api": .string("\(publicURL)/v1"),
+            "documentation": .string("\(publicURL)/docs/"), "openapi": .string(address(of: "openapi.yaml")),
+        ]
+        return json.description
     }
 }

@@ -15,20 +15,15 @@ extension FieldList {
         return head
     }
 
-    var isHEAD: Bool {
-        var isFound = false
-        visit { name, value in
-            if name.equals(":method") { isFound = value.equals("HEAD") }
-        }
-        return isFound
-    }
+    var isHEAD: Bool { lastValue(of: ":method") == "HEAD" }
+    var expectsContinue: Bool { lastValue(of: "expect")?.lowercased() == "100-continue" }
 
-    var expectsContinue: Bool {
-        var isFound = false
+    private func lastValue(of wanted: StaticString) -> String? {
+        var found: String?
         visit { name, value in
-            if name.equals("expect") { isFound = String(decoding: value, as: UTF8.self).lowercased() == "100-continue" }
+            if name.equals(wanted) { found = value.text }
         }
-        return isFound
+        return found
     }
 }
 

@@ -34,8 +34,7 @@ extension GatewayResponder {
         let ids = query.values.filter { $0.parameter == .boardID }.map(\.value)
         guard 1...Self.liveBoardCountMax ~= ids.count, Set(ids).count == ids.count else {
             throw Problem(
-                .invalidParameter, at: "board",
-                "Name 1 to \(Self.liveBoardCountMax) different leaderboards: board=race&board=cup.")
+                invalid: .boardID, "Name 1 to \(Self.liveBoardCountMax) different leaderboards: board=race&board=cup.")
         }
         for id in ids where !inquiry.caller.mayUse(leaderboard: id.utf8) {
             throw Problem(Denial.foreignLeaderboard)
@@ -59,15 +58,12 @@ extension GatewayResponder {
             countMax: gatekeeper.streamCountMax(of: caller.project), user: try query.user() ?? caller.userName,
             lastEvent: lastEvent, expiresAt: caller.expiresAt,
             mayStay: { [gatekeeper, request = inquiry.access] in gatekeeper.stillAdmits(request, to: ids) })
-        let sources = try keys.map { key in
-            guard let player = caller.viewer else { return try source(key, query) }
-            return try source(key, query, of: player)
-        }
-        return try await watch(sources, visitor)
+        return try await watch(keys.map { try source($0, query, of: caller.viewer) }, visitor)
     }
 
     /// Players share pages with everybody, unless they are hidden or follow another user, who might be.
-    private func source(_ key: LeaderboardKey, _ query: Query, of player: [UInt8]) throws -> LiveSource {
+    private func source(_ key: LeaderboardKey, _ query: Query, of player: [UInt8]?) throws -> LiveSource {
+        guard let player else { return try source(key, query) }
         let own: @Sendable () throws -> LiveSource = {
             var source = try GatewayResponder(self, player: player).source(key, query)
             source.name += "\n\(player)"
@@ -84,10 +80,7 @@ extension GatewayResponder {
             throw Problem(.unavailable, "This server sends no live boards.", retryAfter: 60)
         }
         let slots = try await slots(for: visitor, addressCountMax: boards.addressCountMax)
-        let watcher: Watcher
-        do { watcher = try await boards.watch(sources, visitor) } catch let problem as LiveBoards.Problem {
-            throw Problem(problem)
-        }
+        let watcher = try await boards.watch(sources, visitor)
         return Response(
             status: .ok, headers: [.contentType: "text/event-stream", .accelBuffering: "no"],
             body: .live(LiveStream(watcher, of: boards, slots: slots)))
@@ -192,11 +185,10 @@ extension GatewayResponder {
 
 extension Problem {
     static var usedTicket: Problem {
-        Problem(Denial.invalidCredential).with(
-            detail: "The ticket was used before or is too old. Get another from /v1/live/tickets.")
+        Problem(invalidCredential: "The ticket was used before or is too old. Get another from /v1/live/tickets.")
     }
 
-    fileprivate init(_ problem: LiveBoards.Problem) {
+    init(_ problem: LiveBoards.Problem) {
         switch problem {
         case .tooManyOfProject(let limit):
             self.init(

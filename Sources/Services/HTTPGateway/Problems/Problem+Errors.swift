@@ -14,6 +14,7 @@ extension Problem {
         case let error as ServiceError: self.init(error)
         case let error as ActionError: self.init(error)
         case let error as SessionError: self.init(error)
+        case let problem as LiveBoards.Problem: self.init(problem)
         case let denial as Denial: self.init(denial)
         case let error as SlowBody:
             self.init(.slowBody, "A body must arrive with at least \(error.bytesPerSecondMin) bytes a second.")

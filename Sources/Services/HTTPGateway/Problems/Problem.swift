@@ -4,27 +4,14 @@ import Formats
 typealias Problem = ProblemDocument<ProblemCode>
 
 extension Problem {
+    init(invalid parameter: Parameter, _ message: String) {
+        self.init(.invalidParameter, at: parameter.rawValue, message)
+    }
+
     init(_ error: JSONError) { self.init(ProblemCode(error.code), at: error.field, error.message) }
 }
 
 extension ProblemCode {
-    init(_ code: JSONError.Code) {
-        self =
-            switch code {
-            case .invalidJSON: .invalidJSON
-            case .invalidUTF8: .invalidUTF8
-            case .tooDeep: .jsonTooDeep
-            case .unknownField: .unknownField
-            case .missingField: .missingField
-            case .duplicateField: .duplicateField
-            case .wrongType: .wrongType
-            case .numberOutOfRange: .numberOutOfRange
-            case .invalidName: .invalidName
-            case .invalidTime: .invalidTime
-            case .invalidValue: .invalidValue
-            case .tooLong: .tooLong
-            case .tooMany: .tooMany
-            case .lineTooLong: .lineTooLong
-            }
-    }
+    /// Every code of the JSON reader is also one of the API.
+    init(_ code: JSONError.Code) { self = ProblemCode(rawValue: code.rawValue) ?? .invalidJSON }
 }

@@ -37,7 +37,7 @@ extension GatewayResponder {
         guard caller.seesAllLeaderboards else { throw Denial.foreignLeaderboard }
         let prefix = try query.required(.prefix)
         guard UserName.isLength(prefix.utf8.count) else {
-            throw Problem(.invalidParameter, at: "prefix", "It must have 1 to 255 bytes.")
+            throw Problem(invalid: .prefix, "It must have 1 to 255 bytes.")
         }
         let limit = try query.integer(.limit, in: 1...Self.profileLimitMax) ?? Self.limitDefault
         let found = try await service.profiles(

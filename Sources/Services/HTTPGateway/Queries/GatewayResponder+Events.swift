@@ -58,9 +58,7 @@ extension GatewayResponder {
         var wanted = try wantedEvents(inquiry, query)
         wanted.limit = Self.exportedAtOnce
         let format = query[.format] ?? "ndjson"
-        guard ["ndjson", "csv"].contains(format) else {
-            throw Problem(.invalidParameter, at: "format", "It must be ndjson or csv.")
-        }
+        guard ["ndjson", "csv"].contains(format) else { throw Problem(invalid: .format, "It must be ndjson or csv.") }
         let (start, isTable) = (wanted, format == "csv")
         // Read before the status is sent, so that an outage is a 503.
         let first = try await history.events(start)
@@ -79,9 +77,7 @@ extension GatewayResponder {
                 guard self.gatekeeper.stillAdmits(inquiry.access, to: events.map(\.leaderboard)) else {
                     throw Problem(Denial.invalidCredential)
                 }
-                if !events.isEmpty {
-                    try await output.write(isTable ? Self.table(events, withNames: hasNames) : Self.lines(events))
-                }
+                if !events.isEmpty { try await output.write(Self.lines(events, asTable: isTable, withNames: hasNames)) }
                 guard page.hasMore else { break }
                 wanted.after = page.end
                 page = try await history.events(wanted)
@@ -95,17 +91,14 @@ extension GatewayResponder {
         return Response(status: .ok, headers: headers, body: lines)
     }
 
-    private static func lines(_ events: [EventDocument]) -> ByteBuffer {
+    private static func lines(_ events: [EventDocument], asTable: Bool, withNames: Bool) -> ByteBuffer {
+        if asTable { return ByteBuffer(string: events.map { EventTable.row($0, withName: withNames) }.joined()) }
         var writer = JSONWriter(capacity: 320 * events.count)
         for event in events {
             writer.event(event)
             writer.newline()
         }
         return writer.buffer
-    }
-
-    private static func table(_ events: [EventDocument], withNames: Bool) -> ByteBuffer {
-        ByteBuffer(string: events.map { EventTable.row($0, withName: withNames) }.joined())
     }
 
     func history() throws(Problem) -> any HTTPConfiguration.History {
@@ -154,12 +147,12 @@ extension Query {
     fileprivate func eventTypes() throws(Problem) -> Set<EventType> {
         guard let names = self[.type] else { return [] }
         if let types = EventQuery.types(named: names) { return types }
-        throw Problem(.invalidParameter, at: "type", EventQuery.typesMessage)
+        throw Problem(invalid: .type, EventQuery.typesMessage)
     }
 
     func time(_ parameter: Parameter) throws(Problem) -> Timestamp? {
         guard let text = self[parameter] else { return nil }
         if let time = Timestamp(rfc3339: text) { return time }
-        throw Problem(.invalidParameter, at: parameter.rawValue, Array(text.utf8).withUnsafeBytes(timeMessage))
+        throw Problem(invalid: parameter, Array(text.utf8).withUnsafeBytes(timeMessage))
     }
 }

@@ -58,14 +58,10 @@ extension GatewayResponder {
         // One more than requested shows whether there is a next page.
         let found = try await find(last, limit + 1)
         let page = found.prefix(limit)
-        var next: String?
-        if found.count > limit, let last = page.last {
-            let name = last.withUnsafeBytes { UserName.encoded($0) }
-            next = Cursor(.after(String(decoding: name, as: UTF8.self))).encoded(for: list)
-        }
+        let next = found.count > limit ? page.last?.withUnsafeBytes { UserName.encoded($0) } : nil
         return answer {
             $0.array("users", page) { $0.user($1[...]) }
-            $0.member("next", next)
+            $0.member("next", next.map { Cursor(.after(String(decoding: $0, as: UTF8.self))).encoded(for: list) })
         }
     }
 

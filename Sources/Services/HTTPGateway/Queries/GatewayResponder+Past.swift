@@ -3,12 +3,8 @@ import Leaderboards
 import NodeCalls
 import ShardModel
 
-/// The snapshot of a ranking that shows how it was at some time.
-struct PastRanking: Sendable {
-    var board: BoardSelector
-    /// The moment that it shows.
-    var end: Timestamp
-}
+/// The snapshot of a ranking that shows how it was at the moment `end`.
+private typealias PastRanking = (board: BoardSelector, end: Timestamp)
 
 /// How far users have moved since a snapshot.
 struct Moves: Sendable {
@@ -25,7 +21,7 @@ extension GatewayResponder {
     /// Replaces `at` by the window and season that show that time.
     func resolvingTime(_ query: Query, of key: LeaderboardKey) async throws -> Query {
         if query[.window] != nil || query[.season] != nil {
-            throw Problem(.invalidParameter, at: "at", "Give either a time or a window, not both.")
+            throw Problem(invalid: .at, "Give either a time or a window, not both.")
         }
         guard let time = try query.time(.at) else { return query }
         let board = try await ranking(of: key, at: time).board
@@ -41,7 +37,7 @@ extension GatewayResponder {
             let seasons = try await service.seasons(key, window: window.name).value
             for case let season in seasons where season.isClosed {
                 guard let end = season.season.end, end <= time, latest.map({ end > $0.end }) ?? true else { continue }
-                latest = PastRanking(board: BoardSelector(window: window.name, season: season.season.id), end: end)
+                latest = (board: BoardSelector(window: window.name, season: season.season.id), end: end)
             }
         }
         if let latest { return latest }
@@ -63,13 +59,12 @@ extension GatewayResponder {
     {
         guard let since = try query.time(.since) else { return nil }
         if query[.order] != nil || board.window != nil {
-            throw Problem(.invalidParameter, at: "since", "It is for the all-time ranking in its own order.")
+            throw Problem(invalid: .since, "It is for the all-time ranking in its own order.")
         }
         var past = try await ranking(of: key, at: since)
         (past.board.dimension, past.board.value) = (board.dimension, board.value)
         var moves = Moves(since: past.end, ranks: [:])
-        for start in stride(from: 0, to: shown.count, by: Self.userCountMax) {
-            let some = shown[start...].prefix(Self.userCountMax).map(\.user)
+        for some in shown.map(\.user).chunks(of: Self.userCountMax) {
             let entries = try await service.entries(key, past.board, users: some, ReadOptions()).value.entries
             for case let entry? in entries { moves.ranks[entry.user] = entry.rank }
         }

@@ -115,7 +115,7 @@ extension GatewayResponder {
     func reachingPosition(_ query: Query, of key: LeaderboardKey) async throws -> Query {
         guard let text = query[.atLeast] else { return query }
         guard let wanted = ClientNumber.opaque(text, as: UInt64.self).map({ LogPosition($0) }) else {
-            throw Problem(.invalidParameter, at: "at_least", "It must be the position of an earlier answer.")
+            throw Problem(invalid: .atLeast, "It must be the position of an earlier answer.")
         }
         let options = try query.readOptions()
         if options.ageMax == nil, options.ageMaxOnError == nil { return query }
@@ -238,9 +238,7 @@ extension Query {
     func rows(of list: String, limit: Int, season: inout String?) throws -> Range<Int> {
         let (cursor, start) = try (cursor(in: list), rowOffset())
         guard let cursor else { return (start ?? 0)..<(start ?? 0) + limit }
-        guard start == nil else {
-            throw Problem(.invalidParameter, at: "from_rank", "Give either cursor or from_rank, not both.")
-        }
+        guard start == nil else { throw Problem(invalid: .fromRank, "Give either cursor or from_rank, not both.") }
         season = cursor.season ?? season
         switch cursor.place {
         case .forward(let offset): return offset..<offset + limit

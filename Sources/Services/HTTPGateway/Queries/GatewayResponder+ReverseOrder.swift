@@ -12,14 +12,13 @@ extension GatewayResponder {
     func isReversed(_ key: LeaderboardKey, _ query: Query) async throws -> Bool {
         guard let text = query[.order] else { return false }
         guard let order = DefinitionWords.orders.first(where: { $0.0 == text })?.1 else {
-            throw Problem(
-                .invalidParameter, at: "order", "It must be asc, for the lowest score first, or desc, for the highest.")
+            throw Problem(invalid: .order, "It must be asc, for the lowest score first, or desc, for the highest.")
         }
         let definition = try await service.describe(key).value.definition
         if definition.columns[0].order == order { return false }
         guard definition.isPlainSet else {
             throw Problem(
-                .invalidParameter, at: "order",
+                invalid: .order,
                 "The leaderboard's definition says which score is first. Only plain sorted sets can be "
                     + "read in both orders."
             )

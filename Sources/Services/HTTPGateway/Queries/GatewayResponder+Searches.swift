@@ -32,7 +32,7 @@ extension GatewayResponder {
 
     func place(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let score = Score(try query.numbers(.score, countMax: Score.columnCountMax))
-        guard score.count > 0 else { throw Problem(.invalidParameter, at: "score", "Say which score: add score=…") }
+        guard score.count > 0 else { throw Problem(invalid: .score, "Say which score: add score=…") }
         let options = try query.readOptions()
         let search = ScoreSearch(score, radius: try query.pageRadius())
         return try await answer(search, inquiry, match, query, showing: { $0.above + $0.below }) {
@@ -61,9 +61,8 @@ extension GatewayResponder {
             writer.array("entries", found.entries) { $0.entry($1.named(from: names), options) }
             writer.member("count", found.count)
             let end = offset + found.entries.count
-            writer.member(
-                "next", end < found.count ? Cursor(.forward(offset: end), season: frame.season).encoded(for: list) : nil
-            )
+            let next = end < found.count ? Cursor(.forward(offset: end), season: frame.season) : nil
+            writer.member("next", next?.encoded(for: list))
         }
     }
 
@@ -83,8 +82,10 @@ extension GatewayResponder {
         let (measure, bounds) = try query.tierBounds()
         let user = try query.user()
         let search = TierSearch(measure, bounds: bounds, user: user)
-        return try await answer(search, inquiry, match, query, showing: { $0.shownEntries }) {
-            writer, found, _, names in
+        func shown(_ found: TierSearch.Finding) -> [Entry] {
+            (found.tiers.map(\.last) + [found.own]).compactMap(\.self)
+        }
+        return try await answer(search, inquiry, match, query, showing: shown) { writer, found, _, names in
             writer.objects("tiers", found.tiers.indices) { writer, index in
                 writer.member("tier", index + 1)
                 writer.member("count", found.tiers[index].reach - (index == 0 ? 0 : found.tiers[index - 1].reach))
@@ -115,10 +116,6 @@ extension GatewayResponder {
     }
 }
 
-extension TierSearch.Finding {
-    fileprivate var shownEntries: [Entry] { (tiers.map(\.last) + [own]).compactMap(\.self) }
-}
-
 extension JSONWriter {
     fileprivate mutating func ownTier(_ found: TierSearch.Finding, _ names: NameDirectory.Names) {
         name("me")
@@ -144,7 +141,7 @@ extension Query {
         let numbers = texts.compactMap { try? numberWritten(as: String($0)) }
         guard numbers.count == texts.count, numbers.count <= countMax else {
             throw Problem(
-                .invalidParameter, at: parameter.rawValue,
+                invalid: parameter,
                 countMax == 1
                     ? "It must be a number, such as 18.5." : "It must be 1 to \(countMax) numbers with commas between.")
         }
@@ -158,19 +155,18 @@ extension Query {
     fileprivate func tierBounds() throws(Problem) -> (TierSearch.Measure, [Column.Value]) {
         let given = [Parameter.ranks, .percents, .scores].filter { self[$0] != nil }
         guard given.count == 1 else {
-            throw Problem(
-                .invalidParameter, at: "ranks", "Give one of ranks, percents and scores, such as percents=1,10,50.")
+            throw Problem(invalid: .ranks, "Give one of ranks, percents and scores, such as percents=1,10,50.")
         }
         let numbers = try numbers(given[0], countMax: GatewayResponder.tierCountMax)
         switch given[0] {
         case .ranks:
             guard numbers.allSatisfy({ if case .integer(1...) = $0 { true } else { false } }) else {
-                throw Problem(.invalidParameter, at: "ranks", "Ranks are whole numbers of at least 1.")
+                throw Problem(invalid: .ranks, "Ranks are whole numbers of at least 1.")
             }
             return (.rank, numbers)
         case .percents:
             guard numbers.allSatisfy({ 0.0001...100 ~= $0.double }) else {
-                throw Problem(.invalidParameter, at: "percents", "Percents are from 0.0001 to 100.")
+                throw Problem(invalid: .percents, "Percents are from 0.0001 to 100.")
             }
             return (.millionths, numbers.map { .integer(Int64(($0.double * 10_000).rounded())) })
         default: return (.score, numbers)

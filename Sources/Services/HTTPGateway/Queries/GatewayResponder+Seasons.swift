@@ -29,13 +29,10 @@ extension GatewayResponder {
         let found = try await service.seasons(key, window: query[.window])
         let rest = found.value[start(in: found.value, after: cursor)...]
         let page = rest.prefix(limit)
-        var next: String?
-        if page.count < rest.count, let last = page.last {
-            next = Cursor(.after(last.window), season: last.season.id).encoded(for: list)
-        }
+        let last = page.count < rest.count ? page.last : nil
         return answer(at: found.position) {
             $0.objects("seasons", page) { $0.season($1) }
-            $0.member("next", next)
+            $0.member("next", last.map { Cursor(.after($0.window), season: $0.season.id).encoded(for: list) })
         }
     }
 
@@ -61,7 +58,7 @@ extension GatewayResponder {
     func endSeason(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         guard let window = query[.window] else {
-            throw Problem(.invalidParameter, at: "window", "Say which window's season is to end: add window=…")
+            throw Problem(invalid: .window, "Say which window's season is to end: add window=…")
         }
         let ended = try await actions.endSeason(query[.season], window: window, of: key.id, by: inquiry.principal)
         return answer { $0.season(ended) }

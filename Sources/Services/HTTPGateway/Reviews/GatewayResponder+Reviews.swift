@@ -116,11 +116,8 @@ extension GatewayResponder {
             guard let message = rules[index].warning(for: definition.columns[0]) else { return nil }
             return ["field": .string("rules[\(index)]"), "code": .string("inactive_rule"), "message": .string(message)]
         }
-        return answer {
-            $0.array("rules", rules) { $0.value($1.json) }
-            if warnings.isEmpty { return }
-            $0.member("warnings", json: .array(warnings))
-        }
+        let json: JSONValue = ["rules": .array(rules.map(\.json))]
+        return answer(json: json.adding("warnings", warnings.isEmpty ? nil : .array(warnings)))
     }
 }
 

@@ -104,7 +104,7 @@ extension Query {
         guard let text = self[parameter] else { return nil }
         guard let number = ClientNumber.integer(text, in: range), text.utf8.first != UInt8(ascii: "+") else {
             throw Problem(
-                .invalidParameter, at: parameter.rawValue,
+                invalid: parameter,
                 range.upperBound == .max
                     ? "It must be a whole number of at least \(range.lowerBound)."
                     : "It must be a whole number from \(range.lowerBound) to \(range.upperBound).")
@@ -121,25 +121,21 @@ extension Query {
     func seed() throws(Problem) -> UInt64? { try integer(.seed, in: 0...Int.max).map { UInt64($0) } }
 
     func required(_ parameter: Parameter) throws(Problem) -> String {
-        guard let text = self[parameter] else {
-            throw Problem(.invalidParameter, at: parameter.rawValue, "The parameter is required.")
-        }
+        guard let text = self[parameter] else { throw Problem(invalid: parameter, "The parameter is required.") }
         return text
     }
 
     /// The leaderboard whose part of the history is wanted. A database can't be asked for a zero byte.
     func leaderboard() throws(Problem) -> String? {
         guard self[.leaderboard]?.utf8.contains(0) == true else { return self[.leaderboard] }
-        throw Problem(.invalidParameter, at: "leaderboard", "No leaderboard has a zero byte in its id.")
+        throw Problem(invalid: .leaderboard, "No leaderboard has a zero byte in its id.")
     }
 
     /// A value of a dimension.
     func attribute(_ parameter: Parameter) throws(Problem) -> [UInt8] {
         let (bytes, countMax) = (Array(try required(parameter).utf8), LeaderboardDefinition.dimensionValueByteCountMax)
         guard (1...countMax).contains(bytes.count), !bytes.withUnsafeBytes(containsControl) else {
-            throw Problem(
-                .invalidParameter, at: parameter.rawValue,
-                "It must have 1 to \(countMax) bytes without control characters.")
+            throw Problem(invalid: parameter, "It must have 1 to \(countMax) bytes without control characters.")
         }
         return bytes
     }
@@ -148,7 +144,7 @@ extension Query {
         switch self[parameter] {
         case nil, "false": return false
         case "true": return true
-        default: throw Problem(.invalidParameter, at: parameter.rawValue, "It must be true or false.")
+        default: throw Problem(invalid: parameter, "It must be true or false.")
         }
     }
 
@@ -171,12 +167,11 @@ extension Query {
         if board.window == WindowDefinition.allTimeName { board.window = nil }
         if board.season == WindowDefinition.allTimeName, board.window == nil { board.season = nil }
         if board.season != nil, board.window == nil {
-            throw Problem(.invalidParameter, at: "season", "A season needs a window: add window=…")
+            throw Problem(invalid: .season, "A season needs a window: add window=…")
         }
         guard let dimension = self[.dimension] else { return board }
         guard let colon = dimension.firstIndex(of: ":"), colon != dimension.startIndex else {
-            throw Problem(
-                .invalidParameter, at: "dimension", "It must be a dimension and its value, such as country:NO.")
+            throw Problem(invalid: .dimension, "It must be a dimension and its value, such as country:NO.")
         }
         board.dimension = String(dimension[..<colon])
         board.value = String(dimension[dimension.index(after: colon)...])

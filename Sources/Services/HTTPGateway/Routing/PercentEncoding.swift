@@ -55,10 +55,10 @@ private func unescaped(_ bytes: UnsafeRawBufferPointer, _ plusIsSpace: Bool, _ c
 
 extension Substring {
     /// `withUTF8` with a typed error.
-    func withBytes<Value>(_ body: (UnsafeRawBufferPointer) throws(Problem) -> Value) throws(Problem) -> Value {
+    func withBytes<Value, Failure>(_ body: (UnsafeRawBufferPointer) throws(Failure) -> Value) throws(Failure) -> Value {
         var text = self
-        let result = text.withUTF8 { bytes -> Result<Value, Problem> in
-            Result { () throws(Problem) in try body(UnsafeRawBufferPointer(bytes)) }
+        let result = text.withUTF8 { bytes -> Result<Value, Failure> in
+            Result { () throws(Failure) in try body(UnsafeRawBufferPointer(bytes)) }
         }
         return try result.get()
     }

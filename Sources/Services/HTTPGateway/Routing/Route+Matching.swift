@@ -11,11 +11,10 @@ extension Route {
     struct Match {
         var route: Route
         var id: Substring = ""
-        fileprivate var value: Substring = ""
-        fileprivate var parameter: PathParameter?
+        fileprivate var variables: PathVariables?
 
         subscript(name: PathParameter) -> Substring {
-            precondition(name == parameter, "the route's path has no such parameter")
+            guard let value = variables?[name.rawValue] else { preconditionFailure("the path has no such parameter") }
             return value
         }
     }
@@ -33,27 +32,14 @@ extension Route {
         // HEAD gets the headers of the whole answer.
         let method = method == .head ? .get : method
         var others: [HTTPRequest.Method] = []
-        let found = table.first(at: path) { row in
-            if row.route.method == method { return true }
-            others.append(row.route.method)
+        let found = table.first(at: path) { route in
+            if route.method == method { return true }
+            others.append(route.method)
             return false
         }
-        guard let (row, variables) = found else { return others.isEmpty ? .notFound : .otherMethods(others) }
-        let value = row.parameter.flatMap { variables[$0.rawValue] }
-        return .match(Match(route: row.route, id: variables["id"] ?? "", value: value ?? "", parameter: row.parameter))
+        guard let (route, variables) = found else { return others.isEmpty ? .notFound : .otherMethods(others) }
+        return .match(Match(route: route, id: variables["id"] ?? "", variables: variables))
     }
 
-    private struct Row {
-        let route: Route
-        let parameter: PathParameter?
-
-        init(_ route: Route) {
-            self.route = route
-            let variable = route.template.split(separator: "/").first { $0.hasPrefix("{") && $0 != "{id}" }
-            parameter = variable.flatMap { PathParameter(rawValue: String($0.dropFirst().dropLast())) }
-            precondition(variable == nil || parameter != nil, "unknown path parameter")
-        }
-    }
-
-    private static let table = RouteTable(GatewayResponder.routes.map(Row.init)) { $0.route.template }
+    private static let table = RouteTable(GatewayResponder.routes) { $0.template }
 }

@@ -39,10 +39,3 @@ extension UnsafeRawBufferPointer {
         part(Int(slice.offset)..<Int(slice.offset) + Int(slice.count))
     }
 }
-
-extension [UInt8] {
-    @inline(__always)
-    subscript(slice: Submission.Slice) -> ArraySlice<UInt8> {
-        self[Int(slice.offset)..<Int(slice.offset) + Int(slice.count)]
-    }
-}

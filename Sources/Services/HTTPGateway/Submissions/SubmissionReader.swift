@@ -51,8 +51,7 @@ struct SubmissionReader {
 
         /// A decoded name that was written with escapes.
         private init?(plain bytes: [UInt8]) {
-            let field = bytes.withUnsafeBytes { Field(JSONString($0)) }
-            guard let field else { return nil }
+            guard let field = bytes.withUnsafeBytes({ Field(JSONString($0)) }) else { return nil }
             self = field
         }
 
@@ -215,11 +214,7 @@ extension SubmissionReader {
     }
 
     private func age(_ number: JSONNumber) throws(JSONError) -> Int64 {
-        let milliseconds: Double =
-            switch number {
-            case .integer(let whole): Double(whole)
-            case .decimal(let decimal): decimal
-            }
+        let milliseconds = Column.Value(number).double
         guard milliseconds >= 0 else { throw JSONError(.numberOutOfRange, "An age is 0 or more milliseconds.") }
         return Int64(min(milliseconds, Double(Submission.ageMillisecondsMax)))
     }
@@ -279,9 +274,7 @@ extension SubmissionReader {
         let start = batch.bytes.count
         batch.bytes.append(0)
         let count = text.append(to: &batch.bytes)
-        let isValid = batch.bytes.withUnsafeBytes {
-            !containsControl(UnsafeRawBufferPointer(rebasing: $0[(start + 1)...]))
-        }
+        let isValid = batch.bytes.withUnsafeBytes { !containsControl($0.part(from: start + 1)) }
         guard (1...countMax).contains(count), isValid else {
             throw JSONError(.invalidName, "It must have 1 to \(countMax) bytes without control characters.")
         }

@@ -12,10 +12,7 @@ extension JSONString {
 }
 
 func numberWritten(as text: String) throws(JSONError) -> Column.Value {
-    let result = Array(text.utf8).withUnsafeBytes { bytes -> Result<Column.Value, JSONError> in
-        Result { () throws(JSONError) in try numberWritten(as: bytes) }
-    }
-    return try result.get()
+    try text[...].withBytes { bytes throws(JSONError) in try numberWritten(as: bytes) }
 }
 
 func numberWritten(as text: UnsafeRawBufferPointer) throws(JSONError) -> Column.Value {

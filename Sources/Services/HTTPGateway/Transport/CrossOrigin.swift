@@ -27,8 +27,9 @@ package struct CrossOrigin: Sendable {
         guard request.method == .options, let origin = request.headers.value(of: .origin),
             request.headers.contains(.accessControlRequestMethod)
         else { return nil }
-        var methods = Route.methods(at: request.target)
-        guard !methods.isEmpty else { return nil }
+        let path = request.target.prefix { $0 != "?" }
+        // No route has this method, so the result lists all others.
+        guard case .otherMethods(var methods) = Route.find(.options, path) else { return nil }
         var response = Response(status: .noContent)
         response.headers[.vary] = "Origin, Access-Control-Request-Method, Access-Control-Request-Headers"
         if !isKnownOrigin(origin) {
@@ -98,15 +99,4 @@ package struct CrossOrigin: Sendable {
         ETag, RateLimit, RateLimit-Policy, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset, Retry-After, \
         X-Request-Id, Idempotency-Replayed, Laurel-Age
         """
-}
-
-extension Route {
-    /// The methods of a path, whose query is ignored. Empty if there is no such path.
-    static func methods(at target: String) -> [HTTPRequest.Method] {
-        // No route has this method, so the result lists all others.
-        switch find(.options, target.prefix { $0 != "?" }) {
-        case .otherMethods(let methods): methods
-        case .match, .notFound: []
-        }
-    }
 }

@@ -46,9 +46,7 @@ final class PublicResponder: Sendable {
         } else {
             response = try await encodedResponse(to: request, context)
         }
-        if let crossOrigin = configuration.crossOrigin {
-            crossOrigin.complete(&response, for: request, project: context.exchange?.found.project)
-        }
+        configuration.crossOrigin?.complete(&response, for: request, project: context.exchange?.found.project)
         context.watch?.end(&response, logger)
         if let log, let exchange = context.exchange {
             if let trace = context.watch?.traceID { exchange.note { $0.trace = trace } }

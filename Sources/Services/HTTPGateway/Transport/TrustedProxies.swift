@@ -21,15 +21,12 @@ package struct TrustedProxies: Sendable {
     func client(behind peer: IPAddress, forwardedFor: String?, forwarded: String?) -> IPAddress {
         // One proxy names one address, which needs no list.
         if forwarded == nil, let forwardedFor, let only = IPAddress(forwardedFor[...]) { return only }
-        let forwardedFor = forwardedFor.map { client(of: peer, Self.addresses(forwardedFor: $0)) }
-        let forwarded = forwarded.map { client(of: peer, Self.addresses(forwarded: $0)) }
-        switch (forwardedFor, forwarded) {
-        case (nil, nil): return peer
-        case (let client?, nil), (nil, let client?): return client
+        let one = forwardedFor.map { client(of: peer, Self.addresses(forwardedFor: $0)) }
+        let other = forwarded.map { client(of: peer, Self.addresses(forwarded: $0)) }
+        guard let one, let other else { return one ?? other ?? peer }
         // A proxy sets one of the headers. If it passes the other one through, the client can forge that one. So if
         // they differ, neither counts.
-        case (let client?, let other?): return client == other ? client : peer
-        }
+        return one == other ? one : peer
     }
 
     /// The client's country, if the peer is a trusted proxy that names it once. If there are two values, one may be the

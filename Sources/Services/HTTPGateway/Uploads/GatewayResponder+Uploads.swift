@@ -38,21 +38,19 @@ extension GatewayResponder {
         }
         let tally = try await upload.run(body) { _ in }
         if let interruption = tally.interruption { throw interrupted(interruption, tally) }
-        var writer = JSONWriter()
-        writer.summary(tally)
-        return answer(writer)
+        return answer { $0.summary(tally) }
     }
 
     /// The options of an upload in CSV; nil for other formats.
     private func tableOptions(_ request: Request, _ query: Query) throws(Problem) -> ImportOptions? {
         let isTable = request.headers.value(of: .contentType).map { isMediaType($0, "text/csv") } ?? false
         for parameter in ImportOptions.parameters where !isTable && query[parameter] != nil {
-            throw Problem(.invalidParameter, at: parameter.rawValue, "Only uploads in text/csv have this parameter.")
+            throw Problem(invalid: parameter, "Only uploads in text/csv have this parameter.")
         }
         guard isTable else { return nil }
         if query[.fromLine] != nil {
             throw Problem(
-                .invalidParameter, at: "from_line",
+                invalid: .fromLine,
                 "A table can't be resumed, since its first row names the columns: send all of it again.")
         }
         return try ImportOptions(query)
@@ -66,7 +64,7 @@ extension GatewayResponder {
                 try await output.write(writer.buffer)
             }
             var writer = JSONWriter()
-            writer.summary(tally)
+            writer.object { $0.summary(tally) }
             writer.newline()
             try await output.write(writer.buffer)
             try await output.finish(nil)
@@ -104,7 +102,6 @@ private struct Upload: Sendable {
         var isAtEnd = false
         var part = try await nextPart(&reader, &table, &iterator, &isAtEnd)
         var caller = inquiry.caller
-        var isFirst = true
         while part.lineCount > 0 {
             // Rights can change during an upload. If they have ended, `submit` reports that.
             if case .success(let present) = responder.gatekeeper.presentCaller(of: inquiry.access) {
@@ -114,8 +111,7 @@ private struct Upload: Sendable {
             part.batch.offlineSecondsMax = caller.offlineSecondsMax
             if let filter { part.remove { filter.problem(with: $0, in: $1) } }
             let current = part
-            let isAdmitted = isFirst
-            isFirst = false
+            let isAdmitted = tally.lineCount == 0
             async let answers = submit(current, isAdmitted)
             part = try await nextPart(&reader, &table, &iterator, &isAtEnd)
             switch await answers {

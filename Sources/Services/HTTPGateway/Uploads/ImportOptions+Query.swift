@@ -17,7 +17,7 @@ extension ImportOptions {
         unit = try query.option(.unit)
         hasLiteralUsers = try query.flag(.literalUsers)
         guard let zone = TimeZoneRules(id: query[.timeZone] ?? "UTC") else {
-            throw Problem(.invalidParameter, at: "time_zone", "It must be a time zone such as Europe/Oslo.")
+            throw Problem(invalid: .timeZone, "It must be a time zone such as Europe/Oslo.")
         }
         timeZone = zone
     }
@@ -32,6 +32,6 @@ extension Query {
         guard let text = self[parameter] else { return nil }
         if let value = Value(rawValue: text) { return value }
         let names = Value.allCases.map(\.rawValue).joined(separator: " or ")
-        throw Problem(.invalidParameter, at: parameter.rawValue, "It must be \(names).")
+        throw Problem(invalid: parameter, "It must be \(names).")
     }
 }

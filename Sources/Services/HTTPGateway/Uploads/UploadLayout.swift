@@ -76,13 +76,8 @@ struct ObjectCutter {
 
     init(isArray: Bool) { self.isArray = isArray }
 
-    /// Whether another object follows.
-    enum Sequel {
-        case another, nothing
-    }
-
     /// The end of the current object, and how many separating bytes follow it. Nil if its end hasn't arrived.
-    mutating func end(in bytes: UnsafeRawBufferPointer) -> (end: Int, gap: Int, sequel: Sequel)? {
+    mutating func end(in bytes: UnsafeRawBufferPointer) -> (end: Int, gap: Int, isLast: Bool)? {
         for (index, byte) in bytes.enumerated() {
             if isInString {
                 if isEscaped {
@@ -97,11 +92,11 @@ struct ObjectCutter {
             switch byte {
             case UInt8(ascii: "\""): isInString = true
             case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
-            case UInt8(ascii: ",") where isArray && depth == 0: return (index, 1, .another)
-            case UInt8(ascii: "]") where isArray && depth == 0: return (index, 1, .nothing)
+            case UInt8(ascii: ",") where isArray && depth == 0: return (index, 1, false)
+            case UInt8(ascii: "]") where isArray && depth == 0: return (index, 1, true)
             case UInt8(ascii: "}"), UInt8(ascii: "]"):
                 depth = max(0, depth - 1)
-                if depth == 0, !isArray { return (index + 1, 0, .another) }
+                if depth == 0, !isArray { return (index + 1, 0, false) }
             default: break
             }
         }

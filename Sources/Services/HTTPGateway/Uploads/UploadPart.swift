@@ -24,7 +24,7 @@ struct UploadPart: Sendable {
     private mutating func refuse(_ line: UInt64, _ problem: Problem) {
         errorCount += 1
         guard errors.count < UploadError.countMax else { return }
-        errors.append(UploadError(line: line, problem))
+        errors.append(UploadError(line: line, problem: problem))
     }
 
     /// Removes the submissions that the caller may not enter.
@@ -48,14 +48,7 @@ struct UploadPart: Sendable {
 /// An error in a line of an upload.
 struct UploadError: Sendable {
     var line: UInt64
-    var code: ProblemCode
-    var message: String
-
-    init(line: UInt64, _ problem: Problem) {
-        self.line = line
-        code = problem.code
-        message = problem.detail
-    }
+    var problem: Problem
 
     /// How many errors are reported.
     static let countMax = 100

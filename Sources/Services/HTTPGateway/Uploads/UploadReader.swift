@@ -112,7 +112,7 @@ struct UploadReader {
         case .objects(var cutter)?:
             let found = cutter.end(in: bytes)
             layout = .objects(cutter)
-            if found?.sequel == .nothing { (layout, isAfterArray) = (nil, true) }
+            if found?.isLast == true { (layout, isAfterArray) = (nil, true) }
             return found.map { ($0.end, $0.gap) }
         case .rows(var cutter)?:
             let end = cutter.end(in: bytes)
@@ -138,12 +138,8 @@ struct UploadReader {
         } else if beginning.isEmpty {
             isBlank = !readLine(bytes, &part)
         } else {
-            var whole: [UInt8] = []
-            swap(&whole, &beginning)
-            whole.append(contentsOf: bytes)
-            isBlank = !whole.withUnsafeBytes { readLine($0, &part) }
-            // Keeps the memory for the next line.
-            swap(&whole, &beginning)
+            beginning.append(contentsOf: bytes)
+            isBlank = !beginning.withUnsafeBytes { readLine($0, &part) }
         }
         if !beginning.isEmpty { beginning.removeAll(keepingCapacity: true) }
         isSkipping = false
@@ -162,7 +158,7 @@ struct UploadReader {
     }
 
     /// Returns false if the line is blank.
-    private mutating func readLine(_ line: UnsafeRawBufferPointer, _ part: inout UploadPart) -> Bool {
+    private func readLine(_ line: UnsafeRawBufferPointer, _ part: inout UploadPart) -> Bool {
         guard isTable else { return part.read(object: line, line: self.line) }
         part.rows.append((self.line, Array(line)))
         part.rowByteCount += line.count

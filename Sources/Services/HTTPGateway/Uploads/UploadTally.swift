@@ -52,7 +52,7 @@ struct UploadTally {
             return
         }
         rejected += 1
-        if errors.count < 2 * UploadError.countMax { errors.append(UploadError(line: line, problem)) }
+        if errors.count < 2 * UploadError.countMax { errors.append(UploadError(line: line, problem: problem)) }
     }
 
     /// Stops the upload before a part of which nothing was entered, or of which it isn't known.
@@ -81,20 +81,18 @@ extension JSONWriter {
 
     /// The result of the whole upload.
     mutating func summary(_ tally: UploadTally) {
-        object {
-            $0.countMembers(tally)
-            $0.member("lines", tally.lineCount)
-            $0.objects("errors", tally.errors) { writer, error in
-                writer.member("line", Int(error.line))
-                writer.member("code", error.code.rawValue)
-                writer.member("message", error.message)
-            }
-            $0.member("errors_omitted", tally.rejected - tally.errors.count)
-            if let interruption = tally.interruption {
-                $0.member("resume_from_line", Int(interruption.line))
-                $0.name("error")
-                $0.problemElement(tally.qualified(interruption.problem))
-            }
+        countMembers(tally)
+        member("lines", tally.lineCount)
+        objects("errors", tally.errors) { writer, error in
+            writer.member("line", Int(error.line))
+            writer.member("code", error.problem.code.rawValue)
+            writer.member("message", error.problem.detail)
+        }
+        member("errors_omitted", tally.rejected - tally.errors.count)
+        if let interruption = tally.interruption {
+            member("resume_from_line", Int(interruption.line))
+            name("error")
+            problemElement(tally.qualified(interruption.problem))
         }
     }
 

@@ -71,6 +71,10 @@ struct Answer: Hashable, Sendable {
     /// A chat service no longer knows the webhook.
     var isRevoked = false
 
+    static func unsent(_ problem: String, isFinal: Bool = false) -> Answer {
+        Answer(result: .init(status: nil, milliseconds: 0, problem: problem), isFinal: isFinal)
+    }
+
     var isSuccess: Bool { result.status.map { 200..<300 ~= $0 } ?? false }
     /// The endpoint doesn't want to be asked again, ever.
     var isGone: Bool { result.status == 410 || isRevoked }

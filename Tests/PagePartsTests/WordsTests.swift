@@ -9,15 +9,15 @@ import Testing
         #expect(
             [1, 2, 3, 4, 11, 12, 13, 21, 1002].map(Words.ordinal).joined(separator: " ")
                 == "1st 2nd 3rd 4th 11th 12th 13th 21st 1,002nd")
-        #expect(Words.number(.decimal(11.2)) == "11.2")
-        #expect(Words.number(.decimal(0.1 + 0.2)) == "0.3")
-        #expect(Words.number(.decimal(4.262042349639481)) == "4.262")
-        #expect(Words.number(.integer(.min)) == "-9,223,372,036,854,775,808")
+        #expect(Numerals.number(.decimal(11.2)) == "11.2")
+        #expect(Numerals.number(.decimal(0.1 + 0.2)) == "0.3")
+        #expect(Numerals.number(.decimal(4.262042349639481)) == "4.262")
+        #expect(Numerals.number(.integer(.min)) == "-9,223,372,036,854,775,808")
         #expect([0, 999, 1500, 30_100_000].map(Words.size) == ["0 B", "999 B", "1.5 kB", "30.1 MB"])
         #expect(Words.size(999_999) == "1 MB")
         #expect([0, 100 << 20, 10 << 30, 5_000_000].map(Words.sizeLimit) == ["0 B", "100 MiB", "10 GiB", "5 MB"])
         let decimals: [Double] = [1_234_567.5, -1234.05, 0.00005, 999.9999]
-        #expect(decimals.map { Words.number(.decimal($0)) } == ["1,234,567.5", "-1,234.05", "0.00005", "1,000.0"])
+        #expect(decimals.map { Numerals.number(.decimal($0)) } == ["1,234,567.5", "-1,234.05", "0.00005", "1,000.0"])
     }
 
     @Test("A list has as few decimals as tell its scores apart")
@@ -45,7 +45,7 @@ import Testing
     @Test("Only zero shows as 0")
     func smallNumbers() {
         let numbers: [Double] = [0, 1.2e-7, -3e-12, 1e-300]
-        #expect(numbers.map { Words.number(.decimal($0)) } == ["0", "0.0000001", "-0.000000000003", "1e-300"])
+        #expect(numbers.map { Numerals.number(.decimal($0)) } == ["0", "0.0000001", "-0.000000000003", "1e-300"])
         #expect(Numerals.difference(.decimal(5), .decimal(5.00000001)) == "0.00000001")
     }
 
@@ -54,9 +54,9 @@ import Testing
         #expect(Numerals.difference(.integer(3), .integer(1203)) == "1,200")
         #expect(Numerals.difference(.decimal(0.3), .decimal(0.1 + 0.2)) == "0")
         #expect(Numerals.difference(.integer(0), .integer(.max)) == "9,223,372,036,854,775,807")
-        #expect(Numerals.difference(.integer(.min), .integer(0)) == Words.number(.decimal(0x1p63)))
-        #expect(Numerals.difference(.integer(-1), .integer(.max)) == Words.number(.decimal(0x1p63)))
-        #expect(Numerals.difference(.integer(.max), .integer(.min)) == Words.number(.decimal(0x1p64)))
+        #expect(Numerals.difference(.integer(.min), .integer(0)) == Numerals.number(.decimal(0x1p63)))
+        #expect(Numerals.difference(.integer(-1), .integer(.max)) == Numerals.number(.decimal(0x1p63)))
+        #expect(Numerals.difference(.integer(.max), .integer(.min)) == Numerals.number(.decimal(0x1p64)))
         #expect(Numerals.difference(.decimal(.infinity), .decimal(.infinity)) == "0")
     }
 

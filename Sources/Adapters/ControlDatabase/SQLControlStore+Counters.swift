@@ -12,11 +12,9 @@ extension SQLControlStore {
 
     package func lastUse(of keys: [KeyID]) async throws(ControlError) -> [KeyID: Timestamp] {
         guard !keys.isEmpty else { return [:] }
-        let uses: [(KeyID, Timestamp)] = try await read { (connection) throws(SQLError) in
-            try connection.run(each: keys.map { [.text($0.text)] }) {
-                "SELECT id, at FROM key_uses WHERE id IN (\($0))"
-            }
-            .decoded { row throws(SQLError) in try (row.id(), row.time()) }
+        let statement = "SELECT id, at FROM key_uses WHERE id"
+        let uses = try await select(statement, in: keys.map(\.text)) { row throws(SQLError) in
+            try (row.id() as KeyID, row.time())
         }
         return Dictionary(uses) { $1 }
     }

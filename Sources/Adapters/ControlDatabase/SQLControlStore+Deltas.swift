@@ -5,7 +5,7 @@ import SQLDatabases
 extension SQLControlStore: ControlDeltaSource {
     package func creationTime() async throws(ControlError) -> Int64 {
         try await read { (connection) throws(SQLError) in
-            try connection.onlyInteger("SELECT at FROM audit_log ORDER BY revision LIMIT 1")
+            try connection.onlyInteger("SELECT at FROM audit_log ORDER BY revision LIMIT 1", or: "is empty")
         }
     }
 
@@ -34,12 +34,5 @@ extension SQLControlStore: ControlDeltaSource {
             }
             return delta
         }
-    }
-}
-
-extension SQLConnection {
-    fileprivate func onlyInteger(_ statement: String) throws(SQLError) -> Int64 {
-        guard var row = try run(statement).first else { throw .failed("the control database is empty") }
-        return try row.integer()
     }
 }

@@ -34,7 +34,9 @@ extension SQLConnection {
         return try CommitStamp(at: row.time(), action: row.text(), requestID: row.text())
     }
 
-    func newestRevision() throws(SQLError) -> Int64 { try revision("SELECT value FROM revision_counter WHERE id = 1") }
+    func newestRevision() throws(SQLError) -> Int64 {
+        try onlyInteger("SELECT value FROM revision_counter WHERE id = 1")
+    }
 
     /// The revision of change number `limit`. Nil if there are no more changes than that.
     fileprivate func lastRevision(after revision: Int64, limit: Int) throws(SQLError) -> Int64? {
@@ -45,7 +47,7 @@ extension SQLConnection {
 
     func records(after revision: Int64, to last: Int64) throws(SQLError) -> [ControlRecord] {
         func changed<Record: StoredRecord>(_ type: Record.Type) throws(SQLError) -> [Record] {
-            try Record.rows(try run(Record.table.changes, .integer(revision), .integer(last)))
+            try run(Record.table.changes, .integer(revision), .integer(last)).map(Record.init(row:))
         }
         let records =
             try changed(Plan.self).map(ControlRecord.plan) + changed(Tenant.self).map(ControlRecord.tenant)
@@ -53,9 +55,7 @@ extension SQLConnection {
             + changed(KeyRecord.self).map(ControlRecord.key) + changed(TokenRecord.self).map(ControlRecord.token)
             + changed(ClusterOrder.self).map(ControlRecord.order)
         // Within one revision the order stays: by kind, then by id.
-        return records.enumerated()
-            .sorted { ($0.element.version, $0.offset) < ($1.element.version, $1.offset) }
-            .map(\.element)
+        return records.sorted { $0.version < $1.version }
     }
 }
 

@@ -35,13 +35,13 @@ extension SQLControlStore {
             guard try connection.run("SELECT id FROM member_tokens WHERE sponsors IS NULL LIMIT 1").isEmpty else {
                 return nil
             }
-            return try TokenRecord.rows(try connection.run(statement, values))
+            return try connection.run(statement, values).map(TokenRecord.init(row:))
         }
         if let found { return found }
         return try await write { (connection) throws(SQLError) -> [TokenRecord] in
             try connection.lockRevision()
             try connection.traceTokens()
-            return try TokenRecord.rows(try connection.run(statement, values))
+            return try connection.run(statement, values).map(TokenRecord.init(row:))
         }
     }
 }
@@ -52,7 +52,7 @@ extension SQLConnection {
         var untraced: Set<TokenID> = []
         for var row in try run("SELECT id FROM member_tokens WHERE sponsors IS NULL") { untraced.insert(try row.id()) }
         var tokens: [TokenID: TokenRecord] = [:]
-        for token in try TokenRecord.rows(try run(TokenRecord.table.select)) { tokens[token.id] = token }
+        for token in try run(TokenRecord.table.select).map(TokenRecord.init(row:)) { tokens[token.id] = token }
         for var row in try run(
             "SELECT actor, action, target FROM audit_log WHERE action IN ('token.create', 'token.rotate') ORDER BY revision"
         ) {

@@ -48,9 +48,7 @@ package final class SQLControlStore: ControlStore {
 extension SQLControlStore {
     /// A file, created if missing. Several processes of one machine may have it open.
     package static func sqlite(path: String) async throws(ControlError) -> SQLControlStore {
-        let database: SQLiteDatabase
-        do throws(SQLError) { database = try await SQLiteDatabase.open(path: path) } catch { throw error.forCallers }
-        return try await SQLControlStore(database)
+        try await SQLControlStore(translated { () throws(SQLError) -> SQLiteDatabase in try await .open(path: path) })
     }
 
     package static func postgres(_ configuration: PostgresConfiguration) async throws(ControlError) -> SQLControlStore {
@@ -112,6 +110,16 @@ extension SQLControlStore {
         try await select(statement, values) { row throws(SQLError) in try Value(row: row) }
     }
 
+    /// - Parameter statement: ends with the column that must have one of the keys
+    func select<Value: Sendable>(
+        _ statement: String, _ values: [SQLValue] = [], in keys: [String],
+        _ decode: @escaping @Sendable (inout SQLRow) throws(SQLError) -> Value
+    ) async throws(ControlError) -> [Value] {
+        try await read { (connection) throws(SQLError) in
+            try connection.run(values, each: keys.map { [.text($0)] }) { "\(statement) IN (\($0))" }.decoded(decode)
+        }
+    }
+
     func execute(_ statement: String, _ values: [SQLValue]) async throws(ControlError) {
         try await execute(statement, each: [values])
     }
@@ -124,19 +132,19 @@ extension SQLControlStore {
             }
         }
     }
+}
 
-    func translated<Value>(_ body: () async throws(SQLError) -> Value) async throws(ControlError) -> Value {
-        do throws(SQLError) { return try await body() } catch { throw error.forCallers }
-    }
+func translated<Value>(_ body: () async throws(SQLError) -> Value) async throws(ControlError) -> Value {
+    do throws(SQLError) { return try await body() } catch { throw error.forCallers }
 }
 
 extension SQLConnection {
     func nextRevision() throws(SQLError) -> Int64 {
-        try revision("UPDATE revision_counter SET value = value + 1 WHERE id = 1 RETURNING value")
+        try onlyInteger("UPDATE revision_counter SET value = value + 1 WHERE id = 1 RETURNING value")
     }
 
-    func revision(_ statement: String) throws(SQLError) -> Int64 {
-        guard var row = try run(statement).first else { throw .failed("the control database has no revision counter") }
+    func onlyInteger(_ statement: String, or problem: String = "has no revision counter") throws(SQLError) -> Int64 {
+        guard var row = try run(statement).first else { throw .failed("the control database \(problem)") }
         return try row.integer()
     }
 

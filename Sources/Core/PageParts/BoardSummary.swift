@@ -108,13 +108,7 @@ extension WindowSchedule {
         case .cron: "seasons"
         case .fixed: "once"
         case .every(let cycle) where cycle.count > 1: "every \(cycle.count) \(cycle.period.rawValue)s"
-        case .every(let cycle):
-            switch cycle.period {
-            case .day: "daily"
-            case .week: "weekly"
-            case .month: "monthly"
-            case .year: "yearly"
-            }
+        case .every(let cycle): cycle.period == .day ? "daily" : "\(cycle.period.rawValue)ly"
         }
     }
 

@@ -42,12 +42,12 @@ extension Charts {
             }
         }
         let keys: [HTML] = columns.dropFirst().enumerated().map { "<span class=\"key k\($0 + 1)\">\($1)</span> " }
-        let rows = bars.map { Figures.Row(name: $0.name, values: $0.parts.map { Words.number($0) }) }
+        let rows = bars.map { [$0.name] + $0.parts.map { Words.number($0) } }
         return """
             <figure class="chart"><figcaption>\(keys)</figcaption>
             <svg id="\(id)" tabindex="0" class="plot" height="190" role="img" aria-label="\(label)">\(shapes)\
             <line class="ground" x2="100%" y1="\(short(ground))" y2="\(short(ground))"/></svg>
-            \(Figures(chart: id, caption: label, columns: columns, rows: rows).table)</figure>
+            \(table(of: id, caption: label, columns: columns, rows: rows))</figure>
             """
     }
 }

@@ -4,7 +4,7 @@ package import Leaderboards
 ///
 /// x is in percent and y in pixels, without a viewBox, so a chart fills any width, and its text is never distorted.
 /// There are only classes and attributes, no styles, as the pages' strict policy wants. Each larger chart is one stop for
-/// the tab key, and has its `Figures` as a table.
+/// the tab key, and has its figures as a table.
 package enum Charts {
     /// As short as can be: 12.0 is 12. A coordinate that isn't a number, or is out of range, is 0.
     package static func short(_ number: Double) -> String {
@@ -121,15 +121,13 @@ package enum Charts {
         let label =
             "This score: \(text(score))." + range("Their others", own)
             + range("The best of all others", best)
-        var figures = Figures(chart: id, caption: label, columns: ["Whose", "Score"])
-        for (name, values) in [("This score", [score]), ("Theirs", own), ("Another’s", best)] {
-            figures.rows += values.map { .init(name: name, values: [text($0)], x: percent($0)) }
-        }
+        let rows: [[String]] =
+            [["This score", text(score)]] + own.map { ["Theirs", text($0)] } + best.map { ["Another’s", text($0)] }
         return """
             <div class="proof"><ul aria-hidden="true"><li>This score</li><li>\(own.isEmpty ? "None earlier" : own.count == 1 ? "Their last one" : "Their last \(own.count)")</li><li>The best others</li></ul>\
             <div class="chart"><svg id="\(id)" tabindex="0" class="evidence" height="124" role="img" aria-label="\(label)">\(marks)<svg x="\(place(score))" y="16"><path class="leaf" d="M-10 -10h8.4a11.6 11.6 0 0 1 11.6 11.6v8.4h-8.4a11.6 11.6 0 0 1 -11.6 -11.6z"/></svg>\
             \(dots(own, "dot", y: 50))\(dots(best, "ring", y: 84))</svg></div></div>
-            \(figures.table)
+            \(table(of: id, caption: label, columns: ["Whose", "Score"], rows: rows, places: all.map(percent)))
             """
     }
 

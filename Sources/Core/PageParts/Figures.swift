@@ -1,38 +1,18 @@
-/// A chart's figures as a table. The script reads them out one by one, from left to right.
-package struct Figures {
-    /// The element of the chart.
-    var chart: String
-    var caption: String
-    /// The headings: of a row's first cell, then of the others.
-    var columns: [String]
-    var rows: [Row]
-
-    package struct Row {
-        var name: String
-        var values: [String]
-        /// Where the chart shows it, in percent. If nil, the rows are evenly spaced.
-        var x: Double?
-
-        package init(name: String, values: [String], x: Double? = nil) {
-            self.name = name
-            self.values = values
-            self.x = x
-        }
-    }
-
-    package init(chart: String, caption: String, columns: [String], rows: [Row] = []) {
-        self.chart = chart
-        self.caption = caption
-        self.columns = columns
-        self.rows = rows
-    }
-
-    package var table: HTML {
+extension Charts {
+    /// A chart's figures as a table. The script reads them out one by one, from left to right.
+    ///
+    /// - Parameters:
+    ///   - chart: the element of the chart
+    ///   - columns: the headings, of a row's first cell and then of the others
+    ///   - places: where the chart shows each row, in percent. If nil, the rows are evenly spaced.
+    package static func table(
+        of chart: String, caption: String, columns: [String], rows: [[String]], places: [Double]? = nil
+    ) -> HTML {
         let heads: [HTML] = columns.dropFirst().map { "<th scope=\"col\" class=\"num\">\($0)</th>" }
-        let rows: [HTML] = rows.map { row in
-            let place: HTML? = row.x.map { " data-x=\"\(Charts.short($0))\"" }
-            let cells: [HTML] = row.values.map { "<td class=\"num\">\($0)</td>" }
-            return "<tr\(place)><th scope=\"row\">\(row.name)</th>\(cells)</tr>"
+        let rows: [HTML] = rows.enumerated().map { index, row in
+            let place: HTML? = places.map { " data-x=\"\(short($0[index]))\"" }
+            let cells: [HTML] = row.dropFirst().map { "<td class=\"num\">\($0)</td>" }
+            return "<tr\(place)><th scope=\"row\">\(row[0])</th>\(cells)</tr>"
         }
         return """
             <details class="figures" data-chart="\(chart)" data-fresh="\(chart)-figures"><summary>As a table</summary><table class="list tight">

@@ -46,12 +46,6 @@ package struct ScoreFormat: Sendable {
         {
             return text
         }
-        return Words.number(score.value(column), decimals: column < decimals.count ? decimals[column] : 0)
-    }
-}
-
-extension Words {
-    package static func number(_ value: Column.Value, decimals: Int = 0) -> String {
-        Numerals.number(value, decimals: decimals)
+        return Numerals.number(score.value(column), decimals: column < decimals.count ? decimals[column] : 0)
     }
 }

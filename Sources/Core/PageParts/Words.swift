@@ -102,7 +102,7 @@ package enum Words {
     /// 08:14
     package static func clock(_ time: Timestamp) -> String {
         let time = CivilTime(time)
-        return "\(twoDigits(time.hour)):\(twoDigits(time.minute))"
+        return "\(zeroPadded(time.hour, 2)):\(zeroPadded(time.minute, 2))"
     }
 
     /// 19 November 2026
@@ -147,6 +147,4 @@ package enum Words {
         "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
         "December",
     ]
-
-    private static func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
 }

@@ -31,6 +31,15 @@ protocol DashboardPage: Resource, View {
     static func load(_ context: RequestContext) async throws -> any View
 }
 
+/// A page that no other view ever replaces.
+protocol SimplePage: DashboardPage {
+    init(_ context: RequestContext) async throws
+}
+
+extension SimplePage {
+    static func load(_ context: RequestContext) async throws -> any View { try await Self(context) }
+}
+
 extension DashboardPage {
     static func respond(_ context: RequestContext) async throws -> Response {
         let view = try await load(context)

@@ -6,17 +6,6 @@ import Leaderboards
 import PageParts
 import UseCases
 
-private enum Section: String, CaseIterable {
-    case today = "Today"
-    case leaderboards = "Leaderboards"
-    case review = "Review"
-    case players = "Players"
-    case connections = "Connections"
-    case plan = "Plan"
-
-    var path: String { self == .today ? "" : "/" + rawValue.lowercased() }
-}
-
 /// The layout and the controls that all pages share.
 extension View {
     /// - Parameters:
@@ -33,7 +22,9 @@ extension View {
             let mark: HTML = name == current ? " aria-current=\"page\"" : ""
             return "<li><a href=\"\(path)\"\(mark)>\(name)\(count)</a></li>"
         }
-        let sections = Section.allCases.map { item($0.rawValue, home + $0.path, $0 == .review ? reviews : nil) }
+        let sections = ["Today", "Leaderboards", "Review", "Players", "Connections", "Plan"].map { name in
+            item(name, name == "Today" ? home : "\(home)/\(name.lowercased())", name == "Review" ? reviews : nil)
+        }
         let search: HTML = """
             <form class="find" role="search" action="\(home)/player">
               <label class="unseen" for="find">Find a player</label>

@@ -9,33 +9,26 @@ struct OpenRoute: Sendable {
     typealias Handler = @Sendable (Visit) async throws -> Response
 
     let path: String
-    private let get: Handler?
-    private let post: Handler?
+    var get: Handler?
+    var post: Handler?
     /// False if `post` reads and authenticates the body itself.
-    private let readsForm: Bool
+    var readsForm = true
 
     static let all = [
-        OpenRoute("/sign-in", get: SignInPage.show, post: SignInPage.submit),
-        OpenRoute("/sign-in/code", get: SecondFactorPage.show, post: SecondFactorPage.submit),
-        OpenRoute("/sign-up", get: SignUpPage.show, post: SignUpPage.submit),
-        OpenRoute("/sign-out", post: { await $0.signOut() }),
-        OpenRoute("/forgot", get: ForgotPasswordPage.show, post: ForgotPasswordPage.submit),
-        OpenRoute("/reset", get: ResetPasswordPage.show, post: ResetPasswordPage.submit),
-        OpenRoute("/join", get: JoinPage.show, post: JoinPage.submit),
-        OpenRoute("/sso", get: SingleSignOn.start),
-        OpenRoute(SingleSignOn.callbackPath, get: SingleSignOn.finish),
-        OpenRoute("/enter", get: SignInLink.follow),
-        OpenRoute("/enter", post: SignInLink.submit),
-        OpenRoute("/stripe/webhook", post: StripeWebhook.receive, readsForm: false),
+        OpenRoute(path: "/sign-in", get: SignInPage.show, post: SignInPage.submit),
+        OpenRoute(path: "/sign-in/code", get: SecondFactorPage.show, post: SecondFactorPage.submit),
+        OpenRoute(path: "/sign-up", get: SignUpPage.show, post: SignUpPage.submit),
+        OpenRoute(path: "/sign-out", post: { await $0.signOut() }),
+        OpenRoute(path: "/forgot", get: ForgotPasswordPage.show, post: ForgotPasswordPage.submit),
+        OpenRoute(path: "/reset", get: ResetPasswordPage.show, post: ResetPasswordPage.submit),
+        OpenRoute(path: "/join", get: JoinPage.show, post: JoinPage.submit),
+        OpenRoute(path: "/sso", get: SingleSignOn.start),
+        OpenRoute(path: SingleSignOn.callbackPath, get: SingleSignOn.finish),
+        OpenRoute(path: "/enter", get: SignInLink.follow),
+        OpenRoute(path: "/enter", post: SignInLink.submit),
+        OpenRoute(path: "/stripe/webhook", post: StripeWebhook.receive, readsForm: false),
     ]
     private static let table = RouteTable(all) { $0.path }
-
-    init(_ path: String, get: Handler? = nil, post: Handler? = nil, readsForm: Bool = true) {
-        self.path = path
-        self.get = get
-        self.post = post
-        self.readsForm = readsForm
-    }
 
     static func match(_ segments: [String], isChange: Bool) -> OpenRoute? {
         table.first(segments: segments) { (isChange ? $0.post : $0.get) != nil }?.route

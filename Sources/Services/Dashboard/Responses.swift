@@ -40,11 +40,14 @@ extension Response {
 
     /// - Parameter name: of letters, digits, points, hyphens and underscores
     static func download(_ bytes: [UInt8], type: String, as name: String) -> Response {
-        Response(
-            status: .ok,
-            headers: [
-                .contentType: type, .contentDisposition: "attachment; filename=\"\(name)\"",
-                .xContentTypeOptions: "nosniff",
-            ], body: ResponseBody(byteBuffer: ByteBuffer(bytes: bytes)))
+        download(ResponseBody(byteBuffer: ByteBuffer(bytes: bytes)), type: type, as: name)
+    }
+
+    static func download(_ body: ResponseBody, type: String, as name: String) -> Response {
+        let headers: HTTPFields = [
+            .contentType: type, .contentDisposition: "attachment; filename=\"\(name)\"",
+            .xContentTypeOptions: "nosniff",
+        ]
+        return Response(status: .ok, headers: headers, body: body)
     }
 }

@@ -126,13 +126,9 @@ extension RequestContext {
         }
         state.menu = try await projects(of: nil, limit: Self.menuCount)
         if path.isEmpty {
-            guard let first = state.menu.items.first else {
-                if try await !DeletedProjectsPage.list(self).items.isEmpty {
-                    return .redirect(to: DeletedProjectsPage.path)
-                }
-                return .redirect(to: NewGamePage.path)
-            }
-            return .redirect(to: "/p/\(first.id.text)")
+            if let first = state.menu.items.first { return .redirect(to: "/p/\(first.id.text)") }
+            let deleted = try await DeletedProjectsPage(self).listing
+            return .redirect(to: deleted.items.isEmpty ? NewGamePage.path : DeletedProjectsPage.path)
         }
         var match = Route.match(path[...], form: isChange ? form : nil, in: .outside)
         if match == nil {
@@ -173,7 +169,7 @@ extension RequestContext {
                 if match.page == ReviewPage.self { throw error }
                 // These can't load without the history, and lead to the page that explains the outage.
                 if match.page == TodayPage.self || match.page == ConnectionsPage.self {
-                    let page = try await HistoryPage.read(self)
+                    let page = try await HistoryPage(self)
                     guard let feed = page.feed, feed.gaps == nil else { throw error }
                     return .page(page.render(), status: 503)
                 }

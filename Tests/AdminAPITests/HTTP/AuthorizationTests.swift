@@ -301,7 +301,7 @@ struct Cast: Sendable {
         ) async throws -> (Member, FreshToken) {
             let member = try await office.member("\(caller)@example.com", role, of: TenantID(tenant)!)
             let fresh = try await office.administration.createToken(
-                NewToken(name: "laptop", expiresAt: end), for: member.id, Office.chief)
+                name: "laptop", expiresAt: end, for: member.id, Office.chief)
             tokens[caller] = fresh.token.text
             return (member, fresh)
         }

@@ -103,16 +103,16 @@ struct Office: Sendable {
 
     func tenant(_ id: String = "acme", plan: Plan = .unlimited) async throws -> Tenant {
         try await administration.createTenant(
-            NewTenant(id: TenantID(id), name: "Acme", plan: plan.id), Office.chief)
+            id: TenantID(id), name: "Acme", plan: plan.id, Office.chief)
     }
 
     func project(_ id: String = "game", in tenant: TenantID = TenantID("acme")!) async throws -> Project {
-        try await administration.createProject(NewProject(id: ProjectID(id), name: "Game"), in: tenant, Office.chief)
+        try await administration.createProject(id: ProjectID(id), name: "Game", in: tenant, Office.chief)
     }
 
     func key(in project: ProjectID = ProjectID("game")!, name: String = "server") async throws -> FreshKey {
         try await administration.createKey(
-            NewKey(name: name, grant: KeyGrant(scopes: [.read, .write])), in: project, Office.chief)
+            name: name, grant: KeyGrant(scopes: [.read, .write]), in: project, Office.chief)
     }
 
     func member(

@@ -33,7 +33,7 @@ import Testing
     func testProject() async throws {
         let office = try await office()
         let project = try await office.administration.createProject(
-            NewProject(name: "Test", environment: .test), in: TenantID("acme")!, Office.chief)
+            name: "Test", environment: .test, in: TenantID("acme")!, Office.chief)
         let fresh = try await office.key(in: project.id)
         #expect(fresh.key.text.hasPrefix("lrl_test_"))
         let next = try await office.administration.rotateKey(fresh.record.id, overlapSeconds: 0, Office.chief)
@@ -43,14 +43,13 @@ import Testing
     @Test("A rotation makes a new key with the same rights; the old one stays valid for the overlap")
     func rotate() async throws {
         let office = try await office()
-        let new = NewKey(
+        let first = try await office.administration.createKey(
             name: "server", grant: KeyGrant(scopes: [.write], leaderboards: ["race-*"]),
-            rate: Rate(requests: 1, seconds: 1, burst: 1))
-        let first = try await office.administration.createKey(new, in: ProjectID("game")!, Office.chief)
+            rate: Rate(requests: 1, seconds: 1, burst: 1), in: ProjectID("game")!, Office.chief)
         let second = try await office.administration.rotateKey(first.record.id, overlapSeconds: 60, Office.chief)
         #expect(second.key != first.key)
-        #expect(second.record.grant == new.grant)
-        #expect(second.record.rate == new.rate)
+        #expect(second.record.grant == KeyGrant(scopes: [.write], leaderboards: ["race-*"]))
+        #expect(second.record.rate == Rate(requests: 1, seconds: 1, burst: 1))
         #expect(second.record.name == "server")
         #expect(second.record.expiresAt == nil)
         let old = try await office.administration.key(first.record.id, Office.chief).record
@@ -74,13 +73,13 @@ import Testing
     @Test("An overlap doesn't extend a key's lifetime, and the new key has the same lifetime")
     func rotateExpiring() async throws {
         let office = try await office()
-        let new = NewKey(
-            name: "k", grant: KeyGrant(scopes: .read), expiresAt: office.now.advanced(by: .seconds(100)))
-        let first = try await office.administration.createKey(new, in: ProjectID("game")!, Office.chief)
+        let expiry = office.now.advanced(by: .seconds(100))
+        let first = try await office.administration.createKey(
+            name: "k", grant: KeyGrant(scopes: .read), expiresAt: expiry, in: ProjectID("game")!, Office.chief)
         office.advance(seconds: 70)
         let second = try await office.administration.rotateKey(first.record.id, overlapSeconds: 60, Office.chief)
         #expect(
-            try await office.administration.key(first.record.id, Office.chief).record.expiresAt == new.expiresAt)
+            try await office.administration.key(first.record.id, Office.chief).record.expiresAt == expiry)
         #expect(second.record.expiresAt == office.now.advanced(by: .seconds(100)))
     }
 
@@ -128,14 +127,14 @@ import Testing
     @Test("An expiry must be in the future, and an expired key can't be changed")
     func expiry() async throws {
         let office = try await office()
-        let past = NewKey(name: "k", grant: KeyGrant(scopes: .read), expiresAt: office.now)
         let made = try await refusal {
-            _ = try await office.administration.createKey(past, in: ProjectID("game")!, Office.chief)
+            _ = try await office.administration.createKey(
+                name: "k", grant: KeyGrant(scopes: .read), expiresAt: office.now, in: ProjectID("game")!, Office.chief)
         }
         #expect(made?.fields.map(\.field) == ["expires_at"])
-        let short = NewKey(
-            name: "k", grant: KeyGrant(scopes: .read), expiresAt: office.now.advanced(by: .seconds(1)))
-        let key = try await office.administration.createKey(short, in: ProjectID("game")!, Office.chief)
+        let key = try await office.administration.createKey(
+            name: "k", grant: KeyGrant(scopes: .read), expiresAt: office.now.advanced(by: .seconds(1)),
+            in: ProjectID("game")!, Office.chief)
         office.advance(seconds: 1)
         let changed = try await code {
             _ = try await office.administration.editKey(key.record.id, KeyEdit(), Office.chief)

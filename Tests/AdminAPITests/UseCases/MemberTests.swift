@@ -98,11 +98,14 @@ import Testing
         _ = try await administration.configureProject(
             ProjectID("game")!, by: ["cors_origins": ["https://a.example"]], call(.developer))
         #expect(try await office.lastNote()?.actor == "member \(owner.id)")
-        let new = NewKey(name: "k", grant: KeyGrant(scopes: .read))
         #expect(
-            try await code { _ = try await administration.createKey(new, in: ProjectID("game")!, call(.developer)) }
+            try await code {
+                _ = try await administration.createKey(
+                    name: "k", grant: KeyGrant(scopes: .read), in: ProjectID("game")!, call(.developer))
+            }
                 == .forbidden)
-        _ = try await administration.createKey(new, in: ProjectID("game")!, call(.admin))
+        _ = try await administration.createKey(
+            name: "k", grant: KeyGrant(scopes: .read), in: ProjectID("game")!, call(.admin))
         #expect(try await administration.project(ProjectID("game")!, call(.viewer)).id.text == "game")
         #expect(
             try await code { _ = try await administration.configureProject(ProjectID("game")!, by: [:], call(.viewer)) }

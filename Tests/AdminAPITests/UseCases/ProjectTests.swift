@@ -16,7 +16,7 @@ import Testing
         let tenant = try await office.tenant()
         let administration = office.administration
         let project = try await administration.createProject(
-            NewProject(name: "Game", environment: .test), in: tenant.id, Office.chief)
+            name: "Game", environment: .test, in: tenant.id, Office.chief)
         #expect(project.id.text.hasPrefix("prj_"))
         #expect(project.environment == .test)
         #expect(project.tenant == tenant.id)

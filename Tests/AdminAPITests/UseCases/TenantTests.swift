@@ -11,7 +11,7 @@ import Testing
     @Test("A new tenant has a plan, a unique id, and the revision of its creation as its version")
     func create() async throws {
         let office = try await Office()
-        let tenant = try await office.administration.createTenant(NewTenant(name: "Acme"), Office.chief)
+        let tenant = try await office.administration.createTenant(name: "Acme", Office.chief)
         #expect(tenant.id.text.wholeMatch(of: /ten_[0-9a-z]{16}/) != nil)
         #expect(tenant.plan == Plan.free.id)
         #expect(tenant.version == 2)
@@ -39,7 +39,7 @@ import Testing
         let tenant = try await office.tenant()
         let none = PlanID("none")!
         let made = try await code {
-            _ = try await office.administration.createTenant(NewTenant(name: "B", plan: none), Office.chief)
+            _ = try await office.administration.createTenant(name: "B", plan: none, Office.chief)
         }
         #expect(made == .unknownPlan)
         let set = try await code {
@@ -90,7 +90,7 @@ import Testing
             { _ = try await administration.setPlan(of: $0, to: Plan.free.id, Office.chief) },
             { _ = try await administration.suspendTenant($0, Office.chief) },
             { _ = try await administration.resumeTenant($0, Office.chief) },
-            { _ = try await administration.createProject(NewProject(name: "B"), in: $0, Office.chief) },
+            { _ = try await administration.createProject(name: "B", in: $0, Office.chief) },
             { _ = try await administration.addMember("a@b", as: .owner, to: $0, Office.chief) },
         ]
         for change in changes { #expect(try await code { try await change(id) } == .tenantDeleted) }

@@ -16,7 +16,7 @@ import Testing
         let tenant = try await office.tenant()
         let ann = try await office.member("ann@acme.example", .owner)
         let fresh = try await office.administration.createToken(
-            NewToken(name: "laptop", expiresAt: office.now.advanced(by: .seconds(60))), for: ann.id, Office.chief)
+            name: "laptop", expiresAt: office.now.advanced(by: .seconds(60)), for: ann.id, Office.chief)
         #expect(MemberToken(fresh.token.text) == fresh.token)
         #expect(fresh.record.digest == Office.pepper.digest(of: fresh.token.text))
         #expect(fresh.token.text.hasPrefix(fresh.record.hint))
@@ -31,7 +31,7 @@ import Testing
         #expect(
             try await code {
                 _ = try await office.administration.createToken(
-                    NewToken(name: "late", expiresAt: office.now), for: ann.id, Office.chief)
+                    name: "late", expiresAt: office.now, for: ann.id, Office.chief)
             } == .invalidFields)
     }
 
@@ -42,7 +42,7 @@ import Testing
         let administration = office.administration
         _ = try await office.member("ann@acme.example", .owner)
         let bob = try await office.member("bob@acme.example", .admin)
-        let token = try await administration.createToken(NewToken(name: "b"), for: bob.id, Office.chief).token
+        let token = try await administration.createToken(name: "b", for: bob.id, Office.chief).token
         _ = try await administration.setRole(of: bob.id, to: .viewer, Office.chief)
         #expect(try await administration.owner(of: token) == .member(bob.id, of: tenant.id, .viewer))
         _ = try await administration.suspendTenant(tenant.id, Office.chief)
@@ -59,7 +59,7 @@ import Testing
         #expect(
             try await code {
                 _ = try await administration.removeMember(bob.id, Office.chief)
-                _ = try await administration.createToken(NewToken(name: "b"), for: bob.id, Office.chief)
+                _ = try await administration.createToken(name: "b", for: bob.id, Office.chief)
             } == .unknownMember)
     }
 
@@ -70,7 +70,7 @@ import Testing
         let administration = office.administration
         let ann = try await office.member("ann@acme.example", .owner)
         let first = try await administration.createToken(
-            NewToken(name: "ci", expiresAt: office.now.advanced(by: .seconds(1000))), for: ann.id, Office.chief)
+            name: "ci", expiresAt: office.now.advanced(by: .seconds(1000)), for: ann.id, Office.chief)
         office.advance(seconds: 400)
         let second = try await administration.rotateToken(first.record.id, overlapSeconds: 60, Office.chief)
         #expect(second.record.name == "ci")
@@ -101,12 +101,12 @@ import Testing
         let ann = try await office.member("ann@acme.example", .owner)
         var last: FreshToken?
         for number in 1..<TokenRecord.countMax {
-            last = try await administration.createToken(NewToken(name: "\(number)"), for: ann.id, Office.chief)
+            last = try await administration.createToken(name: "\(number)", for: ann.id, Office.chief)
         }
         let made = await withTaskGroup(of: Bool.self) { group in
             for number in 0..<4 {
                 group.addTask {
-                    (try? await administration.createToken(NewToken(name: "x\(number)"), for: ann.id, Office.chief))
+                    (try? await administration.createToken(name: "x\(number)", for: ann.id, Office.chief))
                         != nil
                 }
             }
@@ -115,13 +115,13 @@ import Testing
         #expect(made == 1)
         #expect(
             try await code {
-                _ = try await administration.createToken(NewToken(name: "more"), for: ann.id, Office.chief)
+                _ = try await administration.createToken(name: "more", for: ann.id, Office.chief)
             } == .tooManyTokens)
         let id = try #require(last).record.id
         _ = try await administration.rotateToken(id, overlapSeconds: 60, Office.chief)
         #expect(
             try await code {
-                _ = try await administration.createToken(NewToken(name: "more"), for: ann.id, Office.chief)
+                _ = try await administration.createToken(name: "more", for: ann.id, Office.chief)
             } == .tooManyTokens)
     }
 
@@ -134,7 +134,7 @@ import Testing
         let administration = office.administration
         func member(_ name: String, _ role: Member.Role) async throws -> (Member, AdminCall, FreshToken) {
             let member = try await office.member("\(name)@acme.example", role)
-            let token = try await administration.createToken(NewToken(name: name), for: member.id, Office.chief)
+            let token = try await administration.createToken(name: name, for: member.id, Office.chief)
             return (member, AdminCall(.member(member.id, of: tenant.id, role)), token)
         }
         let (ann, annCall, annToken) = try await member("ann", .owner)
@@ -142,17 +142,16 @@ import Testing
         let (eve, eveCall, eveToken) = try await member("eve", .viewer)
         func refused(_ body: () async throws -> Void) async throws { #expect(try await code(body) == .forbidden) }
 
-        let new = NewToken(name: "new")
-        try await refused { _ = try await administration.createToken(new, for: ann.id, bobCall) }
+        try await refused { _ = try await administration.createToken(name: "new", for: ann.id, bobCall) }
         try await refused { _ = try await administration.token(annToken.record.id, bobCall) }
         try await refused { _ = try await administration.tokens(of: ann.id, limit: 9, bobCall) }
         try await refused { _ = try await administration.rotateToken(annToken.record.id, overlapSeconds: 0, bobCall) }
         try await refused { _ = try await administration.revokeToken(annToken.record.id, eveCall) }
-        _ = try await administration.createToken(new, for: eve.id, bobCall)
+        _ = try await administration.createToken(name: "new", for: eve.id, bobCall)
         #expect(try await office.lastNote()?.actor == "member \(try #require(bobCall.memberID))")
-        _ = try await administration.createToken(new, for: ann.id, annCall)
+        _ = try await administration.createToken(name: "new", for: ann.id, annCall)
 
-        try await refused { _ = try await administration.createToken(new, for: eve.id, eveCall) }
+        try await refused { _ = try await administration.createToken(name: "new", for: eve.id, eveCall) }
         #expect(try await administration.tokens(of: eve.id, limit: 9, eveCall).items.count == 2)
         let rotated = try await administration.rotateToken(eveToken.record.id, overlapSeconds: 0, eveCall)
         #expect(try await administration.revokeToken(rotated.record.id, eveCall).revokedAt != nil)

@@ -86,7 +86,7 @@ extension SQLConnection {
     /// Excludes other commits until the transaction ends, and returns the current revision.
     @discardableResult
     func lockRevision() throws(SQLError) -> Int64 {
-        try revision("UPDATE revision_counter SET value = value WHERE id = 1 RETURNING value")
+        try onlyInteger("UPDATE revision_counter SET value = value WHERE id = 1 RETURNING value")
     }
 
     fileprivate func retryTime(_ limits: [AttemptLimit], at now: Timestamp) throws(SQLError) -> Timestamp? {

@@ -5,12 +5,8 @@ import SQLDatabases
 
 extension SQLControlStore: BillingStore {
     package func prices(of plans: Set<String>) async throws(ControlError) -> PriceList {
-        try await read { (connection) throws(SQLError) in
-            let rows = try connection.run(each: plans.map { [.text($0)] }) {
-                "SELECT document FROM billing_prices WHERE plan IN (\($0))"
-            }
-            return PriceList(try rows.documents())
-        }
+        let statement = "SELECT document FROM billing_prices WHERE plan"
+        return PriceList(try await select(statement, in: Array(plans)) { row throws(SQLError) in try row.document() })
     }
 
     package func add(_ version: PriceVersion, _ note: AuditNote, at now: Timestamp) async throws(ControlError) {
@@ -51,11 +47,8 @@ extension SQLControlStore: BillingStore {
         -> [Statement]
     {
         let bounds: [SQLValue] = [.number(months.lowerBound.rawValue), .number(months.upperBound.rawValue)]
-        return try await read { (connection) throws(SQLError) in
-            try connection.run(bounds, each: tenants.map { [.text($0)] }) {
-                "SELECT document FROM billing_statements WHERE month >= $1 AND month <= $2 AND tenant IN (\($0))"
-            }.documents()
-        }
+        let statement = "SELECT document FROM billing_statements WHERE month >= $1 AND month <= $2 AND tenant"
+        return try await select(statement, bounds, in: tenants) { row throws(SQLError) in try row.document() }
     }
 
     // MARK: Budgets
@@ -63,12 +56,11 @@ extension SQLControlStore: BillingStore {
     private static let budgets = MergedTable("billing_budgets", key: ["tenant"], ["document": .replaced])
 
     package func budgets(of tenants: [String]) async throws(ControlError) -> [String: [MonthlyBudget]] {
-        try await read { (connection) throws(SQLError) in
-            let rows = try connection.run(each: tenants.map { [.text($0)] }) {
-                "SELECT tenant, document FROM billing_budgets WHERE tenant IN (\($0)) AND document <> '[]'"
-            }
-            return try rows.keyedByText { row throws(SQLError) in try row.document() }
+        let statement = "SELECT tenant, document FROM billing_budgets WHERE document <> '[]' AND tenant"
+        let rows = try await select(statement, in: tenants) { row throws(SQLError) in
+            try (row.text(), row.document() as [MonthlyBudget])
         }
+        return Dictionary(rows) { $1 }
     }
 
     package func setBudgets(
@@ -80,12 +72,8 @@ extension SQLControlStore: BillingStore {
     }
 
     package func givenWarnings(among ids: [String]) async throws(ControlError) -> Set<String> {
-        try await read { (connection) throws(SQLError) in
-            let rows = try connection.run(each: ids.map { [.text($0)] }) {
-                "SELECT id FROM billing_warnings WHERE id IN (\($0))"
-            }
-            return Set(try rows.decoded { row throws(SQLError) in try row.text() })
-        }
+        let statement = "SELECT id FROM billing_warnings WHERE id"
+        return Set(try await select(statement, in: ids) { row throws(SQLError) in try row.text() })
     }
 
     package func noteWarnings(_ ids: Set<String>, in month: Month) async throws(ControlError) {

@@ -33,26 +33,16 @@ extension SQLControlStore {
     }
 
     package func meterDays(of tenants: [String], in days: ClosedRange<Int>) async throws(ControlError) -> [MeterDay] {
-        try await read { (connection) throws(SQLError) in
-            try connection.run([.number(days.lowerBound), .number(days.upperBound)], each: tenants.map { [.text($0)] })
-            {
-                "\(MeterDay.select) WHERE day >= $1 AND day <= $2 AND tenant IN (\($0))"
-            }.map(MeterDay.init(row:))
-        }
+        let statement = "\(MeterDay.select) WHERE day >= $1 AND day <= $2 AND tenant"
+        let bounds: [SQLValue] = [.number(days.lowerBound), .number(days.upperBound)]
+        return try await select(statement, bounds, in: tenants) { row throws(SQLError) in try MeterDay(row: row) }
     }
 
     /// The requests of each project from a day on.
     package func meteredRequests(since day: Int) async throws(ControlError) -> [String: Int64] {
-        try await read { (connection) throws(SQLError) in
-            var sums: [String: Int64] = [:]
-            for var row in try connection.run(
-                "SELECT project, requests FROM billing_days WHERE day >= $1", .number(day))
-            {
-                let project = try row.text()
-                sums[project, default: 0] &+= try row.integer()
-            }
-            return sums
-        }
+        let query = "SELECT project, requests FROM billing_days WHERE day >= $1"
+        let days = try await select(query, [.number(day)]) { row throws(SQLError) in try (row.text(), row.integer()) }
+        return Dictionary(days, uniquingKeysWith: &+)
     }
 
     package func keyDays(of project: String, in days: ClosedRange<Int>) async throws(ControlError) -> [KeyDay] {

@@ -6,9 +6,7 @@ extension SQLControlStore: SubscriptionStore {
     private static let offerTable = MergedTable("billing_offers", key: ["plan"], ["document": .replaced])
 
     package func offers() async throws(ControlError) -> [Offer] {
-        try await read { (connection) throws(SQLError) in
-            try connection.run("SELECT document FROM billing_offers ORDER BY plan").documents()
-        }
+        try await documents("billing_offers ORDER BY plan", [])
     }
 
     package func save(_ offer: Offer, _ note: AuditNote, at now: Timestamp) async throws(ControlError) {
@@ -18,15 +16,16 @@ extension SQLControlStore: SubscriptionStore {
     }
 
     package func subscription(of tenant: TenantID) async throws(ControlError) -> Subscription? {
-        try await subscriptions(where: "tenant = $1", [.text(tenant.text)]).first
+        try await (documents("billing_subscriptions WHERE tenant = $1", [.text(tenant.text)]) as [Subscription]).first
     }
 
     package func subscription(ofCustomer customer: String) async throws(ControlError) -> Subscription? {
-        try await subscriptions(where: "customer = $1", [.text(customer)]).first
+        try await (documents("billing_subscriptions WHERE customer = $1", [.text(customer)]) as [Subscription]).first
     }
 
     package func subscriptions(after tenant: String?, limit: Int) async throws(ControlError) -> [Subscription] {
-        try await subscriptions(where: "tenant > $1 ORDER BY tenant LIMIT $2", [.text(tenant ?? ""), .number(limit)])
+        try await documents(
+            "billing_subscriptions WHERE tenant > $1 ORDER BY tenant LIMIT $2", [.text(tenant ?? ""), .number(limit)])
     }
 
     package func save(_ subscription: Subscription) async throws(ControlError) {
@@ -42,12 +41,10 @@ extension SQLControlStore: SubscriptionStore {
         }
     }
 
-    private func subscriptions(where condition: String, _ values: [SQLValue]) async throws(ControlError)
-        -> [Subscription]
+    private func documents<Value: Decodable & Sendable>(_ source: String, _ values: [SQLValue])
+        async throws(ControlError) -> [Value]
     {
-        try await read { (connection) throws(SQLError) in
-            try connection.run("SELECT document FROM billing_subscriptions WHERE \(condition)", values).documents()
-        }
+        try await select("SELECT document FROM \(source)", values) { row throws(SQLError) in try row.document() }
     }
 }
 

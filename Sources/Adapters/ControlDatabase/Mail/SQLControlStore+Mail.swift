@@ -17,10 +17,8 @@ extension SQLControlStore: MailQueue {
     }
 
     package func nextMailDue() async throws -> Timestamp? {
-        try await read { (connection) throws(SQLError) in
-            var row = try connection.run("SELECT MIN(due_at) FROM mail_outbox")[0]
-            return try row.optionalTime()
-        }
+        try await select("SELECT MIN(due_at) FROM mail_outbox", []) { row throws(SQLError) in try row.optionalTime() }[
+            0]
     }
 
     package func leaseMail(at now: Timestamp, until end: Timestamp) async throws -> QueuedMail? {

@@ -50,8 +50,4 @@ extension [SQLRow] {
     func keyedByText<Value>(_ decode: (inout SQLRow) throws(SQLError) -> Value) throws(SQLError) -> [String: Value] {
         Dictionary(try decoded { row throws(SQLError) in try (row.text(), decode(&row)) }) { $1 }
     }
-
-    func documents<Value: Decodable>() throws(SQLError) -> [Value] {
-        try decoded { row throws(SQLError) in try row.document() }
-    }
 }

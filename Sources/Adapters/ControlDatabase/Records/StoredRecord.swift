@@ -21,8 +21,6 @@ extension StoredRecord {
         try self.init(from: &row)
         version = try row.integer()
     }
-
-    static func rows(_ rows: [SQLRow]) throws(SQLError) -> [Self] { try rows.map(Self.init(row:)) }
 }
 
 /// The statements of a table, built once, so that each connection prepares them only once.

@@ -51,19 +51,16 @@ extension SQLConnection {
     }
 
     fileprivate func countKeys(madeBefore milliseconds: Int64, validAt now: Timestamp) throws(SQLError) -> Int {
-        var count = try run(SQLControlStore.olderKeys, .integer(milliseconds), .integer(now.milliseconds))
+        let statement = """
+            SELECT COUNT(*) FROM (
+                SELECT created_at, expires_at, revoked_at FROM api_keys
+                WHERE project IN (SELECT id FROM projects WHERE deleted = 0) AND scopes <> \(Scopes.publishable.rawValue)
+                UNION ALL
+                SELECT created_at, expires_at, revoked_at FROM member_tokens
+                WHERE member IN (SELECT id FROM members WHERE removed = 0)
+            ) AS credentials WHERE created_at < $1 AND revoked_at IS NULL AND (expires_at IS NULL OR expires_at > $2)
+            """
+        var count = try run(statement, .integer(milliseconds), .integer(now.milliseconds))
         return try count[0].number()
     }
-}
-
-extension SQLControlStore {
-    fileprivate static let olderKeys = """
-        SELECT COUNT(*) FROM (
-            SELECT created_at, expires_at, revoked_at FROM api_keys
-            WHERE project IN (SELECT id FROM projects WHERE deleted = 0) AND scopes <> \(Scopes.publishable.rawValue)
-            UNION ALL
-            SELECT created_at, expires_at, revoked_at FROM member_tokens
-            WHERE member IN (SELECT id FROM members WHERE removed = 0)
-        ) AS credentials WHERE created_at < $1 AND revoked_at IS NULL AND (expires_at IS NULL OR expires_at > $2)
-        """
 }

@@ -18,7 +18,8 @@ extension RecordID {
     package init?(_ text: some StringProtocol) {
         let stem = text.utf8.dropLast(
             text.utf8.reversed().starts(with: Self.ending.utf8.reversed()) ? Self.ending.utf8.count : 0)
-        guard text.utf8.count <= Self.byteCountMax, !stem.isEmpty, stem.allSatisfy(isIDByte) else { return nil }
+        let isLowerCaseName = stem.allSatisfy { $0.isNameByte && !(UInt8(ascii: "A")...UInt8(ascii: "Z") ~= $0) }
+        guard text.utf8.count <= Self.byteCountMax, !stem.isEmpty, isLowerCaseName else { return nil }
         self.init(unchecked: String(text))
     }
 
@@ -51,15 +52,6 @@ extension RecordID {
 }
 
 private let base32 = Array("0123456789abcdefghjkmnpqrstvwxyz".utf8)
-
-private func isIDByte(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"),
-        UInt8(ascii: "-"):
-        true
-    default: false
-    }
-}
 
 package struct TenantID: RecordID {
     package static let prefix = "ten_"

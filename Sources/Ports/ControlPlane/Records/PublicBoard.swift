@@ -34,10 +34,7 @@ package struct PublicBoard: Hashable, Sendable {
 
     package static func isSlug(_ text: some StringProtocol) -> Bool {
         1...slugByteCountMax ~= text.utf8.count
-            && text.utf8.allSatisfy {
-                (UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0) || $0 &- UInt8(ascii: "0") <= 9
-                    || $0 == UInt8(ascii: "-")
-            }
+            && text.allSatisfy { $0.isASCII && ($0.isLowercase || $0.isNumber || $0 == "-") }
     }
 
     /// `#` and six hexadecimal digits.

@@ -89,8 +89,7 @@ extension Accounts {
     private func tenant(of ticket: Ticket) async throws -> Change<Tenant> {
         guard let id = ticket.tenant else {
             let plan = try await administration.existingPlan(ticket.plan ?? Plan.free.id)
-            return Tenant.create(
-                NewTenant(name: ticket.studio ?? "", plan: plan.id), id: administration.newID(), at: now)
+            return Tenant.create(name: ticket.studio ?? "", plan: plan.id, id: administration.newID(), at: now)
         }
         guard let tenant = try await administration.store.tenant(id) else { throw AdminProblem.deadLink }
         guard tenant.status != .suspended else { throw AdminProblem.suspendedStudio }

@@ -10,17 +10,7 @@ package enum SignIn: Sendable {
 }
 
 /// A person whose address an identity provider has verified.
-package struct ExternalIdentity: Sendable {
-    let issuer: String
-    let subject: String
-    let email: String
-
-    package init(issuer: String, subject: String, email: String) {
-        self.issuer = issuer
-        self.subject = subject
-        self.email = email
-    }
-}
+package typealias ExternalIdentity = (issuer: String, subject: String, email: String)
 
 extension Accounts {
     package func signIn(email: String, password: String, from visitor: Visitor) async throws -> SignIn {

@@ -100,11 +100,6 @@ extension Administration {
         return Ordered(moves: moves, isDone: isDone, orders: decision.orders)
     }
 
-    /// Moves the shards of a node to others, so that it can be switched off, or lets it have shards again.
-    package func setDrained(_ isDrained: Bool, node: UInt64, _ call: AdminCall) async throws {
-        _ = try await order(call) { try isDrained ? $0.drain(node, $1) : $0.resume(node, $1) }
-    }
-
     /// Returns false if there was nothing to change.
     private func commit(_ decision: ClusterDecision, _ call: AdminCall, at now: Timestamp) async throws -> Bool {
         let note = note(call, decision.action, decision.target, detail: decision.detail)
@@ -147,5 +142,12 @@ extension ClusterOrder {
 
 extension AdminProblem {
     /// The error of a node that couldn't answer.
-    package init(_ error: ServiceError) { self.init(.notPossible, error.text + ".") }
+    package init(_ error: ServiceError) {
+        self.init(.notPossible, error.text + ".")
+    }
+}
+
+/// Turns the error of a node into a problem document.
+package func askingNode<Value>(_ body: () async throws -> Value) async throws -> Value {
+    do { return try await body() } catch let error as ServiceError { throw AdminProblem(error) }
 }

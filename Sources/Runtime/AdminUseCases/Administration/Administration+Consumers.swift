@@ -38,21 +38,17 @@ extension Administration {
         let debts = found.map { "\($0.log): \($0.consumer.debt)" }
         let note = note(call, "consumer.remove", name, detail: debts.joined(separator: "; "))
         // First the audit log, since afterwards nothing shows what was given up.
-        do { try await store.commit([], note, at: clock()) } catch { throw AdminProblem(error, whileChanging: false) }
+        _ = try await reading { try await store.commit([], note, at: clock()) }
         let inspection = try inspection(call)
         for consumer in found {
             do throws(AppendError) {
                 _ = try await inspection.removeConsumer(name, ofGroup: consumer.group)
             } catch {
+                let reason = if case .failed(let text) = error { text } else { "\(error)" }
                 throw AdminProblem(
-                    .notPossible,
-                    "\(consumer.log): \(error.consumerText). It stays removed from the logs before this one.")
+                    .notPossible, "\(consumer.log): \(reason). It stays removed from the logs before this one.")
             }
         }
         return found
     }
-}
-
-extension AppendError {
-    fileprivate var consumerText: String { if case .failed(let reason) = self { reason } else { "\(self)" } }
 }

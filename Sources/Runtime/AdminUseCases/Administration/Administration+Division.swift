@@ -21,7 +21,7 @@ extension Administration {
         }
         try state.checkNoQuarantine()
         if dryRun { return layout }
-        do throws(ServiceError) { try await inspection.divide(layout) } catch { throw AdminProblem(error) }
+        try await askingNode { try await inspection.divide(layout) }
         try await audit(call, "shard.divide", "\(current.to) shards", detail: "into \(count)")
         return layout
     }

@@ -9,17 +9,23 @@ package struct FreshKey: Sendable {
 }
 
 extension Administration {
-    package func createKey(_ new: NewKey, in project: ProjectID, _ call: AdminCall) async throws -> FreshKey {
+    package func createKey(
+        name: String, grant: KeyGrant, rate: Rate? = nil, expiresAt: Timestamp? = nil, in project: ProjectID,
+        _ call: AdminCall
+    ) async throws -> FreshKey {
         let environment = try await reading { try await existingProject(project, call).environment }
-        let material = newMaterial(environment, new.grant)
+        let material = newMaterial(environment, grant)
         let record = try await carryOut(call) { now in
             let owner = try await existingProject(project, call)
             try call.administrator.check(.manage, in: owner.tenant)
             let tenant = try await existingTenant(owner.tenant, call)
             let quota = try await existingPlan(tenant.plan).quota
             try await requireNoExcess(in: owner, quota)
+            let record = KeyRecord(
+                id: material.id, project: project, name: name, digest: material.digest, hint: material.key.hint,
+                grant: grant, rate: rate, createdAt: now, expiresAt: expiresAt)
             return try KeyRecord.create(
-                new, material, in: owner, of: tenant,
+                record, in: owner, of: tenant,
                 existing: quota.keys == nil ? [] : try await allKeys(of: project), quota: quota, at: now)
         }
         return FreshKey(record: record, key: material.key)

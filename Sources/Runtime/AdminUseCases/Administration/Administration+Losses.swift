@@ -23,19 +23,12 @@ extension Administration {
         let state = try await state(ofShards: [Int(shard.number)], call)
         let inspection = try inspection(call)
         guard state.order(.quarantine, of: shard) != nil else { throw ClusterState.notQuarantined(shard) }
-        var survey: LossSurvey
-        do throws(ServiceError) {
-            survey = try await inspection.survey(
-                shard: Int(shard.number), removed: Set(state.placement.removed.map(\.number)))
-        } catch {
-            throw AdminProblem(error)
-        }
+        let removed = Set(state.placement.removed.map(\.number))
+        var survey = try await askingNode { try await inspection.survey(shard: Int(shard.number), removed: removed) }
         if fromCheckpoint { survey = survey.fromCheckpoint }
         guard let number else { return LossAnswer(survey: survey) }
         if fromCheckpoint, survey.problems.isEmpty, let (node, order) = survey.bridgeOrder, order.reflected == number {
-            do throws(ServiceError) { survey.bridge = try await inspection.bridge(order, on: node) } catch {
-                throw AdminProblem(error)
-            }
+            survey.bridge = try await askingNode { try await inspection.bridge(order, on: node) }
         }
         let now = clock()
         let decision = try state.acceptLoss(

@@ -41,10 +41,7 @@ extension Administration {
         do throws(FeedError) { erasures = try await node.history?.erasures(in: id.text, after: .start) } catch {
             throw AdminProblem(.unavailable, "The history's erasures can't be read: \(error.reason)", retryAfter: 5)
         }
-        let deleted: [DeletedLeaderboard]
-        do throws(ServiceError) { deleted = try await node.service.deletedLeaderboards(of: id.text) } catch {
-            throw AdminProblem(restoring: error)
-        }
+        let deleted = try await restoring { try await node.service.deletedLeaderboards(of: id.text) }
         let full = Dictionary(grouping: deleted, by: \.key.id).filter {
             $0.value.count >= RestoreDestination.copyCountMax
         }
@@ -68,9 +65,7 @@ extension Administration {
         if user.isEmpty {
             throw AdminProblem(fields: [DefinitionProblem(field: "ban", code: "value", message: "It isn't base64url.")])
         }
-        do throws(ServiceError) { try await service.setBanned(true, project: id.text, user: user) } catch {
-            throw AdminProblem(restoring: error)
-        }
+        try await restoring { try await service.setBanned(true, project: id.text, user: user) }
     }
 
     /// Takes an encoded `RestoreStepRequest`, and returns its encoded result.
@@ -85,10 +80,7 @@ extension Administration {
         }
         // In a task of its own, so that a client that is killed leaves neither a lock nor a change without its entry.
         let task = Task { () async throws -> [UInt8] in
-            let reply: RestoreReply
-            do throws(ServiceError) { reply = try await service.perform(request, at: clock()) } catch {
-                throw AdminProblem(restoring: error)
-            }
+            let reply = try await restoring { try await service.perform(request, at: clock()) }
             if let key = reply.restored {
                 try await audit(call, "leaderboard.restore", "\(id.text)/\(key.id)", tenant: project.tenant, detail: "")
             }
@@ -111,6 +103,10 @@ extension Administration {
     private func partialRestoreHooks() throws -> PartialRestoreHooks {
         guard let node = hooks.partialRestore else { throw AdminProblem(.notFound, "This node has no leaderboards.") }
         return node
+    }
+
+    private func restoring<Value>(_ body: () async throws -> Value) async throws -> Value {
+        do { return try await body() } catch let error as ServiceError { throw AdminProblem(restoring: error) }
     }
 }
 

@@ -17,7 +17,10 @@ extension Administration {
 
     package func createPlan(_ plan: Plan, _ call: AdminCall) async throws -> Plan {
         try call.administrator.check(.operate, in: nil)
-        return try await carryOut(call) { _ in Plan.create(plan) }
+        let detail = "name '\(plan.name)', \(plan.quota.json)"
+        return try await carryOut(call) { _ in
+            Change("plan.create", plan, of: nil, writes: [.insert(.plan(plan))], detail: detail)
+        }
     }
 
     /// - Parameter quota: a merge patch.

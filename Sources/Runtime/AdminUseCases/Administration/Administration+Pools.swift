@@ -76,7 +76,7 @@ extension Administration {
             needsShards
             ? ShardLayout(from: current.to, to: current.to, dedications)! : ShardLayout(current.to, dedications)
         if !dryRun {
-            do throws(ServiceError) { try await inspection.divide(layout) } catch { throw AdminProblem(error) }
+            try await askingNode { try await inspection.divide(layout) }
             try await audit(
                 call, "tenant.move", tenant.text, tenant: tenant,
                 detail: pool.isEmpty ? "to the shared nodes" : "to pool \(pool)")
@@ -109,7 +109,7 @@ extension Administration {
                 .unavailable, "Data is moving between shards. Create the project when that is done.", retryAfter: 10)
         }
         let revised = ShardLayout(layout.to, try layout.dedications.next(all))
-        do throws(ServiceError) { try await cluster.divide(revised) } catch { throw AdminProblem(error) }
+        try await askingNode { try await cluster.divide(revised) }
     }
 
     /// Includes deleted projects, which can be undeleted.

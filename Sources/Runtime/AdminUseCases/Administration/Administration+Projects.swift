@@ -5,18 +5,20 @@ import NodeCalls
 package import UseCases
 
 extension Administration {
+    /// - Parameter chosen: nil for a random id
     package func createProject(
-        _ new: NewProject, in tenant: TenantID, _ call: AdminCall
+        id chosen: ProjectID? = nil, name: String, environment: Project.Environment = .live, in tenant: TenantID,
+        _ call: AdminCall
     ) async throws -> Project {
         try call.administrator.check(.manage, in: tenant)
-        let id = new.id ?? newID()
+        let id = chosen ?? newID()
         return try await carryOut(call) { now in
             let owner = try await existingTenant(tenant, call)
             let quota = try await existingPlan(owner.plan).quota
             let change = try Project.create(
-                new, id: id, in: owner, existing: quota.projects == nil ? [] : try await allProjects(of: tenant),
-                quota: quota, at: now)
-            if new.id != nil, call.administrator != .operator { try await checkNoDataRemains(under: id) }
+                Project(id: id, tenant: tenant, name: name, environment: environment, createdAt: now), in: owner,
+                existing: quota.projects == nil ? [] : try await allProjects(of: tenant), quota: quota)
+            if chosen != nil, call.administrator != .operator { try await checkNoDataRemains(under: id) }
             return change
         }
     }
@@ -53,7 +55,9 @@ extension Administration {
     }
 
     package func deleteProject(_ id: ProjectID, _ call: AdminCall) async throws -> Project {
-        try await changeProject(id, .manage, call) { project in project.deleted() }
+        try await changeProject(id, .manage, call) {
+            $0.changed("project.delete", of: $0.tenant) { $0.isDeleted = true }
+        }
     }
 
     /// Applies a merge patch (RFC 7396) to the settings.

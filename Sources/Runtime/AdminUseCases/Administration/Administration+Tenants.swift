@@ -2,12 +2,15 @@ package import ControlPlane
 package import UseCases
 
 extension Administration {
-    package func createTenant(_ new: NewTenant, _ call: AdminCall) async throws -> Tenant {
+    /// - Parameter id: nil for a random one
+    package func createTenant(id: TenantID? = nil, name: String, plan: PlanID = Plan.free.id, _ call: AdminCall)
+        async throws -> Tenant
+    {
         try call.administrator.check(.operate, in: nil)
-        let id = new.id ?? newID()
+        let id = id ?? newID()
         return try await carryOut(call) { now in
-            _ = try await existingPlan(new.plan)
-            return Tenant.create(new, id: id, at: now)
+            _ = try await existingPlan(plan)
+            return Tenant.create(name: name, plan: plan, id: id, at: now)
         }
     }
 

@@ -1,6 +1,6 @@
 package import ControlPlane
 import Formats
-import Leaderboards
+package import Leaderboards
 package import UseCases
 
 /// A new token. This is the only time that anyone sees it.
@@ -10,13 +10,15 @@ package struct FreshToken: Sendable {
 }
 
 extension Administration {
-    package func createToken(_ new: NewToken, for id: MemberID, _ call: AdminCall) async throws -> FreshToken {
+    package func createToken(name: String, expiresAt: Timestamp? = nil, for id: MemberID, _ call: AdminCall)
+        async throws -> FreshToken
+    {
         let material = newMaterial()
         let record = try await carryOut(call) { now in
             let member = try await existingMember(id, call)
             return try TokenRecord.create(
-                new, material, for: member, of: try await existingTenant(member.tenant, call),
-                existing: try await allTokens(of: id), call, at: now)
+                name: name, expiresAt: expiresAt, material, for: member,
+                of: try await existingTenant(member.tenant, call), existing: try await allTokens(of: id), call, at: now)
         }
         return FreshToken(record: record, token: material.token)
     }

@@ -43,12 +43,9 @@ package final class QuarantineReports: Sendable {
         for (shard, report) in state.withLock({ $0.reports }).sorted(by: { $0.key < $1.key }) {
             do throws(ControlError) {
                 try await write(report, of: shard, at: now)
-            } catch {
-                switch error {
+            } catch .exists, .conflict {
                 // Another node has changed the order in the meantime.
-                case .exists, .conflict: continue
-                default: throw error
-                }
+                continue
             }
             state.withLock { state in
                 state.ordered.insert(shard)

@@ -51,21 +51,15 @@ extension ClusterState {
 extension AcceptedLoss {
     /// Nil if the point is invalid.
     package init?(_ point: LossPoint) {
-        guard let hash = ChainHash(hexadecimal: point.hash) else { return nil }
+        guard point.hash.utf8.count == 32, let high = UInt64(point.hash.prefix(16), radix: 16),
+            let low = UInt64(point.hash.suffix(16), radix: 16)
+        else { return nil }
+        // The reverse of its `description`.
+        let hash = ChainHash(low: low.byteSwapped, high: high.byteSwapped)
         self.init(number: point.number, position: LogPosition(point.position), hash: hash, epoch: point.epoch)
     }
 
     package var point: LossPoint {
         LossPoint(number: number, position: position.value, hash: hash.description, epoch: epoch)
-    }
-}
-
-extension ChainHash {
-    /// Reads the form of `description`; nil for other texts.
-    fileprivate init?(hexadecimal text: String) {
-        guard text.utf8.count == 32, let high = UInt64(text.prefix(16), radix: 16),
-            let low = UInt64(text.suffix(16), radix: 16)
-        else { return nil }
-        self.init(low: low.byteSwapped, high: high.byteSwapped)
     }
 }

@@ -3,21 +3,6 @@ import Formats
 package import Leaderboards
 import UseCases
 
-/// The request for a new key.
-package struct NewKey: Sendable {
-    package var name: String
-    package var grant: KeyGrant
-    package var rate: Rate?
-    package var expiresAt: Timestamp?
-
-    package init(name: String, grant: KeyGrant, rate: Rate? = nil, expiresAt: Timestamp? = nil) {
-        self.name = name
-        self.grant = grant
-        self.rate = rate
-        self.expiresAt = expiresAt
-    }
-}
-
 /// A change of a key. Nil leaves a field as it is.
 package struct KeyEdit: Sendable {
     package var name: String?
@@ -39,15 +24,12 @@ struct KeyMaterial {
 extension KeyRecord {
     /// - Parameter existing: the project's keys; may be empty if the quota doesn't limit them
     static func create(
-        _ new: NewKey, _ material: KeyMaterial, in project: Project, of tenant: Tenant, existing: [KeyRecord],
-        quota: Quota, at now: Timestamp
+        _ record: KeyRecord, in project: Project, of tenant: Tenant, existing: [KeyRecord], quota: Quota,
+        at now: Timestamp
     ) throws(AdminProblem) -> Change<KeyRecord> {
         try tenant.checkNotDeleted()
         try project.checkNotDeleted()
-        try checkFuture(new.expiresAt, after: now)
-        let record = KeyRecord(
-            id: material.id, project: project.id, name: new.name, digest: material.digest, hint: material.key.hint,
-            grant: new.grant, rate: new.rate, createdAt: now, expiresAt: new.expiresAt)
+        try checkFuture(record.expiresAt, after: now)
         var writes: [ControlWrite] = [.insert(.key(record))]
         if let allowed = quota.keys {
             let count = existing.count { $0.isValid(at: now) && $0.replacedBy == nil }

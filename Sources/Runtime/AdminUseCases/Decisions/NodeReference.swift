@@ -8,16 +8,12 @@ package struct NodeReference: Hashable, Sendable {
     package let text: String
 
     package static let rule = "Expected the number or the name of a node, as in the list of nodes."
-    /// Stands for a missing field, which is reported separately.
-    package static let none = NodeReference(text: "")
-
-    private init(text: String) { self.text = text }
 
     /// Nil if no node can have such a name.
     package init?(_ text: String) {
         let isName = text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_.".contains($0)) }
         guard isName, 1...64 ~= text.utf8.count else { return nil }
-        self.init(text: text)
+        self.text = text
     }
 }
 

@@ -3,12 +3,6 @@ import Formats
 import UseCases
 
 extension Plan {
-    static func create(_ plan: Plan) -> Change<Plan> {
-        Change(
-            "plan.create", plan, of: nil, writes: [.insert(.plan(plan))],
-            detail: "name '\(plan.name)', \(plan.quota.json)")
-    }
-
     /// The change applies immediately to all tenants with this plan.
     func changed(name: String?, quota patch: JSONValue?) throws -> Change<Plan> {
         var plan = self

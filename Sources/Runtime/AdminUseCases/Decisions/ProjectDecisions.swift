@@ -1,31 +1,15 @@
 import Admission
-package import ControlPlane
+import ControlPlane
 import Formats
 import Leaderboards
 import UseCases
 
-/// The request for a new project.
-package struct NewProject: Sendable {
-    /// Nil for a random one.
-    package var id: ProjectID?
-    package var name: String
-    package var environment: Project.Environment
-
-    package init(id: ProjectID? = nil, name: String, environment: Project.Environment = .live) {
-        self.id = id
-        self.name = name
-        self.environment = environment
-    }
-}
-
 extension Project {
     /// - Parameter existing: the tenant's projects; may be empty if the quota doesn't limit them
     static func create(
-        _ new: NewProject, id: ProjectID, in tenant: Tenant, existing: [Project], quota: Quota, at now: Timestamp
+        _ project: Project, in tenant: Tenant, existing: [Project], quota: Quota
     ) throws(AdminProblem) -> Change<Project> {
         try tenant.checkNotDeleted()
-        let project = Project(
-            id: id, tenant: tenant.id, name: new.name, environment: new.environment, createdAt: now)
         var writes: [ControlWrite] = [.insert(.project(project))]
         if let allowed = quota.projects {
             try checkRoom(existing.count { !$0.isDeleted }, below: allowed, "projects", plan: tenant.plan)
@@ -35,15 +19,13 @@ extension Project {
         }
         return Change(
             "project.create", project, of: tenant.id, writes: writes,
-            detail: "name '\(new.name)', environment \(new.environment.rawValue)")
+            detail: "name '\(project.name)', environment \(project.environment.rawValue)")
     }
 
     func renamed(_ name: String) throws(AdminProblem) -> Change<Project> {
         try checkNotDeleted()
         return changed("project.rename", of: tenant, detail: "name '\(self.name)' → '\(name)'") { $0.name = name }
     }
-
-    func deleted() -> Change<Project> { changed("project.delete", of: tenant) { $0.isDeleted = true } }
 
     /// Applies a merge patch to the settings. Throws all errors of the result together.
     func configured(by patch: JSONValue, quota: Quota, loginRanges: [AddressRange], at now: Timestamp) throws -> Change<

@@ -1,28 +1,14 @@
-package import ControlPlane
+import ControlPlane
 import Formats
 import Leaderboards
 import UseCases
 
-/// The request for a new tenant.
-package struct NewTenant: Sendable {
-    /// Nil for a random one.
-    package var id: TenantID?
-    package var name: String
-    package var plan: PlanID
-
-    package init(id: TenantID? = nil, name: String, plan: PlanID = Plan.free.id) {
-        self.id = id
-        self.name = name
-        self.plan = plan
-    }
-}
-
 extension Tenant {
-    static func create(_ new: NewTenant, id: TenantID, at now: Timestamp) -> Change<Tenant> {
-        let tenant = Tenant(id: id, name: new.name, plan: new.plan, createdAt: now)
+    static func create(name: String, plan: PlanID, id: TenantID, at now: Timestamp) -> Change<Tenant> {
+        let tenant = Tenant(id: id, name: name, plan: plan, createdAt: now)
         return Change(
             "tenant.create", tenant, of: id, writes: [.insert(.tenant(tenant))],
-            detail: "name '\(new.name)', plan \(new.plan)")
+            detail: "name '\(name)', plan \(plan)")
     }
 
     func edited(_ action: String, detail: String = "", _ edit: (inout Tenant) -> Void) throws -> Change<Tenant> {

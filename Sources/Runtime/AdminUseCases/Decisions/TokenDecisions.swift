@@ -1,18 +1,7 @@
 import ControlPlane
 import Formats
-package import Leaderboards
+import Leaderboards
 import UseCases
-
-/// The request for a new token of a member.
-package struct NewToken: Sendable {
-    package var name: String
-    package var expiresAt: Timestamp?
-
-    package init(name: String, expiresAt: Timestamp? = nil) {
-        self.name = name
-        self.expiresAt = expiresAt
-    }
-}
 
 /// The random parts of a new token, made before the decision.
 struct TokenMaterial {
@@ -30,15 +19,15 @@ extension TokenRecord {
 
     /// - Parameter existing: all tokens of the member
     static func create(
-        _ new: NewToken, _ material: TokenMaterial, for member: Member, of tenant: Tenant, existing: [TokenRecord],
-        _ call: AdminCall, at now: Timestamp
+        name: String, expiresAt: Timestamp?, _ material: TokenMaterial, for member: Member, of tenant: Tenant,
+        existing: [TokenRecord], _ call: AdminCall, at now: Timestamp
     ) throws(AdminProblem) -> Change<TokenRecord> {
         try call.administrator.check(member.rightToManage, in: tenant.id)
         try tenant.checkNotDeleted()
         try member.checkNotRemoved()
-        try checkFuture(new.expiresAt, after: now)
+        try checkFuture(expiresAt, after: now)
         let limit = call.expiryLimit(for: member.id)
-        if let limit, let wanted = new.expiresAt, wanted > limit {
+        if let limit, let expiresAt, expiresAt > limit {
             throw AdminProblem(
                 invalid: "expires_at",
                 "Your new token can't outlast the one that you are using, which expires at \(limit).")
@@ -47,8 +36,7 @@ extension TokenRecord {
         guard count < countMax else {
             throw AdminProblem(.tooManyTokens, "\(member.email) has \(count) valid tokens: revoke one first.")
         }
-        let record = try TokenRecord(
-            material, named: new.name, for: member, until: new.expiresAt ?? limit, call, at: now)
+        let record = try TokenRecord(material, named: name, for: member, until: expiresAt ?? limit, call, at: now)
         // Replacing the member makes one of two simultaneous requests fail. So two of them can't both take the last
         // place, and no token is made while the member is removed.
         return Change(

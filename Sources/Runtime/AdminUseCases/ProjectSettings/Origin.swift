@@ -47,10 +47,7 @@ enum Origin {
         return text.utf8.count <= 253
             && labels.allSatisfy { label in
                 (1...63).contains(label.utf8.count) && label.first != "-" && label.last != "-"
-                    && label.utf8.allSatisfy {
-                        (UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0)
-                            || (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) || "-_~".utf8.contains($0)
-                    }
+                    && label.allSatisfy { $0.isASCII && ($0.isLowercase || $0.isNumber || "-_~".contains($0)) }
             }
     }
 }

@@ -24,6 +24,17 @@ struct AdminRoute: Sendable {
         self.answer = answer
     }
 
+    /// A route that refuses a body with fields.
+    static func withoutFields(
+        _ method: HTTPRequest.Method, _ path: String,
+        _ answer: @escaping @Sendable (Exchange) async throws -> any AdminResult
+    ) -> AdminRoute {
+        AdminRoute(method, path) { exchange in
+            try exchange.read { _ in () }
+            return try await answer(exchange)
+        }
+    }
+
     static let all = [
         tenants, projects, members, invitations, accounts, tokens, keys, plans, records, anomalies, nodes, shards, logs,
         consumers, jobs, regions, pools,

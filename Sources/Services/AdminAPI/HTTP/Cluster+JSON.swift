@@ -28,17 +28,16 @@ extension ClusterState {
 extension NodeSight {
     func json(in state: ClusterState) -> JSONValue {
         var problem: String?
-        var counts: [JSONValue] = [.null, .null, .null]
+        var shards: [ShardSight]?
         switch report {
         case nil: break
         case .failure(let error): problem = error.text
         case .success(let report):
             if report.state != "ready" { problem = report.state }
-            counts = [
-                .integer(report.shards.count { $0.role == .owner }),
-                .integer(report.shards.count { $0.role == .follower }),
-                .integer(report.shards.count { $0.log.quarantine != nil }),
-            ]
+            shards = report.shards
+        }
+        func count(_ isCounted: (ShardSight) -> Bool) -> JSONValue {
+            shards.map { .integer($0.count(where: isCounted)) } ?? .null
         }
         return [
             "id": .node(member.id.number), "name": .optional(member.name.isEmpty ? nil : member.name),
@@ -47,7 +46,8 @@ extension NodeSight {
             "weight": .integer(member.weight), "state": .string(member.state.rawValue),
             "version": .string(member.version), "load": .optional(member.load.map(Int64.init)),
             "drained": .boolean(state.isDrained(self)), "removed": .boolean(state.isRemoved(self)),
-            "owned": counts[0], "followed": counts[1], "quarantined": counts[2], "problem": .optional(problem),
+            "owned": count { $0.role == .owner }, "followed": count { $0.role == .follower },
+            "quarantined": count { $0.log.quarantine != nil }, "problem": .optional(problem),
         ]
     }
 }

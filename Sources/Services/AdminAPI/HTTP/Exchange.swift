@@ -58,17 +58,15 @@ struct Exchange: Sendable {
         guard type == "application/json" || type == "application/merge-patch+json" else {
             throw AdminProblem(.unsupportedMediaType, "Content-Type must be application/json.")
         }
-        do throws(BodyError) {
+        do {
             return try JSONValue(body: bytes)
-        } catch {
-            switch error {
-            case .malformed: throw AdminProblem(.invalidJSON, "The body isn't JSON as defined by RFC 8259.")
-            case .duplicates(let fields):
-                let findings = Findings()
-                for field in fields { findings.add(field, .duplicate, "The field occurs twice.") }
-                try findings.check()
-                return nil
-            }
+        } catch BodyError.malformed {
+            throw AdminProblem(.invalidJSON, "The body isn't JSON as defined by RFC 8259.")
+        } catch BodyError.duplicates(let fields) {
+            let findings = Findings()
+            for field in fields { findings.add(field, .duplicate, "The field occurs twice.") }
+            try findings.check()
+            return nil
         }
     }
 }
@@ -98,9 +96,6 @@ extension Exchange {
         try findings.check()
         return value
     }
-
-    /// Throws if the body has fields, for paths without any.
-    func readNothing() throws { try read { _ in () } }
 
     var patch: JSONValue { body ?? [:] }
 
@@ -137,12 +132,6 @@ extension Exchange {
     func after<ID: RecordID>() throws -> ID? { try cursor { ID($0) } }
 
     var tenant: TenantID? { get throws { try value(.tenant, "Expected the id of a tenant.") { TenantID($0) } } }
-
-    var revision: Int64? {
-        get throws {
-            try cursor { text in ClientNumber.opaque(text, as: Int64.self).flatMap { $0 > 0 ? $0 : nil } }
-        }
-    }
 
     func day(_ parameter: AdminParameter) throws -> Int? {
         try value(parameter, "A day is written as 2026-11-23.") {

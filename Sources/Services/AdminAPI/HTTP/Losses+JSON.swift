@@ -32,17 +32,17 @@ extension LossSurvey.Witness {
     }
 }
 
-/// How to release a quarantined shard.
-enum ReleaseRequest {
-    /// With its log as it is.
-    case whole
-    /// Without the lost end of its log, after this record. Nil only reports what would be lost.
-    case acceptingLoss(endingAt: UInt64?, fromCheckpoint: Bool)
+/// Releases a quarantined shard without the lost end of its log.
+struct LossAcceptance {
+    /// The last record that is kept. Nil only reports what would be lost.
+    let lastRecord: UInt64?
+    let fromCheckpoint: Bool
 
-    init(_ body: ObjectReader) {
+    /// Nil if the shard is released with its log as it is.
+    init?(_ body: ObjectReader) {
         let acceptsLoss = body.flag("accept_loss")
         let dryRun = body.flag("dry_run")
-        let fromCheckpoint = body.flag("from_checkpoint")
+        fromCheckpoint = body.flag("from_checkpoint")
         let hasRecord = body.has("last_record")
         let record = body.integer("last_record", in: 1...Int64.max).map { UInt64($0) }
         guard acceptsLoss else {
@@ -51,10 +51,9 @@ enum ReleaseRequest {
             ] where isThere {
                 body.findings.add(body.field(name), .unknown, "This field is only allowed with accept_loss.")
             }
-            self = .whole
-            return
+            return nil
         }
-        self = .acceptingLoss(endingAt: dryRun ? nil : record, fromCheckpoint: fromCheckpoint)
+        lastRecord = dryRun ? nil : record
         if !dryRun, !hasRecord {
             body.findings.add(
                 body.field("last_record"), .missing,

@@ -88,7 +88,8 @@ struct AccountPage: DashboardPage {
     private func passwordForm(_ session: AccountSession) -> HTML? {
         guard session.account.hasPassword else { return nil }
         let mistake = mistake(if: form["do"] == "password")
-        let current = Input("current", "Current password", type: "password", autocomplete: "current-password")
+        let current = Input(
+            name: "current", label: "Current password", type: "password", autocomplete: "current-password")
         return """
             <section aria-labelledby="change"><h2 id="change">Password</h2>
               <form class="stack" method="post" action="\(Self.path)"><input type="hidden" name="do" value="password">

@@ -6,7 +6,7 @@ import PageParts
 import UseCases
 
 /// One member's sessions and tokens, for those who manage them.
-struct MemberPage: DashboardPage {
+struct MemberPage: SimplePage {
     let state: PageState
     let member: Member
     let account: UserAccount?
@@ -15,18 +15,14 @@ struct MemberPage: DashboardPage {
     let origins: [String: String]
     var recovery: IssuedLink?
 
-    static func load(_ context: RequestContext) async throws -> any View { try await read(context) }
-
-    private static func read(_ context: RequestContext) async throws -> Self {
+    init(_ context: RequestContext) async throws {
+        state = context.state
         let (accounts, call) = (try context.admin.accounts, context.call)
-        let member = try await context.member(context.id)
-        let tokens = try await context.validTokens(of: member.id)
-        let account = try await accounts.account(of: member.id, call)
-        let sessions = try await accounts.sessions(of: member.id, call)
-        let origins = await context.origins(of: tokens)
-        return Self(
-            state: context.state, member: member, account: account, sessions: sessions, tokens: tokens, origins: origins
-        )
+        member = try await context.member(context.id)
+        tokens = try await context.validTokens(of: member.id)
+        account = try await accounts.account(of: member.id, call)
+        sessions = try await accounts.sessions(of: member.id, call)
+        origins = await context.origins(of: tokens)
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
@@ -38,7 +34,7 @@ struct MemberPage: DashboardPage {
         case "end-session": _ = try await accounts.endSessions(of: id, only: context.form.id("session"), call)
         case "end-sessions": _ = try await accounts.endSessions(of: id, call)
         case "recover":
-            var page = try await read(context)
+            var page = try await Self(context)
             page.recovery = try await accounts.recover(id, call)
             return .page(page.render(), status: 201)
         default: throw AdminProblem.notFound

@@ -7,7 +7,7 @@ import PageParts
 import UseCases
 
 /// Manages the members of a tenant, their roles and their invitations.
-struct MembersPage: DashboardPage {
+struct MembersPage: SimplePage {
     let state: PageState
     let after: MemberID?
     let listing: AdminPage<Member>
@@ -24,21 +24,18 @@ struct MembersPage: DashboardPage {
     private static let tokenName = "dashboard"
 
     /// The members of the project's tenant. With `after`, the rest of the list.
-    static func load(_ context: RequestContext) async throws -> any View { try await read(context) }
-
-    private static func read(_ context: RequestContext) async throws -> Self {
-        let after = context.query["after"].flatMap { MemberID($0) }
-        let listing = try await AdminPage<Member>.filled(to: memberCountMax, after: after, id: \.id) {
+    init(_ context: RequestContext) async throws {
+        state = context.state
+        after = context.query["after"].flatMap { MemberID($0) }
+        listing = try await .filled(to: Self.memberCountMax, after: after, id: \.id) {
             try await context.admin.members(of: context.project.tenant, after: $0, limit: $1, context.call)
         }
         let accounts = try context.admin.accounts
-        var page = Self(state: context.state, after: after, listing: listing, sendsMail: accounts.sendsMail)
-        if context.may(.manage) {
-            page.invitations = try await accounts.invitations(of: context.project.tenant, context.call)
-            page.sponsorships = try await context.admin.sponsorships(in: context.project.tenant, context.call)
-            page.ownToken = context.call.token?.id
-        }
-        return page
+        sendsMail = accounts.sendsMail
+        guard context.may(.manage) else { return }
+        invitations = try await accounts.invitations(of: context.project.tenant, context.call)
+        sponsorships = try await context.admin.sponsorships(in: context.project.tenant, context.call)
+        ownToken = context.call.token?.id
     }
 
     func render() -> HTML {
@@ -75,7 +72,7 @@ struct MembersPage: DashboardPage {
         let dialogs: [HTML] = members.filter { roles.contains($0.role) }.map { self.dialogs($0, roles) }
         return frame(
             "Members", in: nil, heading: title, remark: "A member has the same role in all of this studio’s projects.",
-            "\(fresh)\(table)\(invitationList(roles))\(adding)", overlays: "\(dialogs)\(memberChanged())")
+            "\(fresh)\(table)\(invitationList(roles))\(adding)", overlays: "\(dialogs)\(toast(for: Self.results))")
     }
 
     private func actions(on member: Member) -> HTML {
@@ -170,7 +167,7 @@ struct MembersPage: DashboardPage {
         case "invite":
             let link = try await admin.accounts.invite(email(in: form), as: role(in: form), to: tenant, call)
             guard link.url != nil else { break }
-            var page = try await read(context)
+            var page = try await Self(context)
             page.fresh = page.shown(link)
             return .page(page.render(), status: 201)
         case "withdraw": _ = try await admin.accounts.revokeInvitation(context.form.id("invitation"), call)
@@ -190,10 +187,10 @@ struct MembersPage: DashboardPage {
         guard days != nil || context.form["days"] == nil else {
             throw AdminProblem(.invalidFields, "Choose when the token expires.")
         }
-        let new = NewToken(name: tokenName, expiresAt: days.map { context.now.advanced(by: .seconds($0 * 86400)) })
-        let fresh = try await context.admin.createToken(new, for: member.id, context.call)
+        let end = days.map { context.now.advanced(by: .seconds($0 * 86400)) }
+        let fresh = try await context.admin.createToken(name: tokenName, expiresAt: end, for: member.id, context.call)
         let expiry = fresh.record.expiresAt.map { " It expires on \(Words.date($0))." } ?? ""
-        var page = try await read(context)
+        var page = try await Self(context)
         page.fresh = page.shownOnce(
             fresh.token.text, "The token of <bdi>\(member.email)</bdi>", "Copy it now.\(expiry)")
         return .page(page.render(), status: 201)
@@ -215,15 +212,12 @@ struct MembersPage: DashboardPage {
         return role
     }
 
-    private func memberChanged() -> HTML? {
-        switch query["done"] {
-        case "invite": toast("The invitation is on its way.")
-        case "withdraw": toast("The invitation is revoked, and its link no longer works.")
-        case "role": toast("The new role holds from now on.")
-        case "remove": toast("The member is removed, and can’t sign in any more.")
-        default: nil
-        }
-    }
+    private static let results: [String: HTML] = [
+        "invite": "The invitation is on its way.",
+        "withdraw": "The invitation is revoked, and its link no longer works.",
+        "role": "The new role holds from now on.",
+        "remove": "The member is removed, and can’t sign in any more.",
+    ]
 }
 
 extension Member.Role {

@@ -64,7 +64,8 @@ struct TwoFactorPage: DashboardPage {
             <rect width="100%" height="100%" fill="#fff"/><path stroke="#000" d="\(code.path)"/></svg>
             """
         }
-        let code = Input("code", "Code", autocomplete: "one-time-code", hint: "The six digits that the app shows.")
+        let code = Input(
+            name: "code", label: "Code", autocomplete: "one-time-code", hint: "The six digits that the app shows.")
         return """
             <section aria-labelledby="scan"><h2 id="scan">1. Scan this with an authenticator app</h2><div class="stack">\(picture)
               <p>Or <a href="\(setup.uri)">open the app</a> on this device, or enter this setup key:</p><code id="secret" class="small">\(setup.secret)</code></div></section>

@@ -1,3 +1,4 @@
+import PageParts
 import Leaderboards
 
 extension DefinitionFields {
@@ -62,10 +63,7 @@ extension DefinitionFields {
             let periods = CalendarCycle.Period.allCases.map { ($0.rawValue, $0, $0.rawValue) }
             form.select("every", "Resets every", &period, periods)
             form.input("at", "Time of day", &time, .timeOfDay)
-            let weekdays = Weekday.allCases.map { day -> FormBinder.Choice<Weekday> in
-                let name = "\(day)"
-                return (name, day, name.prefix(1).uppercased() + name.dropFirst())
-            }
+            let weekdays = Weekday.allCases.map { ("\($0)", $0, Words.name($0)) }
             form.select("weekday", "Weeks start on", &weekday, weekdays)
         }
         form.more("Longer seasons and snapshots") {

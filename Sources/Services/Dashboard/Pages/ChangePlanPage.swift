@@ -6,7 +6,7 @@ import PageParts
 import UseCases
 
 /// Compares the offered plans, and lets an owner choose one and manage the payment.
-struct ChangePlanPage: DashboardPage {
+struct ChangePlanPage: SimplePage {
     let state: PageState
     let subscription: SubscriptionSummary
     let offers: [OfferedPlan]
@@ -15,15 +15,14 @@ struct ChangePlanPage: DashboardPage {
 
     var response: Response { .page(render(), formTargets: paymentOrigins) }
 
-    static func load(_ context: RequestContext) async throws -> any View {
+    init(_ context: RequestContext) async throws {
+        state = context.state
         let (admin, tenant) = (context.admin, context.project.tenant)
         // If this fails, the webhook still brings the change.
         if context.query.has("returned") { try? await admin.refreshSubscription(of: tenant, context.call) }
-        let subscription = try await admin.subscription(of: tenant, context.call)
-        let offers = try await admin.offeredPlans()
-        return Self(
-            state: context.state, subscription: subscription, offers: offers,
-            paymentOrigins: admin.hooks.payments.provider?.pageOrigins ?? [])
+        subscription = try await admin.subscription(of: tenant, context.call)
+        offers = try await admin.offeredPlans()
+        paymentOrigins = admin.hooks.payments.provider?.pageOrigins ?? []
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {

@@ -8,7 +8,7 @@ import PageParts
 import UseCases
 
 /// Manages a project's API keys, origins, logins and webhook endpoints.
-struct ConnectionsPage: DashboardPage {
+struct ConnectionsPage: SimplePage {
     let state: PageState
     let keys: [UsedKey]
     /// Nil if the node keeps no history.
@@ -22,17 +22,18 @@ struct ConnectionsPage: DashboardPage {
         ("publishable", .publishable, "sign players in, read rankings (safe to publish)"),
     ]
 
-    static func load(_ context: RequestContext) async throws -> any View { try await read(context) }
-
-    private static func read(_ context: RequestContext) async throws -> Self {
-        let keys = try await validKeys(context).filter { $0.record.replacedBy == nil }
-        let endpoints = try await EndpointSummary.all(context)
-        let refusals = try await context.admin.refusals(of: context.project.id, context.call)
-        return Self(state: context.state, keys: keys, endpoints: endpoints, refusals: refusals)
+    init(_ context: RequestContext) async throws {
+        state = context.state
+        keys = try await Self.validKeys(context).filter { $0.record.replacedBy == nil }
+        endpoints = try await EndpointSummary.all(context)
+        refusals = try await context.admin.refusals(of: context.project.id, context.call)
     }
 
     func render() -> HTML {
         let mayManage = may(.manage)
+        let secret = fresh.map { name, key in
+            shownOnce(key, "The \(key.hasPrefix(WebhookSecret.prefix) ? "secret" : "key") of “\(name)”", "Copy it now.")
+        }
         let saved: HTML = "Saved. It applies within a second."
         let title: HTML =
             trouble(among: endpoints ?? [])
@@ -64,7 +65,7 @@ struct ConnectionsPage: DashboardPage {
             """
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1>\(waiting(endpoints ?? []))</div></header>
             <div class="wide page">
-              \(fresh.map(shown))
+              \(secret)
               \(refusalSection())
               \(endpoints.map { section($0) })
               <p><a href="\(home)/history">Event history: lag and gaps</a></p>
@@ -98,10 +99,6 @@ struct ConnectionsPage: DashboardPage {
             """
     }
 
-    private func shown(_ name: String, _ key: String) -> HTML {
-        shownOnce(key, "The \(key.hasPrefix(WebhookSecret.prefix) ? "secret" : "key") of “\(name)”", "Copy it now.")
-    }
-
     private func dialogs(_ key: KeyRecord) -> HTML {
         let (field, address) = (("key", key.id.text), "\(home)/connections")
         let replace = dialog(
@@ -130,8 +127,8 @@ struct ConnectionsPage: DashboardPage {
             }
             let name = try NamePage.name(in: context.form)
             try await refuseRepetition(context, ofKey: name)
-            let new = NewKey(name: name, grant: KeyGrant(scopes: use.scopes))
-            let fresh = try await context.admin.createKey(new, in: context.project.id, context.call)
+            let fresh = try await context.admin.createKey(
+                name: name, grant: KeyGrant(scopes: use.scopes), in: context.project.id, context.call)
             return try await reveal(context, fresh.key.text, of: name)
         }
         let known = try await validKeys(context)
@@ -160,7 +157,7 @@ struct ConnectionsPage: DashboardPage {
 
     /// The answer itself has the key, since nothing may keep it to show it behind a redirect.
     static func reveal(_ context: RequestContext, _ secret: String, of name: String) async throws -> Response {
-        var page = try await read(context)
+        var page = try await Self(context)
         page.fresh = (name, secret)
         return .page(page.render(), status: 201)
     }

@@ -103,13 +103,12 @@ extension ContestPage {
     }
 
     func contestDone() -> HTML? {
-        switch query["done"] {
-        case "refuse-build": toast("\(thisBoard) refuses scores of that build from now on.")
-        case "allow-build": toast("\(thisBoard) takes scores of that build again.")
-        case "move-event": toast("The event has its new dates.")
-        case "fill": toast("Made-up players have sent their scores.")
-        case "advance": toast("The clock of \(thisBoard) has moved on.")
-        default: nil
-        }
+        toast(for: [
+            "refuse-build": "\(thisBoard) refuses scores of that build from now on.",
+            "allow-build": "\(thisBoard) takes scores of that build again.",
+            "move-event": "The event has its new dates.",
+            "fill": "Made-up players have sent their scores.",
+            "advance": "The clock of \(thisBoard) has moved on.",
+        ])
     }
 }

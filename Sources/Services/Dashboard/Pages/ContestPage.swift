@@ -4,40 +4,35 @@ import PageParts
 import ShardModel
 
 /// Shows a leaderboard's tournament, groups, rewards and upcoming seasons.
-struct ContestPage: DashboardPage {
+struct ContestPage: SimplePage {
     let state: PageState
     let definition: LeaderboardDefinition
     let standing: TournamentStanding?
     /// One for each group rule.
     let groups: [GroupPage]
     /// The first winners of the current and previous seasons.
-    let rewards: [SeasonResult]
+    var rewards: [SeasonResult] = []
     let results: [ResultLinks]
 
     private static let contestRowCount = 10
     private static let winnerCount = 20
 
-    static func load(_ context: RequestContext) async throws -> any View {
-        let definition = try await context.leaderboard().definition
-        let standing =
+    init(_ context: RequestContext) async throws {
+        state = context.state
+        definition = try await context.leaderboard().definition
+        standing =
             definition.contest.tournament == nil
             ? nil : try await context.service.apply(TournamentRequest(context.key, user: [])).value
-        let groups = try await context.groups(of: definition, in: definition.usualBoard)
-        var rewards: [SeasonResult] = []
+        groups = try await context.groups(of: definition, in: definition.usualBoard)
         for window in definition.windows where definition.contest.rewards.map(\.window).contains(window.name) {
             for season in [BoardSelector.currentSeason, BoardSelector.previousSeason] {
                 let board = BoardSelector(window: window.name, season: season)
-                do { rewards.append(try await context.winners(of: board, limit: winnerCount)) } catch let error
-                    as ServiceError
-                {
-                    guard error == .refused(.unknownSeason) else { throw error }
-                }
+                do {
+                    rewards.append(try await context.winners(of: board, limit: Self.winnerCount))
+                } catch ServiceError.refused(.unknownSeason) {}
             }
         }
-        let results = try await ResultLinks.load(context, definition)
-        return Self(
-            state: context.state, definition: definition, standing: standing, groups: groups, rewards: rewards,
-            results: results)
+        results = try await ResultLinks.load(context, definition)
     }
 
     func render() -> HTML {

@@ -6,11 +6,11 @@ import PageParts
 import UseCases
 
 /// Lists the tenants for the operator, and invites new ones.
-struct CustomersPage: DashboardPage {
+struct CustomersPage: SimplePage {
     let state: PageState
     let tenants: AdminPage<Tenant>
     /// The first projects of each tenant.
-    let projects: [AdminPage<Project>]
+    var projects: [AdminPage<Project>] = []
     let plans: [Plan]
     let invitations: [Ticket]
     let policy: SignUpPolicy
@@ -20,24 +20,20 @@ struct CustomersPage: DashboardPage {
     static let path = "/customers"
     private static let rowCount = 20
 
-    static func load(_ context: RequestContext) async throws -> any View { try await read(context) }
-
-    private static func read(_ context: RequestContext) async throws -> Self {
+    init(_ context: RequestContext) async throws {
+        state = context.state
         let after = context.query["after"].flatMap { TenantID($0) }
         let search = context.query.trimmed("find")?.lowercased()
-        let tenants = try await AdminPage<Tenant>.filled(to: rowCount, after: after, id: \.id) { after, limit in
+        tenants = try await .filled(to: Self.rowCount, after: after, id: \.id) { after, limit in
             var page = try await context.admin.tenants(after: after, limit: search == nil ? limit : 500, context.call)
             if let search { page.items.removeAll { $0.id.text != search && !$0.name.lowercased().contains(search) } }
             return page
         }
-        var projects: [AdminPage<Project>] = []
         for tenant in tenants.items { projects.append(try await context.projects(of: tenant.id, limit: 6)) }
         let accounts = try context.admin.accounts
-        let plans = try await context.admin.plans(context.call)
-        let invitations = try await accounts.invitations(of: nil, context.call)
-        return Self(
-            state: context.state, tenants: tenants, projects: projects, plans: plans, invitations: invitations,
-            policy: accounts.signUpPolicy)
+        plans = try await context.admin.plans(context.call)
+        invitations = try await accounts.invitations(of: nil, context.call)
+        policy = accounts.signUpPolicy
     }
 
     func render() -> HTML {
@@ -94,8 +90,8 @@ struct CustomersPage: DashboardPage {
         return """
             <section aria-labelledby="new"><h2 id="new">New customer</h2>
               <form class="inline" method="post" action="\(Self.path)">
-              \(Input("email", "Owner’s e-mail address", type: "email").render(mistake, isMain: true))
-              \(Input("studio", "Studio name").render(mistake))
+              \(Input(name: "email", label: "Owner’s e-mail address", type: "email").render(mistake, isMain: true))
+              \(Input(name: "studio", label: "Studio name").render(mistake))
               \(select("plan", "Plan", plans.map { ($0.id.text, $0.name) }, chosen: mistake.typed["plan"] ?? Plan.free.id.text))
               <button class="button first">Add the customer</button></form>
               <p class="small soft">The owner gets an invitation, and the studio is created when they accept it.</p></section>
@@ -112,7 +108,7 @@ struct CustomersPage: DashboardPage {
             context.form["email"] ?? "", studio: context.form.trimmed("studio") ?? "", plan: plan(in: context.form),
             context.call)
         guard link.url != nil else { return .redirect(to: "\(path)?done=invited") }
-        var page = try await read(context)
+        var page = try await Self(context)
         page.issued = link
         return .page(page.render(), status: 201)
     }

@@ -5,19 +5,16 @@ import PageParts
 import UseCases
 
 /// Lists deleted projects, and brings them back. It is outside of any project, since a tenant may have none left.
-struct DeletedProjectsPage: DashboardPage {
+struct DeletedProjectsPage: SimplePage {
     let state: PageState
     let listing: AdminPage<DeletedProject>
 
     static let path = "/deleted-projects"
 
-    static func load(_ context: RequestContext) async throws -> any View {
-        Self(state: context.state, listing: try await list(context))
-    }
-
-    static func list(_ context: RequestContext) async throws -> AdminPage<DeletedProject> {
+    init(_ context: RequestContext) async throws {
+        state = context.state
         let after = context.query["after"].flatMap { ProjectID($0) }
-        return try await .filled(to: 100, after: after, id: \.project.id) {
+        listing = try await .filled(to: 100, after: after, id: \.project.id) {
             try await context.admin.deletedProjects(of: nil, after: $0, limit: $1, context.call)
         }
     }

@@ -7,10 +7,10 @@ import PageParts
 import ShardModel
 
 /// Lists hidden and banned players.
-struct HiddenPage: DashboardPage {
+struct HiddenPage: SimplePage {
     let state: PageState
-    let listing: AdminPage<LeaderboardDescription>
-    let lists: [List]
+    var listing = AdminPage<LeaderboardDescription>()
+    var lists: [List] = []
 
     struct List {
         /// Nil for players who are hidden on all leaderboards.
@@ -24,29 +24,27 @@ struct HiddenPage: DashboardPage {
 
     /// The start of each list. With `after`, the rest of one: that of the leaderboard `on`, or else the project's.
     /// With `behind`, the lists of the leaderboards after that one.
-    static func load(_ context: RequestContext) async throws -> any View {
+    init(_ context: RequestContext) async throws {
+        state = context.state
         let after: [UInt8]? = context.query["after"].flatMap { playerName($0) }
-        var lists: [List] = []
-        var listing = AdminPage<LeaderboardDescription>()
         if let board = context.query["on"] {
             listing.items = [try await context.service.describe(context.key(board)).value]
         } else if let board = context.query["behind"] {
-            listing = try await context.leaderboards(after: board, limit: hidingBoardCountMax)
+            listing = try await context.leaderboards(after: board, limit: Self.hidingBoardCountMax)
         } else {
             let banned = try await context.service.banned(
-                project: context.project.id.text, after: after, limit: hiddenCountMax + 1)
+                project: context.project.id.text, after: after, limit: Self.hiddenCountMax + 1)
             if !banned.isEmpty { lists.append(List(names: banned)) }
             if after == nil {
-                listing = try await context.leaderboards(after: nil, limit: hidingBoardCountMax)
+                listing = try await context.leaderboards(after: nil, limit: Self.hidingBoardCountMax)
             }
         }
         let found: [List] = try await listing.items.concurrentMap { board in
-            let question = HiddenQuestion(board.key, after: after, limit: hiddenCountMax + 1)
+            let question = HiddenQuestion(board.key, after: after, limit: Self.hiddenCountMax + 1)
             let names = try await context.service.answer(question).value.names
             return List(board: board, names: names)
         }
         lists += found.filter { !$0.names.isEmpty }
-        return Self(state: context.state, listing: listing, lists: lists)
     }
 
     func render() -> HTML {

@@ -8,24 +8,20 @@ import PageParts
 import UseCases
 
 /// The lag and gaps of a project's events, and its choice between a gap and backpressure.
-struct HistoryPage: DashboardPage {
+struct HistoryPage: SimplePage {
     let state: PageState
     /// Nil if the project's events aren't stored.
-    let feed: ProjectFeed?
+    var feed: ProjectFeed?
 
     /// A shorter lag isn't worth a mention.
     private static let lagSecondsMin = 5
     /// How long the home page mentions a gap.
     private static let gapNoticeSeconds = 7 * 86_400
 
-    static func load(_ context: RequestContext) async throws -> any View { try await read(context) }
-
-    static func read(_ context: RequestContext) async throws -> Self {
-        guard context.history != nil, context.project.settings.history != .nothing else {
-            return Self(state: context.state, feed: nil)
-        }
-        let feed = try await context.admin.feed(of: context.project.id, context.call)
-        return Self(state: context.state, feed: feed)
+    init(_ context: RequestContext) async throws {
+        state = context.state
+        guard context.history != nil, context.project.settings.history != .nothing else { return }
+        feed = try await context.admin.feed(of: context.project.id, context.call)
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {

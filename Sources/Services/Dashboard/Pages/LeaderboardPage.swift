@@ -43,10 +43,8 @@ struct LeaderboardPage: DashboardPage {
             found = try await context.page(of: description, board, .around(user: user, radius: rowCount / 2))
         }
         let isMissing = found == nil
-        let top = PageRequest.from(offset: 0, limit: rowCount)
-        guard let page = try await isMissing ? context.page(of: description, board, top) : found else {
-            throw AdminProblem.notFound
-        }
+        if isMissing { found = try await context.page(of: description, board, .from(offset: 0, limit: rowCount)) }
+        guard let page = found else { throw AdminProblem.notFound }
         var loaded = Self(
             state: context.state, board: board, summary: summary, page: page, wanted: wanted, isMissing: isMissing,
             search: search)
@@ -64,13 +62,14 @@ struct LeaderboardPage: DashboardPage {
     func render() -> HTML {
         let definition = summary.definition
         let place = board.query
+        let ground: HTML? = summary.ground.map { "<div class=\"wide ground\" data-fresh=\"ground\">\($0)</div>" }
         return frame(
             thisBoardText, in: "Leaderboards", scripts: ["live.js"],
             """
             <header class="field"><div class="wide">
               <p class="when" data-live><a href="\(home)/leaderboards">Leaderboards</a> / \(id)</p>
               <h1 class="say" data-fresh="lead">\(whoLeads())</h1>
-              <p class="also" data-fresh="count">\(filterNote)\(howMany())</p>\(figures())</div>\(ground())
+              <p class="also" data-fresh="count">\(filterNote)\(howMany())</p>\(figures())</div>\(ground)
             </header>
             <div class="wide page split">
               <section aria-labelledby="ranking"><h2 id="ranking" class="unseen">Ranking</h2>
@@ -170,18 +169,12 @@ struct LeaderboardPage: DashboardPage {
     private func figures() -> HTML? {
         guard let spread = summary.spread, spread != "0" else { return nil }
         let format = ScoreFormat(summary.page.entries.map(\.score), of: summary.definition)
-        let rows = zip(summary.page.entries, Charts.places(summary.scores)).map { entry, x in
-            Figures.Row(
-                name: Words.ordinal(entry.rank.number),
-                values: [playerLabel(text(of: entry.user)), format.text(entry.score, column: 0)], x: x)
+        let rows = summary.page.entries.map {
+            [Words.ordinal($0.rank.number), playerLabel(text(of: $0.user)), format.text($0.score, column: 0)]
         }
-        return Figures(
-            chart: "first-ten", caption: "The first \(rows.count)", columns: ["Place", "Player", "Score"], rows: rows
-        ).table
-    }
-
-    private func ground() -> HTML? {
-        summary.ground.map { "<div class=\"wide ground\" data-fresh=\"ground\">\($0)</div>" }
+        return Charts.table(
+            of: "first-ten", caption: "The first \(rows.count)", columns: ["Place", "Player", "Score"], rows: rows,
+            places: Charts.places(summary.scores))
     }
 
     // MARK: Seasons
@@ -242,11 +235,9 @@ struct LeaderboardPage: DashboardPage {
 
     private func ranking(_ page: Page, of wanted: String?) -> HTML {
         let format = ScoreFormat(page.entries.map(\.score), of: summary.definition)
-        var last: Entry?
-        let rows: [HTML] = page.entries.map { entry in
+        let rows: [HTML] = zip([nil] + page.entries.map(Optional.some), page.entries).map { last, entry in
             let name = text(of: entry.user)
             let gap = last.map { summary.definition.formatter().gap($0.score.value(0), entry.score.value(0)) }
-            last = entry
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
             let when = entry.updatedAt.map { Words.ago($0, now) } ?? ""

@@ -18,10 +18,8 @@ struct NewGamePage: DashboardPage {
 
     /// Nil if the operator names no tenant, and there is no project.
     private static func tenantID(_ context: RequestContext) throws -> TenantID? {
-        if let text = context.form["tenant"] ?? context.query["tenant"] {
-            guard let id = TenantID(text) else { throw AdminProblem.notFound }
-            return id
-        }
+        if context.form["tenant"] != nil { return try context.form.id("tenant") as TenantID }
+        if context.query["tenant"] != nil { return try context.query.id("tenant") as TenantID }
         if case .member(_, let own, _) = context.state.administrator { return own }
         return context.state.menu.items.first?.tenant
     }
@@ -48,7 +46,8 @@ struct NewGamePage: DashboardPage {
 
     private func fields() -> HTML {
         let mistake = mistake()
-        let name = Input("name", "Name of the game", hint: "Players see it on public pages. You can change it later.")
+        let name = Input(
+            name: "name", label: "Name of the game", hint: "Players see it on public pages. You can change it later.")
         let mark: HTML = !mistake.isMade || form.has("twin") ? " checked" : ""
         return """
             <form class="stack" method="post" action="\(Self.path)"><input type="hidden" name="tenant" value="\(tenant.id.text)">

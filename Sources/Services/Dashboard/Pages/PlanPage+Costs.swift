@@ -21,12 +21,10 @@ extension PlanPage {
         let earlier = before.statement?.currency == currency ? before.course : []
         let steps = 0..<month.days.count
         func name(_ step: Int) -> String { Words.shortDay(Timestamp(day: month.days.lowerBound + step)) }
-        let figures = Figures(
-            chart: "costs", caption: "Cost at the end of each day", columns: ["Day", month.name, month.previous.name],
+        let figures = Charts.table(
+            of: "costs", caption: "Cost at the end of each day", columns: ["Day", month.name, month.previous.name],
             rows: steps.map { step in
-                Figures.Row(
-                    name: name(step),
-                    values: [course, earlier[...]].map { step < $0.count ? currency.words($0[step]) : "–" })
+                [name(step)] + [course, earlier[...]].map { step < $0.count ? currency.words($0[step]) : "–" }
             })
         let chart = Charts.landscape(
             "costs", before: steps.map { Double(earlier.prefix($0 + 1).last ?? 0) }, now: course.map { Double($0) },
@@ -36,7 +34,7 @@ extension PlanPage {
         return """
             <header class="field"><div class="wide">
               <h1 class="say">\(month.name) will cost about <strong>\(currency.words(expected))</strong>\(comparison).</h1>
-              <p class="also">So far it’s <strong>\(currency.words(statement.total))</strong>\(subscription.status == nil ? "" : ", before any proration"). \(rule)</p>\(figures.table)</div>
+              <p class="also">So far it’s <strong>\(currency.words(statement.total))</strong>\(subscription.status == nil ? "" : ", before any proration"). \(rule)</p>\(figures)</div>
               \(chart)</header>
             """
     }
@@ -71,9 +69,8 @@ extension PlanPage {
     func table(_ statements: [Statement]) -> HTML? {
         if statements.isEmpty { return nil }
         let rows: [HTML] = statements.map { statement in
-            let (address, name) = (
-                "\(home)/plan/\(statement.month)", "\(statement.month.name) \(statement.month.start.year)"
-            )
+            let address = "\(home)/plan/\(statement.month)"
+            let name = "\(statement.month.name) \(statement.month.start.year)"
             let badge: HTML? = statement.closedAt == nil ? " <span class=\"badge\">open</span>" : nil
             let files: [HTML] = ["PDF", "CSV"].map {
                 " <a class=\"quiet\" href=\"\(address).\($0.lowercased())\">\($0)<span class=\"unseen\"> of \(name)</span></a>"

@@ -7,14 +7,14 @@ import PageParts
 import UseCases
 
 /// Shows how much of the plan is used, and the month's costs.
-struct PlanPage: DashboardPage {
+struct PlanPage: SimplePage {
     let state: PageState
     let plan: Plan
     let use: [String: Int64]
     let account: Account
     let statements: [Statement]
     /// The previous month, if this one has a statement.
-    let before: Account?
+    var before: Account?
     let subscription: SubscriptionSummary
     let hasOffers: Bool
 
@@ -28,17 +28,16 @@ struct PlanPage: DashboardPage {
         func text(_ number: Int64) -> String { isSize ? Words.sizeLimit(Int(number)) : Words.number(Int(number)) }
     }
 
-    static func load(_ context: RequestContext) async throws -> any View {
+    init(_ context: RequestContext) async throws {
+        state = context.state
         let limits = try await context.admin.limits(of: context.project.id, context.call)
-        let account = try await context.account()
-        let statements = try await context.admin.statements(of: context.project.tenant, context.call)
-        var before: Account?
+        plan = limits.plan
+        use = limits.use
+        account = try await context.account()
+        statements = try await context.admin.statements(of: context.project.tenant, context.call)
         if let month = account.statement?.month { before = try await context.account(in: month.previous) }
-        let subscription = try await context.admin.subscription(of: context.project.tenant, context.call)
-        let offers = try await context.admin.offeredPlans()
-        return Self(
-            state: context.state, plan: limits.plan, use: limits.use, account: account, statements: statements,
-            before: before, subscription: subscription, hasOffers: !offers.isEmpty)
+        subscription = try await context.admin.subscription(of: context.project.tenant, context.call)
+        hasOffers = try await !context.admin.offeredPlans().isEmpty
     }
 
     func render() -> HTML {

@@ -1,4 +1,3 @@
-import HTTPTypes
 import HummingbirdCore
 import NIOCore
 import UseCases
@@ -13,10 +12,6 @@ enum PlayerDownload: Resource {
             while let part = try await export.nextPart() { try await output.write(ByteBuffer(string: part)) }
             try await output.finish(nil)
         }
-        let headers: HTTPFields = [
-            .contentType: "application/json", .contentDisposition: "attachment; filename=\"player.json\"",
-            .xContentTypeOptions: "nosniff",
-        ]
-        return Response(status: .ok, headers: headers, body: body)
+        return .download(body, type: "application/json", as: "player.json")
     }
 }

@@ -1,5 +1,4 @@
 import Formats
-import HTTPTypes
 import HummingbirdCore
 import Leaderboards
 import NIOCore
@@ -59,17 +58,12 @@ extension Response {
         named name: String, _ headings: String,
         rows: @escaping @Sendable @concurrent (inout any ResponseBodyWriter) async throws -> Void
     ) -> Response {
-        Response(
-            status: .ok,
-            headers: [
-                .contentType: "text/csv; charset=utf-8", .xContentTypeOptions: "nosniff",
-                .contentDisposition: "attachment; filename=\"\(name.replacing(":", with: "_")).csv\"",
-            ],
-            body: ResponseBody { writer in
-                // Excel takes UTF-8 only with a byte order mark.
-                try await writer.write(ByteBuffer(string: "\u{FEFF}" + headings + "\r\n"))
-                try await rows(&writer)
-                try await writer.finish(nil)
-            })
+        let body = ResponseBody { writer in
+            // Excel takes UTF-8 only with a byte order mark.
+            try await writer.write(ByteBuffer(string: "\u{FEFF}" + headings + "\r\n"))
+            try await rows(&writer)
+            try await writer.finish(nil)
+        }
+        return download(body, type: "text/csv; charset=utf-8", as: "\(name.replacing(":", with: "_")).csv")
     }
 }

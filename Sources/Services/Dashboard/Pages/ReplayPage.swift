@@ -9,22 +9,21 @@ import ShardModel
 import UseCases
 
 /// Re-ranks all scores by other rules, and compares the result with the current ranking.
-struct ReplayPage: DashboardPage {
+struct ReplayPage: SimplePage {
     let state: PageState
     let definition: LeaderboardDefinition
-    let replay: Replay?
-    let preview: DraftPreview?
+    var replay: Replay?
+    var preview: DraftPreview?
     var warnings: [String] = []
     private var comparison: DraftComparison? { preview?.usual }
 
-    static func load(_ context: RequestContext) async throws -> any View {
-        let definition = try await context.leaderboard().definition
-        guard var replay = try await context.history?.replay(of: context.key) else {
-            return Self(state: context.state, definition: definition, replay: nil, preview: nil)
-        }
-        let preview = try await context.service.preview(&replay)
-        let warnings = try await context.actions.ruleWarnings(for: replay, from: definition)
-        return Self(state: context.state, definition: definition, replay: replay, preview: preview, warnings: warnings)
+    init(_ context: RequestContext) async throws {
+        state = context.state
+        definition = try await context.leaderboard().definition
+        guard var found = try await context.history?.replay(of: context.key) else { return }
+        preview = try await context.service.preview(&found)
+        warnings = try await context.actions.ruleWarnings(for: found, from: definition)
+        replay = found
     }
 
     func render() -> HTML {

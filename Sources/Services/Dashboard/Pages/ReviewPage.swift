@@ -10,15 +10,15 @@ import ShardModel
 import UseCases
 
 /// Lets moderators decide on suspicious scores.
-struct ReviewPage: DashboardPage {
+struct ReviewPage: SimplePage {
     let state: PageState
     let checksScores: Bool
     /// One for each open review that is shown.
     let evidence: [Evidence?]
-    let decided: [Review]
+    var decided: [Review]
     let names: [String: String]
     /// The leaderboards whose scores can be struck. That takes a definition and the history.
-    let strikable: Set<String>
+    var strikable: Set<String> = []
 
     /// A suspicious score, with the player's other scores and the leaderboard's best.
     struct Evidence {
@@ -29,23 +29,20 @@ struct ReviewPage: DashboardPage {
 
     private static let caseCountMax = 20
 
-    static func load(_ context: RequestContext) async throws -> any View {
-        let checksScores = try await hasReviewRules(context)
-        let open = Array(context.openReviews.prefix(caseCountMax))
-        let evidence = try await open.concurrentMap { try await Self.evidence(context, for: $0) }
-        var decided = try await context.reviews(.kept, limit: caseCountMax + 1)
-        decided += try await context.reviews(.hidden, limit: caseCountMax + 1)
+    init(_ context: RequestContext) async throws {
+        state = context.state
+        checksScores = try await Self.hasReviewRules(context)
+        let open = Array(context.openReviews.prefix(Self.caseCountMax))
+        evidence = try await open.concurrentMap { try await Self.evidence(context, for: $0) }
+        decided = try await context.reviews(.kept, limit: Self.caseCountMax + 1)
+        decided += try await context.reviews(.hidden, limit: Self.caseCountMax + 1)
         decided.sort { $0.decision?.at ?? $0.finding.at > $1.decision?.at ?? $1.finding.at }
-        let names = await context.names(of: decided.prefix(caseCountMax).compactMap { $0.decision?.by })
-        var strikable: Set<String> = []
+        names = await context.names(of: decided.prefix(Self.caseCountMax).compactMap { $0.decision?.by })
         for key in Set(open.map(\.key)) where context.history != nil {
             if (try? await context.service.describe(key))?.value.definition.isPlainSet == false {
                 strikable.insert(key.id)
             }
         }
-        return Self(
-            state: context.state, checksScores: checksScores, evidence: evidence, decided: decided, names: names,
-            strikable: strikable)
     }
 
     func render() -> HTML {

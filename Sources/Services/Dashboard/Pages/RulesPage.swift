@@ -44,13 +44,17 @@ struct RulesPage: DashboardPage {
         func input(_ name: String, _ label: HTML, _ hint: HTML) -> HTML {
             Mistake.absent.input(name, label, values[name], definition.scoreAttributes, hint: hint)
         }
+        /// Nil if the leaderboard has no such rule.
+        func menu(_ field: String, _ label: String, _ choices: [(String, String)]) -> HTML? {
+            values[field].map { select(field, label, choices, chosen: $0) }
+        }
         let direction: String = definition.prefersLowerScores ? "less" : "more"
         let example: String = definition.formatter().unitsPerSecond == nil ? "" : " Write it like 1:05.000."
         let bestHint: HTML = "A player who sends \(direction) has cheated, or found a bug.\(example)"
         let worstHint: HTML = "Leave it empty for no limit. Scores that are there already stay."
         let minimums = wanted.minimums.map { input($0.field, "Minimum score for \($0.subject)", "Empty: any score.") }
-        let closing = menu("closing", "A season closes", BoardRules.closings.map { ($0.name, $0.words) }, values)
-        let hold = menu("hold", "Rewards can be claimed", BoardRules.claimHolds.map { ($0.name, $0.words) }, values)
+        let closing = menu("closing", "A season closes", BoardRules.closings.map { ($0.name, $0.words) })
+        let hold = menu("hold", "Rewards can be claimed", BoardRules.claimHolds.map { ($0.name, $0.words) })
         let title: HTML =
             changes.isEmpty
             ? "What should <strong>hold</strong> on \(thisBoard)?"
@@ -76,13 +80,6 @@ struct RulesPage: DashboardPage {
     }
 
     var response: Response { .page(render(), status: problem?.code.status ?? 200) }
-
-    /// Nil if the leaderboard has no such rule.
-    private func menu(_ field: String, _ label: String, _ choices: [(String, String)], _ values: [String: String])
-        -> HTML?
-    {
-        values[field].map { select(field, label, choices, chosen: $0) }
-    }
 
     private func proposal(_ changes: [String], _ wanted: BoardRules, _ version: UInt32) -> HTML? {
         if changes.isEmpty { return nil }

@@ -9,7 +9,7 @@ import PageParts
 import UseCases
 
 /// Shows the operator the service's health and the audit log.
-struct ServicePage: DashboardPage {
+struct ServicePage: SimplePage {
     let state: PageState
     let report: ServiceReport
     let changes: AdminPage<AuditEntry>
@@ -18,16 +18,16 @@ struct ServicePage: DashboardPage {
 
     private static let serviceRowCount = 20
 
-    static func load(_ context: RequestContext) async throws -> any View {
+    init(_ context: RequestContext) async throws {
+        state = context.state
         guard context.isOperator else { throw AdminProblem(.forbidden, "Only an operator may see the service.") }
-        let report = try await ServiceReport.load(context)
+        report = try await ServiceReport.load(context)
         let before = ClientNumber.opaque(context.query["before"], as: Int64.self)
-        let audit = try await context.admin.audit(of: nil, before: before, limit: serviceRowCount + 1, context.call)
-        let changes = AdminPage(audit.items, limit: serviceRowCount) { String($0.revision) }
-        let names = await context.names(of: changes.items.flatMap { [$0.note.actor, $0.note.target] })
-        return Self(
-            state: context.state, report: report, changes: changes, names: names,
-            panelURLs: context.dashboard.settings.panels)
+        let audit = try await context.admin.audit(
+            of: nil, before: before, limit: Self.serviceRowCount + 1, context.call)
+        changes = AdminPage(audit.items, limit: Self.serviceRowCount) { String($0.revision) }
+        names = await context.names(of: changes.items.flatMap { [$0.note.actor, $0.note.target] })
+        panelURLs = context.dashboard.settings.panels
     }
 
     func render() -> HTML {
@@ -158,7 +158,9 @@ struct ServicePage: DashboardPage {
             let action = context.form["do"],
             ["drain", "resume"].contains(action)
         else { throw AdminProblem.notFound }
-        try await context.admin.setDrained(action == "drain", node: node, context.call)
+        _ = try await context.admin.order(context.call) {
+            try action == "drain" ? $0.drain(node, $1) : $0.resume(node, $1)
+        }
         return .redirect(to: "/service")
     }
 }

@@ -30,7 +30,8 @@ enum SignUpPage {
                 "<p class=\"also\">Open the link in your invitation, or ask this service’s operator for one.</p>\(resend)\(signIn)"
             )
         case .open:
-            let studio = Input("studio", "Studio name", autocomplete: "organization").render(visit.mistake())
+            let studio = Input(name: "studio", label: "Studio name", autocomplete: "organization").render(
+                visit.mistake())
             return visit.page("Sign up your studio", "\(form("\(studio)\(email)", button: "Sign up"))\(signIn)")
         }
     }

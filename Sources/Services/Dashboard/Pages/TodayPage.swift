@@ -42,7 +42,7 @@ struct TodayPage: DashboardPage {
         let endpoints = context.project.settings.endpoints.isEmpty ? [] : try await EndpointSummary.all(context) ?? []
         let account = try await context.account()
         let checksScores = try await ReviewPage.hasReviewRules(context)
-        let history = try await HistoryPage.read(context)
+        let history = try await HistoryPage(context)
         return Self(
             state: context.state, boards: boards, isPartial: isPartial, counts: counts, news: news,
             endpoints: endpoints, account: account, subscription: subscription, checksScores: checksScores,
@@ -105,12 +105,14 @@ struct TodayPage: DashboardPage {
 
     // MARK: The course of the scores
 
+    private func day(_ step: Int, of count: Int) -> String {
+        Words.shortDay(Timestamp(day: now.day - count + 1 + step))
+    }
+
     private func landscape(_ counts: [Int]) -> HTML {
         let half = counts.count / 2
         let (before, current) = (counts[..<half].map(Double.init), counts[half...].map(Double.init))
-        let ticks = stride(from: 0, to: half, by: 3).map { step in
-            (step: step, text: Words.shortDay(Timestamp(day: now.day - half + 1 + step)))
-        }
+        let ticks = stride(from: 0, to: half, by: 3).map { (step: $0, text: day($0, of: half)) }
         return Charts.landscape(
             "course", before: before, now: current, ticks: ticks,
             "Scores of the last two weeks, a day each, before those of the two weeks before.")
@@ -119,13 +121,10 @@ struct TodayPage: DashboardPage {
     private func table(_ counts: [Int]) -> HTML {
         let half = counts.count / 2
         let rows = (0..<half).map { step in
-            Figures.Row(
-                name: Words.shortDay(Timestamp(day: now.day - half + 1 + step)),
-                values: [Words.number(counts[half + step]), Words.number(counts[step])])
+            [day(step, of: half), Words.number(counts[half + step]), Words.number(counts[step])]
         }
-        return Figures(
-            chart: "course", caption: "Scores a day", columns: ["Day", "Scores", "Two weeks before"], rows: rows
-        ).table
+        return Charts.table(
+            of: "course", caption: "Scores a day", columns: ["Day", "Scores", "Two weeks before"], rows: rows)
     }
 
     // MARK: What waits, and what happened

@@ -107,27 +107,20 @@ struct BoardRules: Equatable, Sendable {
     /// A sentence for each difference.
     func changes(to new: BoardRules) -> [String] {
         var changes: [String] = []
-        if lowest != new.lowest {
-            changes.append(
-                new.lowest.map { "Scores below \(formatter.exact($0)) are refused from now on." }
-                    ?? "Scores have no lower limit any more.")
+        func compare<Value: Equatable>(_ rule: KeyPath<Self, Value?>, lifted: String, set: (Value) -> String) {
+            if self[keyPath: rule] != new[keyPath: rule] { changes.append(new[keyPath: rule].map(set) ?? lifted) }
         }
-        if highest != new.highest {
-            changes.append(
-                new.highest.map { "Scores above \(formatter.exact($0)) are refused from now on." }
-                    ?? "Scores have no upper limit any more.")
+        compare(\.lowest, lifted: "Scores have no lower limit any more.") {
+            "Scores below \(formatter.exact($0)) are refused from now on."
         }
-        if idleDays != new.idleDays {
-            changes.append(
-                new.idleDays.map { "Who sends no score for \(Words.count($0, "day")) leaves the board." }
-                    ?? "Everybody stays on the board, however long they are away.")
+        compare(\.highest, lifted: "Scores have no upper limit any more.") {
+            "Scores above \(formatter.exact($0)) are refused from now on."
         }
-        if seasonsKept != new.seasonsKept {
-            changes.append(
-                new.seasonsKept.map {
-                    "Only the last \(Words.count($0, "season")) \($0 == 1 ? "is" : "are") kept. Older ones are removed for good."
-                }
-                    ?? "All seasons are kept from now on.")
+        compare(\.idleDays, lifted: "Everybody stays on the board, however long they are away.") {
+            "Who sends no score for \(Words.count($0, "day")) leaves the board."
+        }
+        compare(\.seasonsKept, lifted: "All seasons are kept from now on.") {
+            "Only the last \(Words.count($0, "season")) \($0 == 1 ? "is" : "are") kept. Older ones are removed for good."
         }
         if claimHold != new.claimHold, let choice = Self.claimHolds.first(where: { $0.hold == new.claimHold }) {
             changes.append("Rewards can be claimed \(choice.words).")

@@ -4,9 +4,9 @@ import PageParts
 import ShardModel
 
 extension View {
-    /// Rows of a list of leaderboards.
-    func rows(_ boards: [BoardSummary]) -> [HTML] {
-        boards.map { board in
+    /// A list of leaderboards.
+    func table(_ boards: [BoardSummary]) -> HTML {
+        let rows: [HTML] = boards.map { board in
             let spread = board.spread.map { gap in
                 let last = "The \(Words.ordinal(board.page.entries.count))"
                 return gap == "0" ? "\(last) has the same score as the first." : "\(last) is \(gap) behind the first."
@@ -32,10 +32,7 @@ extension View {
                 </tr>
                 """
         }
-    }
-
-    func table(_ boards: [BoardSummary]) -> HTML {
-        dataTable(rows(boards), "Board", .extra("How close it is"), .number("Players"), .number("Ends in"))
+        return dataTable(rows, "Board", .extra("How close it is"), .number("Players"), .number("Ends in"))
     }
 
     /// The leaderboard whose season ends next.

@@ -20,32 +20,28 @@ extension View {
     func groupSections(
         _ pages: [GroupPage], of definition: LeaderboardDefinition, in season: BoardSelector, at address: String
     ) -> [HTML] {
-        zip(definition.contest.groups, pages).map { groupSection($0, $1, definition, season, address) }
-    }
-
-    private func groupSection(
-        _ rule: GroupRule, _ page: GroupPage, _ definition: LeaderboardDefinition, _ season: BoardSelector,
-        _ address: String
-    ) -> HTML {
-        let format = ScoreFormat(page.groups.map(\.score), of: definition)
-        let rows: [HTML] = page.groups.map { group in
-            let members = BoardSelector(
-                window: season.window, season: season.season, dimension: rule.dimension, value: text(of: group.name))
+        zip(definition.contest.groups, pages).map { rule, page -> HTML in
+            let format = ScoreFormat(page.groups.map(\.score), of: definition)
+            let rows: [HTML] = page.groups.map { group in
+                let members = BoardSelector(
+                    window: season.window, season: season.season, dimension: rule.dimension, value: text(of: group.name)
+                )
+                return """
+                    <tr><td class="place">\(group.rank)</td><th scope="row"><a href="\(boardPath)?\(members.query)"><bdi>\(text(of: group.name))</bdi></a></th>\
+                    <td class="num extra soft">\(Words.number(group.memberCount))</td><td class="num score">\(format.text(group.score))</td></tr>
+                    """
+            }
+            let end = groupOffset + page.groups.count
+            let more: HTML? =
+                end < page.total
+                ? "<p><a class=\"more\" href=\"\(address)groups=\(end)\">More groups</a></p>" : nil
+            let counted = rule.top.map { "its best \(Words.count($0, "member"))" } ?? "all its members"
             return """
-                <tr><td class="place">\(group.rank)</td><th scope="row"><a href="\(boardPath)?\(members.query)"><bdi>\(text(of: group.name))</bdi></a></th>\
-                <td class="num extra soft">\(Words.number(group.memberCount))</td><td class="num score">\(format.text(group.score))</td></tr>
+                <section><h2>By \(rule.dimension)\(page.season.map { ", \($0)" } ?? "")</h2>
+                <p>\(Words.count(page.total, "group")), each with the \(rule.isAverage ? "average" : "sum") of \(counted).</p>
+                \(dataTable(rows, .place, "Group", .extraNumber("Members"), .number("Score"), kind: "ranking"))\(more)</section>
                 """
         }
-        let end = groupOffset + page.groups.count
-        let more: HTML? =
-            end < page.total
-            ? "<p><a class=\"more\" href=\"\(address)groups=\(end)\">More groups</a></p>" : nil
-        let counted = rule.top.map { "its best \(Words.count($0, "member"))" } ?? "all its members"
-        return """
-            <section><h2>By \(rule.dimension)\(page.season.map { ", \($0)" } ?? "")</h2>
-            <p>\(Words.count(page.total, "group")), each with the \(rule.isAverage ? "average" : "sum") of \(counted).</p>
-            \(dataTable(rows, .place, "Group", .extraNumber("Members"), .number("Score"), kind: "ranking"))\(more)</section>
-            """
     }
 }
 

@@ -8,24 +8,15 @@ import UseCases
 struct Input {
     let name: String
     let label: String
-    let type: String
-    let autocomplete: String
+    var type = "text"
+    var autocomplete = "off"
     var hint: HTML?
-    var value = ""
 
-    static let email = Input("email", "E-mail address", type: "email", autocomplete: "username")
-    static let password = Input("password", "Password", type: "password", autocomplete: "current-password")
+    static let email = Input(name: "email", label: "E-mail address", type: "email", autocomplete: "username")
+    static let password = Input(name: "password", label: "Password", type: "password", autocomplete: "current-password")
     static let newPassword = Input(
-        "password", "New password", type: "password", autocomplete: "new-password",
+        name: "password", label: "New password", type: "password", autocomplete: "new-password",
         hint: "At least \(Accounts.passwordLengthMin) characters. A few unrelated words work well.")
-
-    init(_ name: String, _ label: String, type: String = "text", autocomplete: String = "off", hint: HTML? = nil) {
-        self.name = name
-        self.label = label
-        self.type = type
-        self.autocomplete = autocomplete
-        self.hint = hint
-    }
 
     /// Tells password managers which account a form is about.
     static func username(_ email: String) -> HTML {
@@ -40,7 +31,7 @@ struct Input {
         let problem = named.map { AdminProblem(.invalidFields, $0.message) } ?? mistake.problem
         let isOwn = named.map { $0.field == name } ?? isMain
         let own = Mistake(problem: isOwn ? problem : nil, typed: mistake.typed)
-        let kept: HTML? = type == "password" ? nil : " value=\"\(mistake.typed[name] ?? value)\""
+        let kept: HTML? = type == "password" ? nil : " value=\"\(mistake.typed[name] ?? "")\""
         let note: HTML? = hint.map { "<p class=\"hint\" id=\"\(name)-hint\">\($0)</p>" }
         return """
             <div class="input\(own.mark)"><label for="\(name)">\(label)</label>

@@ -11,7 +11,7 @@ enum SecondFactorPage {
     static func show(_ visit: Visit) async throws -> Response {
         guard visit.cookie(cookie) != nil else { return restart(visit) }
         let field = Input(
-            "code", "Code", autocomplete: "one-time-code",
+            name: "code", label: "Code", autocomplete: "one-time-code",
             hint: "The six digits from your authenticator app, or one of your recovery codes.")
         return visit.page(
             "Enter your code",

@@ -45,16 +45,14 @@ enum SignInLink {
         let header = visit.request.headers[.authorization] ?? ""
         let token = header.hasPrefix("Bearer ") ? String(header.dropFirst(7)) : ""
         guard try await visit.caller(withToken: token) != nil else {
-            var writer = JSONWriter()
-            writer.object {
-                $0.member("code", "invalid_token")
-                $0.member("title", "The token isn't valid")
-                $0.member("status", 401)
-                $0.member("detail", "It may have been replaced or revoked.")
-            }
+            let problem: JSONValue = [
+                "code": .string("invalid_token"), "title": .string("The token isn't valid"),
+                "status": .integer(Int64(401)),
+                "detail": .string("It may have been replaced or revoked."),
+            ]
             return Response(
                 status: .unauthorized, headers: [.contentType: "application/problem+json"],
-                body: ResponseBody(byteBuffer: writer.buffer))
+                body: ResponseBody(byteBuffer: ByteBuffer(string: problem.description)))
         }
         let path = visit.dashboard.signInPath(for: token, lifetime: .seconds(60))
         return Response(

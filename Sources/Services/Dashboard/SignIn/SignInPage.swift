@@ -10,7 +10,7 @@ import UseCases
 enum SignInPage {
     static func show(_ visit: Visit) async throws -> Response {
         let mistake = visit.mistake(if: !visit.form.has("token"))
-        let notice: HTML? = notice(visit.query).map { "<p class=\"also\" role=\"status\">\($0)</p>" }
+        let notice: HTML? = notices[visit.query["form"] ?? ""].map { "<p class=\"also\" role=\"status\">\($0)</p>" }
         let signUp: HTML? =
             try visit.accounts.signUpPolicy == .closed ? nil : " <a href=\"/sign-up\">Create an account</a>"
         return visit.page(
@@ -50,14 +50,11 @@ enum SignInPage {
         }
     }
 
-    private static func notice(_ query: Form) -> String? {
-        switch query["form"] {
-        case "lost": "Your session had ended, so the form changed nothing. Sign in, and send it again."
-        case "expired": "That took too long. Sign in again."
-        case "reset": "Your password is changed. Sign in with the new one."
-        default: nil
-        }
-    }
+    private static let notices = [
+        "lost": "Your session had ended, so the form changed nothing. Sign in, and send it again.",
+        "expired": "That took too long. Sign in again.",
+        "reset": "Your password is changed. Sign in with the new one.",
+    ]
 
     private static func tokenForm(_ visit: Visit) -> HTML {
         let mistake = visit.mistake(if: visit.form.has("token"))
@@ -69,7 +66,8 @@ enum SignInPage {
             <code>laurel dashboard</code> prints a link that signs you in.
             """
             : "It begins with <code>lrl_member_</code>. The operator’s token doesn’t work at this address."
-        let field = Input("token", "Your token", type: "password", autocomplete: "current-password", hint: hint)
+        let field = Input(
+            name: "token", label: "Your token", type: "password", autocomplete: "current-password", hint: hint)
         return """
             <details class="small"\(mistake.isMade ? " open" : "")><summary>I have a token</summary>
               <form method="post" action="/sign-in" class="stack"><input type="hidden" name="next" value="\(visit.next)">

@@ -36,11 +36,8 @@ enum SingleSignOn {
         do {
             var response = Response.redirect(
                 to: try await provider.authorizationURL(for: attempt(secret, visit), at: now))
-            let fields = ["secret": secret, "next": visit.next, "invitation": invitation].compactMapValues {
-                $0.map(Form.encoded)
-            }
-            let state = fields.filter { $1.utf8.count <= valueByteCountMax }.map { "\($0)=\($1)" }.joined(
-                separator: "&")
+            let fields: [(String, String?)] = [("secret", secret), ("next", visit.next), ("invitation", invitation)]
+            let state = queryString(fields.filter { Form.encoded($1 ?? "").utf8.count <= valueByteCountMax })
             let sealed = visit.dashboard.sessions.seal.seal(
                 state, for: cookie, until: now.advanced(by: lifetime).milliseconds)
             visit.setCookie(cookie, sealed, lifetime: lifetime, in: &response)
@@ -62,7 +59,7 @@ enum SingleSignOn {
             }
             let person = try await provider.identity(from: visit.query, of: attempt(secret, visit), at: now)
             let outcome = try await visit.accounts.signIn(
-                ExternalIdentity(issuer: person.issuer, subject: person.subject, email: person.email),
+                (issuer: person.issuer, subject: person.subject, email: person.email),
                 invitation: state["invitation"], from: visit.client)
             var response = try await visit.welcome(outcome, next: state["next"])
             visit.setCookie(cookie, "", lifetime: .zero, in: &response)

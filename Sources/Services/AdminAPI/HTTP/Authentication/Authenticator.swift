@@ -24,8 +24,11 @@ final class Authenticator: Sendable {
 
     /// Returns the caller, or throws if the token is missing or wrong.
     func call(_ request: Request, _ context: AdminContext) async throws -> AdminCall {
-        guard let sent = try sentToken(request) else {
+        guard let header = request.headers[.authorization] else {
             throw AdminProblem(.missingToken, "Send a token as Authorization: Bearer.")
+        }
+        guard let sent = bearerToken(in: header) else {
+            throw AdminProblem(.missingToken, "Authorization must have the form Bearer <token>.")
         }
         guard var call = try await administration.authenticate(sent, operator: token) else {
             try noteFailure(context)
@@ -46,14 +49,6 @@ final class Authenticator: Sendable {
         logger.notice(
             "A wrong token was sent.",
             metadata: ["address": "\(context.address)", "request_id": "\(context.requestID)"])
-    }
-
-    private func sentToken(_ request: Request) throws -> String? {
-        guard let header = request.headers[.authorization] else { return nil }
-        guard let token = bearerToken(in: header) else {
-            throw AdminProblem(.missingToken, "Authorization must have the form Bearer <token>.")
-        }
-        return token
     }
 
     /// The version that `If-Match` names: an ETag as it was received.

@@ -27,9 +27,8 @@ extension AdminRoute {
             return try await exchange.accounts.inviteCustomer(
                 email ?? "", studio: studio ?? "", plan: plan, exchange.call)
         },
-        AdminRoute(.delete, "invitations/{invitation}") { exchange in
-            try exchange.readNothing()
-            return AdminAnswer(
+        .withoutFields(.delete, "invitations/{invitation}") { exchange in
+            AdminAnswer(
                 try await exchange.accounts.revokeInvitation(exchange.id("invitation"), exchange.call).invitationJSON)
         },
     ]
@@ -43,8 +42,7 @@ extension AdminRoute {
                 "second_factor": .boolean(account?.hasSecondFactor == true),
             ])
         },
-        AdminRoute(.post, "members/{member}/recover") { exchange in
-            try exchange.readNothing()
+        .withoutFields(.post, "members/{member}/recover") { exchange in
             let link = try await exchange.accounts.recover(exchange.member, exchange.call)
             return AdminAnswer([
                 "email": .string(link.ticket.email), "url": .optional(link.url),
@@ -73,7 +71,7 @@ extension Exchange {
     }
 
     fileprivate func endSessions(only session: TicketID?) async throws -> AdminAnswer {
-        try readNothing()
+        try read { _ in () }
         let count = try await accounts.endSessions(of: member, only: session, call)
         return AdminAnswer(["ended": .integer(count)])
     }

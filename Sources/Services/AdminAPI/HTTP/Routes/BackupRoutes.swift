@@ -15,8 +15,7 @@ extension AdminRoute {
             if exchange.administration.hooks.cluster?.layout.isDividing == true {
                 throw AdminProblem(.unavailable, "The shards are being divided. Take the backup when that is done.")
             }
-            let outline: [UInt8]
-            do { outline = try await backup.outline() } catch {
+            guard let outline = try? await backup.outline() else {
                 throw AdminProblem(.unavailable, "The log can't be read at the moment.")
             }
             guard let json = try? JSONValue(body: outline) else {

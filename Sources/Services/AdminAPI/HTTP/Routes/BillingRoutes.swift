@@ -59,8 +59,7 @@ extension AdminRoute {
         AdminRoute(.get, "tenants/{tenant}/statements/{month}", [.format, .customer, .from, .to]) {
             try await $0.statement()
         },
-        AdminRoute(.post, "tenants/{tenant}/statements/{month}/verify") { exchange in
-            try exchange.readNothing()
+        .withoutFields(.post, "tenants/{tenant}/statements/{month}/verify") { exchange in
             let (stored, again) = try await exchange.administration.recomputed(
                 exchange.month, of: exchange.id("tenant"), exchange.call)
             return AdminAnswer([

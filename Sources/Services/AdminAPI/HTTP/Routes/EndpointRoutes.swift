@@ -32,8 +32,7 @@ extension AdminRoute {
             return try await exchange.administration.editEndpoint(
                 exchange.id("endpoint"), of: exchange.id("project"), edit, exchange.call)
         },
-        AdminRoute(.delete, endpoint) { exchange in
-            try exchange.readNothing()
+        .withoutFields(.delete, endpoint) { exchange in
             let id: EndpointID = try exchange.id("endpoint")
             try await exchange.administration.deleteEndpoint(id, of: exchange.id("project"), exchange.call)
             return AdminAnswer(["id": .string(id.text), "status": .string("deleted")])
@@ -44,9 +43,8 @@ extension AdminRoute {
                 exchange.call)
             return AdminAnswer(report.json.revealing("secret", secret), version: report.project.version)
         },
-        AdminRoute(.post, endpoint + "/pause") { exchange in
-            try exchange.readNothing()
-            return try await exchange.administration.pauseEndpoint(
+        .withoutFields(.post, endpoint + "/pause") { exchange in
+            try await exchange.administration.pauseEndpoint(
                 exchange.id("endpoint"), of: exchange.id("project"), exchange.call)
         },
         AdminRoute(.post, endpoint + "/resume") { exchange in
@@ -67,8 +65,10 @@ extension AdminRoute {
         },
         AdminRoute(.get, endpoint + "/deliveries", [.limit, .cursor, .state]) { exchange in
             let limit = try exchange.limit
+            let states = Delivery.State.allCases.map(\.rawValue).joined(separator: ", ")
             let found = try await exchange.administration.deliveries(
-                to: exchange.id("endpoint"), of: exchange.id("project"), exchange.deliveryState,
+                to: exchange.id("endpoint"), of: exchange.id("project"),
+                exchange.value(.state, "One of \(states) is allowed.", Delivery.State.init),
                 after: exchange.cursor(deliveryPlace), limit: limit, exchange.call)
             let next = found.count < limit ? nil : found.last.map { "\($0.queuedAt.milliseconds)-\($0.event)" }
             return AdminPage(items: found, next: next)
@@ -78,9 +78,8 @@ extension AdminRoute {
                 of: exchange.event, to: exchange.id("endpoint"), of: exchange.id("project"), exchange.call)
             return AdminAnswer(delivery.json.appending(["tried": .array(attempts.map(\.json))]))
         },
-        AdminRoute(.post, endpoint + "/deliveries/{event}/retry") { exchange in
-            try exchange.readNothing()
-            return try await exchange.administration.retryDelivery(
+        .withoutFields(.post, endpoint + "/deliveries/{event}/retry") { exchange in
+            try await exchange.administration.retryDelivery(
                 of: exchange.event, to: exchange.id("endpoint"), of: exchange.id("project"), exchange.call)
         },
     ]
@@ -100,13 +99,6 @@ extension Exchange {
             try segment("event", "The id of an event begins with evt_.") {
                 $0.hasPrefix("evt_") && $0.utf8.count <= 200 ? $0 : nil
             }
-        }
-    }
-
-    fileprivate var deliveryState: Delivery.State? {
-        get throws {
-            let words = Delivery.State.allCases.map(\.rawValue).joined(separator: ", ")
-            return try value(.state, "One of \(words) is allowed.", Delivery.State.init)
         }
     }
 }

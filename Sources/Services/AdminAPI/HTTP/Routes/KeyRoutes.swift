@@ -15,15 +15,15 @@ extension AdminRoute {
             ) { $0.record.json(lastUsedAt: $0.lastUsedAt, at: now) }
         },
         AdminRoute(.post, "projects/{project}/keys") { exchange in
-            let new = try exchange.read { body in
-                NewKey(
-                    name: body.name("name", required: true) ?? "",
-                    grant: KeyGrant(
-                        scopes: body.scopes("scopes") ?? [.read, .write], leaderboards: body.patterns("leaderboards")),
-                    rate: Rate.read(body, "rate"), expiresAt: body.time("expires_at"))
+            let (name, grant, rate, expiry) = try exchange.read { body in
+                let name = body.name("name", required: true) ?? ""
+                let grant = KeyGrant(
+                    scopes: body.scopes("scopes") ?? [.read, .write], leaderboards: body.patterns("leaderboards"))
+                return (name, grant, Rate.read(body, "rate"), body.time("expires_at"))
             }
-            return AdminAnswer.fresh(
-                try await exchange.administration.createKey(new, in: exchange.id("project"), exchange.call), exchange)
+            let fresh = try await exchange.administration.createKey(
+                name: name, grant: grant, rate: rate, expiresAt: expiry, in: exchange.id("project"), exchange.call)
+            return AdminAnswer.fresh(fresh, exchange)
         },
         AdminRoute(.get, "keys/{key}") { exchange in
             let key = try await exchange.administration.key(exchange.id("key"), exchange.call)
@@ -41,8 +41,7 @@ extension AdminRoute {
                 try await exchange.administration.rotateKey(
                     exchange.id("key"), overlapSeconds: exchange.overlapSeconds, exchange.call), exchange)
         },
-        AdminRoute(.post, "keys/{key}/revoke") { exchange in
-            try exchange.readNothing()
+        .withoutFields(.post, "keys/{key}/revoke") { exchange in
             let id: KeyID = try exchange.id("key")
             let key = try await exchange.administration.revokeKey(id, exchange.call)
             return AdminAnswer(

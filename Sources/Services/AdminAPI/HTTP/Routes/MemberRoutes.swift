@@ -27,9 +27,8 @@ extension AdminRoute {
             return try await exchange.administration.setRole(
                 of: exchange.id("member"), to: role ?? .viewer, exchange.call)
         },
-        AdminRoute(.delete, "members/{member}") { exchange in
-            try exchange.readNothing()
-            return try await exchange.administration.removeMember(exchange.id("member"), exchange.call)
+        .withoutFields(.delete, "members/{member}") { exchange in
+            try await exchange.administration.removeMember(exchange.id("member"), exchange.call)
         },
     ]
 }

@@ -11,13 +11,11 @@ extension AdminRoute {
                 exchange.call)
         },
         AdminRoute(.post, "tenants/{tenant}/projects") { exchange in
-            let new = try exchange.read { body in
-                NewProject(
-                    id: body.id("id"), name: body.name("name", required: true) ?? "",
-                    environment: body.choice("environment") ?? .live)
+            let (id, name, environment) = try exchange.read { body -> (ProjectID?, String, Project.Environment) in
+                (body.id("id"), body.name("name", required: true) ?? "", body.choice("environment") ?? .live)
             }
             let project = try await exchange.administration.createProject(
-                new, in: exchange.id("tenant"), exchange.call)
+                id: id, name: name, environment: environment, in: exchange.id("tenant"), exchange.call)
             return AdminAnswer.created(project.json, version: project.version, at: "projects/\(project.id)")
         },
         AdminRoute(.get, "projects/{project}") { exchange in
@@ -27,9 +25,8 @@ extension AdminRoute {
             let name = try exchange.read { $0.name("name", required: true) ?? "" }
             return try await exchange.administration.renameProject(exchange.id("project"), to: name, exchange.call)
         },
-        AdminRoute(.delete, "projects/{project}") { exchange in
-            try exchange.readNothing()
-            return try await exchange.administration.deleteProject(exchange.id("project"), exchange.call)
+        .withoutFields(.delete, "projects/{project}") { exchange in
+            try await exchange.administration.deleteProject(exchange.id("project"), exchange.call)
         },
         AdminRoute(.get, "projects/{project}/settings") { exchange in
             let project = try await exchange.administration.project(exchange.id("project"), exchange.call)

@@ -16,29 +16,25 @@ extension AdminRoute {
                 "project": .string(project.text), "from": .day(days.lowerBound), "to": .day(days.upperBound),
                 "days": .array(
                     byDay.sorted { $0.key < $1.key }.map { day, rows in
-                        ["day": .day(day), "metrics": .counts(sums(rows))]
+                        ["day": .day(day), "metrics": .counts(totals(rows))]
                     }),
                 "total": .counts(totals(usage.rows)), "now": .counts(usage.now),
             ])
         },
         AdminRoute(.get, "audit", [.limit, .cursor, .tenant]) { exchange in
             try await exchange.administration.audit(
-                of: exchange.tenant, before: exchange.revision, limit: exchange.limit, exchange.call)
+                of: exchange.tenant,
+                before: exchange.cursor { ClientNumber.opaque($0, as: Int64.self).flatMap { $0 > 0 ? $0 : nil } },
+                limit: exchange.limit, exchange.call)
         },
     ]
 
     /// Sums up the days. A running metric counts on from day to day, so its last day has the total. Precondition: the
     /// rows are in the order of their days.
     private static func totals(_ rows: [UsageRow]) -> [String: Int64] {
-        Dictionary(rows.map { ($0.metric, $0) }) { before, row in
-            guard UsageRow.RunningMetric(rawValue: row.metric) == nil else { return row }
-            var sum = row
-            sum.value &+= before.value
-            return sum
-        }.mapValues(\.value)
-    }
-
-    private static func sums(_ rows: [UsageRow]) -> [String: Int64] {
-        Dictionary(rows.map { ($0.metric, $0.value) }, uniquingKeysWith: &+)
+        rows.reduce(into: [:]) { totals, row in
+            let isRunning = UsageRow.RunningMetric(rawValue: row.metric) != nil
+            totals[row.metric] = isRunning ? row.value : totals[row.metric, default: 0] &+ row.value
+        }
     }
 }

@@ -30,9 +30,10 @@ extension AdminRoute {
         },
         AdminRoute(.post, "shards/{shard}/move") { exchange in
             let shard = try exchange.shard
+            // Reading throws unless there is a target.
             let (target, dryRun) = try exchange.read { ($0.node("to"), $0.flag("dry_run")) }
             return try await exchange.administration.order(exchange.call, dryRun: dryRun) {
-                try $0.move(shard, to: $0.number(of: target), $1)
+                try $0.move(shard, to: $0.number(of: target!), $1)
             }
         },
         AdminRoute(.post, "shards/{shard}/unpin") { exchange in
@@ -45,25 +46,20 @@ extension AdminRoute {
             return try await exchange.administration.order(exchange.call) { $0.quarantine(shard, reason: reason, $1) }
         },
         AdminRoute(.post, "shards/{shard}/release") { exchange in
-            let request = try exchange.read { ReleaseRequest($0) }
+            let loss = try exchange.read { LossAcceptance($0) }
             let shard = try exchange.shard
-            switch request {
-            case .whole:
+            guard let loss else {
                 return try await exchange.administration.order(exchange.call) { $0.release(shard, $1) }
-            case .acceptingLoss(let number, let fromCheckpoint):
-                return try await exchange.administration.acceptLoss(
-                    of: shard, endingAt: number, fromCheckpoint: fromCheckpoint, exchange.call)
             }
+            return try await exchange.administration.acceptLoss(
+                of: shard, endingAt: loss.lastRecord, fromCheckpoint: loss.fromCheckpoint, exchange.call)
         },
-        AdminRoute(.post, "shards/{shard}/verify") { exchange in
-            try exchange.readNothing()
+        .withoutFields(.post, "shards/{shard}/verify") { exchange in
             let shard = try exchange.shard
             // Throws outside of a cluster, where there are no followers to compare with.
             _ = try await exchange.administration.visibleState(ofShards: [Int(shard.number)], exchange.call)
             let inspection = try exchange.administration.inspection(exchange.call)
-            do throws(ServiceError) { return try await inspection.compare(shard: Int(shard.number)) } catch {
-                throw AdminProblem(error)
-            }
+            return try await askingNode { try await inspection.compare(shard: Int(shard.number)) }
         },
     ]
 
@@ -73,12 +69,10 @@ extension AdminRoute {
             let shard = try exchange.shard
             let inspection = try exchange.administration.inspection(exchange.call)
             let (position, limit) = (try exchange.position, try exchange.limit)
-            do throws(ServiceError) {
-                let found = try await inspection.inspectLog(of: Int(shard.number), from: position, limit: limit)
-                return AdminAnswer(found.json(of: shard))
-            } catch {
-                throw AdminProblem(error)
+            let found = try await askingNode {
+                try await inspection.inspectLog(of: Int(shard.number), from: position, limit: limit)
             }
+            return AdminAnswer(found.json(of: shard))
         },
         AdminRoute(.get, "checkpoints", [.shard]) { exchange in
             let inspection = try exchange.administration.inspection(exchange.call)
@@ -88,8 +82,7 @@ extension AdminRoute {
             let shards = shard.map { [Int($0.number)] } ?? []
             return AdminAnswer.checkpoints(await inspection.checkpoints(of: shards, verifying: false))
         },
-        AdminRoute(.post, "shards/{shard}/checkpoints/verify") { exchange in
-            try exchange.readNothing()
+        .withoutFields(.post, "shards/{shard}/checkpoints/verify") { exchange in
             let shard = try exchange.shard
             let inspection = try exchange.administration.inspection(exchange.call)
             return AdminAnswer.checkpoints(await inspection.checkpoints(of: [Int(shard.number)], verifying: true))
@@ -119,11 +112,11 @@ extension Exchange {
 
 extension ObjectReader {
     /// A node's number or name as a string, since many JSON readers have less than 64 bits.
-    fileprivate func node(_ name: String) -> NodeReference {
-        guard let text = text(name, byteCount: 1...64, required: true) else { return .none }
+    fileprivate func node(_ name: String) -> NodeReference? {
+        guard let text = text(name, byteCount: 1...64, required: true) else { return nil }
         if let reference = NodeReference(text) { return reference }
         findings.add(field(name), .value, NodeReference.rule)
-        return .none
+        return nil
     }
 }
 

@@ -19,9 +19,8 @@ extension AdminRoute {
             return try await exchange.administration.offerPlan(
                 exchange.id("plan"), stripePrices: prices ?? [], exchange.call)
         },
-        AdminRoute(.delete, "plans/{plan}/offer") { exchange in
-            try exchange.readNothing()
-            return try await exchange.administration.withdrawOffer(of: exchange.id("plan"), exchange.call)
+        .withoutFields(.delete, "plans/{plan}/offer") { exchange in
+            try await exchange.administration.withdrawOffer(of: exchange.id("plan"), exchange.call)
         },
         AdminRoute(.get, "tenants/{tenant}/subscription") { try await $0.subscription(checkoutURL: nil) },
         AdminRoute(.put, "tenants/{tenant}/subscription") { exchange in
@@ -29,8 +28,7 @@ extension AdminRoute {
             let url = try await exchange.administration.choosePlan(plan, for: exchange.id("tenant"), exchange.call)
             return try await exchange.subscription(checkoutURL: url)
         },
-        AdminRoute(.post, "tenants/{tenant}/subscription/portal") { exchange in
-            try exchange.readNothing()
+        .withoutFields(.post, "tenants/{tenant}/subscription/portal") { exchange in
             let url = try await exchange.administration.portalURL(of: exchange.id("tenant"), exchange.call)
             return AdminAnswer(["url": .string(url)])
         },

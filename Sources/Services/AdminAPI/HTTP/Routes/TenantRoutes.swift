@@ -10,12 +10,10 @@ extension AdminRoute {
                 withDeleted: exchange.withAll, after: exchange.after(), limit: exchange.limit, exchange.call)
         },
         AdminRoute(.post, "tenants") { exchange in
-            let new = try exchange.read { body in
-                NewTenant(
-                    id: body.id("id"), name: body.name("name", required: true) ?? "",
-                    plan: body.id("plan") ?? Plan.free.id)
+            let (id, name, plan) = try exchange.read { body in
+                (body.id("id") as TenantID?, body.name("name", required: true) ?? "", body.id("plan") ?? Plan.free.id)
             }
-            let tenant = try await exchange.administration.createTenant(new, exchange.call)
+            let tenant = try await exchange.administration.createTenant(id: id, name: name, plan: plan, exchange.call)
             return AdminAnswer.created(tenant.json, version: tenant.version, at: "tenants/\(tenant.id)")
         },
         AdminRoute(.get, "tenants/{tenant}") { exchange in
@@ -34,17 +32,14 @@ extension AdminRoute {
             return try await exchange.administration.setScripts(
                 of: exchange.id("tenant"), allowed: allowed, exchange.call)
         },
-        AdminRoute(.post, "tenants/{tenant}/suspend") { exchange in
-            try exchange.readNothing()
-            return try await exchange.administration.suspendTenant(exchange.id("tenant"), exchange.call)
+        .withoutFields(.post, "tenants/{tenant}/suspend") { exchange in
+            try await exchange.administration.suspendTenant(exchange.id("tenant"), exchange.call)
         },
-        AdminRoute(.post, "tenants/{tenant}/resume") { exchange in
-            try exchange.readNothing()
-            return try await exchange.administration.resumeTenant(exchange.id("tenant"), exchange.call)
+        .withoutFields(.post, "tenants/{tenant}/resume") { exchange in
+            try await exchange.administration.resumeTenant(exchange.id("tenant"), exchange.call)
         },
-        AdminRoute(.delete, "tenants/{tenant}") { exchange in
-            try exchange.readNothing()
-            return try await exchange.administration.deleteTenant(exchange.id("tenant"), exchange.call)
+        .withoutFields(.delete, "tenants/{tenant}") { exchange in
+            try await exchange.administration.deleteTenant(exchange.id("tenant"), exchange.call)
         },
     ]
 }

@@ -15,11 +15,10 @@ extension AdminRoute {
             ) { $0.json(at: now) }
         },
         AdminRoute(.post, "members/{member}/tokens") { exchange in
-            let new = try exchange.read { body in
-                NewToken(name: body.name("name", required: true) ?? "", expiresAt: body.time("expires_at"))
-            }
+            let (name, expiry) = try exchange.read { ($0.name("name", required: true) ?? "", $0.time("expires_at")) }
             return AdminAnswer.fresh(
-                try await exchange.administration.createToken(new, for: exchange.id("member"), exchange.call), exchange)
+                try await exchange.administration.createToken(
+                    name: name, expiresAt: expiry, for: exchange.id("member"), exchange.call), exchange)
         },
         AdminRoute(.get, "tokens/{token}") { exchange in
             AdminAnswer(try await exchange.administration.token(exchange.id("token"), exchange.call), exchange)
@@ -29,9 +28,8 @@ extension AdminRoute {
                 try await exchange.administration.rotateToken(
                     exchange.id("token"), overlapSeconds: exchange.overlapSeconds, exchange.call), exchange)
         },
-        AdminRoute(.post, "tokens/{token}/revoke") { exchange in
-            try exchange.readNothing()
-            return AdminAnswer(
+        .withoutFields(.post, "tokens/{token}/revoke") { exchange in
+            AdminAnswer(
                 try await exchange.administration.revokeToken(exchange.id("token"), exchange.call), exchange)
         },
     ]

@@ -15,18 +15,15 @@ extension AdminRoute {
                 ])
             }
         },
-        AdminRoute(.post, "projects/{project}/undelete") { exchange in
-            try exchange.readNothing()
+        .withoutFields(.post, "projects/{project}/undelete") { exchange in
             let (project, slugs) = try await exchange.administration.undeleteProject(
                 exchange.id("project"), exchange.call)
             return AdminAnswer(project.json.merged(with: ["unpublished": .strings(slugs)]), version: project.version)
         },
-        AdminRoute(.post, "projects/{project}/purge") { exchange in
-            try exchange.readNothing()
-            return try await exchange.administration.purgeProject(exchange.id("project"), exchange.call)
+        .withoutFields(.post, "projects/{project}/purge") { exchange in
+            try await exchange.administration.purgeProject(exchange.id("project"), exchange.call)
         },
-        AdminRoute(.post, "tenants/{tenant}/undelete") { exchange in
-            try exchange.readNothing()
+        .withoutFields(.post, "tenants/{tenant}/undelete") { exchange in
             let (tenant, slugs) = try await exchange.administration.undeleteTenant(exchange.id("tenant"), exchange.call)
             return AdminAnswer(tenant.json.merged(with: ["unpublished": .strings(slugs)]), version: tenant.version)
         },

@@ -115,8 +115,9 @@ let modules: [Target] = [
         "Sources/Runtime/Tenancy", "Admission", "ControlPlane", "Cryptography", "Formats", "Leaderboards", "Logging",
         "NIOCore", "NameRules", "ServiceLifecycle", "ShardModel", "Telemetry"),
     target(
-        "Sources/Runtime/UseCases", "Admission", "ControlPlane", "Cryptography", "EventHistories", "Events", "Formats",
-        "Leaderboards", "Logging", "NIOCore", "NameRules", "NodeCalls", "ServiceLifecycle", "ShardModel", "Tenancy"),
+        "Sources/Runtime/UseCases", "Admission", "Codecs", "ControlPlane", "Cryptography", "EventHistories", "Events",
+        "Formats", "Leaderboards", "Logging", "NIOCore", "NameRules", "NodeCalls", "ServiceLifecycle", "ShardModel",
+        "Tenancy"),
 
     target(
         "Sources/Services/AdminAPI", "AdminUseCases", "Admission", "Billing", "ClusterTopology", "Codecs",
@@ -137,8 +138,8 @@ let modules: [Target] = [
         "Sources/Services/NodeLink", "AsyncIO", "ClusterTopology", "Leaderboards", "Logging", "NIOCore", "NIOExtras",
         "NIOPosix", "NIOSSL", "NodeCalls", "Randomness", "RedisProtocol", "ServiceLifecycle", "ShardModel"),
     target(
-        "Sources/Services/PublicPages", "Codecs", "ControlPlane", "Cryptography", "Documentation", "Events", "Formats",
-        "Leaderboards", "NIOCore", "NodeCalls", "PageParts", "ShardModel"),
+        "Sources/Services/PublicPages", "ControlPlane", "Cryptography", "Documentation", "Events", "Formats",
+        "Leaderboards", "NodeCalls", "PageParts", "ShardModel", "UseCases"),
     target(
         "Sources/Services/RedisFrontend", "Admission", "AsyncIO", "ControlPlane", "Leaderboards", "Logging", "NIOCore",
         "NIOExtras", "NIOPosix", "NIOSSL", "NodeCalls", "Randomness", "RedisProtocol", "ServiceLifecycle",

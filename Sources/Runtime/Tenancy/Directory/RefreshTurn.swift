@@ -2,22 +2,35 @@ internal import Synchronization
 
 /// An asynchronous lock: callers take turns.
 final class RefreshTurn: Sendable {
-    /// Nil while the lock is free.
-    private let waiting = Mutex<[CheckedContinuation<Void, Never>]?>(nil)
+    private struct State: Sendable {
+        var isTaken = false
+        var waiting: [CheckedContinuation<Void, Never>] = []
+    }
+
+    private let state = Mutex(State())
 
     func begin() async {
-        await withCheckedContinuation { (continuation: CheckedContinuation<Void, Never>) in
-            waiting.withLock { waiting in
-                guard waiting == nil else { return waiting!.append(continuation) }
-                waiting = []
-                continuation.resume()
+        await withCheckedContinuation { continuation in
+            let isFree = state.withLock { state in
+                if state.isTaken {
+                    state.waiting.append(continuation)
+                    return false
+                }
+                state.isTaken = true
+                return true
             }
+            if isFree { continuation.resume() }
         }
     }
 
     func end() {
-        waiting.withLock { waiting in
-            if waiting?.isEmpty == false { waiting?.removeFirst().resume() } else { waiting = nil }
+        let next = state.withLock { state -> CheckedContinuation<Void, Never>? in
+            if state.waiting.isEmpty {
+                state.isTaken = false
+                return nil
+            }
+            return state.waiting.removeFirst()
         }
+        next?.resume()
     }
 }

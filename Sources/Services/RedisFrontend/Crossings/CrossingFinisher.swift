@@ -28,14 +28,19 @@ package final class CrossingFinisher: Service {
         await cancelWhenGracefulShutdown { [self] in
             await withDiscardingTaskGroup { group in
                 while (try? await Task.sleep(for: .milliseconds(250))) != nil {
-                    for intent in await self.overdue() { group.addTask { await self.finish(intent) } }
+                    for intent in await self.overdue() where self.claim(intent) {
+                        group.addTask { await self.finish(intent) }
+                    }
                 }
             }
         }
     }
 
+    private func claim(_ intent: [UInt8]) -> Bool {
+        busy.withLock { $0.count < Self.busyCountMax && $0.insert(intent).inserted }
+    }
+
     private func finish(_ intent: [UInt8]) async {
-        guard busy.withLock({ $0.count < Self.busyCountMax && $0.insert(intent).inserted }) else { return }
         defer { busy.withLock { _ = $0.remove(intent) } }
         do throws(ServiceError) {
             try await courier.finish(intent)

@@ -24,9 +24,8 @@ let libraries: [(repository: String, version: Version, products: [String])] = [
 let system: [Target] = [
     headers("CExpat"), headers("CLibcrypto"), headers("CNghttp2"), headers("CPasswords"), headers("CPostgres"),
     headers("CQREncode"), headers("CRocksDB"), headers("CSQLite"), headers("CZip"), headers("CZlib"),
-    shim("CCommit"), shim("CCurl", links: "curl", "ssl", "crypto"), shim("CIntrinsics"),
-    shim("CLua", links: "lua5.4", "crypto", "m"),
-    shim("CPages"), shim("CThreads", links: "z"), shim("CUring", links: "uring"),
+    shim("CCommit"), shim("CCurl", links: "curl", "ssl", "crypto"), shim("CIntrinsics"), shim("CPages"),
+    shim("CLua", links: "lua5.4", "crypto", "m"), shim("CThreads", links: "z"), shim("CUring", links: "uring"),
 ]
 
 let modules: [Target] = [

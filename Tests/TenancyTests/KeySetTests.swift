@@ -76,7 +76,7 @@ private final class StalledFetcher: KeySetFetcher {
     func stalled() async {
         let log = KeptLog(.notice)
         let sets = KeySets(.init(), fetcher: StalledFetcher(), clock: ManualClock().access, logger: log.logger)
-        for project in ["a", "b"] { _ = await sets.key("k", from: "https://\(project).example/keys", for: project) }
+        for project in ["a", "b"] { _ = await sets.load("k", from: "https://\(project).example/keys", for: project) }
         await sets.fetchAgain()
         #expect(log.lines.sorted() == ["a", "a", "b", "b"].map { "can't fetch the key set of project \($0)" })
     }

@@ -28,6 +28,21 @@ struct KeyKindTests {
         #expect(kinds == KeyKind.allCases)
     }
 
+    @Test("A run's value can't make its part pass for a scratch key, and a stored one doesn't prevent a restore")
+    func scratchLookalike() throws {
+        let own = ShardMap.place(of: Examples.key, among: 16)
+        let harness = ShardHarness(settings: TestCluster.settings, at: Examples.start, id: ShardID(numericCast(own)))
+        try harness.commit { try $0.create(Examples.key, Self.definition, seed: 7, into: &$1) }
+        for letter in "abc" {
+            let value = String(repeating: letter, count: 35) + LeaderboardKey.valueStoreID
+            #expect(try harness.enter("ann", 1, attributes: [("car", value)]).refusal != nil)
+            let key = LeaderboardPart(whole: Examples.key, dimension: "car", value: value).key
+            try #require(!harness.shard.contains(key))
+            try harness.commit { $0.define(key, Self.definition.definitionOfPart(version: 1), seed: 0, into: &$1) }
+        }
+        #expect(harness.shard.isAtRest(in: ShardLayout(16)))
+    }
+
     @Test("A sorted set that is named like a part is a client's key", arguments: lookalikes, [false, true])
     func lookalike(key: LeaderboardKey, isRecovered: Bool) throws {
         let harness = Examples.harness(Self.definition, settings: TestCluster.settings)

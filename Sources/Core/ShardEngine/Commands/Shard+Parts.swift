@@ -36,6 +36,11 @@ extension Shard {
                 do { try residentLeaderboard(number).check(operation) } catch { throw .score(error) }
                 continue
             }
+            // Its part would pass for a scratch key, and be placed apart from the whole.
+            if part.value.utf8.reversed().starts(with: LeaderboardKey.valueStoreID.utf8.reversed()) {
+                throw .invalid(
+                    "dimensions.\(part.dimension)", "invalid_value", "The value ends with reserved characters.")
+            }
             // A Redis client has created a plain set with the part's key.
             if numbers[part.key] != nil { throw .leaderboardExists }
             let dimension = whole.definition.dimensions.firstIndex(of: part.dimension)!

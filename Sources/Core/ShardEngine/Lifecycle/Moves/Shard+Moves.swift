@@ -108,7 +108,9 @@ extension Shard {
         guard moves.division?.inForce.separationCount(of: own) ?? 0 == layout.separationCount(of: own) else {
             return false
         }
-        return numbersOfWholes { layout.shard(of: $0) != own }.isEmpty
+        // Earlier releases accepted parts that pass for scratch keys. They lie with their owners.
+        return numbersOfWholes { layout.shard(of: $0) != own && !($0.kind == .scratch && owner(namedBy: $0) != $0) }
+            .isEmpty
     }
 
     /// The leaderboard that a part or a draft belongs to, and goes with. Otherwise the key itself.
@@ -116,6 +118,11 @@ extension Shard {
         // By the id alone, because every release must replay a division alike.
         guard key.kind.policy.moved == .withOwner else { return key }
         if let deleted = DeletedLeaderboard(trashKey: key) { return deleted.key }
+        return owner(namedBy: key)
+    }
+
+    /// The key itself unless the shard has the leaderboard with which its id begins.
+    private func owner(namedBy key: LeaderboardKey) -> LeaderboardKey {
         let whole = LeaderboardKey(
             project: key.project, id: String(decoding: key.id.utf8.prefix { $0 != 1 }, as: UTF8.self))
         return contains(whole) ? whole : key

@@ -2,7 +2,7 @@
 ///
 /// Swift stops the process when arithmetic overflows or a conversion doesn't fit. So the code that reads a number says
 /// which values it can handle, and gets nil for any other. `Tests/ArchitectureTests` finds parsers that don't.
-package enum ClientNumber {
+@usableFromInline package enum ClientNumber {
     /// For a number without a natural limit. Sums of a few of them fit in an `Int`, and each is an exact `Double`.
     package static var safeIntegers: ClosedRange<Int> { -(1 << 53)...(1 << 53) }
     /// The same without negative numbers.
@@ -15,7 +15,8 @@ package enum ClientNumber {
     /// Plain sorted sets may have infinite scores.
     package static var scores: ClosedRange<Double> { -Double.infinity...Double.infinity }
 
-    package static func integer<Number: FixedWidthInteger>(
+    /// Inlinable, because parsing takes about 4,000 more instructions unless it is specialised.
+    @inlinable package static func integer<Number: FixedWidthInteger>(
         _ text: (some StringProtocol)?, in range: ClosedRange<Number>
     ) -> Number? {
         guard let text, let number = Number(text), range.contains(number) else { return nil }
@@ -30,7 +31,8 @@ package enum ClientNumber {
 
     /// Any value of its type. Only for a number that is compared, shown or passed on as it is, such as an ID, a version, a
     /// log position or a score.
-    package static func opaque<Number: FixedWidthInteger>(_ text: (some StringProtocol)?, as _: Number.Type) -> Number?
+    @inlinable package static func opaque<Number: FixedWidthInteger>(_ text: (some StringProtocol)?, as _: Number.Type)
+        -> Number?
     {
         text.flatMap { Number($0) }
     }

@@ -28,7 +28,7 @@ package struct LeaderboardKey: Hashable, Comparable, Sendable, CustomStringConve
         left.id.hasSameBytes(as: right.id) && left.project == right.project
     }
 
-    /// Hashing the id as a string would normalize it first, which is slow for shelves and hidden keys: they aren't ASCII.
+    /// Hashing the id as a string would normalize it first, which is slow for value stores and hidden keys: they aren't ASCII.
     package func hash(into hasher: inout Hasher) {
         hasher.combine(project)
         var id = id

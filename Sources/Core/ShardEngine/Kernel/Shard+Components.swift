@@ -42,8 +42,8 @@ extension Shard {
     var components: [any ShardComponent] { Self.componentTypes.map { $0.init(shard: self) } }
 
     /// The tables of the kernel and the components, in their stored order.
-    var tables: [any ShardTable] {
-        var tables: [any ShardTable] = [UsageSection(shard: self), MoveSection(shard: self)]
+    var tables: [any ManifestTable] {
+        var tables: [any ManifestTable] = [UsageSection(shard: self), MoveSection(shard: self)]
         for case .table(let type) in Self.componentTypes.flatMap({ $0.storage }) {
             tables.append(type.init(shard: self))
         }

@@ -25,7 +25,7 @@ enum ComponentStorage {
     case notes(KeyValuePairs<Unicode.Scalar, (any ByteCoded.Type)?>)
     /// Keys of its own, which follow `KeyKind.policy`.
     case keys(KeyKind)
-    case table(any ShardTable.Type)
+    case table(any ManifestTable.Type)
     /// Only the shard's owner has it. Callers start again after a recovery or a move.
     case memory
 }

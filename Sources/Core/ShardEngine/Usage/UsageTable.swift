@@ -123,7 +123,7 @@ struct UsageTable {
 }
 
 /// Counters stay in the shard that has counted them, unless a restore hands them on with `inheritCounters`.
-struct UsageSection: ShardTable {
+struct UsageSection: ManifestTable {
     let shard: Shard
     var section: ManifestSection { .usage }
     var isEmpty: Bool { false }

@@ -30,7 +30,7 @@ extension Adoptions: ShardComponent {
     }
 }
 
-extension Adoptions: ShardTable {
+extension Adoptions: ManifestTable {
     var section: ManifestSection { .adoptions }
     var isEmpty: Bool { shard.usage.all.allSatisfy(\.adoptions.isEmpty) }
 

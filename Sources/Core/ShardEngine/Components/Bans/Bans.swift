@@ -79,7 +79,7 @@ extension Bans: ShardComponent {
 // Format in the shard's manifest, from version 4 on:
 //
 //   varint  projects with banned users, sorted by name, then for each: run project, varint users, for each run name
-extension Bans: ShardTable {
+extension Bans: ManifestTable {
     var section: ManifestSection { .bans }
     var isEmpty: Bool { banning.isEmpty }
 

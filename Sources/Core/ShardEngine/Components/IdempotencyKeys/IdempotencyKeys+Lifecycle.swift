@@ -18,7 +18,7 @@ extension IdempotencyKeys: ShardComponent {
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
 
-private struct RecentRequests: ShardTable {
+private struct RecentRequests: ManifestTable {
     let shard: Shard
     var section: ManifestSection { .recentRequests }
     var isEmpty: Bool { shard.idempotencyKeys.requests.count == 0 }
@@ -56,7 +56,7 @@ private struct RecentRequests: ShardTable {
     }
 }
 
-private struct ArchivedRequests: ShardTable {
+private struct ArchivedRequests: ManifestTable {
     let shard: Shard
     var section: ManifestSection { .requestArchive }
     var isEmpty: Bool { !shard.idempotencyKeys.archive.isInUse }

@@ -200,6 +200,12 @@ struct RequestPage: Sendable {
 }
 
 extension RequestPage: ByteCoded {
+    var encoded: [UInt8] {
+        var writer = ByteWriter(capacity: byteCount + 64)
+        write(to: &writer)
+        return writer.bytes
+    }
+
     /// Identifies the page by its content.
     var checksum: UInt64 {
         var writer = ByteWriter(capacity: byteCount + 64)

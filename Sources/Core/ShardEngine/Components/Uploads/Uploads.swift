@@ -44,7 +44,7 @@ extension Uploads: ShardComponent {
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
 
-extension Uploads: ShardTable {
+extension Uploads: ManifestTable {
     var section: ManifestSection { .uploads }
     var isEmpty: Bool { table.count == 0 }
 

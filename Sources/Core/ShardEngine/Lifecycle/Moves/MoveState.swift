@@ -42,7 +42,7 @@ package struct MoveState: FieldCoded {
         .optional(\.division), .value(\.sortedHomes), .optional(\.parcel))
 }
 
-struct MoveSection: ShardTable {
+struct MoveSection: ManifestTable {
     let shard: Shard
     var section: ManifestSection { .moves }
     var isEmpty: Bool { shard.moves.isEmpty }

@@ -2,7 +2,7 @@ import Leaderboards
 import ShardModel
 
 /// State outside leaderboards, which is always in memory. Every manifest of the shard has all of it.
-protocol ShardTable {
+protocol ManifestTable {
     init(shard: Shard)
 
     var section: ManifestSection { get }

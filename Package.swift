@@ -167,7 +167,7 @@ let modules: [Target] = [
     target(
         "Sources/Assembly/NodeStorage", "AdminUseCases", "ControlDatabase", "ControlPlane", "Cryptography",
         "EventHistories", "Leaderboards", "LocalStorage", "Logging", "NATS", "NodeCalls", "NodeRuntime", "NodeSettings",
-        "SQLDatabases", "ShardEngine", "StoragePorts", "Tenancy"),
+        "SQLDatabases", "StoragePorts", "Tenancy"),
 
     target(
         "Sources/Executables/laurel", "ArgumentParser", "AsyncIO", "BackupArchives", "BackupStorage", "ControlDatabase",

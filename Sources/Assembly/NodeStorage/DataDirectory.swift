@@ -1,4 +1,3 @@
-import ShardEngine
 import ControlPlane
 import Foundation
 package import Leaderboards
@@ -159,9 +158,9 @@ package struct DataDirectory {
         configuration.durability = settings.durability == .relaxed ? .relaxed : .durable
         configuration.memoryBytesMax = settings.memoryBytesMax
         configuration.checkpointBytes = settings.checkpointBytes
-        configuration.shard.requestByteCountMax = settings.idempotencyBytes
-        configuration.shard.attachmentByteCountMax = settings.attachmentBytes
-        configuration.shard.trashRetention = .seconds(settings.purgeAfterSeconds)
+        configuration.limitShards(
+            idempotencyBytes: settings.idempotencyBytes, attachmentBytes: settings.attachmentBytes,
+            trashRetention: .seconds(settings.purgeAfterSeconds))
         configuration.checkpointAge = .seconds(settings.checkpointSeconds)
         configuration.scrubInterval = configuration.checkpointAge
         configuration.hotReads = settings.cluster.hotReads

@@ -45,6 +45,12 @@ package struct NodeConfiguration: Sendable {
 
     package init() {}
 
+    package mutating func limitShards(idempotencyBytes: Int, attachmentBytes: Int, trashRetention: Duration) {
+        shard.requestByteCountMax = idempotencyBytes
+        shard.attachmentByteCountMax = attachmentBytes
+        shard.trashRetention = trashRetention
+    }
+
     /// Shrinks the limits, so that tests reach them with a few small requests.
     package mutating func shrinkLimits() {
         shard.shrink()

@@ -111,7 +111,8 @@ package final class LiveBoards: Service {
             if let user = visitor.user, let other = source.whenHidden, try await !source.hidden([user]).isEmpty {
                 source = try other()
             }
-            var view: View = (source, try await source.page(), nil)
+            let page = try await source.page()
+            var view: View = (source, page, nil)
             if let user = visitor.user { view.own = try await source.entries([user])[0] }
             views.append(view)
         }

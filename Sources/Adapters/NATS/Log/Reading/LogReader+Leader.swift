@@ -68,7 +68,8 @@ extension LogReader {
         in domain: String?, than server: ServerAddress
     ) async -> (server: ServerAddress, leadership: Leadership)? {
         let answers = await replicas.ways(otherThan: server).concurrentMap { address, connection in
-            try? await (address, leadership(in: domain, by: connection, within: Self.shortTimeout).get())
+            let answer = await leadership(in: domain, by: connection, within: Self.shortTimeout)
+            return (try? answer.get()).map { (address, $0) }
         }
         return answers.compactMap { $0 }.min { $0.1.age < $1.1.age }
     }

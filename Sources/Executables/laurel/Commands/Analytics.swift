@@ -20,8 +20,8 @@ struct Analytics: AsyncParsableCommand {
     struct Retention: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show how many new players came back after 1, 7 and 28 days.")
-        @Option(help: "day or week. Default: day.") var step: String?
         @OptionGroup var report: DailyReportOptions
+        @Option(help: "day or week. Default: day.") var step: String?
 
         func run() async throws {
             let path = "projects/\(escaped(report.project))/players/retention"
@@ -32,8 +32,8 @@ struct Analytics: AsyncParsableCommand {
     struct Activity: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show the scores of a project over time, and its peaks.")
-        @Option(help: "day or hour. Default: day.") var step: String?
         @OptionGroup var report: DailyReportOptions
+        @Option(help: "day or hour. Default: day.") var step: String?
 
         func run() async throws {
             let path = "projects/\(escaped(report.project))/activity"

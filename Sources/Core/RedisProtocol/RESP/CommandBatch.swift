@@ -16,15 +16,6 @@ package final class CommandBatch: @unchecked Sendable {
     /// For commands that were parsed elsewhere and refer to these bytes.
     package init(bytes: ByteBuffer) { buffer = bytes }
 
-    /// Copies more such bytes, and returns their offset.
-    @unsafe package func append(bytes: UnsafeRawBufferPointer) -> Int {
-        defer { unsafe buffer.writeBytes(bytes) }
-        return buffer.readableBytes
-    }
-
-    /// Forgets the appended bytes, and keeps their memory.
-    package func clearBytes() { buffer.clear() }
-
     package var count: Int { argumentEnds.count }
     package var isEmpty: Bool { argumentEnds.isEmpty }
     package var indices: Range<Int> { argumentEnds.indices }

@@ -2,6 +2,7 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RedisProtocol
+internal import ShardEngine
 internal import Telemetry
 
 /// Direct commands of several clients on one sorted set, which reach the shard as if they were one pipeline.
@@ -10,7 +11,7 @@ internal import Telemetry
 /// key and either read or write, so no client waits or fails for a reason that it wouldn't have alone.
 ///
 /// Sendable because only its current holder accesses it: the clients' event loop or the shard.
-final class CoalescedBatch: BatchOwner, Deliverable, @unchecked Sendable {
+final class CoalescedBatch: ShardWork, Deliverable, @unchecked Sendable {
     /// What all commands of a batch have in common.
     struct Subject {
         let reference: KeyReference
@@ -21,81 +22,139 @@ final class CoalescedBatch: BatchOwner, Deliverable, @unchecked Sendable {
     private(set) var subject: Subject
     /// Set while the batch is under way.
     private var home: CommandCoalescer?
-    /// Each client, with the end of its commands.
+    /// Each client, with the end of its part of `commands`.
     private var clients: [(connection: RedisConnection, end: Int)] = []
-    private let part: ShardBatch
-    private var byteCount = 0
+    private var commands: [PipelineCommand] = []
+    private var bytes: [UInt8] = []
+    private var replies = ReplyWriter()
+    /// Stands in for `replies` while a runner has them.
+    private let placeholder = ReplyWriter()
+    /// Where each reply starts, and the last one ends.
+    private var offsets = [0]
+    /// Number of commands whose replies are final.
+    private var settledCount = 0
+    private var hasFailed = false
+    private let replyByteCountMax: Int
 
     static let fullCommandCount = 128
     private static let fullByteCount = 12 << 10
 
     init(_ subject: Subject, replyByteCountMax: Int) {
         self.subject = subject
-        part = ShardBatch(
-            at: subject.reference.place, project: "", CommandBatch(), replies: ReplyWriter(),
-            replyByteCountMax: replyByteCountMax)
-        part.isCoalesced = true
+        self.replyByteCountMax = replyByteCountMax
     }
 
-    var isFull: Bool { part.commands.count >= Self.fullCommandCount || byteCount >= Self.fullByteCount }
+    private var doneCount: Int { offsets.count - 1 }
+    var isFull: Bool { commands.count >= Self.fullCommandCount || bytes.count >= Self.fullByteCount }
 
     /// Precondition: the batch is empty.
-    func prepare(for subject: Subject) {
-        self.subject = subject
-        part.prepare(at: subject.reference.place, project: subject.reference.key.project, version: subject.version)
-        part.keepsEnds = true
-    }
+    func prepare(for subject: Subject) { self.subject = subject }
 
     func add(
         _ more: UnsafeBufferPointer<PipelineCommand>, in source: UnsafeRawBufferPointer, of client: RedisConnection
     ) {
-        let shift = part.batch.append(bytes: source)
-        byteCount = shift + source.count
+        let shift = bytes.count
+        source.withMemoryRebound(to: UInt8.self) { bytes.append(contentsOf: $0) }
         for var command in more {
             command.member = command.member.shifted(by: shift)
             command.scoreText = command.scoreText.shifted(by: shift)
-            part.add(command, part.commands.isEmpty ? subject.reference : nil)
+            commands.append(command)
         }
-        clients.append((client, part.commands.count))
+        clients.append((client, commands.count))
     }
 
     func start(from home: CommandCoalescer) {
         self.home = home
-        part.owner = self
-        home.service.enqueue(part, at: part.place)
+        replies.version = subject.version
+        home.service.enqueue(self, at: subject.reference.place)
     }
 
-    func finished() {
+    // MARK: At the shard
+
+    var project: String { subject.reference.key.project }
+    var cost: Int { commands.count - doneCount }
+    var isChanging: Bool { subject.isChanging }
+
+    func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { isMeant(subject.reference.key) }
+
+    func missing(in shard: Shard) -> [MissingPiece] {
+        shard.hasStored ? shard.missing(for: subject.reference.key, withParts: false) : []
+    }
+
+    /// When the record is full, the remaining commands wait for another round.
+    func run(_ step: ShardStep, into record: inout RecordBuilder) {
+        var runner = CommandRunner(
+            shard: step.shard, now: record.time, project: project, seed: step.seed, reply: placeholder,
+            replyByteCountMax: replyByteCountMax)
+        swap(&runner.reply, &replies)
+        repeat {
+            // Blocked clients are served between any two commands.
+            run(doneCount..<(step.hasBlockedClients ? doneCount + 1 : commands.count), &runner, &record)
+            step.commandEnded(&record)
+            if record.isFull { break }
+        } while doneCount < commands.count
+        swap(&runner.reply, &replies)
+    }
+
+    private func run(_ range: Range<Int>, _ runner: inout CommandRunner, _ record: inout RecordBuilder) {
+        commands.withUnsafeBufferPointer { commands in
+            bytes.withUnsafeBytes { bytes in
+                runner.run(.init(rebasing: commands[range]), of: subject.reference.key, in: bytes, &record) { reply in
+                    offsets.append(reply.writerIndex)
+                    return true
+                }
+            }
+        }
+    }
+
+    func finish(_ result: Result<LogPosition, ServiceError>) {
+        if case .failure(let error) = result { fail(CommandError(error)) }
+        settledCount = doneCount
         guard let eventLoop = home?.eventLoop else { return }
         if eventLoop.inEventLoop { deliver() } else { Courier.send(self, to: eventLoop) }
     }
 
-    func deliver() {
-        guard let home = home.take() else { return }
-        part.keepReplies()
-        guard part.isDone else { return start(from: home) }
-        distribute(part.repliesSoFar, hasErrors: part.errorCount > 0)
-        if Instrument.areOn {
-            Instrument.redisBatches.add(.init(clients.count))
-            if part.hasFailed { Instrument.redisFailures.add(.init(clients.count)) }
+    /// Replaces the replies of this round, and of all remaining commands: nothing ran, or the results may be lost.
+    private func fail(_ error: CommandError) {
+        hasFailed = true
+        offsets.removeLast(doneCount - settledCount)
+        replies.buffer.moveWriterIndex(to: offsets[settledCount])
+        while doneCount < commands.count {
+            replies.error(error)
+            offsets.append(replies.buffer.writerIndex)
         }
-        clients.removeAll(keepingCapacity: true)
-        part.reset()
-        part.batch.clearBytes()
-        home.reuse(self)
     }
 
-    private func distribute(_ replies: CommandReplies, hasErrors: Bool) {
-        replies.bytes.withUnsafeReadableBytes { bytes in
+    // MARK: Back at the clients
+
+    func deliver() {
+        guard let home = home.take() else { return }
+        guard doneCount == commands.count else { return start(from: home) }
+        let hasErrors = replies.errorCount > 0
+        replies.buffer.withUnsafeReadableBytes { replies in
             var first = 0
             for (connection, end) in clients {
-                let errorCount =
-                    hasErrors ? (first..<end).count { bytes[replies.start(of: $0)] == UInt8(ascii: "-") } : 0
+                let errorCount = hasErrors ? offsets[first..<end].count { replies[$0] == UInt8(ascii: "-") } : 0
                 connection.coalescedBatchEnded(
-                    .init(rebasing: bytes[replies.start(of: first)..<replies.start(of: end)]), errorCount: errorCount)
+                    .init(rebasing: replies[offsets[first]..<offsets[end]]), errorCount: errorCount)
                 first = end
             }
         }
+        if Instrument.areOn {
+            Instrument.redisBatches.add(.init(clients.count))
+            if hasFailed { Instrument.redisFailures.add(.init(clients.count)) }
+        }
+        removeAll()
+        home.reuse(self)
+    }
+
+    private func removeAll() {
+        clients.removeAll(keepingCapacity: true)
+        commands.removeAll(keepingCapacity: true)
+        bytes.removeAll(keepingCapacity: true)
+        offsets.removeLast(doneCount)
+        replies.buffer.clear()
+        (replies.errorCount, settledCount, hasFailed) = (0, 0, false)
     }
 }
 

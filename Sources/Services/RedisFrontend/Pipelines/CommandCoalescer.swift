@@ -3,7 +3,7 @@ import NodeCalls
 internal import RedisProtocol
 internal import ShardEngine
 
-/// Sorts what the clients of one event loop send into `CoalescedBatch`s, and starts those once everything that has arrived
+/// Sorts what the clients of one event loop send into coalesced batches, and starts those once everything that has arrived
 /// was read. Only a standalone node has them, since they aren't forwarded.
 ///
 /// Used on its event loop only, hence `@unchecked Sendable`.

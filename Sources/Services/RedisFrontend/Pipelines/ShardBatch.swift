@@ -4,13 +4,7 @@ import NodeCalls
 internal import RedisProtocol
 internal import ShardEngine
 
-/// Fills a `ShardBatch` and takes its replies.
-protocol BatchOwner: AnyObject {
-    /// Called on any event loop when a round has ended.
-    func finished()
-}
-
-/// Commands for one shard, or those of a `MultiShardBatch`. Every pipelined, coalesced or forwarded command runs in one.
+/// Commands for one shard, or those of a `MultiShardBatch`. Every pipelined or forwarded command runs in one.
 ///
 /// Its owner fills it, hands it to the shard and gets it back when it's finished. Sendable because only its
 /// current holder accesses it. Its memory is reused for later runs.
@@ -39,8 +33,6 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     var keepsEnds = false
     /// Whether all commands run in one round, however large the replies or the record get.
     var isAtomic = false
-    /// Whether it has the commands of several clients. It then isn't a pipeline, and keeps all its memory.
-    var isCoalesced = false
     private var replies: ReplyWriter
     /// Stands in while a runner has the replies. Kept, because all threads count references to one empty buffer.
     private var placeholder: ReplyWriter?
@@ -48,7 +40,8 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     private var replyAddress: UnsafeRawPointer?
     /// The same for the key of the last value.
     var keyAddress: UnsafeRawPointer?
-    var owner: (any BatchOwner)?
+    /// Notified when a round has ended.
+    var owner: CommandRun?
 
     /// Replies of more than this are sent before further commands run.
     static let roundByteCount = 1 << 20
@@ -83,7 +76,7 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     /// Releases everything except a little memory for the next run.
     func reset() {
         if lastKey >= 0 { keys.removeAll() }
-        commands.removeAll(keepingCapacity: isCoalesced || commands.capacity <= Self.keptCommandCount)
+        commands.removeAll(keepingCapacity: commands.capacity <= Self.keptCommandCount)
         clearReplies()
         if !prepared.isEmpty { (prepared, scripts) = ([], nil) }
         if !answered.isEmpty { answered = [] }
@@ -96,13 +89,13 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     }
 
     private func clearReplies() {
-        if replies.buffer.capacity > Self.keptReplyByteCount, !isCoalesced {
+        if replies.buffer.capacity > Self.keptReplyByteCount {
             replies.buffer = ByteBuffer()
         } else if replies.buffer.writerIndex > 0 {
             replies.buffer.moveReaderIndex(to: 0)
             replies.buffer.moveWriterIndex(to: 0)
         }
-        if !ends.isEmpty { ends.removeAll(keepingCapacity: isCoalesced || ends.capacity <= Self.keptCommandCount) }
+        if !ends.isEmpty { ends.removeAll(keepingCapacity: ends.capacity <= Self.keptCommandCount) }
     }
 
     /// Number of errors written here. If the results of a round were lost, its errors count again as the errors that
@@ -157,7 +150,7 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     /// After the first round, the number of remaining commands.
     var cost: Int { max(1, doneCount == 0 ? filledCost : commands.count - doneCount) }
 
-    var pipelinedCount: Int { isCoalesced ? 0 : commands.count }
+    var pipelinedCount: Int { commands.count }
 
     var scatteredValue: UInt64? {
         keepsEnds && !isDone && commands[doneCount].kind == .value ? commands[doneCount].scanPlace : nil
@@ -446,9 +439,6 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
 
     /// All available replies were taken.
     var isTaken: Bool { takenCount == doneCount }
-
-    /// Leaves the available replies in place, where the failure of a later round won't replace them.
-    func keepReplies() { takenCount = doneCount }
 
     func takeAllReplies(into output: inout ByteBuffer) {
         if scripts != nil {

@@ -95,7 +95,10 @@ extension StreamLog: MirroredLog {
         if let error = found.error {
             throw PromotionProblem("\(group.stream)\(domain.map { " in domain \($0)" } ?? ""): \(error.text)")
         }
-        return PromotedStream(info: found, config: JetStreamAPI.configuration(in: message.payload) ?? [:])
+        guard let config = JetStreamAPI.configuration(in: message.payload) else {
+            throw PromotionProblem("the configuration of \(group.stream) can't be read")
+        }
+        return PromotedStream(info: found, config: config)
     }
 
     private func update(_ config: [String: JSONValue], in domain: String?) async throws(PromotionProblem) {

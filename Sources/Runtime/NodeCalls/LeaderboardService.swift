@@ -43,6 +43,9 @@ package protocol LeaderboardService: Sendable {
     /// The region that is home to a leaderboard. Nil if it is this node's.
     func foreignHome(of key: LeaderboardKey) -> String?
 
+    /// Whether all running nodes of this region read a `LogRevision`. Ask before using what it introduced.
+    func clusterSupports(revision: Int) -> Bool
+
     /// Whether the node serves; if not, why, and how far it is.
     func readiness() async -> Readiness
 
@@ -52,6 +55,7 @@ package protocol LeaderboardService: Sendable {
 }
 
 extension LeaderboardService {
+    package func clusterSupports(revision: Int) -> Bool { true }
     package func furtherRegions(of project: String) -> [String] { [] }
     package func foreignHome(of key: LeaderboardKey) -> String? { nil }
     package var shardService: (any SortedSetService)? { nil }

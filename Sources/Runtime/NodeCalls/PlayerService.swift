@@ -48,6 +48,7 @@ package struct PlayerService: LeaderboardService {
         try await base.keys(ofProject: project, after: id, countMax: countMax)
     }
 
+    package func clusterSupports(revision: Int) -> Bool { base.clusterSupports(revision: revision) }
     package var shardCount: Int { base.shardCount }
     package func furtherRegions(of project: String) -> [String] { base.furtherRegions(of: project) }
     package func foreignHome(of key: LeaderboardKey) -> String? { base.foreignHome(of: key) }

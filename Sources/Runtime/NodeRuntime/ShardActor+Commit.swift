@@ -87,6 +87,7 @@ extension ShardActor {
 
     func makeRecord() -> RecordBuilder {
         let (shard, now) = (shard, environment.clock.now())
+        if isShared, let revision = environment.ownership?.revision { shard.limitWrites(toRevision: revision.value) }
         var record =
             if let spare = committer.memory.takeBuilder() { shard.makeRecord(at: now, reusing: spare) } else {
                 shard.makeRecord(at: now)

@@ -31,6 +31,7 @@ package final class RoutedService: Sendable {
     /// This node's number.
     package var me: UInt64 { node.configuration.node }
     var clock: any NodeClock { node.clock }
+    package func clusterSupports(revision: Int) -> Bool { node.clusterSupports(revision: revision) }
     package var shardCount: Int { node.configuration.shardCount }
 
     func makeRoute(isRepeatable: Bool, isSent: Bool = false) -> Route {

@@ -12,7 +12,7 @@ import ShardModel
 /// Invariant: two shards that have applied the same records have the same `stateHash`.
 package final class Shard {
     package let id: ShardID
-    package let settings: ShardSettings
+    package private(set) var settings: ShardSettings
     let limits: RankForest.Limits
 
     /// By number. Use `sortedNumbers` for a stable order.
@@ -116,6 +116,11 @@ package final class Shard {
     package func makeRecord(at now: Timestamp) -> RecordBuilder {
         RecordBuilder(time: max(now, time), room: settings.records)
     }
+
+    /// Whether every node can read what a `LogRevision` introduced. Only the owner may ask, never a replay.
+    package func mayWrite(revision: Int) -> Bool { revision <= settings.logRevision }
+
+    package func limitWrites(toRevision revision: Int) { settings.logRevision = revision }
 
     // MARK: Finding a leaderboard
 

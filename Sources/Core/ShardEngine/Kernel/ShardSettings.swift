@@ -28,6 +28,8 @@ package struct ShardSettings: Hashable, Sendable {
 
     /// How commands share the space of a log record. Affects what is refused but no outcomes, so nodes may differ.
     package var records = RecordRoom()
+    /// The latest `LogRevision` that the owner may write. In a cluster, it is set before each record.
+    package var logRevision = Int.max
 
     package init() {}
 

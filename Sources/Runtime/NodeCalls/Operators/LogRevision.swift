@@ -1,9 +1,9 @@
 /// Tells apart builds that read different operations, also within one release. A node announces its revision to the
 /// cluster as build metadata of its version: `0.2.0+2`.
 ///
-/// Revision 1 reads operations 35 to 38, and revision 2 the later ones.
+/// Revision 1 reads operations 35 to 38, revision 2 all those of 0.2.0, and revision 3 those of 0.3.0.
 package enum LogRevision {
-    package static let current = 2
+    package static let current = 3
     /// The last release's. This build always writes what that revision introduced, so earlier nodes can't run beside it.
     package static let oldestSupported = 2
 
@@ -16,6 +16,11 @@ package enum LogRevision {
 }
 
 extension [ClusterMember] {
+    /// The latest `LogRevision` that all running nodes read.
+    package var commonRevision: Int {
+        filter(\.isPresent).map { LogRevision.of($0.version) }.reduce(LogRevision.current, Swift.min)
+    }
+
     /// A running node that can't read what a `LogRevision` introduced.
     package func first(olderThan revision: Int) -> ClusterMember? {
         first { $0.isPresent && LogRevision.of($0.version) < revision }

@@ -1,8 +1,18 @@
 internal import NodeCalls
+internal import Synchronization
+
+/// The latest `LogRevision` that all running nodes read, as of the `ShardKeeper`'s last step.
+final class ClusterRevision: Sendable {
+    private let stored = Atomic(LogRevision.oldestSupported)
+
+    var value: Int {
+        get { stored.load(ordering: .relaxed) }
+        set { stored.store(newValue, ordering: .relaxed) }
+    }
+}
 
 extension Node {
-    /// Whether all running nodes of the cluster read a `LogRevision`. Ask before writing what it introduced.
     package func clusterSupports(revision: Int) -> Bool {
-        cluster?.membership.members().first(olderThan: revision) == nil
+        revision <= environment.ownership?.revision.value ?? LogRevision.current
     }
 }

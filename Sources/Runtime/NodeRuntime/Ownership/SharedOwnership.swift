@@ -13,6 +13,7 @@ struct SharedOwnership: Sendable {
     /// One for each log.
     let paces: [AppendPace]
     let bulkLoads = BulkLoads()
+    let revision = ClusterRevision()
 
     init(_ cluster: NodeCluster, store: any CheckpointStore, me: NodeID) {
         (logs, terms, orders) = (cluster.logs, cluster.terms, cluster.orders)

@@ -41,9 +41,10 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
             return await carryOut(request) { (arrival: ArrivalRequest) async throws(ServiceError) in
                 try await routed.take(arrival)
             }
-        case .arrivalCheck:
+        case .arrivalCheck, .arrivalCheck3:
+            let revision = operation == .arrivalCheck ? 2 : 3
             return await carryOut(request) { (nothing: PeerNothing) async throws(ServiceError) in
-                guard routed.node.mayMove, routed.node.clusterSupports(revision: 2) else { throw .unknownOperation }
+                guard routed.node.mayMove, routed.clusterSupports(revision: revision) else { throw .unknownOperation }
                 return nothing
             }
         case .movedHomes: return await PeerService(routed.node).answer(operation, request)

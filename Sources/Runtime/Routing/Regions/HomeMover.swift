@@ -55,10 +55,11 @@ package struct HomeMover: Service {
         }
     }
 
-    /// An older region would reject the leaderboard's request keys, and leave it unserved.
+    /// An older region would reject what it can't read of the leaderboard, and leave it unserved.
     private func requireUpgrade(of region: String) async throws(ServiceError) {
+        let check: PeerOperation = node.clusterSupports(revision: 3) ? .arrivalCheck3 : .arrivalCheck
         let _: PeerNothing = try decodeAnswer(
-            try await regions.links.call(.arrivalCheck, PeerNothing().encoded, to: region, within: Self.answerTime))
+            try await regions.links.call(check, PeerNothing().encoded, to: region, within: Self.answerTime))
     }
 
     private var others: [String] { regions.map.regions.map(\.name).filter { $0 != regions.me } }

@@ -17,5 +17,6 @@ package final class RegionalService: Sendable {
         self.mirrors = mirrors
     }
 
+    package func clusterSupports(revision: Int) -> Bool { routed.clusterSupports(revision: revision) }
     package var shardCount: Int { routed.node.configuration.shardCount }
 }

@@ -43,6 +43,25 @@ struct KeyKindTests {
         #expect(harness.shard.isAtRest(in: ShardLayout(16)))
     }
 
+    @Test("A division places a sorted set that is named like a part by its own name, and a move doesn't take it")
+    func dividedLookalikes() throws {
+        let (parent, layout) = (TestCluster().home[0], try #require(ShardLayout(from: 1, to: 2)))
+        let keys = [Examples.key] + (0..<8).map { LeaderboardKey(project: "p", id: "a\u{1}day\u{1}\($0)") }
+        for key in keys { _ = try parent.zadd(key, "ann", 1) }
+        #expect(throws: Refusal.self) {
+            try parent.commit { try $0.beginMove(of: keys[0], from: "a", to: "b", into: &$1) }
+        }
+        var last = Division(layout, .divided)
+        last.isByKind = true
+        let content = try MigrationSet(
+            parent.checkpointedManifest(), settings: parent.settings, of: 0, layout,
+            division: (last, parent.store.loader))
+        try parent.take(.divide(last))
+        #expect(content.shares[1]?.leaderboards.map(\.key) == keys.filter { layout.completed.shard(of: $0) == 1 })
+        #expect(parent.shard.keys(of: "p", at: parent.now) == keys.filter { layout.completed.shard(of: $0) == 0 })
+        #expect(try parent.replayed().stateHash() == parent.stateHash())
+    }
+
     @Test("A sorted set that is named like a part is a client's key", arguments: lookalikes, [false, true])
     func lookalike(key: LeaderboardKey, isRecovered: Bool) throws {
         let harness = Examples.harness(Self.definition, settings: TestCluster.settings)

@@ -96,7 +96,7 @@ struct IdempotencyKeySample: StateSample {
 struct UploadSample: StateSample {
     var contract: Contract {
         Contract(
-            scope: .project, endedBy: [.move], isRestored: false, erasure: .keepsAnonymously,
+            scope: .project, endedBy: [], isRestored: false, erasure: .keepsAnonymously,
             selfErasure: .keepsAnonymously, purge: .keepsAnonymously, export: .omits(because: "It names no player"),
             payer: .nobody(because: "All projects share one bounded table"))
     }
@@ -108,9 +108,11 @@ struct UploadSample: StateSample {
     }
 
     func observe(_ user: [UInt8], in project: TestProject) throws -> String? {
-        let line = try project.shard(of: project.board).uploads.table.line(
-            of: "\(project.name)/\(user[0])", at: project.now)
-        return line == 0 ? nil : "\(line)"
+        let uploads = try project.shard(of: project.board).uploads
+        var retry = uploads.begin(
+            "\(user[0])", project.batch(user, 5), at: [0], project: project.name, now: project.now)[0]
+        let skipped = (1...9).filter { !retry.take($0, in: uploads.table) }
+        return skipped.isEmpty ? nil : "\(skipped)"
     }
 }
 

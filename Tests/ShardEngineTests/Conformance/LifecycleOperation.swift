@@ -211,11 +211,11 @@ extension TestProject {
 }
 
 extension ShardHarness {
-    fileprivate func take(_ operation: MoveOperation) throws {
+    func take(_ operation: MoveOperation) throws {
         guard try loading({ $0.missing(for: operation) }).move(operation) else { throw MoveOutOfTurn() }
     }
 
-    fileprivate func receive(_ parcels: [Parcel], from sender: ShardHarness, attempt: UInt64) throws {
+    func receive(_ parcels: [Parcel], from sender: ShardHarness, attempt: UInt64) throws {
         for parcel in parcels {
             let (bytes, label) = (try parcel.pack(with: sender.store.loader), ParcelLabel(attempt: attempt, number: 1))
             for operation in MoveOperation.delivering(bytes, label, room: RecordRoom()) { try take(operation) }

@@ -10,23 +10,23 @@ extension Shard {
         into record: inout RecordBuilder
     ) -> [SubmissionOutcome] {
         var outcomes = Array(repeating: SubmissionOutcome(status: .refused(.alreadyUploaded)), count: indices.count)
-        var attempt = upload.map { uploads.begin($0, batch, project: project, at: record.time) }
+        var attempts = upload.map { uploads.begin($0, batch, at: indices, project: project, now: record.time) }
         batch.bytes.withUnsafeBytes { bytes in
             var lookahead = Lookahead(in: bytes)
             let end = record.batchEnd
             for (place, index) in indices.enumerated() {
                 guard record.isBefore(end) else { return outcomes.removeSubrange(place...) }
                 let line = batch.submissions[index].line
-                if attempt?.take(line, in: uploads.table) == false { continue }
+                if attempts?[index].take(line, in: uploads.table) == false { continue }
                 enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[place], into: &record)
                 if record.isPutOff {
-                    attempt?.putBack(line)
+                    attempts?[index].putBack(line)
                     return outcomes.removeSubrange(place...)
                 }
-                if attempt != nil, case .refused = outcomes[place].status { attempt?.refuse(line) }
+                if attempts != nil, case .refused = outcomes[place].status { attempts?[index].refuse(line) }
             }
         }
-        if let attempt { uploads.finish(attempt, into: &record) }
+        if let attempts { uploads.finish(attempts, into: &record) }
         return outcomes
     }
 

@@ -20,11 +20,16 @@ package struct Redistribution {
     {
         environment = .offline(store)
         (counts, dedications) = ((layout.to, after), layout.dedications)
-        sources = try old.map { settling in
+        var division = Division(layout, .divided)
+        division.isByKind = true
+        sources = try old.map { [environment] settling in
             let id = settling.records[0].shard
             let residue = layout.dedications.position(of: Int(id.number)).residue
             let heirs = Self.heirs(of: residue, from: layout.to, to: after)
-            let belongings = try MigrationSet(settling.manifest, settings: ShardSettings(), heirs: heirs) {
+            let belongings = try MigrationSet(
+                settling.manifest, settings: ShardSettings(), heirs: heirs,
+                division: (division, environment.loader(of: id))
+            ) {
                 ShardMap.place(of: $0, among: after)
             }
             // A `~redis` project's bans are in its only shard. For others, the first shard of their section decides.

@@ -50,18 +50,21 @@ extension ShardActor {
             memory.journal = nil
             transition(.thaw)
         }
-        let first = try await belongings(layout)
+        var last = Division(layout, .divided)
+        last.isByKind = environment.ownership?.revision.value ?? LogRevision.current >= 3
+        let first = try await belongings(layout, last)
         let sent = try await post.fill(
             children.map(Consignment.init), from: first, with: isRelayed ? .all : [], of: self, attempt)
         if isRelayed {
             try await relay(from: memory, RelaySorter(after: first, of: Int(id.number), layout), post, attempt)
         } else {
             transition(.freeze)
-            _ = try await post.hurried.fill(sent, from: try await belongings(layout), with: .all, of: self, attempt)
+            _ = try await post.hurried.fill(
+                sent, from: try await belongings(layout, last), with: .all, of: self, attempt)
         }
 
         try expectOwnership(of: memory)
-        try await move(.divide(Division(layout, .divided))) { actor throws(ServiceError) in
+        try await move(.divide(last)) { actor throws(ServiceError) in
             let isUnchanged = isRelayed ? actor.isSealed && actor.shard.journal?.byteCount == 0 : !actor.shard.isDirty
             guard actor.tail.epoch == epoch, isUnchanged, actor.shard.moves.leaving.isEmpty else {
                 throw Self.outOfTurn
@@ -71,11 +74,11 @@ extension ShardActor {
         endWaiting(.moved(to: nil))
     }
 
-    private func belongings(_ layout: ShardLayout) async throws(ServiceError) -> MigrationSet {
+    private func belongings(_ layout: ShardLayout, _ last: Division) async throws(ServiceError) -> MigrationSet {
         let manifest = try await currentCheckpoint()
-        let (settings, own) = (environment.configuration.shard, Int(id.number))
+        let (settings, own, loader) = (environment.configuration.shard, Int(id.number), environment.loader(of: id))
         return try await blocking { () throws(LoadError) in
-            try MigrationSet(manifest, settings: settings, of: own, layout)
+            try MigrationSet(manifest, settings: settings, of: own, layout, division: (last, loader))
         }
     }
 

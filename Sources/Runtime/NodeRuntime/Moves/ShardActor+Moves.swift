@@ -79,7 +79,7 @@ extension ShardActor {
     func pack(_ move: HomeMove) async throws(ServiceError) -> (requests: [Parcel], last: [UInt8]) {
         try admitReadNow()
         guard shard.moves.homes[move.key] == move else { throw moved }
-        let (loader, settings) = (environment.loader(of: id), environment.configuration.shard)
+        let (loader, settings) = (environment.loader(of: id), shard.settings)
         return try await reservingCheckpoints { () async throws(ServiceError) in
             let manifest = try await currentCheckpoint()
             return try await blocking { () throws(LoadError) in

@@ -49,6 +49,25 @@ struct UploadTable {
         uploads = uploads.filter { isKept(Self.project(of: $0.key)) }
     }
 
+    /// What precedes the names of uploads to a leaderboard from another region. Its lines have their own progress,
+    /// because another shard has processed them. The prefix alone is an entry too, which expires after all that came along.
+    static func prefix(ofMoved key: LeaderboardKey) -> String { "\(key.project)/\n\(key.id)\n" }
+
+    /// The progress that goes to another region with a leaderboard.
+    func following(_ key: LeaderboardKey, at now: Timestamp) -> UploadTable {
+        let prefix = Self.prefix(ofMoved: key)
+        var moved = UploadTable(horizon: horizon, capacity: capacity)
+        moved.uploads = uploads.filter { $0.key.utf8.starts(with: prefix.utf8) }
+        for (name, progress) in uploads where Self.project(of: name) == key.project && uploads[prefix] == nil {
+            let rest = name.utf8.dropFirst(key.project.utf8.count + 1)
+            let upload = String(decoding: rest.prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
+            if upload.isEmpty || uploads[prefix + upload] != nil { continue }
+            moved.uploads[prefix + String(decoding: rest, as: UTF8.self)] = progress
+        }
+        moved.advance(prefix, to: 1, at: now)
+        return moved
+    }
+
     mutating func add(_ other: UploadTable) {
         for (name, progress) in other.sorted { advance(name, to: progress.line, at: progress.time) }
     }
@@ -60,6 +79,12 @@ struct UploadTable {
 
     /// Sorted by name, because the order of a dictionary must not affect anything stored or hashed.
     private var sorted: [(String, Progress)] { uploads.sorted { $0.key < $1.key }.map { ($0.key, $0.value) } }
+
+    var encoded: [UInt8] {
+        var writer = ByteWriter()
+        write(to: &writer)
+        return writer.bytes
+    }
 
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(uploads.count))

@@ -10,16 +10,44 @@ struct Uploads {
         nonmutating _modify { yield &shard.states.uploads }
     }
 
-    func begin(_ upload: String, _ batch: SubmissionBatch, project: String, at now: Timestamp) -> UploadAttempt {
-        // A player's upload may have begun when all uploads of a project shared their names.
-        let (shared, own) = ("\(project)/\(upload)", "\(project)/\(batch.storedName(ofUpload: upload))")
-        let covered = max(table.line(of: shared, at: now), table.line(of: own, at: now))
-        return UploadAttempt(name: own, covered: covered, at: now)
+    /// The attempts that share the lines of a batch.
+    struct Attempts {
+        fileprivate var all: [UploadAttempt]
+        /// For each submission to a moved leaderboard, an index of `all`. The others belong to the first.
+        fileprivate var places: [Int: Int] = [:]
+
+        subscript(submission: Int) -> UploadAttempt {
+            get { all[places[submission] ?? 0] }
+            _modify { yield &all[places[submission] ?? 0] }
+        }
     }
 
-    func finish(_ attempt: UploadAttempt, into record: inout RecordBuilder) {
-        for operation in attempt.operations(for: table) {
-            apply(shard.log(operation, into: &record))
+    func begin(_ upload: String, _ batch: SubmissionBatch, at indices: [Int], project: String, now: Timestamp)
+        -> Attempts
+    {
+        let own = batch.storedName(ofUpload: upload)
+        func attempt(_ prefix: String) -> UploadAttempt {
+            // A player's upload may have begun when all uploads of a project shared their names.
+            let covered = max(table.line(of: prefix + upload, at: now), table.line(of: prefix + own, at: now))
+            return UploadAttempt(name: prefix + own, covered: covered, at: now)
+        }
+        var attempts = Attempts(all: [attempt("\(project)/")])
+        if shard.moves.homes.isEmpty { return attempts }
+        let rows = Dictionary(grouping: indices) {
+            String(decoding: batch.text(batch.submissions[$0].leaderboard), as: UTF8.self)
+        }
+        for (id, indices) in rows.sorted(by: { $0.key < $1.key }) {
+            let prefix = UploadTable.prefix(ofMoved: LeaderboardKey(project: project, id: id))
+            guard table.line(of: prefix, at: now) > 0 || table.line(of: prefix + own, at: now) > 0 else { continue }
+            for index in indices { attempts.places[index] = attempts.all.count }
+            attempts.all.append(attempt(prefix))
+        }
+        return attempts
+    }
+
+    func finish(_ attempts: Attempts, into record: inout RecordBuilder) {
+        for attempt in attempts.all {
+            for operation in attempt.operations(for: table) { apply(shard.log(operation, into: &record)) }
         }
     }
 
@@ -56,17 +84,14 @@ extension Uploads: ManifestTable {
 
     func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
     {
-        var writer = ByteWriter()
-        var leaving = table
-        leaving.keep(projects: goes)
-        leaving.write(to: &writer)
-        set.uploads = writer.bytes
+        set.uploads = table
+        set.uploads?.keep(projects: goes)
     }
 
     func admit(_ unpacked: UnpackedParcel) {
         guard let arrived = unpacked.uploads else { return }
-        // A restore can join the shards of several sections.
-        if shard.moves.division == nil { table.add(arrived) } else { table = arrived }
+        // A restore can join the shards of several sections, and a moved leaderboard brings its own.
+        if shard.moves.division?.stage == .filling { table = arrived } else { table.add(arrived) }
     }
 
     func dropMoved(by division: Division) { table.keep { shard.keeps($0, after: division) } }

@@ -5,7 +5,7 @@ package import ShardModel
 ///
 ///   varint  the number of shards before, varint the number after, u8 stage, varint mark
 ///
-/// Added to the stage: 32 if it reuses numbers, 64 if it is relayed, 128 if `Dedications` follow.
+/// Added to the stage: 16 if it goes by kind, 32 if it reuses numbers, 64 if it is relayed, 128 if `Dedications` follow.
 package struct Division: Hashable, ByteCoded {
     /// In their order. Stored, so never reuse a number.
     package enum Stage: UInt8, Sendable {
@@ -32,6 +32,9 @@ package struct Division: Hashable, ByteCoded {
     let isRelayed: Bool
     /// Whether an earlier attempt may have given those numbers to other leaderboards. The child sets it.
     var reusesNumbers = false
+    /// Whether a Redis key that is named like a part goes by its own hash. Before `LogRevision` 3, it followed the key
+    /// with which its name begins.
+    package var isByKind = false
 
     package init(_ layout: ShardLayout, _ stage: Stage, mark: UInt64 = 0, isRelayed: Bool = false) {
         start = layout.isDividing ? ShardLayout(from: layout.from, to: layout.to, layout.dedications)! : layout
@@ -84,7 +87,8 @@ package struct Division: Hashable, ByteCoded {
         let hasDedications = start.dedications.revision > 0
         writer.writeVarint(UInt64(start.from))
         writer.writeVarint(UInt64(start.to))
-        writer.write(stage.rawValue | (reusesNumbers ? 32 : 0) | (isRelayed ? 64 : 0) | (hasDedications ? 128 : 0))
+        let options: UInt8 = (isByKind ? 16 : 0) | (reusesNumbers ? 32 : 0) | (isRelayed ? 64 : 0)
+        writer.write(stage.rawValue | options | (hasDedications ? 128 : 0))
         writer.writeVarint(mark)
         if hasDedications { start.dedications.write(to: &writer) }
     }
@@ -94,11 +98,12 @@ package struct Division: Hashable, ByteCoded {
         let (flags, mark) = (try reader.read(UInt8.self), try reader.readVarint())
         let dedications = flags & 128 == 0 ? Dedications.none : try Dedications(from: &reader)
         guard let layout = ShardLayout(from: from, to: to, dedications), layout.isDividing,
-            let stage = Stage(rawValue: flags & 31)
+            let stage = Stage(rawValue: flags & 15)
         else {
             throw .invalid("division")
         }
         self.init(stage == .revised ? layout.completed : layout, stage, mark: mark, isRelayed: flags & 64 != 0)
         reusesNumbers = flags & 32 != 0
+        isByKind = flags & 16 != 0
     }
 }

@@ -9,19 +9,22 @@ package struct MigrationSet: Sendable {
     var bans: [(project: String, users: [[UInt8]])] = []
     /// The adopted patterns, which every destination gets.
     var patterns: [AdoptionOperation] = []
-    var uploads: [UInt8] = []
+    var uploads: UploadTable?
     var counters: [(project: String, counters: UsageCounters)] = []
     /// The last record of the checkpoint, and its time.
     let recordNumber: UInt64
     let time: Timestamp
+    let division: Division?
     var archiveByteCountMax = 0
 
     /// - Parameters:
     ///   - heirs: all shards that may get strings, hashes and sets
     ///   - projects: those whose values, bans, patterns and uploads go along; nil for all
+    ///   - division: its last step, and where to read the kinds of keys
     ///   - destination: of a leaderboard with all its parts; nil if it stays
     package init(
         _ manifest: ShardManifest, settings: ShardSettings, heirs: [Int] = [], projects: Set<String>? = nil,
+        division: (step: Division, loader: LeaderboardLoader)? = nil,
         destination: (LeaderboardKey) -> Int?
     )
         throws(LoadError)
@@ -31,6 +34,8 @@ package struct MigrationSet: Sendable {
             throw .contentDiffers("\(error)")
         }
         (recordNumber, time) = (manifest.number, manifest.time)
+        self.division = division?.step
+        shard.identifyParts { try? division?.loader.description(of: $0).definition }
         let goes: (String) -> Bool = { projects?.contains($0) ?? true }
         // Parts are adjacent, so that `ArrivedBoards` has their definition once.
         for stored in manifest.leaderboards.sorted(by: { $0.key < $1.key }) {
@@ -40,19 +45,22 @@ package struct MigrationSet: Sendable {
                 }
                 continue
             }
-            guard let destination = destination(shard.whole(of: stored.key)) else { continue }
+            guard let destination = destination(shard.anchor(of: stored.key, in: division?.step)) else { continue }
             shares[destination, default: Parcel()].leaderboards.append(stored)
         }
         for table in shard.tables { table.pack(into: &self, projects: goes, keys: destination) }
     }
 
     /// What a parent hands to its children.
-    package init(_ manifest: ShardManifest, settings: ShardSettings, of parent: Int, _ layout: ShardLayout)
+    package init(
+        _ manifest: ShardManifest, settings: ShardSettings, of parent: Int, _ layout: ShardLayout,
+        division: (step: Division, loader: LeaderboardLoader)? = nil
+    )
         throws(LoadError)
     {
         let (children, after) = (layout.children(of: parent), layout.completed)
         let projects = layout.isSeparating ? layout.dedications.all.last?.projects : nil
-        try self.init(manifest, settings: settings, heirs: children, projects: projects) { key in
+        try self.init(manifest, settings: settings, heirs: children, projects: projects, division: division) { key in
             let child = after.shard(of: key)
             return child == parent ? nil : child
         }
@@ -85,6 +93,9 @@ package struct MigrationSet: Sendable {
         parcel.homes = [move.at(.arrived)]
         parcel.adoptions += belongings.patterns.filter { $0.project == move.key.project }
         parcel.bans = belongings.bans.filter { $0.project == move.key.project }
+        if settings.logRevision >= 3, let uploads = belongings.uploads {
+            parcel.uploads = uploads.following(move.key, at: manifest.time).encoded
+        }
         return RequestShipment.parcels(of: belongings.shipments[0] ?? []) + [parcel]
     }
 }
@@ -140,7 +151,7 @@ package struct Consignment: Sendable {
             open.bans = belongings.bans
             open.adoptions += belongings.patterns
         }
-        if extras.contains(.uploads) { open.uploads = belongings.uploads }
+        if extras.contains(.uploads) { open.uploads = belongings.uploads?.encoded ?? [] }
         leaderboards = current
         return parcels + [open] + RequestShipment.parcels(of: unsent(belongings.shipments[destination] ?? []))
     }

@@ -11,6 +11,7 @@ package struct RelaySorter: Sendable {
     private let layout: ShardLayout
     private let children: [Int]
     private let isSeparating: Bool
+    private let division: Division?
     private let checkpointNumber: UInt64
     /// By leaderboard number. Only a value store goes to several children.
     private var destinations: [UInt32: [Int]]
@@ -22,6 +23,7 @@ package struct RelaySorter: Sendable {
     package init(after belongings: MigrationSet, of parent: Int, _ layout: ShardLayout) {
         (self.layout, children, isSeparating) = (layout.completed, layout.children(of: parent), layout.isSeparating)
         (checkpointNumber, destinations) = (belongings.recordNumber, belongings.destinations)
+        division = belongings.division
         guard belongings.archiveByteCountMax > 0 else { return }
         var record = RecordBuilder(time: belongings.time)
         record.begin(.requestArchive)
@@ -54,7 +56,7 @@ package struct RelaySorter: Sendable {
     private func addFingerprints(of parent: Shard, to relays: inout [Int: Relay]) throws(RelayError) {
         for (number, residency) in parent.leaderboards
         where residency.key.kind != .clientKey || changed.contains(number) {
-            // A set whose name looks like that of a part changes sides when that leaderboard is created or deleted.
+            // Unless the division goes by kind, a set that is named like a part changes sides with that leaderboard.
             let heirs = heirs(of: residency.key, in: parent)
             guard heirs == destinations[number] ?? [] else { throw Self.crossing }
             guard changed.contains(number), case .resident(let leaderboard) = residency else { continue }
@@ -108,7 +110,7 @@ package struct RelaySorter: Sendable {
 
     private func heirs(of key: LeaderboardKey, in parent: Shard) -> [Int] {
         if key.isSpreadValueStore { return heirs(of: key.project) }
-        let shard = layout.shard(of: parent.whole(of: key))
+        let shard = layout.shard(of: parent.anchor(of: key, in: division))
         return shard == parent.id.number ? [] : [shard]
     }
 

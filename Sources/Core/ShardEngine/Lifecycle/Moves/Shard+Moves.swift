@@ -82,6 +82,11 @@ extension Shard {
         throws(Refusal) -> HomeMove
     {
         guard contains(key), !moves.isAway(key) else { throw .unknownLeaderboard }
+        guard numbersOfWholes(where: { $0 == key }).count(where: { leaderboards[$0]!.kind.policy.isListed }) <= 1 else {
+            throw .invalid(
+                "leaderboard", "invalid_value",
+                "A Redis key that begins with this ID and the byte 0x01 would be moved too. Rename that key first.")
+        }
         let move = HomeMove(key, turn: (moves.homes[key]?.turn ?? 0) + 1, from: from, to: to)
         do { try self.move(.moveHome(move), into: &record) } catch {
             preconditionFailure("a new turn follows any other")
@@ -119,6 +124,14 @@ extension Shard {
         guard key.kind.policy.moved == .withOwner else { return key }
         if let deleted = DeletedLeaderboard(trashKey: key) { return deleted.key }
         return owner(namedBy: key)
+    }
+
+    /// The key whose hash places another one in a division. An earlier division may have left a client's key in the
+    /// wrong shard, and then only its name leads to a child.
+    func anchor(of key: LeaderboardKey, in division: Division?) -> LeaderboardKey {
+        let whole = whole(of: key)
+        guard whole != key, let division, division.isByKind, partNumber(key) == nil, contains(key) else { return whole }
+        return division.start.shard(of: key) == division.start.shard(of: whole) ? key : whole
     }
 
     /// The key itself unless the shard has the leaderboard with which its id begins.
@@ -159,7 +172,9 @@ extension Shard {
         switch operation {
         case .divide(let division) where division.stage == .filling: return sortedNumbers
         case .divide(let division) where division.stage == .divided:
-            guard division.start.isSeparating else { return numbersOfWholes { !keeps($0, after: division) } }
+            guard division.start.isSeparating else {
+                return numbersOfWholes(in: division) { !keeps($0, after: division) }
+            }
             return leaderboards.filter { !keeps($0.value.key.project, after: division) }.keys.sorted()
         case .moveHome(let move) where move.stage == .left: return numbersOfWholes { $0 == move.key }
         case .unpack(let label):
@@ -170,8 +185,9 @@ extension Shard {
         }
     }
 
-    private func numbersOfWholes(where isMeant: (LeaderboardKey) -> Bool) -> [UInt32] {
-        leaderboards.filter { !$0.value.key.isSpreadValueStore && isMeant(whole(of: $0.value.key)) }.keys.sorted()
+    private func numbersOfWholes(in division: Division? = nil, where isMeant: (LeaderboardKey) -> Bool) -> [UInt32] {
+        leaderboards.filter { !$0.value.key.isSpreadValueStore && isMeant(anchor(of: $0.value.key, in: division)) }.keys
+            .sorted()
     }
 
     func keeps(_ key: LeaderboardKey, after division: Division) -> Bool {

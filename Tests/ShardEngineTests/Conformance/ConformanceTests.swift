@@ -13,8 +13,6 @@ struct ConformanceTests {
     /// The pairs that don't follow from a sample's contract. A test fails once they do.
     private func isKnownViolation(_ sample: any StateSample, _ operations: [LifecycleOperation]) -> Bool {
         switch operations {
-        // The erasure log doesn't say who asked, so a restore repeats it completely and renews the attempts.
-        case [.selfErasure, .restore]: sample is TournamentSample
         // A restore relies on the archive of the serving shard. Nodes never restore into a purged project.
         case [.purge, .restore]: (sample as? IdempotencyKeySample)?.isArchived == true
         default: false

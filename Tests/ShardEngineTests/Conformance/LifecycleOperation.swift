@@ -166,7 +166,7 @@ extension TestProject {
     /// The history keeps the player's scores, as a database that lags would.
     private func erase(_ kind: ErasureKind) throws {
         let (user, isByPlayer) = (Self.ann, kind != .complete)
-        _ = try send(.listErasure(user: user), to: ErasureList.key(of: name))
+        _ = try send(.listErasure(user: user, kind: kind), to: ErasureList.key(of: name))
         for key in listedKeys { try change(key) { try $0.erase(key, user: user, kind: kind, into: &$1) } }
         try change(directory) { $0.eraseProfile(of: user, in: name, keepsResets: isByPlayer, into: &$1) }
         for harness in cluster.all {

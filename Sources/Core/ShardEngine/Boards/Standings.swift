@@ -30,6 +30,7 @@ final class Standings {
             /// Also changes when a row is hidden, shown, removed or reordered.
             let edges: UInt64
             let hiding: UInt64
+            let projectBans: UInt64?
             let clockOffset: Int64
         }
 
@@ -86,6 +87,27 @@ final class Standings {
             return winners.count < 100 && count < 10_000
         }
         return winners
+    }
+
+    func erasedPlaces(at offsets: Range<Int>) -> ErasedPlaces {
+        var (page, count) = (ErasedPlaces(), 0)
+        guard let hidden = board.ranking.hidden, hidden.forest.count(in: 0) > 0 else { return page }
+        var slots: [UInt32] = []
+        hidden.forest.forEach(in: 0) { entry in
+            guard board.members.keepsPlaces(board.member(of: entry.slot)) else { return true }
+            if offsets.contains(count) { slots.append(entry.slot) }
+            count += 1
+            return count <= offsets.upperBound
+        }
+        if count > offsets.upperBound { page.next = offsets.upperBound }
+        page.places = slots.compactMap { slot in
+            guard let name = board.members.pseudonym(of: board.member(of: slot)) else { return nil }
+            var place = ErasedPlaces.Place(pseudonym: name, score: board.score(of: slot))
+            place.cohort = ranking.forest.tree(of: slot).flatMap(cohort)?.number
+            (place.rank, place.isHidden) = (position(of: slot)?.rank, leaderboard.localMarks(of: name) != 0)
+            return place
+        }
+        return page
     }
 
     /// Nil without a visible entry.
@@ -150,9 +172,11 @@ final class Standings {
             rank: ranking.rank(of: slot, in: board).number + count(of: kept.ranked, aheadOf: slot),
             ahead: ranking.count(aheadOf: slot, in: board) + count(of: kept.slots, aheadOf: slot),
             total: ranking.count(in: tree) + kept.slots.count, score: board.score(of: slot),
-            cohort: cohortDimension.flatMap {
-                leaderboard[season.note.cohort(named: board.members.valueName(tree, dimension: $0))]
-            })
+            cohort: cohort(of: tree))
+    }
+
+    private func cohort(of tree: UInt32) -> Cohort? {
+        cohortDimension.flatMap { leaderboard[season.note.cohort(named: board.members.valueName(tree, dimension: $0))] }
     }
 
     private func kept(in tree: UInt32) -> Kept {
@@ -165,6 +189,7 @@ final class Standings {
     private func keptInWholeRanking() -> Kept {
         let version = KeptCache.Version(
             content: board.content, edges: board.edgeVersion, hiding: board.members.hidingVersion,
+            projectBans: leaderboard.account?.banned?.version,
             clockOffset: leaderboard.form.definition.clockOffsetMilliseconds)
         if let cache = board.keptCache, cache.version == version { return cache.kept }
         let kept = findKept(in: 0)

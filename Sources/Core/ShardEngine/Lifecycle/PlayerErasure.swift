@@ -10,6 +10,7 @@ final class PlayerErasure {
     /// Together they may log as much as one score. They must not capture the plan.
     var changes: [DeferredChange] = []
     private var removals: [NoteOperation] = []
+    private var lastChanges: [(byteCount: Int, run: DeferredChange)] = []
     private let shard: Shard
 
     init(
@@ -26,9 +27,13 @@ final class PlayerErasure {
         removals.append(NoteOperation(leaderboard: leaderboard.number, key: prefix, value: nil))
     }
 
+    /// Plans a change for when the player is gone. It must not capture the plan.
+    func finish(logging byteCount: Int, _ change: @escaping DeferredChange) { lastChanges.append((byteCount, change)) }
+
     /// An upper bound for what the components log.
     func byteCount(in record: inout RecordBuilder) -> Int {
         removals.reduce(shard.settings.records.scoreByteCountMax) { $0 + record.measure($1) }
+            + lastChanges.reduce(0) { $0 + $1.byteCount }
     }
 
     /// Returns false if the leaderboard doesn't know the player. Precondition: its parts are in memory.
@@ -40,6 +45,7 @@ final class PlayerErasure {
         for number in [leaderboard.number] + shard.partNumbers(of: leaderboard) {
             _ = user.withUnsafeBytes { shard.erase($0, from: shard.residentLeaderboard(number), into: &record) }
         }
+        for change in lastChanges { change.run(&record) }
         return record.operationCount > count
     }
 }

@@ -28,6 +28,8 @@ extension Shard {
     func erase(
         _ user: [UInt8], fromWhole leaderboard: Leaderboard, _ kind: ErasureKind, into record: inout RecordBuilder
     ) throws(Refusal) -> Bool {
+        // Erasing it would end its holds and lift its ban.
+        if leaderboard.members.isPseudonym(user) { return false }
         let erasure = PlayerErasure(of: user, from: leaderboard, kind, in: self, &record)
         try reserveRoom(toWithdraw: user, from: leaderboard, extra: erasure.byteCount(in: &record), &record)
         if kind == .complete { return erasure.run(&record) }
@@ -35,16 +37,16 @@ extension Shard {
         let hadEntry = member.flatMap { leaderboard.allTime.slot(of: $0) } != nil
         let wasHidden = leaderboard.localMarks(of: user) != 0
         erasure.run(&record)
-        if wasHidden {
-            // The reviews are gone, so hiding by a review becomes a ban.
-            let ban = HidingOperation(
-                leaderboard: leaderboard.number, user: user, marks: HidingReason.leaderboard.rawValue,
-                includesParts: false, isAnnounced: false)
-            begin(.hiding, in: &record)
-            ban.write(to: &record.writer)
-            apply(ban)
-        }
+        // The reviews are gone, so hiding by a review becomes a ban.
+        if wasHidden { hideSilently(user, marks: HidingReason.leaderboard.rawValue, on: leaderboard, into: &record) }
         return hadEntry
+    }
+
+    /// Hides a player without entries, and makes no event.
+    func hideSilently(_ user: [UInt8], marks: UInt8, on leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        let operation = HidingOperation(
+            leaderboard: leaderboard.number, user: user, marks: marks, includesParts: false, isAnnounced: false)
+        apply(log(operation, into: &record))
     }
 
     /// Erases a player from the player directory. Precondition: that is in memory, if it exists.

@@ -3,7 +3,7 @@ import Formats
 
 struct Results: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "The result of a season: show, confirm.", subcommands: [Show.self, Confirm.self])
+        abstract: "The result of a season: show, erased, confirm.", subcommands: [Show.self, Erased.self, Confirm.self])
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -36,6 +36,23 @@ struct Results: AsyncParsableCommand {
                 Output.remark(Output.printable(text) + "\n")
             }
             if let held = page.heldSeasons { Output.remark(held + "\n") }
+        }
+    }
+
+    struct Erased: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "List the places of erased players. To free one, ban its pseudonym like any other user.")
+        @OptionGroup var board: BoardOptions
+        @Option(help: "The window's name.") var window: String
+        @Option(help: "Such as 2026-W47.") var season = "previous"
+
+        func run() async throws {
+            let page = try await allPages(of: "places") { cursor, count in
+                let query = [("window", window), ("season", season), ("cursor", cursor), ("limit", count)]
+                return try await patiently { try await board.ask(.get, "result/erased", query) }
+            }
+            if board.json { return try Output.json(page) }
+            Output.say(Table(["rank", "user", "score", "cohort", "kept"], page[list: "places"]).text)
         }
     }
 

@@ -52,10 +52,37 @@ extension RestoreStepRequest {
     }
 }
 
+/// A `listErasure` step with a kind. It has its own name, so that an older node says that it doesn't know it.
+struct SelfErasureListing: LeaderboardChange, FieldCoded {
+    static let operation: PeerOperation = "list-self-erasure"
+
+    let request: RestoreStepRequest
+
+    var key: LeaderboardKey { request.key }
+
+    func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { request.missing(in: shard, at: now) }
+
+    func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerBytes {
+        try request.apply(to: shard, into: &record)
+    }
+
+    static let layout = Layout(Self.init, .value(\.request))
+}
+
 extension LeaderboardService {
     /// Keeps partial restores from bringing a player back. Call it before and after each part of their erasure.
-    package func listErasure(of user: [UInt8], in project: String) async throws(ServiceError) {
-        let request = RestoreStepRequest(ErasureList.key(of: project), .listErasure(user: user))
+    package func listErasure(of user: [UInt8], in project: String, kind: ErasureKind = .complete)
+        async throws(ServiceError)
+    {
+        let request = RestoreStepRequest(ErasureList.key(of: project), .listErasure(user: user, kind: kind))
+        if kind == .complete { return try await runWhenUnlocked(request) }
+        do { try await runWhenUnlocked(SelfErasureListing(request: request)) } catch {
+            guard error == .unknownOperation else { throw error }
+            try await listErasure(of: user, in: project)
+        }
+    }
+
+    private func runWhenUnlocked(_ request: some LeaderboardChange) async throws(ServiceError) {
         for _ in 0..<RestoreStepRequest.lockPollCount {
             if try await run(request, ignoring: { $0 == .refused(.objection(.busy)) }) != nil { return }
             do { try await Task.sleep(for: .milliseconds(20)) } catch { throw .stopping }

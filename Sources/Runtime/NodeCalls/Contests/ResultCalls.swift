@@ -25,6 +25,25 @@ extension ResultQuestion {
     }
 }
 
+/// Asks for the places of erased players in a season.
+package struct ErasedPlacesQuestion: LeaderboardQuestion, Hashable, FieldCoded {
+    package static let operation: PeerOperation = "erased-places"
+
+    private let page: RewardQuestion
+
+    package init(_ page: RewardQuestion) { self.page = page }
+
+    package var key: LeaderboardKey { page.key }
+    package var board: BoardSelector { page.board }
+    package var cost: Int { page.cost }
+
+    package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> ErasedPlaces {
+        try shard.results.erasedPlaces(key, board, at: page.offset..<page.offset + page.limit, now: now)
+    }
+
+    package static let layout = Layout(Self.init, .value(\.page))
+}
+
 /// Settles a held result. Returns it without places.
 package struct ConfirmationRequest: LeaderboardChange, Hashable, FieldCoded {
     package typealias Answer = IdempotentAnswer<SeasonResult>

@@ -6,7 +6,7 @@ import PageParts
 import ShardModel
 import UseCases
 
-/// Shows a season's result, and lets a moderator confirm it and upgrade claims.
+/// Shows a season's result, and lets a moderator confirm it, upgrade claims and free the places of erased players.
 struct SeasonResultPage: DashboardPage {
     let state: PageState
     let definition: LeaderboardDefinition
@@ -16,8 +16,10 @@ struct SeasonResultPage: DashboardPage {
     let showsWinners: Bool
     let groups: [GroupPage]
     let others: [ResultLinks]
+    let erased: ErasedPlaces?
 
     private static let rowCount = 50
+    private static let erasedCount = 10
 
     static func load(_ context: RequestContext) async throws -> any View {
         let definition = try await context.leaderboard().definition
@@ -38,9 +40,18 @@ struct SeasonResultPage: DashboardPage {
             }
         let groups = try await board.value == nil && offset == 0 ? context.groups(of: definition, in: board) : []
         let others = try await ResultLinks.load(context, definition)
+        let erasedPage = RewardQuestion(
+            context.key, BoardSelector(window: window, season: result.season),
+            offset: context.query.integer("erased", in: ClientNumber.rowOffsets) ?? 0, limit: erasedCount)
+        var erased: ErasedPlaces?
+        do throws(ServiceError) {
+            erased = try await context.service.answer(ErasedPlacesQuestion(erasedPage)).value
+        } catch {
+            guard error == .unknownOperation || error == .refused(.objection(.olderNodes)) else { throw error }
+        }
         return Self(
             state: context.state, definition: definition, window: window, offset: offset, result: result,
-            showsWinners: showsWinners, groups: groups, others: others)
+            showsWinners: showsWinners, groups: groups, others: others, erased: erased)
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
@@ -53,6 +64,11 @@ struct SeasonResultPage: DashboardPage {
                 of: context.player(context.form).name, in: BoardSelector(window: window, season: season),
                 on: context.id, requestKey: nil, by: context.principal)
             return .redirect(to: page + "&done=upgrade-claim")
+        }
+        if let action = context.form["do"], action == "free-place" || action == "keep-place" {
+            try await context.actions.setHidden(
+                action == "free-place", user: context.player(context.form).name, on: context.id, by: context.principal)
+            return .redirect(to: page)
         }
         try await context.actions.confirmResult(of: season, window: window, on: context.id, by: context.principal)
         return .redirect(to: page + "&done=confirm-result")
@@ -88,7 +104,7 @@ struct SeasonResultPage: DashboardPage {
             remark: status, isSplit: true,
             """
             \(groupTables)<section><h2>\(heading)</h2>\(action)\(tabs)\(table)\(remarks)</section>
-              <div class="beside">\(dimensionFilter(definition, board, at: path))\(upgrades)\(hiddenClaims)\(rules)\(prizes)\(ResultLinks.section(others, boardPath: boardPath))</div>
+              <div class="beside">\(dimensionFilter(definition, board, at: path))\(upgrades)\(hiddenClaims)\(erasedPlaces)\(rules)\(prizes)\(ResultLinks.section(others, boardPath: boardPath))</div>
             """,
             overlays:
                 "\(mayConfirm ? confirmation : nil)\(isDone ? toast("The result is confirmed.") : nil)\(query["done"] == "upgrade-claim" ? toast("The claim is upgraded.") : nil)"
@@ -191,6 +207,30 @@ struct SeasonResultPage: DashboardPage {
             "<li>\(link(to: text(of: $0.user))) <strong>\($0.claim.reward.name), place \($0.claim.rank)</strong></li>"
         }
         return listSection("Claimed by players who are now hidden", items)
+    }
+
+    private var erasedPlaces: HTML? {
+        guard let erased, !erased.places.isEmpty else { return nil }
+        let format = ScoreFormat(erased.places.map(\.score), of: definition)
+        let items: [HTML] = erased.places.map { place in
+            let (user, isKept) = (text(of: place.pseudonym), place.rank != nil)
+            let fields = [
+                ("do", isKept ? "free-place" : "keep-place"), ("window", window), ("season", season), ("user", user),
+            ]
+            let label: HTML = "\(isKept ? "Free" : "Give back")<span class=\"unseen\"> the place of \(user)</span>"
+            let action: HTML? = mayChange && (isKept || place.isHidden) ? button(label, to: boardPath, fields) : nil
+            let rank: String = place.rank.map { "Place \($0)" } ?? "Freed"
+            let cohort: String = place.cohort.map { " in cohort \($0)" } ?? ""
+            return
+                "<li><span>\(rank)\(cohort): \(format.text(place.score))<br><small>\(user)</small></span> \(action)</li>"
+        }
+        let more: HTML? = erased.next.map {
+            "<p class=\"links\"><a href=\"\(path)?\(whole.query)&erased=\(String($0))\">More erased players</a></p>"
+        }
+        return """
+            <section><h2>Erased players</h2><ul class="marks">\(items)</ul>\(more)
+            <p class="small">Freeing a place bans its pseudonym in all seasons. The next player can then claim its prize, even if that was already paid.</p></section>
+            """
     }
 
     private var rules: HTML {

@@ -12,6 +12,9 @@ extension GatewayResponder {
         Route(.get, "/v1/leaderboards/{id}/result", scope: .admin, query: [.window, .season, .user, .limit, .cursor]) {
             try await $0.result($1, $2, $3)
         },
+        Route(.get, "/v1/leaderboards/{id}/result/erased", scope: .admin, query: [.window, .season, .limit, .cursor]) {
+            try await $0.erasedPlaces($1, $2, $3)
+        },
         Route(.post, "/v1/leaderboards/{id}/result/confirm", scope: .admin, query: [.window, .season]) {
             try await $0.confirmResult($1, $2, $3)
         },
@@ -36,6 +39,23 @@ extension GatewayResponder {
             }
             $0.member(
                 "next", result.next.map { Cursor(.forward(offset: $0), season: result.season).encoded(for: list) })
+        }
+    }
+
+    func erasedPlaces(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let (question, list) = try seasonPage(of: inquiry.key(match), query, named: "erased")
+        let found = try await service.answer(ErasedPlacesQuestion(question))
+        let page = found.value
+        return answer(at: found.position) {
+            $0.member("season", page.season)
+            $0.objects("places", page.places) { writer, place in
+                writer.player(place.pseudonym)
+                writer.member("kept", place.rank != nil)
+                writer.member("rank", json: .count(place.rank))
+                writer.score(place.score)
+                writer.member("cohort", json: .count(place.cohort))
+            }
+            $0.member("next", page.next.map { Cursor(.forward(offset: $0), season: page.season).encoded(for: list) })
         }
     }
 

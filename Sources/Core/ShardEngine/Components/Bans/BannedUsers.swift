@@ -6,6 +6,8 @@ import ShardModel
 /// Each shard has the list, so that a leaderboard hides them whenever they first appear in it.
 final class BannedUsers {
     private var table = MemberTable(seed: 0)
+    /// Increases with each change. Not stored.
+    private(set) var version: UInt64 = 0
 
     var count: Int { table.count }
     var memoryBytes: Int { table.memoryBytes }
@@ -14,6 +16,7 @@ final class BannedUsers {
 
     /// False if nothing changes.
     func set(_ isBanned: Bool, _ name: UnsafeRawBufferPointer) -> Bool {
+        version &+= 1
         if isBanned { return table.insert(name).isNew }
         return table.find(name).map { table.remove($0) } ?? false
     }

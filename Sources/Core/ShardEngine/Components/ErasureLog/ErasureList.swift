@@ -16,6 +16,30 @@ package struct ErasureList: Sendable {
         static let layout = Layout(Self.init, .value(\.player), .time(\.at))
     }
 
+    /// A fact about an erasure. It is stored as a further entry with the same time, which older releases take for an
+    /// unknown player. Never reuse a number.
+    enum Detail: UInt8 {
+        case byPlayer = 1
+        case keepsSeats = 2
+        case wasBanned = 3
+
+        /// Longer than any ID, so that no player has this hash.
+        func hash(for user: [UInt8]) -> IDHash {
+            IDHash(of: [UInt8](repeating: rawValue, count: 256) + user)
+        }
+    }
+
+    /// The combined effect of a player's erasures since a backup.
+    struct Erasure {
+        let user: [UInt8]
+        /// The time of the first.
+        let at: Timestamp
+        /// That of the most thorough.
+        var kind = ErasureKind.complete
+        /// Whether the project had banned the player at the first.
+        var wasBanned = false
+    }
+
     /// The number of the next entry, and the end of the lock.
     struct Head: FieldCoded {
         var count = 0
@@ -34,6 +58,9 @@ package struct ErasureList: Sendable {
         package static let layout = Layout(Self.init, .value(\.entries), .count(\.next))
     }
 
+    /// The times of all entries.
+    private var listed: [IDHash: [Timestamp]] = [:]
+    /// The latest of those, or of the history's events, which have no details.
     private var times: [IDHash: Timestamp] = [:]
     private var latest = Timestamp(milliseconds: .min)
 
@@ -44,7 +71,12 @@ package struct ErasureList: Sendable {
         LeaderboardKey(project: project, id: "\u{2}erasures")
     }
 
-    package mutating func add(_ page: Page) { for entry in page.entries { add(entry) } }
+    package mutating func add(_ page: Page) {
+        for entry in page.entries {
+            listed[entry.player, default: []].append(entry.at)
+            add(entry)
+        }
+    }
 
     package mutating func add(sha256: [UInt8], at time: Timestamp) throws(ByteReader.Problem) {
         add(Entry(player: try IDHash.decode(Array(sha256.prefix(8))), at: time))
@@ -54,6 +86,22 @@ package struct ErasureList: Sendable {
 
     func contains(_ name: UnsafeRawBufferPointer, from start: Timestamp) -> Bool {
         times[IDHash(of: name)].map { $0 >= start } ?? false
+    }
+
+    /// Precondition: `contains` is true.
+    func erasure(of user: [UInt8], from start: Timestamp) -> Erasure {
+        let all = listed[IDHash(of: user)] ?? []
+        // The history's event comes shortly after the last entry.
+        guard let first = all.filter({ $0 >= start }).min() ?? all.max() else {
+            return Erasure(user: user, at: times[IDHash(of: user)] ?? start)
+        }
+        func alwaysHas(_ detail: Detail) -> Bool {
+            listed[detail.hash(for: user)]?.count { $0 >= first } == all.count { $0 >= first }
+        }
+        return Erasure(
+            user: user, at: first,
+            kind: alwaysHas(.keepsSeats) ? .keepingBansAndSeats : alwaysHas(.byPlayer) ? .keepingBans : .complete,
+            wasBanned: listed[Detail.wasBanned.hash(for: user)]?.contains(first) ?? false)
     }
 
     private mutating func add(_ entry: Entry) {

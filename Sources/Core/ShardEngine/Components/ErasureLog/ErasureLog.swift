@@ -20,12 +20,20 @@ struct ErasureLog {
         return page
     }
 
-    func listErasure(of user: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
+    func listErasure(of user: [UInt8], _ kind: ErasureKind, in project: String, into record: inout RecordBuilder)
+        throws(Refusal)
+    {
         let number = try unlockedHead(of: project, at: record.time).count
-        let tombstone = store(ErasureList.Head(count: number + 1), of: project, &record)
-        let new = ErasureList.Entry(player: IDHash(of: user), at: record.time)
-        shard.setNote(ErasureList.entryNote(number), new.encoded, in: tombstone, &record)
-        // More than one, so that the list can shrink. The new entry ends the loop at the latest.
+        var details: [ErasureList.Detail] = kind == .complete ? [] : [.byPlayer]
+        if kind == .keepingBansAndSeats { details.append(.keepsSeats) }
+        if shard.bans.hasBan(on: user, in: project) { details.append(.wasBanned) }
+        let hashes = [IDHash(of: user)] + details.map { $0.hash(for: user) }
+        let tombstone = store(ErasureList.Head(count: number + hashes.count), of: project, &record)
+        for (number, hash) in zip(number..., hashes) {
+            let new = ErasureList.Entry(player: hash, at: record.time)
+            shard.setNote(ErasureList.entryNote(number), new.encoded, in: tombstone, &record)
+        }
+        // More than were added, so that the list can shrink. A new entry ends the loop at the latest.
         for _ in 0..<16 {
             guard let key = tombstone.members.notes.firstKey(from: ErasureList.entryPrefix),
                 let oldest: ErasureList.Entry = tombstone.members.notes.decoded(key)

@@ -1,53 +1,97 @@
-import Leaderboards
+package import Leaderboards
 import RankTrees
-import ShardModel
+package import ShardModel
 
 // Only a moderator frees a place in a closed season. A player who is erased, or hidden by a rule after the closing,
 // disappears from its ranking but keeps their place in its result, so that nobody else wins the same prize.
 extension Results {
-    /// Call this before erasing a member and their reviews. It loads no season.
-    func keepPlaces(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        let members = leaderboard.members
-        guard let member = members.find(user),
-            leaderboard.seasons.contains(where: leaderboard.keepsPlaces)
-        else { return }
-        let erased = ErasedMember(hiddenSince: leaderboard.hidingByOpenReviews(of: member))
-        if members.isHidden(member), erased.hiddenSince == nil { return }
-        shard.note(Note.erasedMember(named: members.nextPlaceholder), erased, in: leaderboard, &record)
+    /// The rows of erased players at some offsets among them, the best first.
+    package func erasedPlaces(_ key: LeaderboardKey, _ selector: BoardSelector, at offsets: Range<Int>, now: Timestamp)
+        throws(Refusal) -> ErasedPlaces
+    {
+        // An older node would ignore a ban on a pseudonym.
+        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
+        let selected = try select(key, selector, now: now)
+        var page = selected.standings?.erasedPlaces(at: offsets) ?? ErasedPlaces()
+        page.season = selected.season?.id
+        return page
+    }
+
+    /// Plans an erasure so that it moves no place and ends no hold. It loads no season.
+    func keepPlaces(in erasure: PlayerErasure) {
+        let (leaderboard, members) = (erasure.leaderboard, erasure.leaderboard.members)
+        guard let member = members.find(erasure.user) else { return }
+        let closed = leaderboard.seasons.filter(leaderboard.keepsPlaces)
+        let hiding = leaderboard.hidingByOpenReviews(of: member)
+        let isBanned = members.isHidden(member) && hiding == nil
+        // A partial restore closes the seasons that have paid rewards since its backup.
+        let mayPay = isBanned && leaderboard.seasons.contains { !leaderboard.rewards(of: $0.window).isEmpty }
+        guard mayPay || !closed.isEmpty else { return }
+        let key = Note.erasedMember(named: members.nextPlaceholder)
+        guard shard.mayWrite(revision: 3) else {
+            if isBanned { return }
+            return erasure.changes.append { shard.note(key, ErasedMember(hiddenSince: hiding), in: leaderboard, &$0) }
+        }
+        let pseudonym = members.nextPseudonym(of: erasure.user)
+        var reviews = members.notes.reviews(of: erasure.user).filter { review in
+            review.state == .open && closed.contains { leaderboard.mayAffect($0, review) }
+        }
+        if isBanned, reviews.isEmpty {
+            return erasure.changes.append { shard.setNote(Note.forfeit(of: pseudonym), [], in: leaderboard, &$0) }
+        }
+        erasure.changes.append { shard.note(key, ErasedMember(generation: pseudonym.generation), in: leaderboard, &$0) }
+        if reviews.isEmpty { return }
+        for index in reviews.indices { reviews[index].user = pseudonym.name }
+        erasure.finish(logging: reviews.reduce(64) { $0 + 8 + $1.encoded.count }) { record in
+            for review in reviews { shard.reviews.log(.store, review, in: leaderboard, &record) }
+            let marks = leaderboard.marks(of: pseudonym.name, isBanned: isBanned ? true : nil)
+            if marks != 0 { shard.hideSilently(pseudonym.name, marks: marks, on: leaderboard, into: &record) }
+        }
     }
 }
 
 extension Leaderboard {
-
     /// The hidden rows of one tree that keep their places, in order. O(hidden rows of the tree).
     func keptSlots(in tree: UInt32, of ranking: Ranking, _ season: SeasonSlot) -> [UInt32] {
         guard season.isClosed, let board = season.board, let hidden = ranking.hidden, hidden.forest.count(in: tree) > 0
         else { return [] }
         let closing = self[season.note.closing]
-        func isAfterClosing(_ hiding: Milestone) -> Bool {
-            closing.map { hiding.reviewCount > $0.reviewCount } ?? (time(at: hiding.at) >= season.closesAt)
+        func isLate(_ hiding: Milestone) -> Bool { isAfter(closing, of: season, hiding) }
+        func isKept(_ member: UInt32) -> Bool {
+            guard let erased = members.erasureNote(of: member) else {
+                return hidingByOpenReviews(of: member).map(isLate) == true
+            }
+            if erased.hiddenSince.map(isLate) == false { return false }
+            guard members.hasMarks || account?.banCount != nil, let name = members.pseudonym(of: member) else {
+                return true
+            }
+            if let standIn = members.find(name), members.isHidden(standIn) { return isKept(standIn) }
+            return name.withUnsafeBytes { account?.hasBan(on: $0) != true }
         }
         var kept: [UInt32] = []
         hidden.forest.forEach(in: tree) { entry in
-            let member = board.member(of: entry.slot)
-            let isKept =
-                if let erased = members.erased(member) {
-                    erased.hiddenSince.map(isAfterClosing) ?? true
-                } else {
-                    hidingByOpenReviews(of: member).map(isAfterClosing) ?? false
-                }
-            if isKept { kept.append(entry.slot) }
+            if isKept(board.member(of: entry.slot)) { kept.append(entry.slot) }
             return true
         }
         return kept
+    }
+
+    /// Whether an open review could hold a closed season's result, or keep its player out of it.
+    fileprivate func mayAffect(_ season: SeasonSlot, _ review: ScoreReview) -> Bool {
+        let opening = Milestone(reviewCount: review.number, at: review.at)
+        return review.number == 0 || !isAfter(self[season.note.closing], of: season, opening)
+    }
+
+    private func isAfter(_ closing: Milestone?, of season: SeasonSlot, _ opening: Milestone) -> Bool {
+        closing.map { opening.reviewCount > $0.reviewCount } ?? (time(at: opening.at) >= season.closesAt)
     }
 }
 
 extension Members {
     /// Whether the rows of a withdrawn member stay in sealed seasons.
-    func keepsPlaces(_ member: UInt32) -> Bool { erased(member) != nil }
+    func keepsPlaces(_ member: UInt32) -> Bool { erasureNote(of: member) != nil }
 
-    fileprivate func erased(_ member: UInt32) -> ErasedMember? {
+    func erasureNote(of member: UInt32) -> ErasedMember? {
         if let known = erasedCache[member] { return known }
         guard withdrawn[member] != nil else { return nil }
         erasedCache[member] = notes.decoded(Note.erasedMember(named: name(of: member)).bytes)

@@ -23,11 +23,25 @@ struct Milestone: FieldCoded {
 }
 
 /// An erased member whose rows stay in sealed seasons.
-struct ErasedMember: FieldCoded {
-    /// Since when open reviews had hidden them, in real time.
+struct ErasedMember {
+    /// Since when open reviews had hidden them, in real time. From log revision 3 on, their pseudonym has the reviews.
     var hiddenSince: Milestone?
+    /// Of their `Pseudonym`. Stored only if it isn't 0.
+    var generation = 0
+    /// Not stored.
+    var cachedPseudonym: [UInt8]?
+}
 
-    static let layout = Layout(Self.init, .optional(\.hiddenSince))
+extension ErasedMember: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.writeOptional(value: hiddenSince)
+        if generation > 0 { writer.writeCount(generation) }
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        hiddenSince = try reader.readOptionalValue()
+        if !reader.isAtEnd { generation = try reader.readCount(atMost: Pseudonym.generationMax) }
+    }
 }
 
 /// A season whose result waits for reviews.
@@ -42,6 +56,9 @@ struct ReviewWait: Equatable, FieldCoded {
 
 extension Note {
     static func erasedMember(named placeholder: [UInt8]) -> NoteKey<ErasedMember> { NoteKey("H", placeholder) }
+    /// An empty note for partial restores: the player was banned when they were erased, so they have kept no place.
+    static func forfeit(of pseudonym: Pseudonym) -> [UInt8] { NoteKey<Never>("Z", pseudonym.name).bytes }
+    static let forfeits = NoteKey<Never>("Z").bytes
     static func reviewWait(of season: SeasonNote) -> NoteKey<ReviewWait> { NoteKey("J", season.prefix) }
     static let reviewWaits = NoteKey<ReviewWait>("J").bytes
     /// The end of the window's latest season that had a result and isn't kept any longer.

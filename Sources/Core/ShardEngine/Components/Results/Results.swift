@@ -147,7 +147,7 @@ extension Results: ShardComponent {
         [
             .notes([
                 "F": StoredResult.self, "G": Milestone.self, "H": ErasedMember.self, "I": [ClaimUpgrade].self,
-                "J": ReviewWait.self, "c": Claim.self, "r": [Reward].self, "V": nil, "Y": nil,
+                "J": ReviewWait.self, "c": Claim.self, "r": [Reward].self, "V": nil, "Y": nil, "Z": nil,
             ])
         ]
     }
@@ -162,7 +162,7 @@ extension Results: ShardComponent {
             }
         case .erasure(let erasure), .selfErasure(let erasure):
             let (leaderboard, user) = (erasure.leaderboard, erasure.user)
-            erasure.changes.append { keepPlaces(of: user, in: leaderboard, &$0) }
+            keepPlaces(in: erasure)
             for slot in leaderboard.seasons where leaderboard.hasNotes {
                 erasure.removeNotes(slot.note.claim(of: user).bytes)
                 erasure.removeNotes(slot.note.upgrades(of: user).bytes)

@@ -50,7 +50,8 @@ package struct PartialRestore {
         into record: inout RecordBuilder
     ) throws(Refusal) -> [UInt8] {
         switch step {
-        case .listErasure(let user): try shard.erasureLog.listErasure(of: user, in: key.project, into: &record)
+        case .listErasure(let user, let kind):
+            try shard.erasureLog.listErasure(of: user, kind, in: key.project, into: &record)
         case .readErasures(let first): return shard.erasureLog.erasures(of: key.project, from: first).encoded
         case .lockErasures(let count, let end):
             let isLocked = try shard.erasureLog.lockErasures(of: key.project, count: count, until: end, into: &record)

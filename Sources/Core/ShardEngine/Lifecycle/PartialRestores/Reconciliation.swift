@@ -45,17 +45,39 @@ final class Reconciliation {
     }
 
     /// Returns the warnings.
-    func run(erasing erased: [[UInt8]], _ record: inout RecordBuilder) -> [String] {
-        self.erased = erased
+    func run(repeating erasures: [ErasureList.Erasure], _ record: inout RecordBuilder) -> [String] {
+        erased = erasures.map(\.user)
         followTestClock(&record)
         shard.broadcast(.partialRestore(self), into: &record)
-        for user in erased { PlayerErasure(of: user, from: whole, .complete, in: shard, &record).run(&record) }
-        for copy in copies {
-            let names = copy.commitments.bannedNames ?? players(among: copy.commitments.banned)
+        let banned = copies.map { Set($0.commitments.banned) }
+        for erasure in erasures { erase(erasure, banned: banned, &record) }
+        // These aren't members, but bans still apply to them.
+        let absent = erasures.filter { $0.kind != .complete }.map(\.user) + whole.members.pseudonyms
+        for (copy, hashes) in zip(copies, banned) {
+            let names =
+                copy.commitments.bannedNames
+                ?? players(among: copy.commitments.banned) + absent.filter { hashes.contains(IDHash(of: $0)) }
             for user in names { ban(user, &record) }
         }
         for change in exchange(&afterErasures, with: []) { change(&record) }
         return warnings
+    }
+
+    /// A player who was banned at the time of their erasure keeps no place.
+    ///
+    /// - Parameter banned: the hashes in each copy
+    private func erase(_ erasure: ErasureList.Erasure, banned: [Set<IDHash>], _ record: inout RecordBuilder) {
+        let user = erasure.user
+        if whole.members.isPseudonym(user) { return }
+        let forfeit = IDHash(of: Note.forfeit(of: whole.members.nextPseudonym(of: user)))
+        let wasBannedHere = zip(copies, banned).contains { copy, hashes in
+            // No erasure visits a tombstone.
+            let isOlder = copy.notes == nil && copy.commitments.deletedAt ?? .never <= erasure.at
+            return hashes.contains(forfeit) || (isOlder && hashes.contains(IDHash(of: user)))
+        }
+        // The ban goes with the member.
+        if wasBannedHere || erasure.wasBanned { ban(user, &record) }
+        PlayerErasure(of: user, from: whole, erasure.kind, in: shard, &record).run(&record)
     }
 
     /// A test clock never goes back.
@@ -84,5 +106,4 @@ final class Reconciliation {
             marks | HidingReason.leaderboard.rawValue, of: user, on: whole, includingParts: true, into: &record)
         return true
     }
-
 }

@@ -66,7 +66,10 @@ package struct RestoreSource {
     /// The players who are banned from the whole project. Every shard has them.
     package func bans(without erased: ErasureList) -> [[UInt8]] {
         let names: [[UInt8]] = shard.usage[project]?.bannedNames ?? []
-        return names.filter { name in !name.withUnsafeBytes { erased.contains($0, from: shard.time) } }
+        return names.filter { name in
+            !name.withUnsafeBytes { erased.contains($0, from: shard.time) }
+                || erased.erasure(of: name, from: shard.time).kind != .complete
+        }
     }
 
     /// The intents of the crossings that were in progress, by their numbers.
@@ -122,7 +125,9 @@ package struct RestoreSource {
         var record = shard.makeRecord(at: shard.time)
         guard batch.isDefined, let whole = all.first else {
             for set in all {
-                for user in erased(in: [set], erasures) { _ = try shard.erase(set.key, user: user, into: &record) }
+                for user in erased(in: [set], erasures).map(\.user) {
+                    _ = try shard.erase(set.key, user: user, into: &record)
+                }
             }
             batch.keys.removeAll { !shard.contains(own($0)) && shard.values.value(own($0), at: shard.time) == nil }
             return []
@@ -130,7 +135,7 @@ package struct RestoreSource {
         if whole.kind == .playerDirectory { return [] }
         let reconciliation = try Reconciliation(whole, in: shard, with: survey)
         reconciliation.committed = committed
-        return reconciliation.run(erasing: erased(in: all, erasures), &record)
+        return reconciliation.run(repeating: erased(in: all, erasures), &record)
     }
 
     package func hasErasedPlayers(in batch: RestoreBatch, _ erasures: ErasureList) throws -> Bool {
@@ -233,11 +238,11 @@ package struct RestoreSource {
         return all
     }
 
-    private func erased(in leaderboards: [Leaderboard], _ erasures: ErasureList) -> [[UInt8]] {
+    private func erased(in leaderboards: [Leaderboard], _ erasures: ErasureList) -> [ErasureList.Erasure] {
         let start = shard.time.advanced(by: .zero - Self.clockMargin)
         guard erasures.hasAny(from: start) else { return [] }
         let names = leaderboards.flatMap { leaderboard in leaderboard.names { erasures.contains($0, from: start) } }
-        return Set(names).sorted { $0.lexicographicallyPrecedes($1) }
+        return Set(names).sorted { $0.lexicographicallyPrecedes($1) }.map { erasures.erasure(of: $0, from: start) }
     }
 
     /// Writes all pieces of a leaderboard, as its first checkpoint would.

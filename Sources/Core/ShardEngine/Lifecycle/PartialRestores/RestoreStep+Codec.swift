@@ -4,7 +4,7 @@ package import ShardModel
 extension RestoreStep: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         switch self {
-        case .listErasure(let user): writer.write(case: 1, .bytes(user))
+        case .listErasure(let user, let kind): writer.write(case: 1, .bytes(user), .value(kind))
         case .readErasures(let first): writer.write(case: 2, .count(first))
         case .lockErasures(let count, let end): writer.write(case: 3, .count(count), .time(end))
         case .unlockErasures(let end): writer.write(case: 4, .time(end))
@@ -20,7 +20,7 @@ extension RestoreStep: ByteCoded {
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         switch try reader.read(UInt8.self) {
-        case 1: self = .listErasure(user: try reader.readArray())
+        case 1: self = .listErasure(user: try reader.readArray(), kind: try reader.readValue())
         case 2: self = .readErasures(from: try reader.readCount())
         case 3: self = .lockErasures(count: try reader.readCount(), until: try reader.readTime())
         case 4: self = .unlockErasures(until: try reader.readTime())

@@ -1,9 +1,9 @@
 package import Leaderboards
-import ShardModel
+package import ShardModel
 
 /// A step of a partial restore in one shard: a byte for the case, counted from 1, then its values in order.
 package enum RestoreStep: Sendable {
-    case listErasure(user: [UInt8])
+    case listErasure(user: [UInt8], kind: ErasureKind = .complete)
     /// Returns an `ErasureList.Page`.
     case readErasures(from: Int)
     /// Returns a `RestoreOutcome`.

@@ -15,6 +15,8 @@ extension AdminProblem {
         case let problem as AdminProblem: self = problem
         case let field as WrongField: self.init(.invalidFields, field.words)
         case let error as ActionError: self.init(action: error)
+        case SessionError.notAGuest: self.init(.notPossible, "Only guests have transfer codes.")
+        case is SessionError: self.init(.notFound, "There is no such device or player. They may have been erased.")
         case let error as ServiceError: self.init(service: error)
         case let error as FeedError: self.init(.unavailable, "The history can't be read now: \(error.reason)")
         default: self.init(.storeFailed, "Something went wrong. The server's log has the details.")
@@ -70,6 +72,7 @@ extension AdminProblem {
         case .objection(.claimsHeld): self.init(.notPossible, "Claims are waiting for a review or a confirmation.")
         case .objection(.tournamentFull): self.init(.notPossible, "The tournament is full.")
         case .objection(.noAttemptsLeft): self.init(.notPossible, "These players have used all their attempts.")
+        case .objection(.olderNodes): self.init(.notPossible, "This is possible after all nodes have been upgraded.")
         case .objection(.plainSet): self.init(.invalidFields, "This is a sorted set of Redis, which has no rules.")
         default: self.init(.invalidFields, "That isn't possible.")
         }

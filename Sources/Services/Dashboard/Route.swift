@@ -75,6 +75,7 @@ struct Route: Sendable {
         Route(get: "/review/rules/*", page: ReviewRulesPage.self, post: "/review/rules/*"),
         Route(get: "/connections", page: ConnectionsPage.self, post: "/connections"),
         Route(get: "/connections/*", page: EndpointPage.self, post: "/connections/*"),
+        Route(get: "/device-keys", page: DeviceKeysPage.self, post: "/device-keys"),
         Route(get: "/history", page: HistoryPage.self, post: "/history"),
         Route(get: "/plan", page: PlanPage.self, post: "/plan"),
         Route(get: "/plan/change", page: ChangePlanPage.self, post: "/plan/change"),

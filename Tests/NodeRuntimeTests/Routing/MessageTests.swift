@@ -223,6 +223,7 @@ struct MessageTests {
                 "remove-entry", "review-rules", "review-set-rules",
                 "review-list", "review-decide", "review-import", "review-boards", "strikes", "watch-scores", "strike",
                 "purge-project", "player-data", "account", "account-change", "signing-key", "adopt-signing-key",
+                "devices", "device-change", "device-key-change",
                 "listed-for-player", "adopt-sets", "adopted-sets", "season-result",
                 "confirm-result", "upgrade-claim", "replay-players",
                 "describe", "seasons", "page",

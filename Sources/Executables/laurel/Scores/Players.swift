@@ -6,8 +6,11 @@ import Foundation
 
 struct Players: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Players' names and personal data.",
-        subcommands: [Search.self, Rename.self, ResetName.self, AdoptNames.self, Export.self, Erase.self])
+        abstract: "Players' names, devices and personal data.",
+        subcommands: [
+            Search.self, Rename.self, ResetName.self, AdoptNames.self, Export.self, Erase.self, Devices.self,
+            SignOut.self, TransferCode.self,
+        ])
 
     struct Export: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

@@ -14,6 +14,7 @@ package enum LeaderboardCalls {
         ReviewDecisionRequest.self, ReviewImportRequest.self, ReviewedBoardsQuestion.self,
         StrikesQuestion.self, ScoreWatchRequest.self, StrikeRequest.self, PurgeRequest.self, PlayerDataRequest.self,
         AccountQuestion.self, AccountRequest.self, SigningKeyQuestion.self, SigningKeyRequest.self,
+        DevicesQuestion.self, DeviceRequest.self, DeviceKeyRequest.self,
         ListedForPlayerQuestion.self, AdoptionRequest.self, AdoptionsQuestion.self,
         ResultQuestion.self, ConfirmationRequest.self, ClaimUpgradeRequest.self, DraftPlayersQuestion.self,
         DescriptionQuestion.self, SeasonsQuestion.self, PageQuestion.self, EntriesQuestion.self,

@@ -1,5 +1,6 @@
 package import ControlPlane
 package import Leaderboards
+package import ShardModel
 
 /// An authenticated caller and their permissions, from a key or a player's token.
 ///
@@ -11,19 +12,22 @@ package final class Caller: Sendable {
     package let userName: [UInt8]?
     /// The `AccountState.generation` of a session token; nil for other credentials.
     package let sessionGeneration: Int?
+    /// The device that a session token belongs to.
+    package let sessionDevice: DeviceID
     /// When the key or token ends.
     package let expiresAt: Timestamp?
     let leaderboards: LeaderboardFilter?
 
     init(
         _ rights: Rights, user: [UInt8]?, leaderboards: LeaderboardFilter?, expiresAt: Timestamp?,
-        sessionGeneration: Int? = nil
+        sessionGeneration: Int? = nil, sessionDevice: DeviceID = .first
     ) {
         self.rights = rights
         userName = user
         self.leaderboards = leaderboards
         self.expiresAt = expiresAt
         self.sessionGeneration = sessionGeneration
+        self.sessionDevice = sessionDevice
     }
 
     package var tenant: TenantID { rights.tenant }
@@ -49,7 +53,7 @@ package final class Caller: Sendable {
     package func acting(as user: String) -> Caller {
         Caller(
             rights, user: Array(user.utf8), leaderboards: leaderboards, expiresAt: expiresAt,
-            sessionGeneration: sessionGeneration)
+            sessionGeneration: sessionGeneration, sessionDevice: sessionDevice)
     }
 
     /// Counts admitted requests that failed with an error.

@@ -21,6 +21,7 @@ struct AccountCache: Sendable {
     struct Known: Sendable {
         let user: [UInt8]
         let generation: Int
+        let signedOut: [DeviceID]
         /// False for a login that has only read so far, and so can still be linked.
         let isRegistered: Bool
         let checkedAt: MonotonicTime
@@ -34,7 +35,11 @@ struct AccountCache: Sendable {
 
     mutating func insert(_ known: Known, for key: Key) {
         // Responses can overtake each other.
-        if let last = self[key], last.user == known.user, last.generation > known.generation { return }
+        if let last = self[key], last.user == known.user,
+            (last.generation, last.signedOut.count) > (known.generation, known.signedOut.count)
+        {
+            return
+        }
         if newer.count >= Self.halfCountMax {
             older = exchange(&newer, with: Dictionary(minimumCapacity: Self.halfCountMax))
         }
@@ -43,7 +48,7 @@ struct AccountCache: Sendable {
 }
 
 extension Gatekeeper {
-    /// How long another node may still accept the writes of an erased player.
+    /// How long another node may still accept the writes of an erased player or a signed-out device.
     private static let accountNanosecondsMax: UInt64 = 2_000_000_000
 
     /// The caller as the player whom they stand for. Nil if the roster must be asked first.
@@ -58,7 +63,7 @@ extension Gatekeeper {
         let isFresh = clock.uptime().nanoseconds < known.checkedAt.nanoseconds + Self.accountNanosecondsMax
         let isSettled = isSession || known.isRegistered
         guard isReading ? isFresh || isSettled : isFresh && isSettled else { return nil }
-        return caller.resolved(to: known.user, generation: known.generation)
+        return caller.resolved(to: known.user, generation: known.generation, signedOut: known.signedOut)
     }
 
     /// The same for a write, with the roster's answer. Nil if the session has ended, or the login must be registered first.
@@ -66,12 +71,13 @@ extension Gatekeeper {
         guard let id = caller.userName else { return caller }
         if caller.sessionGeneration == nil, !state.isRegistered(login: id) { return nil }
         note(state, of: id, in: caller.project)
-        return caller.resolved(to: state.user, generation: state.generation)
+        return caller.resolved(to: state.user, generation: state.generation, signedOut: state.signedOut)
     }
 
     package func note(_ state: AccountState, of id: [UInt8], in project: ProjectID) {
         let known = AccountCache.Known(
-            user: state.user, generation: state.generation, isRegistered: state.hasLogin, checkedAt: clock.uptime())
+            user: state.user, generation: state.generation, signedOut: state.signedOut, isRegistered: state.hasLogin,
+            checkedAt: clock.uptime())
         accounts.withLock { $0.insert(known, for: AccountCache.Key(project: project, id: id)) }
     }
 
@@ -89,8 +95,11 @@ extension AccountState {
 
 extension Caller {
     /// Nil for a session that has ended.
-    fileprivate func resolved(to user: [UInt8], generation: Int) -> Caller? {
-        if let sessionGeneration { return user == userName && generation <= sessionGeneration ? self : nil }
+    fileprivate func resolved(to user: [UInt8], generation: Int, signedOut: [DeviceID]) -> Caller? {
+        if let sessionGeneration {
+            return user == userName && generation <= sessionGeneration && !signedOut.contains(sessionDevice)
+                ? self : nil
+        }
         return user == userName ? self : acting(as: String(decoding: user, as: UTF8.self))
     }
 }

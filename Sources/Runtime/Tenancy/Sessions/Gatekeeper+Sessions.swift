@@ -1,40 +1,21 @@
 package import Admission
 package import ControlPlane
 internal import Leaderboards
+package import ShardModel
 
-// Laurel's own tokens and device secrets (docs/decisions/0069).
+// Laurel's own tokens (docs/decisions/0069).
 extension Gatekeeper {
-    /// After this time a login must be proved again, because its issuer may have closed the account.
-    package static let loginSecretDays = 30
-
     package func sessionSettings(of project: ProjectID) -> SessionSettings {
         directory.project(project)?.project.settings.sessions ?? SessionSettings()
     }
 
     /// The token is limited to the key's leaderboards, and ends with the key.
-    package func sessionToken(for user: String, generation: Int, publishableKey: String, seconds: Int) -> String {
+    package func sessionToken(
+        for user: String, generation: Int, device: DeviceID = .first, publishableKey: String, seconds: Int
+    ) -> String {
         sessionSigner.sign(
             .token, realm: pepper.digest(of: publishableKey).bytes, user: user, generation: generation,
-            expiresAt: clock.now().advanced(by: .seconds(seconds)))
-    }
-
-    package func deviceSecret(for user: String, generation: Int, signingKey: [UInt8], login: String?) -> String {
-        SessionSigner(key: signingKey).sign(
-            .deviceSecret, realm: Array((login ?? "").utf8), user: user, generation: generation,
-            expiresAt: login != nil ? clock.now().advanced(by: .seconds(Self.loginSecretDays * 86_400)) : nil)
-    }
-
-    /// Nil unless the key has signed it. Only the roster knows whether its generation is current.
-    package func holder(ofDeviceSecret text: String, signingKey: [UInt8])
-        -> (user: String, generation: Int, login: String?, isExpired: Bool)?
-    {
-        text.withBytes { text in
-            SessionSigner(key: signingKey).open(text, as: .deviceSecret) { pass in
-                let login = pass.realm.isEmpty ? nil : String(decoding: pass.realm, as: UTF8.self)
-                let isExpired = pass.expiresAt.map { $0 <= clock.now() } ?? false
-                return (String(decoding: pass.user, as: UTF8.self), pass.generation, login, isExpired)
-            }
-        }
+            expiresAt: clock.now().advanced(by: .seconds(seconds)), origin: device == .first ? nil : device.time)
     }
 
     func judgeSession(_ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp) -> Verdict {
@@ -51,12 +32,15 @@ extension Gatekeeper {
             guard let end = pass.expiresAt, now < end, let digest = KeyDigest(bytes: pass.realm) else { return nil }
             return key(digest, at: now).flatMap { (key: KeyAccess) -> Result<(Caller, ProjectAccess), Denial> in
                 let user = Array(pass.user)
-                guard pass.generation >= knownAccount(user, in: key.record.project)?.generation ?? 0 else {
+                let device = pass.origin.map(DeviceID.init(time:)) ?? .first
+                if let known = knownAccount(user, in: key.record.project),
+                    pass.generation < known.generation || known.signedOut.contains(device)
+                {
                     return .failure(.invalidCredential)
                 }
                 let player = Caller(
                     key.project.accountRights, user: user, leaderboards: key.caller.leaderboards, expiresAt: end,
-                    sessionGeneration: pass.generation)
+                    sessionGeneration: pass.generation, sessionDevice: device)
                 return .success((player, key.project))
             }
         }

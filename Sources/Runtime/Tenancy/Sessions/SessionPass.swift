@@ -5,8 +5,9 @@ internal import ShardModel
 
 /// The content of a device secret or a session token. A MAC proves it, so Laurel stores neither.
 ///
-/// The text is the kind's prefix and, in base64url: run realm, run user, varint generation, optional i64 expiry, and 32
-/// bytes of HMAC-SHA256. Devices keep their secrets for ever, so this layout must stay readable.
+/// The text is the kind's prefix and, in base64url: run realm, run user, varint generation, optional i64 expiry, i64
+/// origin if there is one, and 32 bytes of HMAC-SHA256. Devices keep their secrets for ever, so this layout must
+/// stay readable.
 ///
 /// Unsafe: a pass must not outlive the bytes that it was read from.
 struct SessionPass {
@@ -26,6 +27,8 @@ struct SessionPass {
     let user: UnsafeRawBufferPointer
     let generation: Int
     let expiresAt: Timestamp?
+    /// For a secret, when its key was created. For a token, when its device signed in. Nil for the first key or device.
+    let origin: Timestamp?
 
     fileprivate init(_ content: UnsafeRawBufferPointer) throws(ByteReader.Problem) {
         var reader = ByteReader(content)
@@ -33,6 +36,7 @@ struct SessionPass {
         user = try reader.readRun()
         generation = try reader.readCount()
         expiresAt = try reader.readOptionalTime()
+        origin = reader.isAtEnd ? nil : try reader.readTime()
         guard reader.isAtEnd else { throw .invalid("bytes left over") }
     }
 }
@@ -45,13 +49,16 @@ struct SessionSigner: Sendable {
     /// - Parameter key: that of all tokens, or of one project's device secrets
     init(key: [UInt8]) { keyed = HMAC(key: key) }
 
-    func sign(_ kind: SessionPass.Kind, realm: [UInt8], user: String, generation: Int, expiresAt: Timestamp?) -> String
-    {
+    func sign(
+        _ kind: SessionPass.Kind, realm: [UInt8], user: String, generation: Int, expiresAt: Timestamp?,
+        origin: Timestamp?
+    ) -> String {
         var writer = ByteWriter(capacity: 128)
         writer.writeRun(realm)
         writer.writeRun(user)
         writer.writeCount(generation)
         writer.writeOptional(expiresAt)
+        if let origin { writer.write(origin.milliseconds) }
         let content = writer.bytes
         return kind.rawValue + base64URL(content + content.withUnsafeBytes { code(of: $0, kind) }.bytes)
     }
@@ -60,14 +67,26 @@ struct SessionSigner: Sendable {
     func open<Result>(_ text: UnsafeRawBufferPointer, as kind: SessionPass.Kind, _ body: (SessionPass) -> Result?)
         -> Result?
     {
-        guard text.count <= Self.textByteCountMax, kind.marks(text) else { return nil }
-        return withBytes(ofBase64URL: text.part(kind.rawValue.utf8.count..<text.count)) { signed in
-            guard signed.count > SHA256.byteCount else { return nil }
-            let content = signed.part(0..<signed.count - SHA256.byteCount)
-            guard code(of: content, kind).verifies(signed.part(content.count..<signed.count)),
-                let pass = try? SessionPass(content)
-            else { return nil }
+        Self.split(text, kind) { content, signature in
+            guard code(of: content, kind).verifies(signature), let pass = try? SessionPass(content) else { return nil }
             return body(pass)
+        }
+    }
+
+    /// Unverified, and so only good for choosing the key to verify with.
+    static func claimedOrigin(of text: UnsafeRawBufferPointer, as kind: SessionPass.Kind) -> Timestamp? {
+        split(text, kind) { content, _ in (try? SessionPass(content))?.origin }
+    }
+
+    @inline(__always)
+    private static func split<Result>(
+        _ text: UnsafeRawBufferPointer, _ kind: SessionPass.Kind,
+        _ body: (_ content: UnsafeRawBufferPointer, _ signature: UnsafeRawBufferPointer) -> Result?
+    ) -> Result? {
+        guard text.count <= textByteCountMax, kind.marks(text) else { return nil }
+        return withBytes(ofBase64URL: text.part(kind.rawValue.utf8.count..<text.count)) { signed in
+            let end = signed.count - SHA256.byteCount
+            return end > 0 ? body(signed.part(0..<end), signed.part(end..<signed.count)) : nil
         }
     }
 

@@ -18,6 +18,7 @@ package struct PlayerExport: Sendable {
     fileprivate var isBanned = false
     fileprivate var profile = ProfileData()
     fileprivate var accounts: [String] = []
+    fileprivate var devices: [Device] = []
     fileprivate var linkedGuest: [UInt8]?
     /// Set if the player reads it, who must see no sign of moderation.
     fileprivate var reader: Caller?
@@ -43,7 +44,7 @@ package struct PlayerExport: Sendable {
 
     fileprivate var isEmpty: Bool {
         !isBanned && leaderboards.isEmpty && deleted.isEmpty && reviews.isEmpty && profile == ProfileData()
-            && accounts.isEmpty && linkedGuest == nil
+            && accounts.isEmpty && devices.isEmpty && linkedGuest == nil
             && lists.allSatisfy { $0.page?.events.isEmpty != false }
     }
 
@@ -105,6 +106,7 @@ package struct PlayerExport: Sendable {
             $0.member("exported_at", time)
             if let linkedGuest { $0.member("linked_to", EventDocument.text(of: linkedGuest)) }
             if !accounts.isEmpty { $0.member("accounts", json: .strings(accounts)) }
+            if !devices.isEmpty { $0.devices(devices) }
             $0.member("banned", isBanned)
             $0.objects("leaderboards", leaderboards) { $0.leaderboard($1.id, $1.data) }
             if !deleted.isEmpty {
@@ -157,6 +159,7 @@ extension LeaderboardActions {
         }
         export.linkedGuest = try await accounts(of: principal).guest(linkedTo: user)
         export.accounts = try await accounts(of: principal).links(of: user)
+        export.devices = try await accounts(of: principal).devices(of: user)
         if isForPlayer, let caller = principal.caller { export.restrict(to: caller) }
         export.attachments = AttachmentExport(of: export.leaderboards + export.deleted, in: project, from: service)
         try await export.addList("events", ofEventsIn: project)

@@ -17,9 +17,10 @@ struct AccountRoster: Sendable {
         return state
     }
 
-    /// Nil if the player's credentials of that generation have ended.
-    func state(of user: String, at generation: Int) async throws(ServiceError) -> AccountState? {
+    /// Nil if the player's credentials of that generation and device have ended.
+    func state(of user: String, at generation: Int, on device: DeviceID) async throws(ServiceError) -> AccountState? {
         let found = try await state(of: user)
+        if found.signedOut.contains(device) { return nil }
         return found.user.elementsEqual(user.utf8) && found.generation <= generation ? found : nil
     }
 

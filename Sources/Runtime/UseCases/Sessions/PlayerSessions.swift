@@ -18,12 +18,15 @@ package struct PlayerSession: Sendable {
     package let name: String?
     package let token: String
     package let tokenSeconds: Int
-    /// Nil for a renewal.
+    package let device: String
+    /// Nil for a renewal, unless the key was rotated.
     package let deviceSecret: String?
 }
 
 package enum SessionError: Error {
-    case guestsDisabled, invalidDeviceSecret, invalidTransferCode, accountInUse, notAGuest
+    case guestsDisabled, invalidDeviceSecret, invalidTransferCode, accountInUse, notAGuest, unknownDevice
+    /// Neither a guest nor a login that has signed in, or erased.
+    case unknownPlayer
     /// With the reason.
     case loginRefused(String)
 }
@@ -46,20 +49,26 @@ package struct PlayerSessions: Sendable {
 
     /// - Parameter publishableKey: the caller's credential
     package func signIn(_ proof: SignInProof, publishableKey: String) async throws -> PlayerSession {
-        // Derived and then stored, so that guests survive the loss of either the pepper or the roster.
-        let signingKey = try await roster.service.signingKey(
-            of: caller.project.text, proposing: gatekeeper.secret(for: "device secrets of \(caller.project.text)"))
-        var login: String?
-        let state = try await identify(proof, signingKey, login: &login)
-        let user = String(decoding: state.user, as: UTF8.self)
-        let seconds = gatekeeper.sessionSettings(of: caller.project).tokenSeconds
-        var deviceSecret: String? = gatekeeper.deviceSecret(
-            for: user, generation: state.generation, signingKey: signingKey, login: login)
-        if case .deviceSecret = proof { deviceSecret = nil }
+        let (service, project) = (roster.service, caller.project)
+        let keys = try await service.deviceKeys(of: project.text, proposing: gatekeeper.deviceKey(of: project))
+        guard let current = keys.last else { throw Denial.unavailable }
+        let (state, secret, key) = try await identify(proof, keys)
+        // Older nodes can't read a token that names its device. They have all left once a device was signed out.
+        let knowsDevices = service.clusterSupports(revision: 3) || !state.signedOut.isEmpty
+        if knowsDevices, secret.device != .first || state.generation > 0 {
+            // A full plan or disk must not keep players out. Each renewal tries again.
+            _ = try? await service.apply(
+                DeviceRequest(
+                    .list, of: state.user, in: project.text,
+                    device: Device(secret.device, hasLogin: secret.login != nil), generation: state.generation))
+        }
+        let seconds = gatekeeper.sessionSettings(of: project).tokenSeconds
         let token = gatekeeper.sessionToken(
-            for: user, generation: state.generation, publishableKey: publishableKey, seconds: seconds)
+            for: secret.user, generation: state.generation, device: knowsDevices ? secret.device : .first,
+            publishableKey: publishableKey, seconds: seconds)
         return PlayerSession(
-            user: user, name: state.name, token: token, tokenSeconds: seconds, deviceSecret: deviceSecret)
+            user: secret.user, name: state.name, token: token, tokenSeconds: seconds, device: secret.device.text,
+            deviceSecret: key?.isOlder(than: current) == false ? nil : secret.text(signedWith: current))
     }
 
     /// Links a login to the calling guest, and returns its id. Repeating it changes nothing.
@@ -75,16 +84,20 @@ package struct PlayerSessions: Sendable {
     package func offerTransfer() async throws -> (code: String, seconds: Int) {
         try await gatekeeper.charge(.offerTransfer, by: caller, from: address)
         let code = TransferCode()
-        _ = try await changeOwnAccount(.offerTransfer, code.digest(by: gatekeeper))
+        let state = try await changeOwnAccount(.offerTransfer, code.digest(by: gatekeeper))
+        // A sign-out that came just before the code hasn't ended it.
+        if state.signedOut.contains(caller.sessionDevice) { throw Denial.invalidCredential }
         return (code.text, AccountRequest.transferSeconds)
     }
 
-    /// The caller as the player whom their token stands for. Throws if they were erased after they signed in.
+    /// The caller as the player whom their token stands for. Throws if they were erased or signed out since.
     package func resolveCaller(isReading: Bool, names: NameDirectory) async throws -> Caller {
         if let known = gatekeeper.resolved(caller, isReading: isReading) { return known }
         guard let id = caller.user else { return caller }
         if let generation = caller.sessionGeneration {
-            guard try await roster.state(of: id, at: generation) != nil else { throw Denial.invalidCredential }
+            guard try await roster.state(of: id, at: generation, on: caller.sessionDevice) != nil else {
+                throw Denial.invalidCredential
+            }
             return caller
         }
         guard isReading else {
@@ -98,18 +111,19 @@ package struct PlayerSessions: Sendable {
         return state.map { caller.acting(as: String(decoding: $0.user, as: UTF8.self)) } ?? caller
     }
 
-    /// - Parameter proven: set to the login's id if the proof is one
-    private func identify(_ proof: SignInProof, _ signingKey: [UInt8], login proven: inout String?) async throws
-        -> AccountState
+    /// Also returns the key that signed the proof, if it is a secret.
+    private func identify(_ proof: SignInProof, _ keys: [DeviceKey]) async throws
+        -> (AccountState, DeviceSecret, DeviceKey?)
     {
         switch proof {
         case .newGuest:
             guard gatekeeper.sessionSettings(of: caller.project).allowsGuests else { throw SessionError.guestsDisabled }
             try await gatekeeper.charge(.newGuest, by: caller, from: address)
-            return AccountState(user: Array(LoginNamespace.guest.user(UUID().uuidString.lowercased()).utf8))
+            let state = AccountState(user: Array(LoginNamespace.guest.user(UUID().uuidString.lowercased()).utf8))
+            return (state, DeviceSecret(for: state, device: .first), nil)
         case .deviceSecret(let secret):
-            guard let holder = gatekeeper.holder(ofDeviceSecret: secret, signingKey: signingKey),
-                let state = try await roster.state(of: holder.user, at: holder.generation)
+            guard let (holder, key, isExpired) = gatekeeper.open(deviceSecret: secret, of: caller.project, keys: keys),
+                let state = try await roster.state(of: holder.user, at: holder.generation, on: holder.device)
             else { throw SessionError.invalidDeviceSecret }
             if let login = holder.login {
                 let present = try await roster.state(of: login)
@@ -117,20 +131,21 @@ package struct PlayerSessions: Sendable {
                     throw SessionError.loginRefused("The account was unlinked, or the project no longer accepts it.")
                 }
             }
-            if holder.isExpired {
+            if isExpired {
                 throw SessionError.loginRefused(
-                    "The login is over \(Gatekeeper.loginSecretDays) days old. Log in again.")
+                    "The login is over \(DeviceSecret.loginDays) days old. Log in again.")
             }
-            return state
+            return (state, DeviceSecret(for: state, login: holder.login, device: holder.device), key)
         case .transferCode(let text):
             try await gatekeeper.charge(.redeemTransfer, by: caller, from: address)
             guard let code = TransferCode(typed: text) else { throw SessionError.invalidTransferCode }
             let request = AccountRequest(.redeemTransfer, code.digest(by: gatekeeper), in: caller.project.text)
-            return try await apply(request, ifUnknown: SessionError.invalidTransferCode)
+            let state = try await apply(request, ifUnknown: SessionError.invalidTransferCode)
+            return (state, DeviceSecret(for: state, device: gatekeeper.newDevice), nil)
         case .login(let proof):
             let login = try await verify(proof)
-            proven = login
-            return try await roster.register(login: login)
+            let state = try await roster.register(login: login)
+            return (state, DeviceSecret(for: state, login: login, device: gatekeeper.newDevice), nil)
         }
     }
 
@@ -145,6 +160,10 @@ package struct PlayerSessions: Sendable {
     private func changeOwnAccount(_ action: AccountRequest.Action, _ subject: [UInt8]) async throws -> AccountState {
         guard let user = caller.user, LoginNamespace.guest.contains(user), let generation = caller.sessionGeneration
         else { throw SessionError.notAGuest }
+        // Without the cache, since a code or a link would let a signed-out device back in.
+        guard try await roster.state(of: user, at: generation, on: caller.sessionDevice) != nil else {
+            throw Denial.invalidCredential
+        }
         let request = AccountRequest(
             action, subject, in: caller.project.text, guest: Array(user.utf8), generation: generation)
         return try await apply(request, ifUnknown: Denial.invalidCredential)

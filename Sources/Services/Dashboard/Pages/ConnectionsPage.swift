@@ -73,6 +73,7 @@ struct ConnectionsPage: SimplePage {
               \(mayManage ? newKey() : nil)
               \(originSection())
               \(loginSection())
+              <p><a href="\(home)/device-keys">Device keys: rotate them after a leak</a></p>
             </div>
             \(mayManage ? keys.map { dialogs($0.record) } : [])
             \(toast(for: ["origins": saved, "logins": saved, "revoke": "The key is revoked. Nobody can use it any more."]))

@@ -23,6 +23,7 @@ struct PlayerPage: DashboardPage {
     let hiddenOn: [LeaderboardDescription]
     let scoreList: ScoreList?
     let linkedIDs: [[UInt8]]
+    let devices: PlayerDevices?
 
     struct Standing: Sendable {
         var board: LeaderboardDescription
@@ -50,7 +51,9 @@ struct PlayerPage: DashboardPage {
         let played = (events.map(\.leaderboard) + standings.map(\.board.key.id)).filter(defined.contains)
         let scoreList = try await scoreList(context, of: bytes, on: played)
         let linkedIDs = try await context.actions.linkedIDs(of: bytes, by: context.principal)
-        if standings.isEmpty, events.isEmpty, linkedIDs.isEmpty, scoreList?.scores.isEmpty ?? true {
+        let devices = try await devices(context, of: bytes)
+        let hasDevices = devices?.devices.isEmpty == false || context.query["done"] == "sign-out"
+        if standings.isEmpty, events.isEmpty, linkedIDs.isEmpty, !hasDevices, scoreList?.scores.isEmpty ?? true {
             // A player with a name has a page even without a score.
             let names = await context.actions.names.names(of: [bytes], in: context.project.id.text)
             if names.isEmpty, context.query["done"] != "reset-name" {
@@ -63,7 +66,8 @@ struct PlayerPage: DashboardPage {
         let hiddenOn = try await leaderboards(context, hiding: bytes, among: standings)
         return Self(
             state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
-            standings: standings, isBanned: isBanned, hiddenOn: hiddenOn, scoreList: scoreList, linkedIDs: linkedIDs)
+            standings: standings, isBanned: isBanned, hiddenOn: hiddenOn, scoreList: scoreList, linkedIDs: linkedIDs,
+            devices: devices)
     }
 
     func render() -> HTML {
@@ -90,7 +94,7 @@ struct PlayerPage: DashboardPage {
             <div class="wide page split">
               <section aria-labelledby="places"><h2 id="places">Where they stand</h2>\(table(standings))\(partial)</section>
               <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))\(events.count < Self.eventCountMax ? nil : earlierEvents)</section>
-              \(scoreList.map(section))
+              \(scoreList.map(section))\(devices.map(deviceSection))
               <div class="beside">\(mayChange ? actions(name, isBanned, hiddenOn) : nil)</div>
             </div>
             \(done(name))
@@ -255,6 +259,11 @@ struct PlayerPage: DashboardPage {
             try await context.actions.setBanned(action == "hide", user: name, by: context.principal)
         case "strike", "restore": return try await submitStrike(context, action: action)
         case "reset-name": try await context.actions.resetName(of: name, by: context.principal)
+        case "sign-out":
+            try await context.actions.signOut(device: context.form["device"] ?? "", of: name, by: context.principal)
+        case "transfer-code":
+            let code = try await context.actions.issueTransferCode(for: name, by: context.principal).code
+            return .page(TransferCodeView(state: context.state, user: text, code: code).render(), status: 201)
         case "forget":
             let shown = await context.actions.names.names(of: [name], in: context.project.id.text)[name]
             guard let typed = context.form["sure"], typed == text || typed == shown else {
@@ -278,6 +287,7 @@ struct PlayerPage: DashboardPage {
                 "<bdi>\(playerLabel(name))</bdi> is hidden on all boards. Only they can still see themselves.",
                 undo: button("Undo", to: address, [("user", name), ("do", "show")]))
         case "strike", "restore": return strikeToast(isStruck: query["done"] == "strike")
+        case "sign-out": return toast("Signed out.")
         case "reset-name": return toast("Their name is reset.")
         case "show": return toast("<bdi>\(playerLabel(name))</bdi> is shown again on all boards.")
         default: return nil

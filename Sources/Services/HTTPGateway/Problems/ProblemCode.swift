@@ -44,6 +44,7 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case guestsDisabled = "guests_disabled"
     case accountInUse = "account_in_use"
     case notAGuest = "not_a_guest"
+    case unknownDevice = "unknown_device"
 
     // Bodies that are JSON but not what was asked for.
     case unknownField = "unknown_field"
@@ -142,6 +143,7 @@ extension ProblemCode {
         case .guestsDisabled: (403, "The project takes no new guests")
         case .accountInUse: (409, "The account already has a player")
         case .notAGuest: (409, "The player is not a guest")
+        case .unknownDevice: (404, "The player has no such device")
         case .missingScope: (403, "The key lacks the required scope")
         case .foreignLeaderboard: (403, "The key is not for this leaderboard")
         case .foreignUser: (403, "The token is not for this user")

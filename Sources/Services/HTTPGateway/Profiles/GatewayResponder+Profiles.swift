@@ -133,7 +133,7 @@ extension GatewayResponder {
 }
 
 extension JSONValue {
-    fileprivate func requireProfileFields(_ required: [String], optional: [String] = []) throws(Problem) {
+    func requireProfileFields(_ required: [String], optional: [String] = []) throws(Problem) {
         guard case .object(let members) = self else { throw Problem(.wrongType, "Expected an object.") }
         let known = required + optional
         if let other = members.first(where: { !known.contains($0.name) }) {

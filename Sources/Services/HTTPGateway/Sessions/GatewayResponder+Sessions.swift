@@ -23,6 +23,7 @@ extension GatewayResponder {
             if let name = session.name { $0.member("name", name) }
             $0.member("token", session.token)
             $0.member("expires_in", session.tokenSeconds)
+            $0.member("device", session.device)
             if let secret = session.deviceSecret { $0.member("device_secret", secret) }
         }
     }
@@ -40,8 +41,13 @@ extension GatewayResponder {
     }
 
     func offerTransfer(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
-        try requireOwnSession(inquiry, match)
-        let offer = try await sessions(of: inquiry).offerTransfer()
+        let offer: (code: String, seconds: Int)
+        if inquiry.caller.key != nil {
+            offer = try await actions.issueTransferCode(for: match.userName(), by: inquiry.principal)
+        } else {
+            try requireOwnSession(inquiry, match)
+            offer = try await sessions(of: inquiry).offerTransfer()
+        }
         return answer(status: .created) {
             $0.member("code", offer.code)
             $0.member("expires_in", offer.seconds)
@@ -142,7 +148,8 @@ extension Problem {
             detail =
                 "A publishable key only reads rankings. Sign in with POST /v1/sessions, and send the player's token."
         } else if denial == .invalidCredential, request.hasSessionToken {
-            detail = "The token has expired, its key was revoked or its player was erased. Sign in again."
+            detail =
+                "The token has expired, its key was revoked, or its player was signed out or erased. Sign in again."
         }
     }
 
@@ -150,13 +157,18 @@ extension Problem {
         switch error {
         case .guestsDisabled: self.init(.guestsDisabled, "The project has sessions.guests off. Sign in with a login.")
         case .invalidDeviceSecret:
-            self.init(.invalidDeviceSecret, "The secret isn't one of this project, or its player was erased.")
+            self.init(
+                .invalidDeviceSecret,
+                "The secret isn't one of this project, its key was retired, or its player was signed out or erased.")
         case .invalidTransferCode:
             self.init(.invalidTransferCode, "The code is mistyped, used, replaced or expired. Create another.")
         case .loginRefused(let reason): self.init(.loginRefused, reason)
         case .accountInUse:
             self.init(.accountInUse, "Nothing has changed. Sign in with the account to continue as its player.")
-        case .notAGuest: self.init(.notAGuest, "This player began with a login, and uses it on every device.")
+        case .notAGuest:
+            self.init(.notAGuest, "This isn't a guest's ID. Other players use their login on every device.")
+        case .unknownDevice: self.init(.unknownDevice, at: "device", "The player's list of devices doesn't have it.")
+        case .unknownPlayer: self.init(.unknownUser, "The player has never signed in, or was erased.")
         }
         if code.status == 401 { headers[.wwwAuthenticate] = "Bearer" }
     }

@@ -11,8 +11,12 @@ enum AccountNote: UInt8 {
     case login = 0x91
     /// A `PendingTransfer`, by the digest of its code.
     case transfer = 0x92
-    /// By no bytes: the key that signs the project's device secrets.
+    /// By no bytes: the oldest key of the project's device secrets.
     case signingKey = 0x93
+    /// A `DeviceList`, by user id.
+    case devices = 0x9E
+    /// By no bytes: all of the project's `DeviceKey`s, once it has rotated.
+    case deviceKeys = 0x9F
 
     func key(_ id: [UInt8]) -> [UInt8] { [rawValue] + Array(SHA256.digest(of: id).bytes.prefix(Self.digestByteCount)) }
 

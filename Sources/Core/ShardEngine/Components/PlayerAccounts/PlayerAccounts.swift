@@ -17,6 +17,7 @@ package struct PlayerAccounts {
         state.generation = account.generation
         state.hasLogin = target != nil || !account.links.isEmpty
         state.links = account.links.compactMap(\.login)
+        state.signedOut = devices(of: state.user, in: project).filter(\.isSignedOut).map(\.id)
         state.name = shard.profiles.profileName(of: state.user, in: project)
         return state
     }
@@ -26,6 +27,7 @@ package struct PlayerAccounts {
         guard let notes = shard.directory.leaderboard(of: project)?.members.notes else { return false }
         let digest = id.withUnsafeBytes { SHA256.digest(of: $0) }
         return AccountNote.player.exists(for: digest, in: notes) || AccountNote.login.exists(for: digest, in: notes)
+            || AccountNote.devices.exists(for: digest, in: notes)
     }
 
     package func signingKey(of project: String) -> [UInt8]? {
@@ -73,13 +75,14 @@ package struct PlayerAccounts {
 
     /// Stores a transfer code in place of the guest's previous one.
     package func offerTransfer(
-        of guest: [UInt8], code: [UInt8], in project: String, into record: inout RecordBuilder
+        of guest: [UInt8], code: [UInt8], seconds: Int = transferSeconds, in project: String,
+        into record: inout RecordBuilder
     ) throws(Refusal) {
         let key = AccountNote.transfer.key(code)
         guard shard.directory.note(key, of: project) == nil else { throw .objection(.busy) }
         var account = playerAccount(of: guest, in: project)
         var notes: [DirectoryNote] = account.transferKey.map { [DirectoryNote($0, nil)] } ?? []
-        let transfer = PendingTransfer(user: guest, expiresAt: record.time.advanced(by: .seconds(Self.transferSeconds)))
+        let transfer = PendingTransfer(user: guest, expiresAt: record.time.advanced(by: .seconds(seconds)))
         account.transferKey = key
         notes += [DirectoryNote(key, transfer.encoded), account.note(of: guest)]
         try shard.directory.write(notes, of: project, into: &record)
@@ -119,6 +122,7 @@ package struct PlayerAccounts {
             notes = old.links.map { DirectoryNote($0.key, nil) }
             notes += removal(ofLogin: user, in: project)
         }
+        notes.append(DirectoryNote(AccountNote.devices.key(user), nil))
         try shard.directory.write(notes + [account.note(of: user)], of: project, ignoresPlan: true, into: &record)
     }
 
@@ -131,7 +135,7 @@ package struct PlayerAccounts {
         return [DirectoryNote(key, nil), account.note(of: guest)]
     }
 
-    private func endTransfer(of user: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
+    func endTransfer(of user: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
         var account = playerAccount(of: user, in: project)
         guard let key = account.transferKey else { return }
         account.transferKey = nil
@@ -139,18 +143,23 @@ package struct PlayerAccounts {
             [DirectoryNote(key, nil), account.note(of: user)], of: project, ignoresPlan: true, into: &record)
     }
 
-    private func playerAccount(of user: [UInt8], in project: String) -> PlayerAccount {
+    func playerAccount(of user: [UInt8], in project: String) -> PlayerAccount {
         shard.directory.leaderboard(of: project)?.members.notes.decoded(AccountNote.player.key(user)) ?? PlayerAccount()
     }
 
-    private func pendingTransfer(at key: [UInt8], in project: String) -> PendingTransfer? {
+    func pendingTransfer(at key: [UInt8], in project: String) -> PendingTransfer? {
         shard.directory.leaderboard(of: project)?.members.notes.decoded(key)
     }
 }
 
 extension PlayerAccounts: ShardComponent {
     static var storage: [ComponentStorage] {
-        [.notes(["\u{90}": PlayerAccount.self, "\u{91}": nil, "\u{92}": PendingTransfer.self, "\u{93}": nil])]
+        [
+            .notes([
+                "\u{90}": PlayerAccount.self, "\u{91}": nil, "\u{92}": PendingTransfer.self, "\u{93}": nil,
+                "\u{9E}": DeviceList.self, "\u{9F}": [DeviceKey].self,
+            ])
+        ]
     }
     static let payer = Payer.player
 

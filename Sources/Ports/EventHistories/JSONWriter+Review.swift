@@ -18,6 +18,7 @@ extension JSONWriter {
             $0.member("id", review.id)
             $0.member("leaderboard", review.key.id)
             $0.finding(review.finding)
+            $0.member("breaches", review.breachCount)
             $0.member("state", review.state.rawValue)
             $0.member("hidden", review.hides)
             $0.member("decided_at", review.decision?.at)

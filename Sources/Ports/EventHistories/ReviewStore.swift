@@ -34,11 +34,14 @@ package struct Review: Hashable, Sendable {
     /// Nil as long as nobody has decided.
     package var decision: Decision?
     package private(set) var isStruck = false
+    /// How many scores keeping it accepts.
+    package private(set) var breachCount = 1
     private var isLifted = false
 
     package init(_ stored: ScoreReview, on key: LeaderboardKey) {
         self.init(stored.finding, on: key)
         (state, decision, isLifted, isStruck) = (stored.state, stored.decision, stored.isLifted, stored.isStruck)
+        breachCount += stored.coveredCount
     }
 
     package init(_ finding: ScoreJudge.Finding, on key: LeaderboardKey) {

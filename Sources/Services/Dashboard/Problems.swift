@@ -31,7 +31,8 @@ extension AdminProblem {
         case .liveProject: self.init(.forbidden, "This is for test projects only.")
         case .noHistory: self.init(.notPossible, "This server keeps no history.")
         case .unknownReview, .unknownReplay: self = .notFound
-        case .decidedConcurrently: self.init(.notPossible, "Somebody else has decided just now.")
+        case .reviewChanged:
+            self.init(.notPossible, "The player has broken the rule again. Check the review, then decide.")
         case .replayFailed(let reason): self.init(.notPossible, "The scores couldn’t be ranked again. \(reason)")
         }
     }

@@ -67,6 +67,25 @@ package struct ReviewDecisionRequest: LeaderboardChange, FieldCoded {
     package static let layout = Layout(Self.init, .value(\.key), .text(\.id), .value(\.state), .value(\.decision))
 }
 
+/// The same, unless the review covers other breaches than the moderator has seen.
+package struct ConditionalDecisionRequest: LeaderboardChange, FieldCoded {
+    package static let operation: PeerOperation = "review-keep"
+
+    let request: ReviewDecisionRequest
+    let coveredCount: Int
+
+    package var key: LeaderboardKey { request.key }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [ScoreReview] {
+        var filter = ReviewFilter()
+        filter.id = request.id
+        let review = try shard.reviews.reviews(of: key, filter, now: record.time).first
+        return review?.coveredCount == coveredCount ? try request.apply(to: shard, into: &record) : []
+    }
+
+    package static let layout = Layout(Self.init, .value(\.request), .count(\.coveredCount))
+}
+
 /// Migrates reviews from the history database.
 package struct ReviewImportRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "review-import"

@@ -53,15 +53,30 @@ package struct ReviewQueue: Sendable {
         return page
     }
 
-    /// Returns nil if the review has changed or disappeared since it was read.
-    package func decide(_ review: Review, _ state: Review.State, _ decision: Review.Decision) async throws -> Review? {
+    /// Returns nil if the review has disappeared since it was read or, with `ifUnchanged`, covers more breaches.
+    package func decide(_ review: Review, _ state: Review.State, _ decision: Review.Decision, ifUnchanged: Bool = false)
+        async throws -> Review?
+    {
         if let legacy, !ScoreReview.isMadeByShard(review.id) {
             var query = ReviewQuery(project: review.key.project)
             (query.leaderboard, query.user) = (review.key.id, review.finding.user)
             try await migrate(legacy.reviews(query), of: review.key)
         }
         let request = ReviewDecisionRequest(key: review.key, id: review.id, state: state, decision: decision)
-        return try await service.apply(request).value.first.map { Review($0, on: review.key) }
+        return try await send(request, ifCovering: ifUnchanged ? review.breachCount - 1 : nil).map {
+            Review($0, on: review.key)
+        }
+    }
+
+    private func send(_ request: ReviewDecisionRequest, ifCovering count: Int?) async throws -> ScoreReview? {
+        if let count {
+            let conditional = ConditionalDecisionRequest(request: request, coveredCount: count)
+            // An older owner can't compare, which leaves the moment since the review was read.
+            if let decided = try await service.run(conditional, ignoring: { $0 == .unknownOperation }) {
+                return decided.first
+            }
+        }
+        return try await service.apply(request).value.first
     }
 
     private func rulesInShard(of key: LeaderboardKey) async throws(ServiceError) -> [ReviewRule]? {

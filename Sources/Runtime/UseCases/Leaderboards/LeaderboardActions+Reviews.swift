@@ -51,9 +51,11 @@ extension LeaderboardActions {
     }
 
     /// Keeps a suspicious score, hides its player, or reopens the review.
+    ///
+    /// - Parameter breachCount: as the moderator saw it. Only keeping depends on it, so a player can't put off a ban.
     @discardableResult
     package func decide(
-        review id: String, _ state: Review.State, note: String = "", by principal: Principal
+        review id: String, _ state: Review.State, note: String = "", breachCount: Int? = nil, by principal: Principal
     ) async throws -> Review {
         try principal.authorize()
         var query = ReviewQuery(project: principal.project.text)
@@ -64,6 +66,8 @@ extension LeaderboardActions {
             throw ActionError.unknownReview(id)
         }
         let key = try principal.authorize(review.key.id)
+        let isConditional = state == .kept && breachCount != nil
+        if isConditional, breachCount != review.breachCount { throw ActionError.reviewChanged }
         let decision = Review.Decision(at: clock.now(), by: principal.name, note: note)
         let action = state == .open ? "review.reopen" : state == .kept ? "review.keep" : "review.hide"
         func isChange(_ decided: Review) -> Bool {
@@ -72,8 +76,8 @@ extension LeaderboardActions {
         }
         let player = EventDocument.name(of: review.finding.user)
         return try await audited(action, key.id, player: player, by: principal, if: isChange) {
-            guard let decided = try await reviewQueue.decide(review, state, decision) else {
-                throw ActionError.decidedConcurrently
+            guard let decided = try await reviewQueue.decide(review, state, decision, ifUnchanged: isConditional) else {
+                throw ActionError.reviewChanged
             }
             return decided
         }

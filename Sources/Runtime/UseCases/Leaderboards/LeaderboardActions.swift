@@ -77,7 +77,7 @@ package enum ActionError: Error {
     case foreignHistory(region: String)
     case noHistory
     case unknownReview(String)
-    case decidedConcurrently
+    case reviewChanged
     case unknownReplay(String)
     /// With the reason.
     case replayFailed(String)

@@ -111,11 +111,18 @@ struct ReviewPage: SimplePage {
     private func choice(_ review: Review) -> HTML {
         let (keep, hide) = review.isStruck ? ("Keep the player", "Hide the player") : ("Keep the score", "Hide it")
         return """
-            <form class="acts even" method="post" action="\(home)/review"><input type="hidden" name="case" value="\(review.id)">
+            <form class="acts even" method="post" action="\(home)/review">\(fields(of: review))
               <button class="button" name="do" value="keep" aria-keyshortcuts="k">\(keep) <kbd>K</kbd></button>
               <button class="button" name="do" value="hide" aria-keyshortcuts="h">\(hide) <kbd>H</kbd></button></form>
             \(strikable.contains(review.key.id) && !review.isStruck ? strikeButton(review) : nil)
             """
+    }
+
+    private func fields(of review: Review) -> HTML {
+        """
+        <input type="hidden" name="case" value="\(review.id)">\
+        <input type="hidden" name="breaches" value="\(String(review.breachCount))">
+        """
     }
 
     private func strikeButton(_ review: Review) -> HTML {
@@ -169,7 +176,7 @@ struct ReviewPage: SimplePage {
     private func reversal(of review: Review) -> HTML {
         let isKept = review.state == .kept
         return """
-            <form method="post" action="\(home)/review"><input type="hidden" name="case" value="\(review.id)">\
+            <form method="post" action="\(home)/review">\(fields(of: review))\
             <button class="quiet" name="do" value="\(isKept ? "hide" : "keep")">\(isKept ? "Hide" : "Keep")<span class="unseen"> <bdi>\(playerLabel(review.finding.user))</bdi></span></button></form>
             """
     }
@@ -182,7 +189,8 @@ struct ReviewPage: SimplePage {
         guard let id = context.form["case"],
             let action = context.form["do"], let state = decisions[action]
         else { throw AdminProblem.notFound }
-        try await context.actions.decide(review: id, state, by: context.principal)
+        let breachCount = context.form["breaches"].map { ClientNumber.integer($0, in: 1...Int.max) ?? 0 }
+        try await context.actions.decide(review: id, state, breachCount: breachCount, by: context.principal)
         return .redirect(to: "\(context.home)/review?done=\(action)&case=\(Form.encoded(id))")
     }
 

@@ -37,7 +37,8 @@ extension Problem {
         case .liveProject: self.init(.liveProject, "Use a key of a project whose environment is test.")
         case .noHistory: self.init(.noHistory, "This server keeps no history: its operator sets `history`.")
         case .unknownReview(let id): self.init(.unknownReview, "Nothing has this id: \(id).")
-        case .decidedConcurrently: self.init(.unavailable, "Somebody else has decided just now.", retryAfter: 1)
+        case .reviewChanged:
+            self.init(.conditionFailed, "The review has another number of breaches. Read it, and decide again.")
         case .unknownReplay(let id): self.init(.unknownReplay, "The leaderboard has no replay with the id \(id).")
         case .replayFailed(let reason): self.init(.replayFailed, reason)
         }

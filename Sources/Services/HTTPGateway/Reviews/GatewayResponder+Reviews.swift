@@ -102,10 +102,11 @@ extension GatewayResponder {
 
     /// Keeps a score, hides the player, or takes the decision back.
     func decide(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
-        let (state, note) = try await ObjectReader.read(document(of: inquiry)) { $0.decision() }
+        let (state, note, breachCount) = try await ObjectReader.read(document(of: inquiry)) { $0.decision() }
         let id = try match.leaderboardID()
         if id.utf8.contains(0) { throw Problem(.unknownReview, "No id has a zero byte.") }
-        let decided = try await actions.decide(review: id, state, note: note, by: inquiry.principal)
+        let decided = try await actions.decide(
+            review: id, state, note: note, breachCount: breachCount, by: inquiry.principal)
         var writer = JSONWriter()
         writer.review(decided)
         return answer(writer)
@@ -122,14 +123,16 @@ extension GatewayResponder {
 }
 
 extension ObjectReader {
-    /// Reads `{"decision":"keep","note":"…"}`.
-    fileprivate func decision() -> (state: Review.State, note: String) {
+    /// Reads `{"decision":"keep","note":"…","breaches":1}`.
+    fileprivate func decision() -> (state: Review.State, note: String, breachCount: Int?) {
         let decisions: [(String, Review.State)] = [("keep", .kept), ("hide", .hidden), ("reopen", .open)]
         let state = choice("decision", decisions)
         let note = text("note") ?? ""
         if note.utf8.count > 1000 { problem("note", .invalidValue, "At most 1000 bytes are allowed.") }
         if note.utf8.contains(0) { problem("note", .invalidValue, "A zero byte isn't allowed.") }
+        let breachCount = integer("breaches")
+        if let breachCount, breachCount < 1 { problem("breaches", .invalidValue, "It must be at least 1.") }
         refuseRest()
-        return (required(state, at: "decision") ?? .open, note)
+        return (required(state, at: "decision") ?? .open, note, breachCount)
     }
 }

@@ -103,6 +103,7 @@ extension FakeService {
             }
             return try applyToShard(change)
         case is TrashErasureRequest, is RestoreStepRequest: return try applyToShard(change)
+        case is FenceRequest, is ErasureProgressRequest: return try applyToShard(change)
         case is UndeletionRequest, is TrashPurgeRequest: throw .refused(.unknownLeaderboard)
         case let change as ReportedHidingRequest:
             answer = Positioned(true, at: try setHidden(change.request))

@@ -95,12 +95,15 @@ extension OpenNode {
         return settings
     }
 
+    var actions: LeaderboardActions {
+        LeaderboardActions(
+            service: service, history: history?.store, gatekeeper: control.gatekeeper, audit: control.audit,
+            publications: Publications(store: control.store, directory: control.directory), names: names)
+    }
+
     private func dashboard(
         _ administration: Administration, _ token: OperatorToken, _ settings: DashboardResponder.Settings
     ) throws -> DashboardResponder {
-        let actions = LeaderboardActions(
-            service: service, history: history?.store, gatekeeper: control.gatekeeper, audit: control.audit,
-            publications: Publications(store: control.store, directory: control.directory), names: names)
         let pepper = try context.directory.pepper(context.settings)
         return DashboardResponder(
             administration: administration, actions: actions, operatorToken: token, service: service,

@@ -1,8 +1,10 @@
 import Jobs
 import NodeCalls
+import NodeRuntime
 import NodeSettings
 import SQLDatabases
 import ServiceLifecycle
+import UseCases
 
 extension OpenNode {
     /// The jobs that remove the data of deleted projects and erased players.
@@ -14,13 +16,20 @@ extension OpenNode {
         let purging = job("purging", every: purger.interval, state: ()) { _ in
             try await purger.purge(at: SystemClock().now(), in: await share())
         }
-        guard let history else { return [purging] }
+        let bulkhead = Bulkhead("finishing an erasure", logger: logger)
+        let erasing = PeriodicJob("erasure recovery", every: .seconds(5), state: (), logger: logger) {
+            [node, actions] _ in
+            for project in await node.projectsWithPendingErasures() {
+                await bulkhead.run(for: "project \(project)") { try await actions.finishErasures(in: project) }
+            }
+        }
+        guard let history else { return [purging, erasing] }
         let redactor = AuditRedactor(
             control.store, following: history.store, clockSkew: context.auditClockSkew, logger: logger)
         let redaction = job("audit redaction", every: .seconds(5), state: AuditRedactor.Progress()) {
             try await redactor.redact(&$0, at: SystemClock().now(), in: await share())
         }
-        return [purging, redaction]
+        return [purging, erasing, redaction]
     }
 }
 

@@ -70,7 +70,7 @@ extension ShardActor {
         return progress
     }
 
-    private func scrub(_ season: UnscrubbedSeason) async throws {
+    func scrub(_ season: UnscrubbedSeason) async throws {
         while mayScrub {
             guard let piece = shard.missing(toScrub: season) else { return shard.scrub(season) }
             if role == .owner {

@@ -41,6 +41,15 @@ extension Node {
 
     /// The same for the intents of Redis transactions with keys in several shards.
     package func nextOverdueCrossings() async -> [[UInt8]] { await environment.overdueCrossings.next() }
+
+    /// The projects whose erasures are recorded as unfinished in a shard that this node owns.
+    package func projectsWithPendingErasures() async -> [String] {
+        let found: [[String]] = await environment.table.all.inspect {
+            $0.role == .owner && $0.state.isSteady && !$0.state.isLent
+                ? $0.shard.fences.projectsWithPendingErasures : []
+        }
+        return Array(found.joined())
+    }
 }
 
 /// Bounded, because a shard reports each again until it is settled.

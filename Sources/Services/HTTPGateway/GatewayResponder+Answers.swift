@@ -104,6 +104,7 @@ extension GatewayResponder {
             body.writeBuffer(&next)
         }
         if body.readableBytes > countMax { throw bodyTooLarge(withAttachment) }
+        if inquiry.caller.accountGeneration != nil { try await confirmAccount(of: inquiry) }
         return body
     }
 

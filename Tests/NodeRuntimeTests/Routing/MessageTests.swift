@@ -217,6 +217,7 @@ struct MessageTests {
         let names = LeaderboardCalls.all.map { $0.operation.rawValue }
         #expect(
             names == [
+                "erasure-fence", "erasure-progress", "session-set-names", "session-tournament", "session-set-group",
                 "set-names", "remove-name", "profile", "search-profiles", "names", "export-page",
                 "create", "update", "delete", "delete-version", "trash-list", "undelete", "trash-purge", "trash-erase",
                 "absences", "restore-step", "attachment", "player-attachment", "export-attachment",

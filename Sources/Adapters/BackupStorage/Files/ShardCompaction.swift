@@ -30,6 +30,7 @@ struct ShardCompaction {
                 return true
             }
             for stored in file.manifest.leaderboards {
+                if ErasureFences.holdsPendingErasures(stored) { return true }
                 if try !loader.unscrubbedSeasons(inManifest: stored.manifest).isEmpty { return true }
             }
         }

@@ -71,6 +71,7 @@ extension Shard {
         let (submission, bytes) = (batch.submissions[index], lookahead.bytes)
         record.isPutOff = false
         do throws(Refusal) {
+            if !fences.isEmpty { try fences.check(index, of: batch, in: project, at: record.time) }
             let leaderboard = try target(bytes[submission.leaderboard], project: project, at: record.time)
             let known = batch.count > 1 ? lookahead.slot(of: index, among: batch.submissions, in: leaderboard) : nil
             try submit(

@@ -11,6 +11,7 @@ extension Shard {
     package var drafts: Drafts { Drafts(shard: self) }
     var erasureLog: ErasureLog { ErasureLog(shard: self) }
     package var exports: Exports { Exports(shard: self) }
+    package var fences: ErasureFences { ErasureFences(shard: self) }
     package var groups: Groups { Groups(shard: self) }
     package var idempotencyKeys: IdempotencyKeys { IdempotencyKeys(shard: self) }
     package var profiles: Profiles { Profiles(shard: self) }
@@ -36,7 +37,7 @@ extension Shard {
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
         Tournaments.self, Groups.self, Strikes.self, Results.self, Reviews.self, Attachments.self, Drafts.self,
         AtomicSubmissions.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self, ErasureLog.self,
-        Trash.self,
+        Trash.self, ErasureFences.self,
     ]
 
     var components: [any ShardComponent] { Self.componentTypes.map { $0.init(shard: self) } }
@@ -68,6 +69,7 @@ struct ComponentStates: ~Copyable {
     var values = RedisValues.State()
     var strikes: [ScoreWatch] = []
     var exports: [FrozenRanking] = []
+    var fences = ErasureFences.State()
     var reviews = Reviews.State()
     var atomicSubmissions: [OverduePromise] = []
     var transactions: [[UInt8]] = []

@@ -17,6 +17,7 @@ extension Shard {
         },
         reading read: (SealedSeason) throws(LoadError) -> Void = { _ throws(LoadError) in }
     ) throws(ReplayError) {
+        fences.removeAll()
         var reader = ByteReader(payload)
         do {
             if let version = payload.first, version > PayloadHeader.version {

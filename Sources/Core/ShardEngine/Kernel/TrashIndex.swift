@@ -27,6 +27,10 @@ struct TrashIndex {
 
     func tombstones(of project: String) -> Set<DeletedLeaderboard> { tombstones[project] ?? [] }
 
+    func projects(withTombstone tombstone: (_ project: String) -> DeletedLeaderboard) -> [String] {
+        tombstones.compactMap { $1.contains(tombstone($0)) ? $0 : nil }.sorted()
+    }
+
     /// In no order, including those that have expired but aren't removed yet.
     func all(of project: String) -> [DeletedLeaderboard] { projects[project].map { Array($0.keys) } ?? [] }
 

@@ -4,6 +4,14 @@ package import ShardModel
 
 // An erasure that keeps bans restores them in the same step, so no score can get in between.
 extension Shard {
+    /// The pieces to load for `erase`. It waits for the player's atomic submission, whose scores could count afterwards.
+    package func missing(toErase user: [UInt8], from key: LeaderboardKey) -> [MissingPiece] {
+        guard let leaderboard = inMemory(key), leaderboard.hasNotes, leaderboard.isHeld(user) else {
+            return missing(for: key)
+        }
+        return [.hold(leaderboard: leaderboard.number, user: user)]
+    }
+
     /// Removes a person from every ranking of a leaderboard and forgets the name, also if they were hidden.
     ///
     /// Returns false if the leaderboard doesn't know them.

@@ -7,6 +7,8 @@ package import Leaderboards
     @usableFromInline package var submissions: [Submission]
     /// How far back the scores may be dated, if they come from a player's device. Nil if their times are trusted.
     package var offlineSecondsMax: Int?
+    /// The `AccountState.generation` of the guest or login who sent them, as the gateway knew it.
+    package var accountGeneration: Int?
 
     package init(bytes: [UInt8] = [], submissions: [Submission] = []) {
         self.bytes = bytes
@@ -20,6 +22,7 @@ package import Leaderboards
         bytes.removeAll(keepingCapacity: true)
         submissions.removeAll(keepingCapacity: true)
         offlineSecondsMax = nil
+        accountGeneration = nil
     }
 
     @inlinable package mutating func append(_ text: some Collection<UInt8>) -> Submission.Slice {

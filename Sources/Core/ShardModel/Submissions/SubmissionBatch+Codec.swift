@@ -87,6 +87,7 @@ extension SubmissionBatch {
     package func picking(_ indices: [Int]) -> SubmissionBatch {
         var part = SubmissionBatch()
         part.offlineSecondsMax = offlineSecondsMax
+        part.accountGeneration = accountGeneration
         part.submissions.reserveCapacity(indices.count)
         for index in indices {
             var submission = submissions[index]

@@ -65,6 +65,9 @@ package protocol LeaderboardChange: LeaderboardCall {
     /// Restated, so that it is inferred from `apply`.
     associatedtype Answer
 
+    /// The players whose data it adds to. It is refused while one of them is being erased. By default none.
+    var writtenPlayers: [[UInt8]] { get }
+
     /// Refuses what is wrong whatever the shard holds, before it is sent anywhere. By default nothing is.
     func check() throws(Refusal)
 
@@ -79,6 +82,7 @@ package protocol LeaderboardChange: LeaderboardCall {
 }
 
 extension LeaderboardChange {
+    package var writtenPlayers: [[UInt8]] { [] }
     package func check() throws(Refusal) {}
     package mutating func drawSeed(from random: () -> UInt64) {}
 
@@ -86,6 +90,7 @@ extension LeaderboardChange {
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> Answer
     {
+        try checkFences(of: shard, generation: nil, at: record.time)
         var change = self
         change.drawSeed(from: random)
         return try change.apply(to: shard, into: &record)

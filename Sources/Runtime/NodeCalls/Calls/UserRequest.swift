@@ -58,6 +58,10 @@ package struct ErasureRequest: LeaderboardChange, Hashable, FieldCoded {
     package var user: [UInt8]
     package var kind = ErasureKind.complete
 
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.missing(toErase: user, from: key)
+    }
+
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
         try shard.erase(key, user: user, kind: kind, into: &record)
     }

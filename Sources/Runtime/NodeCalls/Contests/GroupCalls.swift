@@ -39,6 +39,8 @@ package struct MembershipRequest: LeaderboardChange, Hashable, FieldCoded {
         self.membership = membership
     }
 
+    package var writtenPlayers: [[UInt8]] { [membership.user] }
+
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
         shard.missing(for: key, withParts: false)
     }

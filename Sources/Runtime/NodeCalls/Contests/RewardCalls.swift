@@ -46,6 +46,8 @@ package struct ClaimRequest: LeaderboardChange, Hashable, FieldCoded {
         self.requestKey = requestKey
     }
 
+    package var writtenPlayers: [[UInt8]] { [user] }
+
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
         shard.missing(for: key, board, now: now)
     }

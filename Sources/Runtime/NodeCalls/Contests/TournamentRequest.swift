@@ -20,6 +20,8 @@ package struct TournamentRequest: LeaderboardChange, Hashable, FieldCoded {
         self.user = user
     }
 
+    package var writtenPlayers: [[UInt8]] { joins || extraAttempts != nil ? [user] : [] }
+
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
         shard.tournaments.missing(for: key, player: user)
     }

@@ -18,6 +18,7 @@ package struct NamingRequest: LeaderboardChange, FieldCoded {
     }
 
     package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
+    package var writtenPlayers: [[UInt8]] { changes.map(\.user) }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [NamingOutcome] {
         try shard.profiles.setNames(

@@ -23,7 +23,8 @@ package struct TransactionStep: LeaderboardChange, FieldCoded {
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [SubmissionOutcome] {
-        switch kind {
+        try shard.fences.check(batch, in: key.project, at: record.time)
+        return switch kind {
         case .prepare:
             try shard.atomicSubmissions.prepare(
                 transaction, batch, in: key, decider: partners.first ?? "", into: &record)

@@ -81,12 +81,22 @@ extension ShardActor {
         guard shard.moves.homes[move.key] == move else { throw moved }
         let (loader, settings) = (environment.loader(of: id), shard.settings)
         return try await reservingCheckpoints { () async throws(ServiceError) in
-            let manifest = try await currentCheckpoint()
-            return try await blocking { () throws(LoadError) in
-                var parcels = try MigrationSet.parcels(for: move, in: manifest, settings: settings)
-                let last = try parcels.removeLast().pack(with: loader)
-                return (parcels, last)
+            for _ in 0..<2 {
+                let manifest = try await currentCheckpoint()
+                let parcels = try await blocking { () throws(LoadError) in
+                    try MigrationSet.parcels(for: move, in: manifest, settings: settings)
+                }
+                let last = parcels[parcels.count - 1]
+                let seasons = try await blocking { () throws(LoadError) in try last.unscrubbedSeasons(with: loader) }
+                if seasons.isEmpty {
+                    let bytes = try await blocking { () throws(LoadError) in try last.pack(with: loader) }
+                    return (Array(parcels.dropLast()), bytes)
+                }
+                do { for season in seasons { try await scrub(season) } } catch {
+                    throw error as? ServiceError ?? Self.outOfTurn
+                }
             }
+            throw .unavailable("its closed seasons still have metadata of erased players", retryAfter: 1)
         }
     }
 

@@ -14,13 +14,15 @@ package final class Caller: Sendable {
     package let sessionGeneration: Int?
     /// The device that a session token belongs to.
     package let sessionDevice: DeviceID
+    /// The same as `sessionGeneration`, or that of the guest for whom a linked login writes.
+    package let accountGeneration: Int?
     /// When the key or token ends.
     package let expiresAt: Timestamp?
     let leaderboards: LeaderboardFilter?
 
     init(
         _ rights: Rights, user: [UInt8]?, leaderboards: LeaderboardFilter?, expiresAt: Timestamp?,
-        sessionGeneration: Int? = nil, sessionDevice: DeviceID = .first
+        sessionGeneration: Int? = nil, sessionDevice: DeviceID = .first, accountGeneration: Int? = nil
     ) {
         self.rights = rights
         userName = user
@@ -28,6 +30,7 @@ package final class Caller: Sendable {
         self.expiresAt = expiresAt
         self.sessionGeneration = sessionGeneration
         self.sessionDevice = sessionDevice
+        self.accountGeneration = sessionGeneration ?? accountGeneration
     }
 
     package var tenant: TenantID { rights.tenant }
@@ -50,10 +53,10 @@ package final class Caller: Sendable {
     var state: ProjectState { rights.state }
 
     /// The same permissions for another user, such as the guest whom a login is linked to.
-    package func acting(as user: String) -> Caller {
+    package func acting(as user: String, generation: Int? = nil) -> Caller {
         Caller(
             rights, user: Array(user.utf8), leaderboards: leaderboards, expiresAt: expiresAt,
-            sessionGeneration: sessionGeneration, sessionDevice: sessionDevice)
+            sessionGeneration: sessionGeneration, sessionDevice: sessionDevice, accountGeneration: generation)
     }
 
     /// Counts admitted requests that failed with an error.

@@ -100,6 +100,6 @@ extension Caller {
             return user == userName && generation <= sessionGeneration && !signedOut.contains(sessionDevice)
                 ? self : nil
         }
-        return user == userName ? self : acting(as: String(decoding: user, as: UTF8.self))
+        return user == userName ? self : acting(as: String(decoding: user, as: UTF8.self), generation: generation)
     }
 }

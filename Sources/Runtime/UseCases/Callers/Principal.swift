@@ -1,5 +1,6 @@
 package import ControlPlane
 import Leaderboards
+import ShardModel
 package import Tenancy
 
 /// Who performs a leaderboard action, and in which project: an API key, a member or the operator.
@@ -10,7 +11,7 @@ package struct Principal: Sendable {
     let requestID: String
     /// As review decisions store it.
     let name: String
-    /// Exactly one of these two is set.
+    /// One of these two is set, except for a node that finishes an erasure.
     let caller: Caller?
     private let administrator: Administrator?
 
@@ -24,6 +25,13 @@ package struct Principal: Sendable {
         (tenant, self.project, isTestProject) = (project.tenant, project.id, project.environment == .test)
         (requestID, name) = (call.requestID, call.administrator.text)
         (caller, administrator) = (nil, call.administrator)
+    }
+
+    /// The one who began an erasure, and was authorized then.
+    init(finishing erasure: PendingErasure, in project: String) {
+        (tenant, self.project) = (TenantID(unchecked: erasure.tenant), ProjectID(unchecked: project))
+        (isTestProject, requestID, name) = (false, erasure.requestID, erasure.actor)
+        (caller, administrator) = (nil, nil)
     }
 
     /// As the audit log stores it.

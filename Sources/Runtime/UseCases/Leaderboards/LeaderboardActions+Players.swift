@@ -50,7 +50,7 @@ extension LeaderboardActions {
     /// The last step is audited even if no leaderboard had the player, because it also erases their history.
     package func erase(_ user: [UInt8], after last: String?, by principal: Principal) async throws -> Erasure {
         try principal.authorizeAllLeaderboards()
-        return try await eraseNext(user, .complete, after: last, by: principal)
+        return try await eraseFenced(user, .complete, after: last, by: principal)
     }
 
     /// Precondition: the principal is authorized.

@@ -25,7 +25,7 @@ extension LeaderboardActions {
         var count = 0
         var last: String?
         repeat {
-            let step = try await eraseNext(user, kind, after: last, by: principal)
+            let step = try await eraseFenced(user, kind, after: last, by: principal)
             count += step.leaderboardCount
             last = step.last
         } while last != nil

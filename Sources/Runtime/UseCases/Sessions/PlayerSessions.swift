@@ -102,7 +102,7 @@ package struct PlayerSessions: Sendable {
         }
         guard isReading else {
             let state = try await roster.register(login: id)
-            return caller.acting(as: String(decoding: state.user, as: UTF8.self))
+            return caller.acting(as: String(decoding: state.user, as: UTF8.self), generation: state.generation)
         }
         // Rankings don't wait for an unreachable roster: they are then read from the login's own point of view.
         let state: AccountState? = await names.attempt(in: caller.project.text) { [roster] in

@@ -31,7 +31,8 @@ extension GatewayResponder {
         var request = try TournamentRequest(inquiry.key(match), user: player(inquiry, match))
         request.joins = true
         if query[.match] != nil { request.match = try query.attribute(.match) }
-        return try await standing(after: request)
+        let found = try await service.apply(request, accountGeneration: inquiry.caller.accountGeneration)
+        return response(found.value, at: found.position, hasUser: true)
     }
 
     func grantAttempts(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
@@ -42,7 +43,7 @@ extension GatewayResponder {
         return response(found.value, at: found.position, hasUser: true)
     }
 
-    private func standing(after request: TournamentRequest, hasUser: Bool = true, viewer: [UInt8]? = nil) async throws
+    private func standing(after request: TournamentRequest, hasUser: Bool, viewer: [UInt8]?) async throws
         -> Response
     {
         let found = try await service.apply(request)

@@ -69,6 +69,8 @@ extension Problem {
             self.init(
                 .numberOutOfRange, at: submission.score.count == 1 ? "score" : "scores[\(column)]",
                 "An integer must be between \(Int64.min) and \(Int64.max).")
+        } else if refusal == .unknownUser, submission.line > 0 {
+            self.init(.unknownUser, "The player is being erased.")
         } else {
             self.init(refusal)
         }
@@ -112,7 +114,7 @@ extension Problem {
         case .clockGoesBack: self.init(.clockGoesBack, "A clock goes back only while its leaderboard is empty.")
         case .busy:
             self.init(
-                .unavailable, "An atomic submission is in the way, or took too long. Nothing was changed.",
+                .unavailable, "An erasure or atomic submission is in the way, or took too long. Nothing was changed.",
                 retryAfter: 1)
         case .copyOutdated: self.init(.versionConflict, DeletedLeaderboard.outdatedAdvice)
         case .mustDecide: self.init(.tooMany, "An atomic submission may be for one tournament at most.")

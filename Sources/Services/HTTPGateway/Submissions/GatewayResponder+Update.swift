@@ -220,6 +220,7 @@ struct Updates {
     /// its own error; a single one throws it.
     mutating func restrict(to caller: Caller, _ filter: CallerFilter?) throws(Problem) {
         batch.offlineSecondsMax = caller.offlineSecondsMax
+        batch.accountGeneration = caller.accountGeneration
         if !caller.maySubmitAll(of: batch) {
             try remove { submission, batch, _ in caller.denial(of: submission, in: batch).map { Problem($0) } }
         }

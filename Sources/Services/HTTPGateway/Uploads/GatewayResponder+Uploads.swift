@@ -109,6 +109,7 @@ private struct Upload: Sendable {
             }
             part.refuseForeign(to: caller)
             part.batch.offlineSecondsMax = caller.offlineSecondsMax
+            part.batch.accountGeneration = inquiry.caller.accountGeneration
             if let filter { part.remove { filter.problem(with: $0, in: $1) } }
             let current = part
             let isAdmitted = tally.lineCount == 0
@@ -163,8 +164,11 @@ private struct Upload: Sendable {
     private func submit(_ part: UploadPart, _ isAdmitted: Bool) async -> Result<[SubmissionAnswer], Problem> {
         if let problem = part.interruption { return .failure(problem) }
         guard inquiry.caller.admitScores(byteCount: part.batch.loggedByteCount) else { return .failure(.scoresPaused) }
-        if !isAdmitted {
-            do throws(Problem) { _ = try await responder.admit(inquiry.access) } catch { return .failure(error) }
+        do throws(Problem) {
+            if !isAdmitted { _ = try await responder.admit(inquiry.access) }
+            try await responder.confirmAccount(of: inquiry)
+        } catch {
+            return .failure(error)
         }
         if part.batch.count == 0 { return .success([]) }
         do throws(ServiceError) {

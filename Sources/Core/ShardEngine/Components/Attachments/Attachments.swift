@@ -71,6 +71,7 @@ package struct Attachments {
     private func advance(_ batch: SubmissionBatch, in whole: Leaderboard, upload: UInt64, _ record: inout RecordBuilder)
         throws(Refusal) -> SubmissionOutcome?
     {
+        try shard.fences.check(batch, in: whole.key.project, at: record.time)
         let trial = try submitOnlyScore(of: batch, project: whole.key.project, .trial, &record)
         if trial.isReplay { return trial }
         let submission = batch.submissions[0]

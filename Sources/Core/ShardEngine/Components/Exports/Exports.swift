@@ -63,7 +63,9 @@ package struct Exports {
         }
         export.expiresAt = max(now, shard.time).advanced(by: .seconds(export.isFinished ? 120 : 600))
         if request.offset == 0, !export.isFinished { keep(export, of: board) }
-        (result.page.offset, result.page.total, result.page.entries) = (request.offset, export.total, rows.map(\.entry))
+        // The next cursor is the offset plus the number of rows, and must also pass those of erased players.
+        result.page.offset = export.nextOffset - rows.count
+        (result.page.total, result.page.entries) = (export.total, rows.map(\.entry))
         leaderboard.addDisplay(to: &result.page.entries)
         result.addDimensions(of: rows, selector, in: leaderboard)
         return result
@@ -107,8 +109,10 @@ extension Exports: ShardComponent {
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
+        case .projectErasure(let erasure):
+            for export in frozen where export.project == erasure.project { export.omit(erasure.user) }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
-            .projectErasure, .purge:
+            .purge:
             break
         }
     }

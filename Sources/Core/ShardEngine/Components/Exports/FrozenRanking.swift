@@ -18,6 +18,10 @@ final class FrozenRanking {
     private(set) var isDiscarded = false
     private var order: [RankForest.Entry] = []
     private var preserved: [UInt32: Row] = [:]
+    /// The slots of players who were erased meanwhile. Their ranks stay vacant.
+    private var omitted: Set<UInt32> = []
+    private(set) var nextOffset = 0
+    private var previous: (rank: Rank, score: Score)?
     /// Kept for a retry.
     private var last: (offset: Int, rows: [Row]) = (0, [])
 
@@ -38,23 +42,31 @@ final class FrozenRanking {
 
     func discard() { (isDiscarded, order, preserved, last) = (true, [], [:], (0, [])) }
 
+    /// Precondition: the player has no entry in the board any more.
+    func omit(_ user: [UInt8]) {
+        for (slot, row) in preserved where row.entry.user == user { omitted.insert(slot) }
+        last.rows.removeAll { $0.entry.user == user }
+    }
+
     /// The next page, or the last one again. Nil for any other.
     func rows(from offset: Int, limit: Int, in board: Board) -> [Row]? {
         if offset == last.offset, !last.rows.isEmpty { return last.rows }
-        guard offset == last.offset + last.rows.count, offset < order.count else { return nil }
+        guard offset == last.offset || offset == nextOffset, offset < total, !isDiscarded else { return nil }
         var rows: [Row] = []
-        for index in offset..<offset + min(limit, total - offset) {
+        while nextOffset < total, rows.count < limit {
+            let index = nextOffset
             guard var row = preserved[order[index].slot] ?? board.row(at: order[index].slot) else { return nil }
             row.entry.score[0] = board.rules.coding.bits(ofKey: order[index].key)
             row.entry.rank = Rank(index: index)
-            if !board.rules.ranksAreUnique, let previous = (rows.last ?? last.rows.last)?.entry {
+            if !board.rules.ranksAreUnique, let previous {
                 if board.rules.tie == .sharedDense { row.entry.rank = Rank(previous.rank.number + 1) }
                 if previous.score == row.entry.score { row.entry.rank = previous.rank }
             }
-            rows.append(row)
+            (nextOffset, previous) = (index + 1, (row.entry.rank, row.entry.score))
+            if !omitted.contains(order[index].slot) { rows.append(row) }
         }
         last = (offset, rows)
-        if offset + rows.count == total { (order, preserved) = ([], [:]) }
+        if nextOffset == total { (order, preserved) = ([], [:]) }
         return rows
     }
 

@@ -14,6 +14,7 @@ enum TombstoneKind: Int {
     case erasures = -3
     /// The leaderboard was undeleted recently, so an erasure in progress may have missed it.
     case undeletion = -4
+    case pendingErasures = -5
 }
 
 extension RecordRoom {

@@ -41,6 +41,13 @@ package struct Parcel: Sendable {
 
     private static let shipmentMarker: UInt64 = 1 << 40
 
+    /// The sealed seasons whose pieces would carry metadata of erased players into another log. Blocks.
+    package func unscrubbedSeasons(with loader: LeaderboardLoader) throws(LoadError) -> [UnscrubbedSeason] {
+        var found: [UnscrubbedSeason] = []
+        for stored in leaderboards { found += try loader.unscrubbedSeasons(inManifest: stored.manifest) }
+        return found
+    }
+
     /// Reads the pieces. Blocks.
     package func pack(with loader: LeaderboardLoader) throws(LoadError) -> [UInt8] {
         var writer = ByteWriter(capacity: 4096)

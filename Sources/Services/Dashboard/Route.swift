@@ -52,7 +52,7 @@ struct Route: Sendable {
         Route(get: "/leaderboards/*/display", page: DisplayPage.self, post: "/leaderboards/*/display"),
         Route(
             get: "/leaderboards/*/result", page: SeasonResultPage.self, post: "/leaderboards/*",
-            actions: ["confirm-result", "upgrade-claim"]),
+            actions: ["confirm-result", "upgrade-claim", "free-place", "keep-place"]),
         Route(get: "/leaderboards/*/end", page: SeasonEndPage.self, post: "/leaderboards/*", actions: ["end"]),
         Route(
             get: "/leaderboards/*/rules", page: RulesPage.self, post: "/leaderboards/*", actions: ["change", "delete"]),

@@ -59,9 +59,9 @@ extension LeaderboardActions {
     {
         let isChange = { (erasure: Erasure) in erasure.last == nil || erasure.leaderboardCount > 0 }
         let result = try await audited("player.forget", AuditNote.erasedPlayer, by: principal, if: isChange) {
-            try await service.listErasure(of: user, in: principal.project.text)
+            try await service.listErasure(of: user, in: principal.project.text, kind: kind)
             let erasure = try await service.erase(project: principal.project.text, user: user, after: last, kind: kind)
-            try await service.listErasure(of: user, in: principal.project.text)
+            try await service.listErasure(of: user, in: principal.project.text, kind: kind)
             guard erasure.last == nil else { return erasure }
             _ = try await service.apply(
                 NameRemovalRequest(kind == .complete ? .erasure : .selfErasure, of: user, in: principal.project.text))

@@ -129,6 +129,7 @@ extension OpenNode {
         hooks.regions = peers?.regions
         hooks.purgeDelay = .seconds(context.settings.purgeAfterSeconds)
         hooks.history = history.map { HistoryHooks($0.store) { await node.feedStatus() } }
+        hooks.history?.service = service
         hooks.history?.lag = { await node.historyLag() }
         hooks.history?.areScoresPaused = { [directory = control.directory] in directory.areScoresPaused(in: $0) }
         hooks.webhooks = history.map {

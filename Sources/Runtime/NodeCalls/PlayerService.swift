@@ -3,7 +3,7 @@ package import ShardModel
 
 /// A service whose questions are answered from one player's point of view. Everything else passes through.
 package struct PlayerService: LeaderboardService {
-    private let base: any LeaderboardService
+    let base: any LeaderboardService
     private let player: [UInt8]
 
     package init(_ base: any LeaderboardService, player: [UInt8]) {

@@ -37,6 +37,12 @@ struct RequestContext: RequestScoped, Sendable {
         return (EventDocument.text(of: name), name)
     }
 
+    /// The same, but a linked login stands for its guest.
+    func player(_ form: Form, on leaderboard: String?) async throws -> (text: String, name: [UInt8]) {
+        let name = try await actions.links(of: principal).player(player(form).name, on: leaderboard)
+        return (EventDocument.text(of: name), name)
+    }
+
     /// The ranking that the address asks for.
     func board(of definition: LeaderboardDefinition) -> BoardSelector {
         var board = definition.usualBoard

@@ -126,6 +126,8 @@ final class GatewayResponder: Sendable {
             if query[.at] != nil { query = try await resolvingTime(query, of: inquiry.key(match)) }
             if query[.atLeast] != nil { query = try await reachingPosition(query, of: inquiry.key(match)) }
         }
+        var match = match
+        if match.mayNameLogin || query[.user] != nil { try await resolveUser(&match, &query, inquiry) }
         return try await match.route.handle(reader(for: inquiry, match, query), inquiry, match, query)
     }
 

@@ -30,7 +30,9 @@ extension BoardPages {
         let summary = BoardSummary(description: description, page: first)
         let wanted = query["user"]
         var own: Entry?
-        if let wanted, let name = UserName.decoded(Array(wanted.utf8)),
+        if let wanted, let id = UserName.decoded(Array(wanted.utf8)),
+            case let name = try await PlayerLinks(service, project: key.project)
+                .player(id, on: key.id, reading: ReadOptions(ageMax: .seconds(1))),
             try await service.hidden(among: [name], in: key, ReadOptions(ageMax: .seconds(1))).isEmpty
         {
             own = try await page(of: description, selector, .around(user: name, radius: 0))?.entries.first

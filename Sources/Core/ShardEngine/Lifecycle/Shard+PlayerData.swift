@@ -35,6 +35,28 @@ extension Shard {
         }
         return data
     }
+
+    /// Loads no season or part. A key that doesn't exist can still have the bans of an adopted set.
+    package func presence(of users: [[UInt8]], on key: LeaderboardKey, now: Timestamp) -> PlayerPresence {
+        var found = PlayerPresence()
+        if adoptions.moderation(of: key) != nil {
+            found.banned = users.filter { adoptions.playerCase(of: $0, in: key).isBanned }
+            found.mayHaveData = users.contains { adoptions.playerCase(of: $0, in: key).hides }
+        }
+        guard let leaderboard = try? resident(key, at: max(now, time)) else { return found }
+        if !leaderboard.isPlainSet { found.createdAt = leaderboard.createdAt }
+        // A seat needs no member.
+        if leaderboard.definition.contest.tournament != nil { found.mayHaveData = true }
+        for user in users {
+            guard let member = user.withUnsafeBytes(leaderboard.findMember) else { continue }
+            found.mayHaveData = true
+            if leaderboard.allTime.slot(of: member) != nil || !leaderboard.strikes(of: user, limit: 1).isEmpty {
+                found.scored.append(user)
+            }
+            if leaderboard.localMarks(of: user) & HidingReason.leaderboard.rawValue != 0 { found.banned.append(user) }
+        }
+        return found
+    }
 }
 
 extension Leaderboard {

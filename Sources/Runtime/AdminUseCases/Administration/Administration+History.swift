@@ -8,6 +8,8 @@ package import UseCases
 package struct HistoryHooks: Sendable {
     var history: any EventHistory
     var status: @Sendable () async -> FeedStatus?
+    /// Resolves linked logins.
+    package var service: (any LeaderboardService)?
     package var lag: @Sendable () async -> HistoryLag? = { nil }
     package var areScoresPaused: @Sendable (_ project: String) -> Bool = { _ in false }
 
@@ -22,6 +24,14 @@ extension Administration {
     package func events(of id: ProjectID, _ query: EventQuery, _ call: AdminCall) async throws -> EventPage {
         _ = try await project(id, call)
         let history = try history().history
+        var query = query
+        if let user = query.user.map({ Array($0.utf8) }), let service = hooks.history?.service {
+            let links = PlayerLinks(service, project: id.text)
+            guard let player = try? await links.player(user, on: query.leaderboard, reading: ReadOptions()) else {
+                throw AdminProblem(.unavailable, "The project's linked accounts can't be read.")
+            }
+            query.user = String(decoding: player, as: UTF8.self)
+        }
         do throws(FeedError) { return try await history.events(query) } catch {
             throw AdminProblem(.unavailable, "The history can't be read: \(error.reason)")
         }

@@ -51,8 +51,7 @@ extension LeaderboardService {
         return found
     }
 
-    private func data(of user: [UInt8], in source: PlayerData.Source, of key: LeaderboardKey) async throws -> PlayerData
-    {
+    func data(of user: [UInt8], in source: PlayerData.Source, of key: LeaderboardKey) async throws -> PlayerData {
         let request = PlayerDataRequest(key: key, user: user, source: source)
         // It may have been deleted in the meantime, or be a Redis string, hash or set.
         guard var found = try await run(request, ignoring: \.isUnknownLeaderboard) else { return PlayerData() }

@@ -64,6 +64,7 @@ extension LeaderboardActions {
             return false
         }
         if allowed.count == 0 { return }
+        try await PlayerLinks(service, project: project.text).resolve(&allowed)
         // A key for each row, because a later attempt may have rows that this one's preview left out.
         for index in allowed.submissions.indices {
             let key = allowed.append("\(upload)/\(allowed.submissions[index].line)".utf8)

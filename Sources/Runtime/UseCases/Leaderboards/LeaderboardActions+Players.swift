@@ -7,23 +7,16 @@ import Tenancy
 /// Moderation and erasure. Player ids aren't filtered here, so that a player whose id is refused can still be removed.
 extension LeaderboardActions {
     package func setHidden(_ isHidden: Bool, user: [UInt8], on id: String, by principal: Principal) async throws {
-        let request = HidingRequest(try principal.authorize(id), user: user, isHidden: isHidden)
-        try await audited(isHidden ? "player.hide" : "player.show", id, player: user, by: principal, if: { $0 }) {
-            try await service.apply(ReportedHidingRequest(request)).value
-        }
+        try await setBanned(isHidden, user: user, on: id, by: principal)
     }
 
-    /// Hides a player on all leaderboards of the project, or lifts the ban.
-    package func setBanned(_ isBanned: Bool, user: [UInt8], by principal: Principal) async throws {
-        try principal.authorizeAllLeaderboards()
-        let (project, action) = (principal.project.text, isBanned ? "player.hide" : "player.show")
-        let wasBanned = try await service.isBanned(user, in: project)
-        // Sent in any case: an earlier call may have reached only some of the shards.
-        try await audited(action, nil, player: user, by: principal, if: { _ in wasBanned != isBanned }) {
-            try await service.setBanned(isBanned, project: project, user: user)
-        }
-        if let guest = try await accounts(of: principal).guest(linkedTo: user) {
-            try await setBanned(isBanned, user: guest, by: principal)
+    /// Bans a player from a leaderboard or, without one, from the project. Or lifts that ban.
+    package func setBanned(_ isBanned: Bool, user: [UInt8], on id: String? = nil, by principal: Principal) async throws
+    {
+        if let id { _ = try principal.authorize(id) } else { try principal.authorizeAllLeaderboards() }
+        try await audited(isBanned ? "player.hide" : "player.show", id, player: user, by: principal, if: { $0 }) {
+            // The dashboard shows a player, whichever of their ids was banned.
+            try await links(of: principal).setBanned(isBanned, user, on: id, liftsAll: principal.caller == nil)
         }
     }
 

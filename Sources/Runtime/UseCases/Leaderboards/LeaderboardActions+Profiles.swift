@@ -16,6 +16,10 @@ extension LeaderboardActions {
         try await audited("player.reset-name", nil, player: user, by: principal, if: { $0 }) {
             try await service.apply(NameRemovalRequest(.reset, of: user, in: project)).value
         }
+        // An earlier release may have given a linked login a name of its own, so both are reset.
+        if let guest = try await accounts(of: principal).guest(linkedTo: user) {
+            try await resetName(of: guest, by: principal)
+        }
     }
 
     /// Sets a name in spite of blocked words, and undoes the player's resets.

@@ -16,6 +16,9 @@ extension LeaderboardActions {
         guard problems.isEmpty else { throw ServiceError.refused(.invalidDefinition(problems)) }
         var replay = replay
         replay.current = current
+        let ids = replay.progress.withoutUsers.compactMap(EventDocument.name(of:))
+        let guests = try await links(of: principal).guests(of: ids, on: replay.key.id)
+        replay.progress.withoutUsers = ids.map { EventDocument.text(of: guests[$0] ?? $0) }
         try await history().start(replay)
         await record("leaderboard.replay", replay.key.id, by: principal)
     }

@@ -48,6 +48,12 @@ package struct PlayerExport: Sendable {
             && lists.allSatisfy { $0.page?.events.isEmpty != false }
     }
 
+    /// For a linked login, whether it has more than bans under its own id.
+    fileprivate var hasPlayed: Bool {
+        profile.name != nil || (leaderboards + deleted).contains { $0.data.hasPlayed }
+            || lists.contains { $0.page?.events.contains { $0.type.isForPlayers } == true }
+    }
+
     /// The next part of the document. Nil after the last.
     package mutating func nextPart() async throws -> String? {
         if let part = try await attachments?.nextPart() {
@@ -164,6 +170,11 @@ extension LeaderboardActions {
         export.attachments = AttachmentExport(of: export.leaderboards + export.deleted, in: project, from: service)
         try await export.addList("events", ofEventsIn: project)
         try await export.addList("unranked_scores", ofEventsIn: EventQuery.reserve(of: project))
+        if let guest = export.linkedGuest, !export.hasPlayed {
+            export = try await collectExport(of: guest, isForPlayer: isForPlayer, history, principal)
+            export.linkedGuest = guest
+            return export
+        }
         // An export that verifies an erasure must not bring the id back into the audit log.
         let player = export.isEmpty ? Array(AuditNote.erasedPlayer.utf8) : user
         await record("player.export", nil, player: player, by: principal)

@@ -75,7 +75,10 @@ package struct PlayerSessions: Sendable {
     package func link(_ proof: LoginProof) async throws -> String {
         try await gatekeeper.charge(.link, by: caller, from: address)
         let login = try await verify(proof)
-        let state = try await changeOwnAccount(.link, Array(login.utf8))
+        let state = try await changeOwnAccount { guest, generation in
+            try await PlayerLinks(roster.service, project: caller.project.text).link(
+                Array(login.utf8), to: guest, generation: generation)
+        }
         guard state.user == caller.userName else { throw SessionError.accountInUse }
         roster.remember(state, for: login)
         return login
@@ -84,7 +87,12 @@ package struct PlayerSessions: Sendable {
     package func offerTransfer() async throws -> (code: String, seconds: Int) {
         try await gatekeeper.charge(.offerTransfer, by: caller, from: address)
         let code = TransferCode()
-        let state = try await changeOwnAccount(.offerTransfer, code.digest(by: gatekeeper))
+        let state = try await changeOwnAccount { guest, generation in
+            let request = AccountRequest(
+                .offerTransfer, code.digest(by: gatekeeper), in: caller.project.text, guest: guest,
+                generation: generation)
+            return try await roster.service.apply(request).value
+        }
         // A sign-out that came just before the code hasn't ended it.
         if state.signedOut.contains(caller.sessionDevice) { throw Denial.invalidCredential }
         return (code.text, AccountRequest.transferSeconds)
@@ -157,16 +165,18 @@ package struct PlayerSessions: Sendable {
         }
     }
 
-    private func changeOwnAccount(_ action: AccountRequest.Action, _ subject: [UInt8]) async throws -> AccountState {
+    private func changeOwnAccount(_ change: (_ guest: [UInt8], _ generation: Int) async throws -> AccountState)
+        async throws -> AccountState
+    {
         guard let user = caller.user, LoginNamespace.guest.contains(user), let generation = caller.sessionGeneration
         else { throw SessionError.notAGuest }
         // Without the cache, since a code or a link would let a signed-out device back in.
         guard try await roster.state(of: user, at: generation, on: caller.sessionDevice) != nil else {
             throw Denial.invalidCredential
         }
-        let request = AccountRequest(
-            action, subject, in: caller.project.text, guest: Array(user.utf8), generation: generation)
-        return try await apply(request, ifUnknown: Denial.invalidCredential)
+        do { return try await change(Array(user.utf8), generation) } catch ServiceError.refused(.unknownUser) {
+            throw Denial.invalidCredential
+        }
     }
 
     private func apply(_ request: AccountRequest, ifUnknown failure: any Error) async throws -> AccountState {

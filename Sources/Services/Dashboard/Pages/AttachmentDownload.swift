@@ -12,7 +12,7 @@ enum AttachmentDownload: Resource {
     }
 
     static func respond(_ context: RequestContext) async throws -> Response {
-        let user = try context.player(context.query).name
+        let user = try await context.player(context.query, on: context.id).name
         let board = BoardSelector(window: context.query["window"], season: context.query["season"]).filtered(
             by: context.query)
         let question = AttachmentQuestion(context.key, board, user: user)

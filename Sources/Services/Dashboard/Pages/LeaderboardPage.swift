@@ -30,7 +30,8 @@ struct LeaderboardPage: DashboardPage {
         var request = PageRequest.from(
             offset: (context.query.integer("from", in: 1...ClientNumber.rowOffsets.upperBound) ?? 1) - 1,
             limit: rowCount)
-        if let (text, name) = try? context.player(context.query) {
+        if (try? context.player(context.query)) != nil {
+            let (text, name) = try await context.player(context.query, on: context.id)
             (wanted, request) = (text, .around(user: name, radius: rowCount / 2))
         }
         var found = try await context.page(of: description, board, request)

@@ -100,10 +100,10 @@ extension PlayerPage {
     }
 
     static func submitStrike(_ context: RequestContext, action: String) async throws -> Response {
-        let (text, user) = try context.player(context.form)
         guard let board = context.form["board"], LeaderboardDefinition.isID(Array(board.utf8)),
             let score = context.form["score"]
         else { throw AdminProblem.notFound }
+        let (text, user) = try await context.player(context.form, on: board)
         var order = StrikeOrder(striking: action == "strike", score, of: user)
         order.isForced = context.form["force"] == "true"
         let result = try await context.actions.carryOut(order, on: board, by: context.principal)

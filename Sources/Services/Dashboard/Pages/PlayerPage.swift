@@ -38,9 +38,14 @@ struct PlayerPage: DashboardPage {
 
     /// With `after`, their places on the leaderboards after that one.
     static func load(_ context: RequestContext) async throws -> any View {
-        guard let (name, bytes) = try? context.player(context.query) else {
+        guard let bytes = try? context.player(context.query).name else {
             return FindPlayerPage(state: context.state)
         }
+        return try await load(bytes, context)
+    }
+
+    private static func load(_ bytes: [UInt8], _ context: RequestContext) async throws -> any View {
+        let name = EventDocument.text(of: bytes)
         let events =
             try await context.history?.latest(of: context.project.id.text, user: name, limit: eventCountMax) ?? []
         let boards = try await context.leaderboards(after: context.query["after"], limit: standingBoardCountMax)
@@ -53,6 +58,9 @@ struct PlayerPage: DashboardPage {
         let linkedIDs = try await context.actions.linkedIDs(of: bytes, by: context.principal)
         let devices = try await devices(context, of: bytes)
         let hasDevices = devices?.devices.isEmpty == false || context.query["done"] == "sign-out"
+        if bytes.mayBeLogin, let guest = linkedIDs.first, standings.isEmpty, scoreList?.scores.isEmpty ?? true {
+            return try await load(guest, context)
+        }
         if standings.isEmpty, events.isEmpty, linkedIDs.isEmpty, !hasDevices, scoreList?.scores.isEmpty ?? true {
             // A player with a name has a page even without a score.
             let names = await context.actions.names.names(of: [bytes], in: context.project.id.text)

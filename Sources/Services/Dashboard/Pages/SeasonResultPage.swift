@@ -61,7 +61,8 @@ struct SeasonResultPage: DashboardPage {
         let page = address(context.boardPath, window: window, season: season)
         if context.form["do"] == "upgrade-claim" {
             try await context.actions.upgradeClaim(
-                of: context.player(context.form).name, in: BoardSelector(window: window, season: season),
+                of: context.player(context.form, on: context.id).name,
+                in: BoardSelector(window: window, season: season),
                 on: context.id, requestKey: nil, by: context.principal)
             return .redirect(to: page + "&done=upgrade-claim")
         }

@@ -15,7 +15,20 @@ extension Exchange {
 
     func submitList(for caller: Caller) throws {
         let countMax = gateway.configuration.updateCountMax
-        var list = try Updates(request.body, requestKey: request[.idempotencyKey]?.text, countMax: countMax)
+        let list = try Updates(request.body, requestKey: request[.idempotencyKey]?.text, countMax: countMax)
+        guard list.batch.mayNameLogin(besides: caller.userName) else { return try submit(list, for: caller) }
+        // The general path would take the signature, which is checked by now, for a replay.
+        actor.run {
+            var list = list
+            try await self.gateway.resolveUsers(of: &list.batch, for: caller)
+            return list
+        } then: { (result: Result<Updates, any Error>) in
+            do { try self.submit(result.get(), for: caller) } catch { self.fail(error) }
+        }
+    }
+
+    private func submit(_ list: consuming Updates, for caller: Caller) throws {
+        var list = list
         try list.restrict(to: caller, CallerFilter(gateway.gatekeeper, caller))
         let batch = list.batch
         (score.list, score.batch) = (list, batch)

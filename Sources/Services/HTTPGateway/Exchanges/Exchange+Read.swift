@@ -144,7 +144,13 @@ extension Exchange: NameReader {
 
     func readDidFail(_ error: ServiceError) {
         // A full disk drops the scores that the read showed, not the read.
-        if error != .noSpace, error.isFinal(isRepeatable: true) { fail(error) } else { awaitPage() }
+        if error != .noSpace, error.isFinal(isRepeatable: true) { failRead(error) } else { awaitPage() }
+    }
+
+    /// A login without an entry may be linked to a guest who has one.
+    private func failRead(_ error: any Error) {
+        let mayBeLinked = kind != .top && read.user.mayBeLogin && error as? ServiceError == .refused(.unknownUser)
+        if mayBeLinked { handOverLogin() } else { fail(error) }
     }
 
     /// For a shard on another node, and for a second attempt.
@@ -162,13 +168,13 @@ extension Exchange: NameReader {
                 self.read.page = try result.get()
                 self.replyWithPage()
             } catch {
-                self.fail(error)
+                self.failRead(error)
             }
         }
     }
 
     private func replyWithPage() {
-        if kind == .rank, read.page.value.entries.isEmpty { return fail(Problem(Refusal.unknownUser)) }
+        if kind == .rank, read.page.value.entries.isEmpty { return failRead(ServiceError.refused(.unknownUser)) }
         read.write(as: kind, of: key, gateway, to: &json)
         reply(isReplay: false)
     }

@@ -67,6 +67,7 @@ extension Exchange {
     }
 
     func submit(for caller: Caller) throws {
+        if !score.isList, score.batch.mayNameLogin(besides: caller.userName) { return handOverLogin() }
         score.batch.offlineSecondsMax = caller.offlineSecondsMax
         try check(for: caller)
         if score.isList { return try submitList(for: caller) }

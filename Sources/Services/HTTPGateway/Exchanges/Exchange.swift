@@ -201,6 +201,9 @@ final class Exchange: @unchecked Sendable {
     /// Ends an admitted request with an error.
     func fail(_ error: any Error) { handOver(.handled(caller, figures, .failure(error))) }
 
+    /// Has the general path resolve a login. Precondition: no signature was checked, and nothing has changed.
+    func handOverLogin() { handOver(.judged(.admitted(caller, figures))) }
+
     func handOver(_ handover: Handover? = nil) {
         var context = GatewayContext(address: peer)
         (context.knownKey, context.watch, context.startTime, context.handover) = (knownKey, watch, startTime, handover)

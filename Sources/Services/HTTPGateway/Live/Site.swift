@@ -31,9 +31,14 @@ extension GatewayResponder {
         guard let site = configuration.site, let ranking = try await site.ranking(of: slug) else {
             throw Problem(.notFound, "There is no public leaderboard of this name.")
         }
+        var user = try query.user()
+        if let id = user {
+            user = try await PlayerLinks(service, project: ranking.key.project)
+                .player(id, on: ranking.key.id, reading: ReadOptions(ageMax: .seconds(1)))
+        }
         let visitor = LiveBoards.Visitor(
             project: ranking.key.project, address: context.client?.limited.description,
-            countMax: gatekeeper.streamCountMax(of: ranking.project), user: try query.user(), lastEvent: nil,
+            countMax: gatekeeper.streamCountMax(of: ranking.project), user: user, lastEvent: nil,
             mayStay: {
                 do {
                     let present = try await site.ranking(of: slug)

@@ -87,6 +87,8 @@ extension GatewayResponder {
             // Normalizing a thousand names would hold up the thread's other connections.
             if index % 32 == 31 { await Task.yield() }
         }
+        let guests = try await links(inquiry).guests(of: changes.map(\.user), on: nil)
+        changes = changes.map { NameChange(user: guests[$0.user] ?? $0.user, name: $0.name) }
         let outcomes = try await actions.setNames(
             changes, in: inquiry.project, from: isFromMetadata ? .metadata : .profile)
         var results = Array(zip(changes, outcomes))[...]

@@ -69,9 +69,11 @@ extension GatewayResponder {
         if inquiry.caller.sessionGeneration != nil { return try await eraseSelf(inquiry, match, query) }
         try inquiry.principal.authorizeAllLeaderboards()
         let list = "\(inquiry.project)\nerasure"
+        let guest = try await links(inquiry).guests(of: [match.userName()], on: nil).values.first
         let erasure = try await actions.erase(match.userName(), after: query.name(behind: list), by: inquiry.principal)
         return answer {
             $0.member("leaderboards", erasure.leaderboardCount)
+            if let guest { $0.member("linked_to", String(decoding: guest, as: UTF8.self)) }
             $0.member("next", erasure.last.map { Cursor(.after($0)).encoded(for: list) })
         }
     }

@@ -1,4 +1,5 @@
 import ControlPlane
+import Events
 import Formats
 import HTTPTypes
 import Leaderboards
@@ -165,7 +166,9 @@ extension GatewayResponder {
         let options = try query.readOptions()
         let body = try await body(of: inquiry, types: ["application/json"])
         let users = try utf8(body).withUnsafeReadableBytes { bytes throws(JSONError) in try userList(bytes) }
-        var answers = try await service.entries(key, board, users: users, options)
+        let guests = try await links(inquiry).guests(of: users, on: key.id, reading: options)
+        let players = guests.isEmpty ? users : users.map { guests[$0] ?? $0 }
+        var answers = try await service.entries(key, board, users: players, options)
         if try await isReversed(key, query) {
             let total = answers.value.total
             answers.value.entries = answers.value.entries.map { $0?.reversed(in: total) }
@@ -176,6 +179,8 @@ extension GatewayResponder {
             $0.name("entries")
             if isSorted { $0.ranking(among: entries, options) } else { $0.array(entries) { $0.entry($1, options) } }
             $0.array("not_found", zip(users, answers.value.entries).lazy.filter { $0.1 == nil }) { $0.user($1.0[...]) }
+            // Only those who were found, so that hidden and unknown players look alike.
+            if !guests.isEmpty { $0.linked(guests.filter { link in entries.contains { $0.user == link.value } }) }
             $0.member("total", answers.value.total)
             $0.seasonMembers(answers.value.season, answers.value.nextReset, isOver: isOver(answers.value))
             $0.positionMembers(answers, options)
@@ -230,6 +235,18 @@ extension GatewayResponder {
         let key = try inquiry.key(match)
         try await actions.removeEntry(of: match.userName(), from: key.id, by: inquiry.principal)
         return Response(status: .noContent)
+    }
+}
+
+extension JSONWriter {
+    fileprivate mutating func linked(_ guests: [[UInt8]: [UInt8]]) {
+        if guests.isEmpty { return }
+        object("linked") { writer in
+            for (login, guest) in guests.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
+                writer.name(escaping: EventDocument.text(of: login))
+                writer.user(guest[...])
+            }
+        }
     }
 }
 

@@ -82,6 +82,7 @@ extension Route.Match {
     static let keyByteCountMax = 512
 
     func userName() throws(Problem) -> [UInt8] {
+        if let linkedGuest { return linkedGuest }
         guard let name = UserName.decoded(Array(try percentDecoded(self[.user]).utf8)) else {
             throw Problem(.invalidPath, at: "user", UserName.unreadable)
         }

@@ -12,6 +12,14 @@ extension Route {
         var route: Route
         var id: Substring = ""
         fileprivate var variables: PathVariables?
+        /// The guest whom `{user}` stands for, if it is a linked login.
+        var linkedGuest: [UInt8]?
+
+        /// Whether there is a `{user}` that begins with an underscore, which may be percent-encoded.
+        var mayNameLogin: Bool {
+            let first = variables?[PathParameter.user.rawValue]?.utf8.first
+            return first == UInt8(ascii: "_") || first == UInt8(ascii: "%")
+        }
 
         subscript(name: PathParameter) -> Substring {
             guard let value = variables?[name.rawValue] else { preconditionFailure("the path has no such parameter") }

@@ -25,7 +25,7 @@ extension GatewayResponder {
     func admittedUpdates(in body: ByteBuffer, _ key: String?, _ inquiry: Inquiry) async throws -> Updates {
         let isAdmitted = inquiry.caller.admitScores(byteCount: body.readableBytes)
         guard isAdmitted || key != nil else { throw Problem.scoresPaused }
-        let updates = try updates(in: body, key, inquiry)
+        let updates = try await updates(in: body, key, inquiry)
         if isAdmitted { return updates }
         let batch = updates.batch
         // Refused elements have no receipt.
@@ -42,7 +42,7 @@ extension GatewayResponder {
         throw Problem.scoresPaused
     }
 
-    private func updates(in body: ByteBuffer, _ key: String?, _ inquiry: Inquiry) throws -> Updates {
+    private func updates(in body: ByteBuffer, _ key: String?, _ inquiry: Inquiry) async throws -> Updates {
         if body.readableBytes > configuration.bodyByteCountMax {
             let rest = body.withUnsafeReadableBytes { $0.count - AttachmentField.length(in: $0) }
             if rest > configuration.bodyByteCountMax { throw bodyTooLarge(true) }
@@ -53,6 +53,7 @@ extension GatewayResponder {
             try Updates(bytes, requestKey: key ?? signature, countMax: configuration.updateCountMax)
         }
         updates.areKnownBySignature = signature != nil
+        try await resolveUsers(of: &updates.batch, for: inquiry.caller)
         try updates.restrict(to: inquiry.caller, CallerFilter(gatekeeper, inquiry.caller))
         return updates
     }

@@ -107,6 +107,9 @@ private struct Upload: Sendable {
             if case .success(let present) = responder.gatekeeper.presentCaller(of: inquiry.access) {
                 caller = caller.user.map { present.acting(as: $0) } ?? present
             }
+            do throws(ServiceError) { try await responder.resolveUsers(of: &part.batch, for: inquiry.caller) } catch {
+                part.interruption = Problem(error)
+            }
             part.refuseForeign(to: caller)
             part.batch.offlineSecondsMax = caller.offlineSecondsMax
             part.batch.accountGeneration = inquiry.caller.accountGeneration

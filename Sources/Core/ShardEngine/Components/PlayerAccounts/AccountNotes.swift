@@ -17,6 +17,8 @@ enum AccountNote: UInt8 {
     case devices = 0x9E
     /// By no bytes: all of the project's `DeviceKey`s, once it has rotated.
     case deviceKeys = 0x9F
+    /// `StoredBanCauses`, by a guest's id. A digest of the ban's scope follows.
+    case banCauses = 0x9C
 
     func key(_ id: [UInt8]) -> [UInt8] { [rawValue] + Array(SHA256.digest(of: id).bytes.prefix(Self.digestByteCount)) }
 

@@ -22,6 +22,10 @@ package struct PlayerAccounts {
         return state
     }
 
+    package func guest(linkedTo login: [UInt8], in project: String) -> [UInt8]? {
+        shard.directory.note(AccountNote.login.key(login), of: project).flatMap { $0.isEmpty ? nil : $0 }
+    }
+
     /// False for most guests. Their state is then the initial one, except for their name.
     package func hasAccount(_ id: [UInt8], in project: String) -> Bool {
         guard let notes = shard.directory.leaderboard(of: project)?.members.notes else { return false }
@@ -59,18 +63,26 @@ package struct PlayerAccounts {
     }
 
     /// Links a login to a guest, unless it has a player. A banned one counts as that, even if it has never played.
+    ///
+    /// - Parameter isVacant: the caller has found its player empty, and carries their bans over
     package func link(
-        login: [UInt8], to guest: [UInt8], in project: String, into record: inout RecordBuilder
+        login: [UInt8], to guest: [UInt8], isVacant: Bool = false, in project: String, into record: inout RecordBuilder
     ) throws(Refusal) {
         let key = AccountNote.login.key(login)
         let isBanned = shard.bans.hasBan(on: login, in: project)
-        guard shard.directory.note(key, of: project) == nil, !isBanned else { return }
+        guard isVacant || (shard.directory.note(key, of: project) == nil && !isBanned) else { return }
         var account = playerAccount(of: guest, in: project)
         guard account.links.count < Self.linkCountMax else {
             throw .limitReached(what: "linked accounts of a player", limit: Self.linkCountMax)
         }
         account.links.append(PlayerAccount.Link(key: key, login: String(decoding: login, as: UTF8.self)))
-        try shard.directory.write([DirectoryNote(key, guest), account.note(of: guest)], of: project, into: &record)
+        let former = removal(ofLogin: login, in: project).filter { $0.key != key }
+        try shard.directory.write(
+            former + [DirectoryNote(key, guest), account.note(of: guest)], of: project, into: &record)
+        // Causes aren't kept current while a guest has no links.
+        if account.links.count == 1, let directory = shard.directory.leaderboard(of: project) {
+            shard.removeNotes(AccountNote.banCauses.key(guest), of: directory, &record)
+        }
     }
 
     /// Stores a transfer code in place of the guest's previous one.
@@ -157,6 +169,7 @@ extension PlayerAccounts: ShardComponent {
         [
             .notes([
                 "\u{90}": PlayerAccount.self, "\u{91}": nil, "\u{92}": PendingTransfer.self, "\u{93}": nil,
+                "\u{9C}": StoredBanCauses.self,
                 "\u{9E}": DeviceList.self, "\u{9F}": [DeviceKey].self,
             ])
         ]
@@ -166,7 +179,8 @@ extension PlayerAccounts: ShardComponent {
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         // `eraseAccount` is a step of its own, since it also revokes the player's tokens.
-        case .erasure, .selfErasure: break
+        case .selfErasure: break
+        case .erasure(let erasure): erasure.removeNotes(AccountNote.banCauses.key(erasure.user))
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
             break
         }

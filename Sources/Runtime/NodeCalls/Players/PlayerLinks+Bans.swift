@@ -1,0 +1,126 @@
+import Leaderboards
+import ShardEngine
+import ShardModel
+
+// Without a leaderboard, these functions concern the project's bans. All can be repeated after an error.
+extension PlayerLinks {
+    private static let roundCountMax = 4
+
+    /// Bans a player by one of their ids, or lifts what that did. Returns whether anything has changed.
+    ///
+    /// - Parameter liftsAll: whether lifting covers the player's other ids too
+    package func setBanned(_ isBanned: Bool, _ id: [UInt8], on leaderboard: String?, liftsAll: Bool) async throws
+        -> Bool
+    {
+        var account = try await account(of: id)
+        let isLinked = account.user != id || (account.hasLogin && !id.mayBeLogin)
+        if isLinked, service.clusterSupports(revision: 3) {
+            do {
+                return try await change(isBanned ? .add : liftsAll ? .removeAll : .remove, id, account, on: leaderboard)
+            } catch ServiceError.unknownOperation {
+                // The player directory is in a region that runs an earlier release.
+            }
+        }
+        let isChange = try await store(isBanned, id, on: leaderboard)
+        if account.user != id, leaderboard == nil {
+            return try await store(isBanned, account.user, on: nil) || isChange
+        }
+        if isBanned, !isLinked, id.mayBeLogin, service.clusterSupports(revision: 3) {
+            // A link looks for bans after it is made, and a ban for links, so one finds the other.
+            account = try await self.account(of: id)
+            if account.user != id { try await change(.add, id, account, on: leaderboard) }
+        }
+        return isChange
+    }
+
+    /// Changes the causes, and makes the bans follow.
+    ///
+    /// - Parameter presumed: the causes if none are stored; by default, the present bans tell
+    @discardableResult
+    func change(
+        _ change: BanCauses.Change, _ id: [UInt8], _ account: AccountState, on leaderboard: String?,
+        presumed: [[UInt8]]? = nil
+    ) async throws -> Bool {
+        var ids = [account.user] + account.links.map { Array($0.utf8) }
+        if !ids.contains(id) { ids.append(id) }
+        let before = try await bans(among: ids, on: leaderboard)
+        // With the time, a new leaderboard of the same id starts without causes.
+        let scope = leaderboard.map { Array("\(before.createdAt?.milliseconds ?? 0) \($0)".utf8) } ?? []
+        func note(_ change: BanCauses.Change, presuming causes: [[UInt8]] = []) async throws -> BanCauses {
+            let request = BanCausesRequest(
+                project: project, change: change, id: id, scope: scope, presumed: UserNames(causes))
+            return try await service.apply(request).value
+        }
+        // Earlier releases passed a login's ban from the project on to the guest.
+        let passedOn = leaderboard == nil ? before.banned.filter(\.mayBeLogin) : []
+        var causes = try await note(change, presuming: presumed ?? (passedOn.isEmpty ? before.banned : passedOn))
+        var isChange = causes.isChanged
+        for round in 0..<Self.roundCountMax {
+            do {
+                if try await enforce(causes.ids, ids, named: round == 0 ? id : nil, on: leaderboard) { isChange = true }
+            } catch ServiceError.refused(let refusal) {
+                if change == .add, causes.isChanged { _ = try await note(.remove) }
+                _ = try await note(.settle)
+                throw ServiceError.refused(refusal)
+            }
+            // Another request may have changed the causes, and its bans may have been overwritten.
+            let present = try await note(.settle)
+            if present.ids == causes.ids { return isChange }
+            causes = present
+        }
+        throw ServiceError.unavailable("the player's bans keep changing", retryAfter: 1)
+    }
+
+    /// While there are causes, bans the guest, the causes, and the logins with scores of their own.
+    ///
+    /// - Parameter ids: the guest first
+    private func enforce(_ causes: [[UInt8]], _ ids: [[UInt8]], named: [UInt8]?, on leaderboard: String?) async throws
+        -> Bool
+    {
+        var isChange = false
+        var others: [[UInt8]] = []
+        for id in ids {
+            if causes.isEmpty || (id != ids[0] && !causes.contains(id)) {
+                others.append(id)
+            } else if try await store(true, id, on: leaderboard) {
+                isChange = true
+            }
+        }
+        var present = try await bans(among: others, on: leaderboard)
+        if leaderboard == nil, !causes.isEmpty, !others.isEmpty {
+            present.scored = try await presenceEverywhere(of: others).values.flatMap(\.scored)
+        }
+        for id in others {
+            let isBanned = !causes.isEmpty && present.scored.contains(id)
+            // On a leaderboard, showing an id without a ban lifts its reviews. A project's ban may be partial.
+            guard isBanned || present.banned.contains(id) || id == named || leaderboard == nil else { continue }
+            do {
+                if try await store(isBanned, id, on: leaderboard) { isChange = true }
+            } catch ServiceError.refused(.unknownUser) where id != ids[0] {}
+        }
+        return isChange
+    }
+
+    func bans(among ids: [[UInt8]], on leaderboard: String?) async throws -> PlayerPresence {
+        var found = PlayerPresence()
+        if let leaderboard {
+            let question = PresenceQuestion(key: key(leaderboard), options: ReadOptions(), ids: UserNames(ids))
+            return try await service.answer(question).value
+        }
+        for id in ids where try await service.isBanned(id, in: project) { found.banned.append(id) }
+        return found
+    }
+
+    /// Sets or lifts the ban of exactly this id. Returns whether that is a change.
+    @discardableResult
+    func store(_ isBanned: Bool, _ id: [UInt8], on leaderboard: String?) async throws -> Bool {
+        if let leaderboard {
+            let request = HidingRequest(key(leaderboard), user: id, isHidden: isBanned)
+            return try await service.apply(ReportedHidingRequest(request)).value
+        }
+        let wasBanned = try await service.isBanned(id, in: project)
+        // Sent in any case: an earlier call may have reached only some of the shards.
+        try await service.setBanned(isBanned, project: project, user: id)
+        return wasBanned != isBanned
+    }
+}

@@ -48,6 +48,7 @@ extension FakeService {
             answer = (try? answerFromShard(question)) ?? Positioned([[ReviewRule]](), at: .start)
         case is AbsencesQuestion: answer = Positioned([Absence](), at: .start)
         // Tests/API has a player's view on real nodes.
+        case is HidingOriginQuestion: answer = Positioned(HidingOriginQuestion.Answer(), at: .start)
         case is HiddenAmongQuestion: answer = Positioned(UserNames([]), at: .start)
         case let question as any WrappingQuestion: answer = try await question.askWrapped(self)
         default: preconditionFailure("the stand-in does not know \(Question.self)")

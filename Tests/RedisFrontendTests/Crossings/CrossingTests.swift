@@ -166,7 +166,9 @@ struct CrossingTests {
         let banned = stride(from: 0, to: 240, by: 40).map { Array("m\($0)".utf8) }
         for steps in 0... {
             let shards = try await prepared()
-            shards.change(beside: "day0") { $0.adoptions.inheritBans(of: banned, under: $1, into: &$2) }
+            shards.change(beside: "day0") {
+                $0.adoptions.inherit(banned.map(HidingCause.init(banOf:)), under: $1, into: &$2)
+            }
             let hasDied = try await shards.run(dyingAfter: steps) { try await shards.transaction(["COPY day0 copy1"]) }
             let inherited = shards.change(beside: "copy1") { shard, key, _ in
                 banned.filter { shard.adoptions.hides($0, under: key) }
@@ -207,15 +209,16 @@ struct CrossingTests {
         var contents = KeyContents(kind: .sortedSet, count: 2, deadline: Timestamp(seconds: 1), next: 7)
         contents.add(ScoredMember(member: [1], score: 1.5))
         let part = CrossingStep.Part(contents: contents, isFirst: true, isLast: false, isMoved: true)
-        var last = part
-        last.bans = [[1], [2, 3]]
+        var (last, withOrigins) = (part, part)
+        last.causes = [HidingCause(banOf: [1]), HidingCause(banOf: [2, 3])]
+        withOrigins.causes = last.causes + [.concealment]
         let scopes: [CrossingStep.Scope] = [.outline, .all, .members([[1], []]), .range(commands), .aside(3)]
         let actions: [CrossingStep.Action] =
             [
                 .intend([1]), .hold(watched: [key: .absent(lastDeleted: 1)], isCareful: true),
                 .run(commands, [nil, 4]),
                 .store(part, 5), .store(last, nil), .setAside(1), .putBack(2), .dropAside(3), .dropIntent,
-                .dropFootprints, .release,
+                .dropFootprints, .release, .store(withOrigins, nil),
                 .renew, .skip(6), .admit(commands, .deleted), .intendPart([1], index: 2, isLast: true),
                 .runPart(commands, [4]),
                 .renewIntent, .commit(commands, [4]), .lock, .unlock, .survey,

@@ -26,6 +26,8 @@ struct SortedSetSample: StateSample {
 
 /// A ban in an adopted sorted set.
 struct AdoptionSample: StateSample {
+    var isInherited = false
+
     var contract: Contract {
         Contract(
             scope: .project, endedBy: [], isRestored: false, erasure: .removes,
@@ -39,7 +41,10 @@ struct AdoptionSample: StateSample {
         try project.change(key) { try $0.adoptions.adopt(SetAdoption(pattern: "b*"), in: project.name, into: &$1) }
         try SortedSetSample(id: key.id).fill(project)
         for user in TestProject.players {
-            try project.change(key) { try $0.setHidden(true, key, user: user, into: &$1) }
+            try project.change(key) { shard, record in
+                guard isInherited else { return try shard.setHidden(true, key, user: user, into: &record) }
+                shard.adoptions.inherit([HidingCause(user: user, origin: "day")], under: key, into: &record)
+            }
         }
     }
 

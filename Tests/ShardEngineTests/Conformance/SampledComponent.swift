@@ -6,7 +6,7 @@ protocol SampledComponent {
 }
 
 extension Adoptions: SampledComponent {
-    static var samples: [any StateSample] { [AdoptionSample()] }
+    static var samples: [any StateSample] { [AdoptionSample(), AdoptionSample(isInherited: true)] }
 }
 
 extension AtomicSubmissions: SampledComponent {

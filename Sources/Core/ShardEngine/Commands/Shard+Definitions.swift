@@ -15,12 +15,14 @@ extension Shard {
         try requireRoomForLeaderboard()
         try quotas.requireBudget(forLeaderboard: key)
         try quotas.requireNoExcess(in: key.project)
+        try reviews.reserveRoom(toTakeOver: key, &record)
         var definition = definition
         definition.version = 1
         definition.expiry.idleSince = 0
         definition.clockOffsetMilliseconds = 0
         apply(
             log(DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: definition), into: &record))
+        reviews.takeOverCases(under: key, &record)
         return try resident(key, at: record.time).description
     }
 
@@ -107,7 +109,7 @@ extension Shard {
             broadcast(.deletion(whole), into: &record)
         }
         if isTrashed { return }
-        if inMemory(key)?.kind.policy.events == .ifAdopted { adoptions.announce(.deleted, of: key, &record) }
+        if inMemory(key)?.kind.policy.events == .ifAdopted { adoptions.noteDeletion(of: key, &record) }
         deleteParts(of: number, into: &record)
         discard(number, into: &record)
     }

@@ -19,6 +19,7 @@ extension Shard {
         if leaderboard.isPlainSet {
             throw .invalid("hidden", "upgrade", "The members of a sorted set can't be hidden until you adopt it.")
         }
+        if !isHidden { adoptions.liftBan(of: user, under: key, &record) }
         let (marks, ban) = (leaderboard.localMarks(of: user), HidingReason.leaderboard.rawValue)
         if isHidden, marks == 0, leaderboard.members.marks.count >= Self.hiddenCountMax { throw Self.tooManyHidden }
         if leaderboard.members.find(user) == nil {

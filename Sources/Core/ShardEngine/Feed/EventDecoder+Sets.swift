@@ -20,7 +20,7 @@ extension EventDecoder {
         (outcome.previousScore, outcome.previousRank) = (old?.score, old?.rank)
         let run = FeedEvent.Run(user: user, submitted: new.score, reachedAt: at, outcome: outcome)
         events.append(event(.scoreChanged, of: key, .score(run)))
-        if !new.isHidden { addLeads(of: run, on: set.board) }
+        if !new.isHidden, !change.defersLeader { addLeads(of: run, on: set.board) }
     }
 
     mutating func readSetEvent(from reader: inout ByteReader) throws(ByteReader.Problem) {

@@ -71,6 +71,7 @@ struct ComponentStates: ~Copyable {
     var exports: [FrozenRanking] = []
     var fences = ErasureFences.State()
     var reviews = Reviews.State()
+    var adoptions = Adoptions.State()
     var atomicSubmissions: [OverduePromise] = []
     var transactions: [[UInt8]] = []
 

@@ -18,7 +18,7 @@ struct RenameOperation: LeaderboardOperation, Hashable, FieldCoded {
 ///
 ///   u8      1 range: run id, varint first place, varint places; 2 value: run id;
 ///           3 combination: u8 operation, u8 aggregate, varint sources, and for each a run id and u64 the bits of its weight;
-///           4 visible range: like 1
+///           4 visible range: like 1; 5 whole combination: like 3
 package enum Recipe: Hashable, Sendable {
     /// Of a sorted set.
     case range(of: String, Range<Int>)
@@ -26,12 +26,15 @@ package enum Recipe: Hashable, Sendable {
     case visibleRange(of: String, Range<Int>)
     /// A whole string, hash or set.
     case value(of: String)
+    /// Without the hidden members of adopted sets other than the target.
     case combination(SetAlgebra, of: [String])
+    /// With all hidden members.
+    case wholeCombination(SetAlgebra, of: [String])
 
     var sources: [String] {
         switch self {
         case .range(let id, _), .visibleRange(let id, _), .value(let id): [id]
-        case .combination(_, let ids): ids
+        case .combination(_, let ids), .wholeCombination(_, let ids): ids
         }
     }
 }
@@ -43,8 +46,9 @@ extension Recipe: ByteCoded {
             let tag: UInt8 = self == .range(of: id, places) ? 1 : 4
             writer.write(case: tag, .text(id), .count(places.lowerBound), .count(places.count))
         case .value(let id): writer.write(case: 2, .text(id))
-        case .combination(let algebra, let ids):
-            writer.write(bytes: [3, algebra.operation.rawValue, algebra.aggregate.rawValue])
+        case .combination(let algebra, let ids), .wholeCombination(let algebra, let ids):
+            let tag: UInt8 = if case .combination = self { 3 } else { 5 }
+            writer.write(bytes: [tag, algebra.operation.rawValue, algebra.aggregate.rawValue])
             writer.writeCount(ids.count)
             for (index, id) in ids.enumerated() {
                 writer.writeRun(id)
@@ -60,7 +64,7 @@ extension Recipe: ByteCoded {
             let places = first..<first + (try reader.readCount())
             self = kind == 1 ? .range(of: id, places) : .visibleRange(of: id, places)
         case 2: self = .value(of: try reader.readString())
-        case 3:
+        case let kind where kind == 3 || kind == 5:
             guard let operation = SetAlgebra.Operation(rawValue: try reader.read()),
                 let aggregate = SetAlgebra.Aggregate(rawValue: try reader.read())
             else { throw .invalid("combination") }
@@ -70,7 +74,8 @@ extension Recipe: ByteCoded {
                 weights.append(Double(bitPattern: try reader.read()))
             }
             if ids.isEmpty { throw .invalid("combination of nothing") }
-            self = .combination(SetAlgebra(operation, aggregate: aggregate, weights: weights), of: ids)
+            let algebra = SetAlgebra(operation, aggregate: aggregate, weights: weights)
+            self = kind == 3 ? .combination(algebra, of: ids) : .wholeCombination(algebra, of: ids)
         default: throw .invalid("recipe")
         }
     }

@@ -72,7 +72,7 @@ extension Keyspace {
                 guard let list = pieces.first(where: { $0.manifest == stored.manifest }) else { continue }
                 shard.checkpoints.pendingRetirements += list.all
             }
-            if let key = shard.leaderboards[number]?.key { shard.adoptions.announce(.deleted, of: key, &record) }
+            if let key = shard.leaderboards[number]?.key { shard.adoptions.noteDeletion(of: key, &record) }
             shard.discard(number, into: &record)
             count += 1
         }

@@ -111,7 +111,7 @@ extension Keyspace {
             // For a set in memory, `applyDeletion` does this.
             shard.checkpoints.pendingRetirements += stored?.all ?? []
             count += 1
-            shard.adoptions.announce(.deleted, of: key, &record)
+            shard.adoptions.noteDeletion(of: key, &record)
             shard.discard(number, into: &record)
         }
         guard let database, let store = sharedStore(of: project, database) else { return true }

@@ -15,6 +15,7 @@ package struct Keyspace {
     package func rename(_ key: LeaderboardKey, to new: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder) {
         remove(new, into: &record)
         if let set = shard.sortedSet(key, at: record.time) {
+            for changed in [key, new] { shard.adoptions.watchLeader(of: changed, at: record.time) }
             let operation = RenameOperation(
                 leaderboard: set.leaderboard.number, newNumber: shard.nextNumber, id: new.id)
             _ = apply(shard.log(operation, into: &record))
@@ -137,6 +138,8 @@ package struct Keyspace {
                 shard.sortedSet(key(id), at: shard.time)?.members(places) ?? []
             }
         case .value(let id): making = shard.values.value(key(id), at: shard.time)?.making
+        case .wholeCombination(let algebra, let ids):
+            members = algebra.result(of: ids.map { source(key($0), at: shard.time) ?? .nothing })
         case .combination(let algebra, let ids):
             members = shard.adoptions.hidingMembers(of: ids.map(key), except: target.key.visible, at: shard.time) {
                 algebra.result(of: ids.map { source(key($0), at: shard.time) ?? .nothing })

@@ -144,6 +144,8 @@ extension Shard {
     {
         let (outer, own) = (savepoint, Savepoint(of: account(of: project), in: self))
         let (byteCount, operationCount, cause, start) = (record.byteCount, record.operationCount, record.cause, time)
+        adoptions.beginChange()
+        defer { adoptions.endChange(into: &record) }
         savepoint = own
         let isKept = body(&record)
         savepoint = nil

@@ -142,7 +142,7 @@ extension Shard {
 
     /// Deletes a set, or a leaderboard with all its boards.
     package func delete(_ set: SortedSet, into record: inout RecordBuilder) {
-        if set.isPlain { adoptions.announce(.deleted, of: set.leaderboard.key, &record) }
+        if set.isPlain { adoptions.noteDeletion(of: set.leaderboard.key, &record) }
         deleteParts(of: set.leaderboard.number, into: &record)
         discard(set.leaderboard.number, into: &record)
     }
@@ -154,6 +154,7 @@ extension Shard {
         // The key belongs to a part, which `sortedSet` hides.
         if numbers[key] != nil { throw .leaderboardExists }
         try requireRoomForLeaderboard()
+        adoptions.watchLeader(of: key, at: record.time)
         adoptions.announce(.created, of: key, &record)
         return SortedSet(leaderboard: define(key, .plainSet, seed: seed, into: &record))
     }

@@ -17,6 +17,7 @@ package enum LeaderboardCalls {
         DevicesQuestion.self, DeviceRequest.self, DeviceKeyRequest.self,
         LinksQuestion.self, PresenceQuestion.self, BanCausesRequest.self, LinkRequest.self,
         ListedForPlayerQuestion.self, AdoptionRequest.self, AdoptionsQuestion.self,
+        HidingOriginQuestion.self, HidingHeirsQuestion.self, HidingUpdateRequest.self,
         ResultQuestion.self, ConfirmationRequest.self, ClaimUpgradeRequest.self, DraftPlayersQuestion.self,
         DescriptionQuestion.self, SeasonsQuestion.self, PageQuestion.self, EntriesQuestion.self,
         DistributionQuestion.self, HidingRequest.self, ReportedHidingRequest.self, HiddenQuestion.self,

@@ -75,11 +75,13 @@ extension LeaderboardActions {
             return decided.decision?.by != review.decision?.by || decided.decision?.note != review.decision?.note
         }
         let player = EventDocument.name(of: review.finding.user)
-        return try await audited(action, key.id, player: player, by: principal, if: isChange) {
+        let decided = try await audited(action, key.id, player: player, by: principal, if: isChange) {
             guard let decided = try await reviewQueue.decide(review, state, decision, ifUnchanged: isConditional) else {
                 throw ActionError.reviewChanged
             }
             return decided
         }
+        if let player { try await service.updateInheritedHiding(of: player, from: key) }
+        return decided
     }
 }

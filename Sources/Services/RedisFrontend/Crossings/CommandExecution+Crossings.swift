@@ -21,7 +21,7 @@ extension CommandExecution {
         default: break
         }
         let work = StepWork(on: step.keys, changing: step.isChanging(commands)) {
-            [commands, version, configuration] shard, record, seed -> CrossingAnswer? in
+            [commands, version, configuration] shard, record, seed -> (CrossingAnswer, hasFreedLeaders: Bool)? in
             if case .hold = step.action, let deadline, deadline <= .now { return nil }
             let runner = CommandRunner(
                 shard: shard, now: record.time, project: step.keys[0].project, seed: seed,
@@ -29,7 +29,7 @@ extension CommandExecution {
                 replyByteCountMax: configuration.replyByteCountMax, holder: step.holder)
             var visit = CrossingVisit(
                 step: step, commands: commands, runner: runner, allowance: configuration.replyAllowance)
-            return visit.carryOut(&record)
+            return (visit.carryOut(&record), !step.released.isEmpty && shard.adoptions.hasFreedLeaders)
         }
         (work.holder, work.endsHoldersWait) = (step.holder, step.action == .release)
         switch step.action {
@@ -42,10 +42,24 @@ extension CommandExecution {
         case .run, .runPart, .read, .store, .setAside, .putBack, .dropAside, .commit, .lock: break
         }
         work.hiddenKeys = step.hiddenKey.map { [$0] } ?? []
-        guard let answer = try await work.result(from: service) else {
+        guard let (answer, hasFreedLeaders) = try await work.result(from: service) else {
             throw .unavailable("the keys are in use", retryAfter: 1)
         }
+        if hasFreedLeaders { await announceLeaders(beside: step.keys[0]) }
         return answer
+    }
+
+    /// A step of its own, because a release must work even if the shard refuses writes. After a failure, the shard's next
+    /// crossing does it.
+    private func announceLeaders(beside key: LeaderboardKey) async {
+        while true {
+            let work = StepWork(on: [key], changing: true) { shard, record, _ in
+                shard.adoptions.announceFreedLeaders(into: &record)
+                return shard.adoptions.hasFreedLeaders
+            }
+            work.usesKeys = false
+            guard (try? await work.result(from: service)) == true else { return }
+        }
     }
 }
 
@@ -102,6 +116,8 @@ private struct CrossingVisit {
     private var key: LeaderboardKey { step.keys[0] }
 
     mutating func carryOut(_ record: inout RecordBuilder) -> CrossingAnswer {
+        shard.adoptions.beginChange()
+        defer { shard.adoptions.endChange(into: &record) }
         answer.isHoldLost = step.needsHold(commands) && !step.keys.allSatisfy { shard.holds.has($0, for: step.holder) }
         do throws(CommandError) { if !answer.isHoldLost { try act(&record) } } catch {
             answer.replies = CommandReplies([ByteBuffer(error)])
@@ -156,7 +172,10 @@ private struct CrossingVisit {
             try KeyItem(key, in: shard, at: runner.now)?.requirePlain()
             shard.keyspace.rename(hidden, to: key, seed: seed, into: &record)
             runner.setDeadline(deadline(setAsideAt: number), ifAny: key, &record)
-        case .dropAside: shard.keyspace.remove(hidden, into: &record)
+        case .dropAside:
+            // If the step is repeated, the key may have another set.
+            if !shard.contains(key) { shard.adoptions.disinherit(key, into: &record) }
+            shard.keyspace.remove(hidden, into: &record)
         case .dropIntent:
             answer.hasIntent = shard.transactions.dropIntent(of: step.crossing, beside: key, into: &record)
         case .dropFootprints:

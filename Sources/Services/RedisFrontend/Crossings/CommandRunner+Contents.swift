@@ -28,10 +28,9 @@ extension CommandRunner {
             let original = key.visible
             page.fill(from: cursor, byteCount: byteCount) { page, cursor in
                 set.scan(from: UInt32(clamping: cursor), countMax: Self.sliceCount) { member, score in
-                    let name = Array(member)
-                    page.add(
-                        ScoredMember(member: name, score: score, integer: set.longInteger(score, of: member)),
-                        isHidden: set.hides(member), carriesBan: shard.adoptions.hides(name, under: original))
+                    let entry = ScoredMember(
+                        member: Array(member), score: score, integer: set.longInteger(score, of: member))
+                    add(entry, of: set, under: original, to: &page)
                 }.map(Int.init)
             }
         case .value(let value)? where value.kind == .string: page.fields = [ValueField(value.string)]
@@ -48,13 +47,15 @@ extension CommandRunner {
 
     /// The same for a range of a sorted set, which has no deadline.
     func page(of query: RangeQuery, from cursor: Int, byteCount: Int) -> KeyContents {
-        guard let set = set(query.key) else { return outline(of: key(query.key)) }
-        let cover = set.hideMembers()
+        guard let set = set(query.key) else { return outline(of: self.key(query.key)) }
+        let cover = shard.mayWrite(revision: 3) ? nil : set.hideMembers()
         defer { cover?.lift() }
-        let places = set.places(query)
+        let (key, places) = (key(query.key), set.places(query))
         var page = KeyContents(kind: .sortedSet, count: places.count)
         page.fill(from: cursor, byteCount: byteCount) { page, cursor in
-            for entry in set.members(places.dropFirst(cursor).prefix(Self.sliceCount)) { page.add(entry) }
+            for entry in set.members(places.dropFirst(cursor).prefix(Self.sliceCount)) {
+                add(entry, of: set, under: key, to: &page)
+            }
             return cursor + Self.sliceCount < places.count ? cursor + Self.sliceCount : nil
         }
         return page
@@ -67,15 +68,18 @@ extension CommandRunner {
         for member in members {
             guard let score = source.score(of: member) else { continue }
             if case .sortedSet(let set) = source {
-                page.add(
-                    ScoredMember(
-                        member: member, score: score, integer: member.withUnsafeBytes { set.longInteger(score, of: $0) }
-                    ), isHidden: member.withUnsafeBytes { set.hides($0) })
+                let integer = member.withUnsafeBytes { set.longInteger(score, of: $0) }
+                add(ScoredMember(member: member, score: score, integer: integer), of: set, under: key, to: &page)
             } else {
                 page.fields.append(ValueField(member))
             }
         }
         return page
+    }
+
+    private func add(_ entry: ScoredMember, of set: SortedSet, under key: LeaderboardKey, to page: inout KeyContents) {
+        let causes = set.isPlain ? shard.adoptions.causes(of: entry.member, under: key) : []
+        page.add(entry, isHidden: entry.member.withUnsafeBytes { set.hides($0) }, causes: causes)
     }
 
     // MARK: Writing
@@ -91,7 +95,7 @@ extension CommandRunner {
         }
         let stagedSize = part.isFirst ? Holdings() : shard.quotas.scratchSize(of: staged)
         do { try requireRoom(for: part, in: key, after: stagedSize) } catch { throw CommandError(error) }
-        let bans = try admitBans(of: part.bans, under: key, &record)
+        let causes = try admit(part.causes, under: key, &record)
         let target = part.isFirst && part.isLast ? key : staged
         if part.isFirst {
             shard.keyspace.remove(target, into: &record)
@@ -99,9 +103,9 @@ extension CommandRunner {
             throw CommandError("TRYAGAIN the keys were flushed or lost while they were copied")
         }
         try put(part.contents, into: target, &record)
-        shard.adoptions.inheritBans(of: bans, under: key, into: &record)
         if part.isLast {
             if target == staged { shard.keyspace.rename(staged, to: key, seed: seed, into: &record) }
+            shard.adoptions.inherit(causes, under: key, into: &record)
             setDeadline(part.contents.deadline, ifAny: key, &record)
         } else if part.isFirst {
             setDeadline(now.advanced(by: Self.stagingTime), ifAny: staged, &record)
@@ -138,7 +142,7 @@ extension CommandRunner {
         if part.isMoved { return }
         try shard.quotas.requireBudget(
             toReplace: shard.sortedSet(key, at: now), withMembers: contents.fields.count,
-            nameByteCount: byteCount - 16 * contents.fields.count, of: key, staged: staged)
+            nameByteCount: contents.fields.reduce(0) { $0 + $1.name.count }, of: key, staged: staged)
     }
 
     func setDeadline(_ deadline: Timestamp?, ifAny key: LeaderboardKey, _ record: inout RecordBuilder) {

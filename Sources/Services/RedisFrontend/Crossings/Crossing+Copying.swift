@@ -16,29 +16,48 @@ extension Crossing {
     private var partByteCountMax: Int { courier.configuration.transactionByteCountMax - 4096 }
 
     /// Replaces what a key has, in one step after any number of hidden ones. Returns the number of members, or an error.
-    func transfer(_ origin: Origin, to key: LeaderboardKey, _ number: CrossingStep.Number, isMoved: Bool = false)
-        async throws(ServiceError) -> (count: Int, failure: ByteBuffer?)
-    {
-        var (cursor, isFirst, count, bans) = (Optional(0), true, 0, [[UInt8]]())
+    func transfer(
+        _ origin: Origin, to key: LeaderboardKey, _ number: CrossingStep.Number, isMoved: Bool = false,
+        inheriting causes: [HidingCause] = []
+    ) async throws(ServiceError) -> (count: Int, failure: ByteBuffer?) {
+        var (cursor, isFirst, count, causes) = (Optional(0), true, 0, causes)
+        let isRange = if case .key(_, .range) = origin { true } else { false }
         while let from = cursor {
             let page = try await page(of: origin, from: from)
-            if case .key(_, .range) = origin, case .value = page.kind { return (0, ByteBuffer(.wrongType)) }
+            if isRange, case .value = page.kind { return (0, ByteBuffer(.wrongType)) }
             guard page.isExact else { return (0, ByteBuffer(.noDouble)) }
             // It may expire on the way.
-            if page.kind == .nothing { (isFirst, bans) = (true, []) }
-            bans += page.bannedMembers
+            if page.kind == .nothing { (isFirst, causes) = (true, []) }
+            causes += page.causes(isStore: isRange)
             (cursor, count) = (page.next, page.count)
             let parts = page.parts(byteCountMax: partByteCountMax)
             for (index, contents) in parts.enumerated() {
                 let isLast = cursor == nil && index == parts.count - 1
                 let part = CrossingStep.Part(
-                    contents: contents, isFirst: isFirst, isLast: isLast, isMoved: isMoved, bans: isLast ? bans : [])
-                let answer = try await ask(.store(part, footprint(number, at: key)), of: key)
+                    contents: contents, isFirst: isFirst, isLast: isLast, isMoved: isMoved, causes: isLast ? causes : []
+                )
+                let answer = try await store(part, in: key, footprint(number, at: key))
                 if answer.isRepeated || answer.failure != nil { return (count, answer.failure) }
                 isFirst = false
             }
         }
         return (count, nil)
+    }
+
+    private func store(_ part: CrossingStep.Part, in key: LeaderboardKey, _ number: CrossingStep.Number?)
+        async throws(ServiceError) -> CrossingAnswer
+    {
+        if part.causes.hasOrigins, courier.carriesHidingCauses {
+            // Another region may have an older release, which can't read the step.
+            do { return try await ask(.store(part, number), of: key) } catch {
+                guard case .unavailable(let reason, _) = error, reason.contains("action of a crossing") else {
+                    throw error
+                }
+            }
+        }
+        var part = part
+        part.causes = part.causes.withoutOrigins
+        return try await ask(.store(part, number), of: key)
     }
 
     private func page(of origin: Origin, from cursor: Int) async throws(ServiceError) -> KeyContents {
@@ -58,19 +77,25 @@ extension Crossing {
             shard: Shard(id: ShardID(0)), now: Timestamp(seconds: 0), project: piece.keys[0].project,
             seed: .random(in: 0 ... .max),
             reply: ReplyWriter(version: version), replyByteCountMax: courier.configuration.replyByteCountMax)
-        let isExact = try await copySources(of: piece, to: &scratch)
+        var hidden = KeyContents(kind: .sortedSet)
+        let isExact = try await copySources(of: piece, to: &scratch, hidden: &hidden.fields)
         var record = scratch.shard.makeRecord(at: scratch.now)
         let reply = scratch.reply(to: piece.command, &record)
         if reply.isErrorReply { return reply }
         guard isExact || piece.name == .zintercard else { return ByteBuffer(.noDouble) }
         guard piece.destinationCount == 1 else { return reply }
-        return try await transfer(.scratch(scratch, piece.keys[0]), to: piece.keys[0], number).failure ?? reply
+        let target = piece.keys[0]
+        hidden.fields.removeAll { scratch.shard.keyspace.source(target, at: scratch.now)?.score(of: $0.name) == nil }
+        let causes = hidden.causes(isStore: true)
+        return try await transfer(.scratch(scratch, target), to: target, number, inheriting: causes).failure ?? reply
     }
 
     /// Of the other sources, an intersection needs only the members of its smallest one, and a difference those of its first.
     /// Returns whether all scores are exact.
-    private func copySources(of piece: PreparedCommand, to scratch: inout CommandRunner) async throws(ServiceError)
-        -> Bool
+    ///
+    /// - Parameter hidden: gets the hidden members that a store copies
+    private func copySources(of piece: PreparedCommand, to scratch: inout CommandRunner, hidden: inout [ValueField])
+        async throws(ServiceError) -> Bool
     {
         var keys: [LeaderboardKey] = []
         for key in piece.keys.dropFirst(piece.destinationCount) where scratch.sourceCounts[key] == nil {
@@ -88,6 +113,7 @@ extension Crossing {
         let (operation, counts) = (piece.name.setOperation, scratch.sourceCounts)
         if operation == .intersection { keys.sort { counts[$0]! < counts[$1]! } }
         var (leading, isExact) = ([[[UInt8]]](), true)
+        let isWhole = piece.destinationCount == 1 && courier.carriesHidingCauses
         for key in keys where counts[key]! > 0 {
             let isLeading = key == keys[0]
             var pages = operation != .union && counts[key]! > counts[keys[0]]! ? leading[...] : nil
@@ -98,7 +124,8 @@ extension Crossing {
                 if isLeading, operation != .union { leading.append(page.fields.map(\.name)) }
                 isExact = isExact && page.isExact
                 let isTarget = piece.destinationCount == 1 && key == piece.keys[0]
-                scratch.put(isTarget ? page : page.withoutHidden, into: key)
+                if isWhole { hidden += page.hiddenFields }
+                scratch.put(isWhole || isTarget ? page : page.withoutHidden, into: key)
             }
         }
         return isExact

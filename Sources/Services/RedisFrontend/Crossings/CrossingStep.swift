@@ -70,8 +70,8 @@ struct CrossingStep: Hashable, Sendable {
         let isLast: Bool
         /// It comes from another key, and so doesn't count towards the project's plan again.
         let isMoved: Bool
-        /// The members who inherit a ban. The last part has them all, so that a failed copy leaves none behind.
-        var bans: [[UInt8]] = []
+        /// What the key inherits. The last part has them all, so that a failed copy leaves none behind.
+        var causes: [HidingCause] = []
     }
 
     /// Whether doing it twice is the same as doing it once.
@@ -131,8 +131,12 @@ extension CrossingStep.Action: PeerMessage {
             writer.writeCount(cursor)
             writer.writeCount(byteCount)
         case .store(let part, let number):
-            writer.write(UInt8(part.bans.isEmpty ? 5 : 23))
-            if !part.bans.isEmpty { writer.write(members: part.bans) }
+            if part.causes.hasOrigins {
+                writer.write(24, part.causes)
+            } else {
+                writer.write(UInt8(part.causes.isEmpty ? 5 : 23))
+                if !part.causes.isEmpty { writer.write(members: part.causes.map(\.user)) }
+            }
             part.contents.write(to: &writer)
             for flag in [part.isFirst, part.isLast, part.isMoved] { writer.write(flag: flag) }
             writer.writeOptional(count: number.map(Int.init))
@@ -169,11 +173,12 @@ extension CrossingStep.Action: PeerMessage {
         case 2: self = .hold(watched: try reader.readWatched(), isCareful: try reader.readFlag())
         case 3: self = .run(try reader.readValue(), try reader.readNumbers())
         case 4: self = .read(try reader.readValue(), cursor: try reader.readCount(), byteCount: try reader.readCount())
-        case 5, 23:
-            let bans = tag == 5 ? [] : try reader.readMembers()
+        case 5, 23, 24:
+            var causes: [HidingCause] = tag == 24 ? try reader.readValue() : []
+            if tag == 23 { causes = try reader.readMembers().map(HidingCause.init(banOf:)) }
             let part = CrossingStep.Part(
                 contents: try reader.readValue(), isFirst: try reader.readFlag(), isLast: try reader.readFlag(),
-                isMoved: try reader.readFlag(), bans: bans)
+                isMoved: try reader.readFlag(), causes: causes)
             self = .store(part, try reader.readOptionalNumber())
         case 6: self = .setAside(try reader.read())
         case 7: self = .putBack(try reader.read())

@@ -19,7 +19,7 @@ struct KeyContents: Hashable, FieldCoded {
 
         /// An adopted set hides the member.
         static let hidden = Marks(rawValue: 1)
-        /// The key that receives the member inherits a ban.
+        /// The key that receives the member inherits a ban, if either node is too old for `HidingCause`s.
         static let carriesBan = Marks(rawValue: 2)
     }
 
@@ -29,7 +29,7 @@ struct KeyContents: Hashable, FieldCoded {
     var next: Int?
     /// False if a double can't hold one of the scores.
     var isExact = true
-    /// The value of a sorted set's member is its score, after a byte with its `Marks` if it has any.
+    /// The value of a sorted set's member is its score, after a byte with its `Marks` and the list of its causes if it's hidden.
     /// A string is the name of one field.
     var fields: [ValueField] = []
 
@@ -41,18 +41,28 @@ struct KeyContents: Hashable, FieldCoded {
     /// As a record counts a field.
     func byteCount(of field: ValueField) -> Int { field.name.count + field.value.count + 24 }
 
-    mutating func add(_ entry: ScoredMember, isHidden: Bool = false, carriesBan: Bool = false) {
+    mutating func add(_ entry: ScoredMember, isHidden: Bool = false, causes: [HidingCause] = []) {
         if !entry.isDouble { isExact = false }
         fields.append(ValueField(entry.member, withUnsafeBytes(of: entry.score.bitPattern.bigEndian) { Array($0) }))
-        let marks: Marks = [isHidden ? .hidden : [], carriesBan ? .carriesBan : []]
-        if !marks.isEmpty { fields[fields.count - 1].value.insert(marks.rawValue, at: 0) }
+        guard isHidden || !causes.isEmpty else { return }
+        let marks: Marks = [isHidden ? .hidden : [], causes.withoutOrigins.isEmpty ? [] : .carriesBan]
+        fields[fields.count - 1].value.insert(contentsOf: [marks.rawValue] + causes.encoded, at: 0)
     }
 
     private func marks(of field: ValueField) -> Marks {
         kind == .sortedSet && field.value.count > 8 ? Marks(rawValue: field.value[0]) : []
     }
 
-    var bannedMembers: [[UInt8]] { fields.filter { marks(of: $0).contains(.carriesBan) }.map(\.name) }
+    var hiddenFields: [ValueField] { kind == .sortedSet ? fields.filter { $0.value.count > 8 } : [] }
+
+    /// Like `Adoptions.causes(from:among:isStore:at:)`.
+    func causes(isStore: Bool) -> [HidingCause] {
+        hiddenFields.flatMap { field in
+            let (marks, listed) = (marks(of: field), try? [HidingCause].decode(Array(field.value[1...].dropLast(8))))
+            let causes = listed ?? (marks.contains(.carriesBan) ? [HidingCause(banOf: field.name)] : [])
+            return isStore && marks.contains(.hidden) ? causes + [.concealment] : causes
+        }
+    }
 
     var withoutHidden: KeyContents {
         var page = self

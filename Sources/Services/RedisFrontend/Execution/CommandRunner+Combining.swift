@@ -16,9 +16,15 @@ extension CommandRunner {
         _ combination: Combination, in destination: Argument, _ record: inout RecordBuilder
     ) throws(CommandError) {
         let algebra = combination.algebra(try options(of: combination))
-        let result = try combined(combination.keys, algebra, into: key(destination))
-        try replace(
-            destination, with: result, madeBy: .combination(algebra, of: combination.keys.map { key($0).id }), &record)
+        let keys = combination.keys.map { key($0) }
+        let isWhole = shard.mayWrite(revision: 3) && combination.keys.contains { set($0)?.concealsMembers == true }
+        let result = try combined(combination.keys, algebra, into: key(destination), includingHidden: isWhole)
+        let causes = (algebra.operation == .difference ? [keys[0]] : Set(keys).sorted()).flatMap {
+            shard.adoptions.causes(from: $0, among: algebra.operation == .union ? nil : result, isStore: true, at: now)
+        }
+        let ids = keys.map(\.id)
+        let recipe: Recipe = isWhole ? .wholeCombination(algebra, of: ids) : .combination(algebra, of: ids)
+        try replace(destination, with: result, madeBy: recipe, inheriting: causes, &record)
         reply.integer(result.count)
     }
 
@@ -39,7 +45,8 @@ extension CommandRunner {
 
     /// Throws if a key has a string or a hash.
     func combined(
-        _ names: ArgumentList, _ algebra: SetAlgebra, into target: LeaderboardKey? = nil, countsOnly: Bool = false
+        _ names: ArgumentList, _ algebra: SetAlgebra, into target: LeaderboardKey? = nil, includingHidden: Bool = false,
+        countsOnly: Bool = false
     ) throws(CommandError)
         -> [ScoredMember]
     {
@@ -62,7 +69,7 @@ extension CommandRunner {
         guard repeatedByteCount <= repeatedByteCountMax else {
             throw CommandError(Refusal.limitReached(what: "bytes of repeated source keys", limit: repeatedByteCountMax))
         }
-        return shard.adoptions.hidingMembers(of: keys, except: target, at: now) {
+        return shard.adoptions.hidingMembers(of: includingHidden ? [] : keys, except: target, at: now) {
             algebra.result(of: sources, counts: sourceCounts.isEmpty ? nil : keys.map { sourceCounts[$0] ?? 0 })
         }
     }

@@ -63,14 +63,15 @@ extension CommandRunner {
         } else if item.isValue || isWorkedOut(membersOf: item.byteCount, count: 0) {
             try old?.requirePlain()
             try requireNumber(toRename: item)
-            let bans = try admitBans(
-                of: shard.adoptions.hiddenMembers(under: key(name), at: now), under: key(new), &record)
+            let causes = try admit(
+                shard.adoptions.causes(from: key(name), isStore: false, at: now), under: key(new), &record)
             shard.keyspace.rename(key(name), to: key(new), seed: seed, into: &record)
-            shard.adoptions.inheritBans(of: bans, under: key(new), into: &record)
+            shard.adoptions.inherit(causes, under: key(new), into: &record)
         } else {
             try copy(name, item, to: new, isMoved: true, &record)
             delete(name, item, &record)
         }
+        if !name.elementsEqual(new) { shard.adoptions.disinherit(key(name), into: &record) }
         if onlyIfFree { reply.integer(1) } else { reply.ok() }
     }
 
@@ -82,10 +83,10 @@ extension CommandRunner {
         switch item {
         case .sortedSet(let set):
             let all = 0..<set.count
-            let bans = try admitBans(
-                of: shard.adoptions.hiddenMembers(under: key(name), at: now), under: key(target), &record)
-            try replace(target, with: set.members(all), madeBy: .range(of: id, all), isMoved: isMoved, &record)
-            shard.adoptions.inheritBans(of: bans, under: key(target), into: &record)
+            let causes = shard.adoptions.causes(from: key(name), isStore: false, at: now)
+            try replace(
+                target, with: set.members(all), madeBy: .range(of: id, all), inheriting: causes, isMoved: isMoved,
+                &record)
         case .value(let value): try replace(target, with: value.making, madeBy: .value(of: id), &record)
         }
         if let deadline = item.deadline, let copy = self.item(target) {
@@ -93,10 +94,10 @@ extension CommandRunner {
         }
     }
 
-    func admitBans(of users: [[UInt8]], under key: LeaderboardKey, _ record: inout RecordBuilder) throws(CommandError)
-        -> [[UInt8]]
+    func admit(_ causes: [HidingCause], under key: LeaderboardKey, _ record: inout RecordBuilder) throws(CommandError)
+        -> [HidingCause]
     {
-        do throws(Refusal) { return try shard.adoptions.admitBans(of: users, under: key, into: &record) } catch {
+        do throws(Refusal) { return try shard.adoptions.admit(causes, under: key, into: &record) } catch {
             throw CommandError(error)
         }
     }

@@ -35,12 +35,13 @@ extension CommandRunner {
         _ query: RangeQuery, in destination: Argument, _ record: inout RecordBuilder
     ) throws(CommandError) {
         let set = set(query.key)
-        let cover = key(query.key) == key(destination) ? nil : set?.hideMembers()
+        let cover = shard.mayWrite(revision: 3) || key(query.key) == key(destination) ? nil : set?.hideMembers()
         let (id, places) = (key(query.key).id, set?.places(query) ?? 0..<0)
         let entries = set?.members(places) ?? []
         cover?.lift()
         let recipe: Recipe = cover == nil ? .range(of: id, places) : .visibleRange(of: id, places)
-        try replace(destination, with: entries, madeBy: recipe, &record)
+        let causes = shard.adoptions.causes(from: key(query.key), among: entries, isStore: true, at: now)
+        try replace(destination, with: entries, madeBy: recipe, inheriting: causes, &record)
         reply.integer(places.count)
     }
 
@@ -71,8 +72,8 @@ extension CommandRunner {
     ///
     /// - Parameter isMoved: the entries come from another key, and so don't count towards the project's plan again
     func replace(
-        _ name: Argument, with entries: [ScoredMember], madeBy recipe: Recipe, isMoved: Bool = false,
-        _ record: inout RecordBuilder
+        _ name: Argument, with entries: [ScoredMember], madeBy recipe: Recipe, inheriting causes: [HidingCause],
+        isMoved: Bool = false, _ record: inout RecordBuilder
     ) throws(CommandError) {
         let (key, byteCount) = (key(name), entries.reduce(0) { $0 + $1.member.count })
         for entry in entries {
@@ -92,11 +93,14 @@ extension CommandRunner {
                 throw CommandError(error)
             }
         }
-        guard !isWorkedOut else {
-            return shard.keyspace.store(entries, madeBy: recipe, in: key, seed: seed, into: &record)
+        let causes = try admit(causes, under: key, &record)
+        if isWorkedOut {
+            shard.keyspace.store(entries, madeBy: recipe, in: key, seed: seed, into: &record)
+        } else {
+            shard.keyspace.remove(key, into: &record)
+            try enter(entries.lazy.map { ($0.member, $0.score) }, into: key, &record)
         }
-        shard.keyspace.remove(key, into: &record)
-        try enter(entries.lazy.map { ($0.member, $0.score) }, into: key, &record)
+        shard.adoptions.inherit(causes, under: key, into: &record)
     }
 
     /// Into a plain set, whatever the plan allows.

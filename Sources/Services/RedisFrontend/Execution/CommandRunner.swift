@@ -73,6 +73,8 @@ struct CommandRunner {
     ) throws(CommandError) {
         try requireRoom(in: record)
         if let name = command.sortedSetKey { try requireNoValue(key(name)) }
+        shard.adoptions.beginChange()
+        defer { shard.adoptions.endChange(into: &record) }
         let cover = command.rankingKey.flatMap { set($0)?.hideMembers() }
         defer { cover?.lift() }
         switch command {

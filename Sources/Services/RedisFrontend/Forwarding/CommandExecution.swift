@@ -126,6 +126,8 @@ extension CommandRunner {
         to commands: [Result<PreparedCommand, CommandError>], within allowance: ReplyAllowance,
         _ record: inout RecordBuilder
     ) -> [ByteBuffer] {
+        shard.adoptions.beginChange()
+        defer { shard.adoptions.endChange(into: &record) }
         var allowance = allowance
         return commands.map { command in
             switch command {

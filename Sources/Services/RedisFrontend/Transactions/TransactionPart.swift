@@ -60,6 +60,8 @@ final class TransactionPart: JointPart, @unchecked Sendable {
         // Only a part that runs alone gets here with blocked clients.
         if isMerged, step.hasBlockedClients { return }
         if isAlone, mayExceedReplyLimit(on: step.shard) { return }
+        step.shard.adoptions.beginChange()
+        defer { step.shard.adoptions.endChange(into: &record) }
         commands.run(ShardStep(shard: step.shard, seed: step.seed, waiting: nil), into: &record)
     }
 

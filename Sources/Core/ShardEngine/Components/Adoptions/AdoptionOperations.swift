@@ -10,6 +10,9 @@ import ShardModel
 ///   5   run project
 ///   6   run project, run id, varint users, a run for each
 ///   7   run project, run id
+///   8   like 3, then the list of inherited causes
+///   9   run project, run id, the list of causes
+///   10  run project, run id, u8 1 if the causes that hide stay
 enum AdoptionOperation: LoggedOperation, Hashable, ByteCoded {
     var tag: OperationTag { .adoption }
     case adopt(project: String, SetAdoption)
@@ -17,13 +20,15 @@ enum AdoptionOperation: LoggedOperation, Hashable, ByteCoded {
     case moderate(LeaderboardKey, PlayerCase)
     case forget(LeaderboardKey)
     case purge(project: String)
-    case inherit(LeaderboardKey, users: [[UInt8]])
+    case inherit(LeaderboardKey, [HidingCause])
     case prune(LeaderboardKey)
+    case disinherit(LeaderboardKey, keepsHiding: Bool)
 
     var project: String {
         switch self {
         case .adopt(let project, _), .release(let project, _), .purge(let project): project
-        case .moderate(let key, _), .forget(let key), .inherit(let key, _), .prune(let key): key.project
+        case .moderate(let key, _), .forget(let key), .inherit(let key, _), .prune(let key), .disinherit(let key, _):
+            key.project
         }
     }
 
@@ -32,15 +37,20 @@ enum AdoptionOperation: LoggedOperation, Hashable, ByteCoded {
         case .adopt(let project, let adoption): writer.write(case: 1, .text(project), .value(adoption))
         case .release(let project, let pattern): writer.write(case: 2, .text(project), .text(pattern))
         case .moderate(let key, let player):
-            writer.write(case: 3, .value(key), .bytes(player.user))
+            writer.write(case: player.inherited.isEmpty ? 3 : 8, .value(key), .bytes(player.user))
             writer.write(player.ban?.rawValue ?? 0)
             player.reviews.write(to: &writer)
+            if !player.inherited.isEmpty { player.inherited.write(to: &writer) }
         case .forget(let key): writer.write(case: 4, .value(key))
         case .purge(let project): writer.write(case: 5, .text(project))
-        case .inherit(let key, let users):
+        case .inherit(let key, let causes) where causes.hasOrigins: writer.write(case: 9, .value(key), .value(causes))
+        case .inherit(let key, let bans):
             writer.write(case: 6, .value(key))
-            writer.writeNames(users)
+            writer.writeNames(bans.map(\.user))
         case .prune(let key): writer.write(case: 7, .value(key))
+        case .disinherit(let key, let keepsHiding):
+            writer.write(case: 10, .value(key))
+            writer.write(flag: keepsHiding)
         }
     }
 
@@ -48,15 +58,19 @@ enum AdoptionOperation: LoggedOperation, Hashable, ByteCoded {
         switch try reader.read(UInt8.self) {
         case 1: self = try .adopt(project: reader.readString(), reader.readValue())
         case 2: self = try .release(project: reader.readString(), pattern: reader.readString())
-        case 3:
+        case let tag where tag == 3 || tag == 8:
             let (key, user, kind) = try (reader.readKey(), reader.readArray(), reader.read(UInt8.self))
             let ban = PlayerCase.Ban(rawValue: kind)
             guard kind == 0 || ban != nil else { throw .invalid("kind of ban") }
-            self = .moderate(key, PlayerCase(user: user, ban: ban, reviews: try reader.readValue()))
+            var player = PlayerCase(user: user, ban: ban, reviews: try reader.readValue())
+            if tag == 8 { player.inherited = try reader.readValue() }
+            self = .moderate(key, player)
         case 4: self = .forget(try reader.readKey())
         case 5: self = .purge(project: try reader.readString())
-        case 6: self = try .inherit(reader.readKey(), users: reader.readNames())
+        case 6: self = try .inherit(reader.readKey(), reader.readNames().map(HidingCause.init(banOf:)))
         case 7: self = .prune(try reader.readKey())
+        case 9: self = try .inherit(reader.readKey(), reader.readValue())
+        case 10: self = try .disinherit(reader.readKey(), keepsHiding: reader.readFlag())
         default: throw .invalid("kind of adoption")
         }
     }
@@ -66,7 +80,7 @@ enum AdoptionOperation: LoggedOperation, Hashable, ByteCoded {
 ///
 ///   varint  the set's number
 ///   run     member
-///   u8      flags: 1 key, 2 old entry, 4 new entry, 8 the member is hidden
+///   u8      flags: 1 key, 2 old entry, 4 new entry, 8 the member is hidden, 16 `defersLeader`
 ///   run     project, run id, if flagged; otherwise as in the record's previous operation 77
 ///   for each flagged entry: u64 bits of the score, varint rank
 struct AdoptedEntryOperation {
@@ -75,13 +89,16 @@ struct AdoptedEntryOperation {
     var key: LeaderboardKey?
     var old: SetOverlay.Standing?
     var new: SetOverlay.Standing?
+    /// The member takes the lead within a larger change, whose end announces the leader.
+    var defersLeader = false
 }
 
 extension AdoptedEntryOperation {
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
         writer.writeRun(member)
-        let flags: UInt8 = (key == nil ? 0 : 1) | (old == nil ? 0 : 2) | (new == nil ? 0 : 4)
+        var flags: UInt8 = (key == nil ? 0 : 1) | (old == nil ? 0 : 2) | (new == nil ? 0 : 4)
+        if defersLeader { flags |= 16 }
         writer.write((new ?? old)?.isHidden == true ? flags | 8 : flags)
         if let key { writer.writeKey(key) }
         for case let standing? in [old, new] {
@@ -104,6 +121,7 @@ extension AdoptedEntryOperation {
         if flags & 1 != 0 { key = try reader.readKey() }
         if flags & 2 != 0 { old = try standing() }
         if flags & 4 != 0 { new = try standing() }
+        defersLeader = flags & 16 != 0
     }
 }
 

@@ -60,9 +60,12 @@ extension Adoptions {
         _ record: inout RecordBuilder
     ) {
         let (key, new) = (record.namedSet == set.number ? nil : set.key, set.adoptedStanding(of: member))
+        let defersLeader = new?.leads == true && old?.leads != true && isDeferringLeader(of: set.key)
         shard.begin(.adoptedEntry, in: &record)
-        AdoptedEntryOperation(leaderboard: set.number, member: member, key: key, old: old, new: new)
-            .write(to: &record.writer)
+        AdoptedEntryOperation(
+            leaderboard: set.number, member: member, key: key, old: old, new: new, defersLeader: defersLeader
+        )
+        .write(to: &record.writer)
         record.namedSet = set.number
         if let pace = set.adopted?.checker?.pace, let slot = set.members.table.find(member) {
             if let savepoint = shard.savepoint {
@@ -73,7 +76,8 @@ extension Adoptions {
                 pace.add(slot, at: record.time)
             }
         }
-        if old?.leads == true, new?.leads != true { announceLeader(of: set, replacing: nil, &record) }
+        if old?.leads == true, new?.leads != true { announceLeader(of: set, replacing: Array(member), &record) }
+        if defersLeader { announceLeader(of: set, replacing: set.adopted?.entry(at: 1)?.user, &record) }
     }
 
     /// Opens reviews for the rules that a new score breaks.

@@ -1,40 +1,115 @@
 package import Leaderboards
 package import ShardModel
 
-// Members who are hidden under a key stay hidden when its set is renamed or copied.
+// Members who are hidden under a key stay hidden, for the same causes, when their entries are renamed, copied or stored
+// to another key: the *heir* (docs/internals/redis.md).
 extension Adoptions {
     /// Whether a ban or a review under this key hides the member. Project-wide bans don't count.
-    package func hides(_ member: [UInt8], under key: LeaderboardKey) -> Bool {
-        shard.usage[key.project]?.adoptions.cases[key]?[member]?.hides == true
+    package func hides(_ member: [UInt8], under key: LeaderboardKey) -> Bool { playerCase(of: member, in: key).hides }
+
+    /// What a copy of a member's entry inherits.
+    package func causes(of member: [UInt8], under key: LeaderboardKey) -> [HidingCause] {
+        guard let players = shard.usage[key.project]?.adoptions.cases[key], member.isPlayer else { return [] }
+        let causes = players[member]?.causes(under: key) ?? []
+        let isConcealed = players.conceals && (!causes.isEmpty || shard.bans.hasBan(on: member, in: key.project))
+        return isConcealed ? causes + [.concealment] : causes
     }
 
-    /// The members of the key's set for whom `hides` is true, sorted.
-    package func hiddenMembers(under key: LeaderboardKey, at now: Timestamp) -> [[UInt8]] {
-        guard let players = shard.usage[key.project]?.adoptions.sortedCases(of: key),
-            let set = shard.sortedSet(key, at: now)
-        else {
-            return []
-        }
-        return players.filter { $0.hides && $0.user.withUnsafeBytes { set.score(of: $0) != nil } }.map(\.user)
+    /// What a set inherits from one of its sources.
+    ///
+    /// - Parameters:
+    ///   - entries: of the new set; nil if it has all members of the source
+    ///   - isStore: false for `RENAME` and `COPY`
+    package func causes(
+        from key: LeaderboardKey, among entries: [ScoredMember]? = nil, isStore: Bool, at now: Timestamp
+    ) -> [HidingCause] {
+        guard shard.usage[key.project]?.adoptions.isEmpty == false, !isStore || shard.mayWrite(revision: 3),
+            let overlay = shard.sortedSet(key, at: now)?.leaderboard.overlay
+        else { return [] }
+        let hidden = overlay.hiddenMembers(among: entries)
+        let causes = hidden.flatMap { self.causes(of: $0, under: key) }
+        return isStore && overlay.conceals && !hidden.isEmpty ? causes + [.concealment] : causes
     }
 
-    /// Returns those of the users who aren't yet banned under the key. Call it before the command changes anything.
-    package func admitBans(of users: [[UInt8]], under key: LeaderboardKey, into record: inout RecordBuilder)
-        throws(Refusal) -> [[UInt8]]
+    /// Returns the causes that the key will lack once its set is replaced. Call it before the command changes anything.
+    package func admit(_ causes: [HidingCause], under key: LeaderboardKey, into record: inout RecordBuilder)
+        throws(Refusal) -> [HidingCause]
     {
-        let new = users.filter { !playerCase(of: $0, in: key).isBanned }
+        if causes.isEmpty { return [] }
+        let (hasOrigins, isAdopted) = (shard.mayWrite(revision: 3), isAdopted(key))
+        var (seen, growth) = (Set<HidingCause>(), 0)
+        let new = (hasOrigins ? causes : causes.withoutOrigins).filter { cause in
+            guard cause == .concealment ? !isAdopted : cause.origin != key.id, seen.insert(cause).inserted else {
+                return false
+            }
+            let isKnown = playerCase(of: cause.user, in: key).has(cause)
+            if !isKnown { growth += 1 }
+            // An unadopted key loses its causes with its set.
+            return !isKnown || hasOrigins && !isAdopted
+        }
         if new.isEmpty { return [] }
-        try makeRoom(for: new.count, in: \.inheritedCount, beside: key, &record)
+        try makeRoom(for: growth, in: \.inheritedCount, beside: key, &record) { other, players, isGone in
+            guard hasOrigins else { return Self.pruning(other, players, isGone: isGone) }
+            return players.contains { $0 != $0.disinherited(keepingHiding: !isGone) }
+                ? .disinherit(other, keepsHiding: !isGone) : nil
+        }
         // The command has reserved no room for them, and may still need all of its own.
         let room = shard.settings.records.byteCountMax - shard.settings.records.commandByteCountMax
-        guard new.reduce(record.byteCount + key.id.utf8.count, { $0 + $1.count + 2 }) < room else {
+        guard record.measure(AdoptionOperation.inherit(key, new)) + record.byteCount < room else {
             throw .limitReached(what: "bytes of hidden members at once", limit: room)
         }
         return new
     }
 
-    /// - Parameter users: the result of `admitBans`
-    package func inheritBans(of users: [[UInt8]], under key: LeaderboardKey, into record: inout RecordBuilder) {
-        if !users.isEmpty { carryOut(.inherit(key, users: users), into: &record) }
+    /// Call it after the key has got its new set, with the result of `admit`.
+    package func inherit(_ causes: [HidingCause], under key: LeaderboardKey, into record: inout RecordBuilder) {
+        if !causes.isEmpty { carryOut(.inherit(key, causes), into: &record) }
     }
+
+    /// Drops what a key has inherited, because the entries have left it.
+    package func disinherit(_ key: LeaderboardKey, into record: inout RecordBuilder) {
+        guard shard.usage[key.project]?.adoptions.cases[key]?.values.contains(where: { $0.inheritedCount > 0 }) == true,
+            shard.mayWrite(revision: 3), !record.isFull
+        else { return }
+        carryOut(.disinherit(key, keepsHiding: false), into: &record)
+    }
+
+    // MARK: After a moderator's action
+
+    /// Nil for a leaderboard that hasn't taken the key of an adopted set, and so has no heirs.
+    ///
+    /// - Parameter reviews: the player's under this key
+    package func origin(_ key: LeaderboardKey, of user: [UInt8], reviews: [ScoreReview]) -> HidingOrigin? {
+        if shard.inMemory(key)?.isPlainSet == false, shard.usage[key.project]?.adoptions.isEmpty != false { return nil }
+        let player = PlayerCase(user: user, ban: playerCase(of: user, in: key).ban, reviews: reviews)
+        return HidingOrigin(id: key.id, user: user, causes: player.ownCauses(under: key))
+    }
+
+    /// The keys in this shard that `update` would change, in no order.
+    package func outdatedHeirs(of origin: HidingOrigin, in project: String) -> [LeaderboardKey] {
+        (shard.usage[project]?.adoptions.cases ?? [:]).compactMap { key, players in
+            players[origin.user].flatMap { origin.updating($0) == $0 ? nil : key }
+        }
+    }
+
+    package func update(heir key: LeaderboardKey, from origin: HidingOrigin, into record: inout RecordBuilder)
+        throws(Refusal)
+    {
+        try store(origin.updating(playerCase(of: origin.user, in: key)), in: key, &record)
+    }
+}
+
+/// The present state of a player's ban and reviews under one key, for its heirs.
+package struct HidingOrigin: Hashable, FieldCoded {
+    let id: String
+    let user: [UInt8]
+    let causes: [HidingCause]
+
+    fileprivate func updating(_ heir: PlayerCase) -> PlayerCase {
+        var heir = heir
+        heir.inherited = heir.inherited.compactMap { $0.origin == id ? causes.first(where: $0.isSame) : $0 }
+        return heir
+    }
+
+    package static let layout = Layout(Self.init, .text(\.id), .bytes(\.user), .value(\.causes))
 }

@@ -2,7 +2,7 @@ import Leaderboards
 import ShardModel
 
 extension Adoptions: ShardComponent {
-    static var storage: [ComponentStorage] { [.table(Adoptions.self)] }
+    static var storage: [ComponentStorage] { [.table(Adoptions.self), .memory] }
     static let payer = Payer.allowance
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
@@ -13,9 +13,10 @@ extension Adoptions: ShardComponent {
                 erasure.user, erasure.isByPlayer ? keysWithCase(of: erasure.user, in: erasure.project) : []
             )
             for key in keys where playerCase(of: user, in: key).hides {
+                let player = playerCase(of: user, in: key).withBansForReviews
                 erasure.afterwards.append { record in
                     guard hasRoomForEvents(in: record) else { return }
-                    carryOut(.moderate(key, PlayerCase(user: user, ban: .direct)), into: &record)
+                    carryOut(.moderate(key, player), into: &record)
                 }
             }
         case .purge(let project):

@@ -5,6 +5,7 @@ import ShardModel
 // Bans and reviews under the keys of adopted sets. They work whether or not the set exists.
 extension Adoptions {
     /// Maximum number of `PlayerCase`s of a project in a shard. They are all in memory, and in each manifest.
+    /// Bans may go up to twice as many, so that players can't use up a moderator's room.
     static let caseCountMax = 20_000
     /// Pruning frees this many more, so that it doesn't run for each new case.
     private static let spareCaseCount = 64
@@ -27,8 +28,23 @@ extension Adoptions {
             player.reviews[index].isLifted = !player.isBanned
             player.reviews[index].outlivedBan = player.isBanned
         }
+        if !isHidden, player.isBanned {
+            player.inherited.removeAll(where: \.isBan)
+        } else if !isHidden {
+            for index in player.inherited.indices { player.inherited[index].hides = false }
+        }
         player.ban = isHidden ? .direct : nil
         try store(player, in: key, &record)
+    }
+
+    /// Lifts the ban that a leaderboard has taken over, which would otherwise apply to the key's next set or leaderboard.
+    func liftBan(of user: [UInt8], under key: LeaderboardKey, _ record: inout RecordBuilder) {
+        if playerCase(of: user, in: key).isBanned { carryOut(.moderate(key, PlayerCase(user: user)), into: &record) }
+    }
+
+    /// Sorted.
+    func playerCases(under key: LeaderboardKey) -> [PlayerCase] {
+        shard.usage[key.project]?.adoptions.sortedCases(of: key) ?? []
     }
 
     func decideReview(
@@ -79,6 +95,7 @@ extension Adoptions {
             if earlier?.covers(finding, in: column) == true { continue }
             if let earlier, earlier.hides || earlier.state == .open && finding.rule.reaction == .note {
                 review = earlier
+                review.cover(earlier.score, in: column)
                 (review.score, review.reference) = (finding.score, finding.reference)
             } else {
                 opened.append(review)
@@ -100,12 +117,15 @@ extension Adoptions {
         shard.usage[key.project]?.adoptions[key, user] ?? PlayerCase(user: user)
     }
 
-    private func store(
+    func store(
         _ player: PlayerCase, in key: LeaderboardKey, opening reviews: [ScoreReview] = [], _ record: inout RecordBuilder
     ) throws(Refusal) {
         let old = playerCase(of: player.user, in: key)
         if player == old { return }
-        if player.isCounted, !old.isCounted { try makeRoom(for: 1, in: \.caseCount, beside: key, &record) }
+        if player.isCounted, !old.isCounted {
+            let limit = Self.caseCountMax * (player.ban == .direct ? 2 : 1)
+            try makeRoom(for: 1, in: \.caseCount, upTo: limit, beside: key, &record, by: Self.pruning)
+        }
         let set = shard.sortedSet(key, at: record.time)?.leaderboard
         let leader = set?.adopted?.leader?.user
         carryOut(.moderate(key, player), into: &record)
@@ -115,25 +135,33 @@ extension Adoptions {
         if let set { announceLeader(of: set, replacing: leader, &record) }
     }
 
-    /// At the limit, prunes the cases of keys that no longer exist, such as those of past weeks.
+    /// Prunes the cases of keys that no longer exist, such as those of past weeks.
+    static func pruning(_ key: LeaderboardKey, _ players: PlayerCases.Values, isGone: Bool) -> AdoptionOperation? {
+        isGone && players.contains { $0 != $0.pruned } ? .prune(key) : nil
+    }
+
+    /// - Parameter freeing: at the limit, returns the operation that frees room under a key, if there is one
     func makeRoom(
-        for count: Int, in used: (ProjectAdoptions) -> Int, beside own: LeaderboardKey, _ record: inout RecordBuilder
+        for count: Int, in used: (ProjectAdoptions) -> Int, upTo limit: Int = Adoptions.caseCountMax,
+        beside own: LeaderboardKey, _ record: inout RecordBuilder,
+        by freeing: (LeaderboardKey, PlayerCases.Values, _ isGone: Bool) -> AdoptionOperation?
     ) throws(Refusal) {
         let account = shard.account(of: own.project)
-        var free: Int { Self.caseCountMax - used(account.adoptions) - count }
+        var free: Int { limit - used(account.adoptions) - count }
         if free >= 0 { return }
         // A search in vain isn't repeated for each member of a command.
         if account.casesFullAt != record.time {
-            let gone = account.adoptions.cases.filter { key, players in
-                key != own && !shard.contains(key) && players.values.contains { $0 != $0.pruned }
+            let operations = account.adoptions.cases.compactMap { key, players in
+                let isGone = key != own && !shard.contains(key) && !shard.holds.has(key)
+                return freeing(key, players.values, isGone).map { (key: key, operation: $0) }
             }
-            for key in gone.keys.sorted() where free < Self.spareCaseCount && !record.isFull {
-                carryOut(.prune(key), into: &record)
+            for found in operations.sorted(by: { $0.key < $1.key }) where free < Self.spareCaseCount && !record.isFull {
+                carryOut(found.operation, into: &record)
             }
             if free >= 0 { return }
             account.casesFullAt = record.time
         }
-        throw .limitReached(what: "hidden and reviewed members of sorted sets", limit: Self.caseCountMax)
+        throw .limitReached(what: "hidden and reviewed members of sorted sets", limit: limit)
     }
 }
 

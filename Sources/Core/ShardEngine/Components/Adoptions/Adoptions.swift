@@ -8,6 +8,8 @@ package struct Adoptions {
 
     package func adoptions(of project: String) -> [SetAdoption] { shard.usage[project]?.adoptions.patterns ?? [] }
 
+    func isAdopted(_ key: LeaderboardKey) -> Bool { adoptions(of: key.project).adoption(of: key.id) != nil }
+
     /// Adds a pattern, or replaces its order and rules.
     package func adopt(_ adoption: SetAdoption, in project: String, into record: inout RecordBuilder) throws(Refusal) {
         let all = adoptions(of: project)
@@ -32,8 +34,15 @@ package struct Adoptions {
         shard.savepoint?.willChangeAdoptions(of: account)
         account.adoptions.apply(operation)
         shard.isDirty = true
-        guard case .moderate(let key, let player) = operation else { return account.overlayVersion += 1 }
-        if let set = shard.inMemory(key) { player.user.withUnsafeBytes { noteHiding(of: $0, in: set) } }
+        switch operation {
+        case .moderate(let key, let player) where player.user.isPlayer:
+            if let set = shard.inMemory(key), set.isPlainSet {
+                player.user.withUnsafeBytes { noteHiding(of: $0, in: set) }
+            }
+        case .moderate(let key, _), .inherit(let key, _), .disinherit(let key, _):
+            shard.inMemory(key)?.awake?.allTime.overlay?.invalidate()
+        case .adopt, .release, .forget, .purge, .prune: account.overlayVersion += 1
+        }
     }
 
     /// Call it when a player may have been hidden or shown in a plain set.
@@ -58,32 +67,15 @@ package struct Adoptions {
 
     /// Does nothing unless the key is adopted. Precondition: it isn't that of a leaderboard with a definition.
     func announce(_ event: SetEvent, of key: LeaderboardKey, _ record: inout RecordBuilder) {
-        guard adoptions(of: key.project).adoption(of: key.id) != nil, hasRoomForEvents(in: record) else { return }
+        guard isAdopted(key), hasRoomForEvents(in: record) else { return }
         shard.begin(.setEvent, in: &record)
         record.writer.writeKey(key)
         event.write(to: &record.writer)
     }
 
-    /// Announces an adopted set's leader, unless it is still the former one.
-    func announceLeader(of set: Leaderboard, replacing former: [UInt8]?, _ record: inout RecordBuilder) {
-        // One command can remove thousands of leaders in turn.
-        guard !record.isFull, let lead = set.adopted?.leader, lead.user != former, lead.user.isPlayer else { return }
-        announce(.leader(lead), of: set.key, &record)
-    }
-
-    /// The leaders of the project's adopted sets in memory that have the user.
-    func setLeaders(of project: String, watching user: [UInt8], at now: Timestamp)
-        -> [(set: Leaderboard, leader: [UInt8]?)]
-    {
-        let patterns = adoptions(of: project)
-        if patterns.isEmpty { return [] }
-        var found: [(set: Leaderboard, leader: [UInt8]?)] = []
-        for case .resident(let set) in shard.leaderboards.values where set.isPlainSet && set.key.project == project {
-            guard patterns.adoption(of: set.key.id) != nil, !set.isExpired(at: now), !shard.moves.isAway(set.key),
-                set.members.find(user) != nil
-            else { continue }
-            found.append((set, set.adopted?.leader?.user))
-        }
-        return found.sorted { $0.set.number < $1.set.number }
+    /// Call it before a key's plain set is deleted. An unadopted key may next be the scratch space for another set.
+    func noteDeletion(of key: LeaderboardKey, _ record: inout RecordBuilder) {
+        watchLeader(of: key, at: record.time)
+        if isAdopted(key) { announce(.deleted, of: key, &record) } else { disinherit(key, into: &record) }
     }
 }

@@ -8,8 +8,8 @@ import ShardModel
 struct ProjectAdoptions {
     /// Sorted by pattern.
     private(set) var patterns: [SetAdoption] = []
-    private(set) var cases: [LeaderboardKey: [[UInt8]: PlayerCase]] = [:]
-    /// Without those that have only an inherited ban.
+    private(set) var cases: [LeaderboardKey: PlayerCases] = [:]
+    /// Without those that have only inherited causes.
     private(set) var caseCount = 0
     private(set) var inheritedCount = 0
     /// No review has a higher number.
@@ -28,7 +28,9 @@ struct ProjectAdoptions {
         case .moderate(let key, let new): update(new.user, in: key) { $0 = new }
         case .forget(let key): updateAll(in: key) { $0 = PlayerCase(user: $0.user) }
         case .purge: self = ProjectAdoptions()
-        case .inherit(let key, let users): for user in users { update(user, in: key) { $0.ban = $0.ban ?? .inherited } }
+        case .inherit(let key, let causes): for cause in causes { update(cause.user, in: key) { $0.inherit(cause) } }
+        case .disinherit(let key, let keepsHiding):
+            updateAll(in: key) { $0 = $0.disinherited(keepingHiding: keepsHiding) }
         case .prune(let key): updateAll(in: key) { $0 = $0.pruned }
         }
     }
@@ -49,37 +51,12 @@ struct ProjectAdoptions {
 
     private mutating func count(_ player: PlayerCase, as weight: Int) {
         if player.isCounted { caseCount += weight }
-        if player.ban == .inherited { inheritedCount += weight }
+        inheritedCount += weight * player.inheritedCount
     }
 
     /// In the order of the players' bytes.
     func sortedCases(of key: LeaderboardKey) -> [PlayerCase] {
         (cases[key] ?? [:]).values.sorted { $0.user.lexicographicallyPrecedes($1.user) }
-    }
-}
-
-/// The moderation of one player under one key.
-struct PlayerCase: Hashable {
-    enum Ban: UInt8 {
-        case direct = 1
-        /// The player was hidden in a set that was renamed or copied to this key.
-        case inherited
-    }
-
-    let user: [UInt8]
-    var ban: Ban?
-    /// The latest for each kind of rule.
-    var reviews: [ScoreReview] = []
-
-    var isBanned: Bool { ban != nil }
-    var isEmpty: Bool { !isBanned && reviews.isEmpty }
-    var isCounted: Bool { ban == .direct || !reviews.isEmpty }
-    var hides: Bool { isBanned || reviews.contains(where: \.hides) }
-
-    /// Only what a moderator has hidden under this key.
-    var pruned: PlayerCase {
-        PlayerCase(
-            user: user, ban: ban == .direct ? ban : nil, reviews: reviews.filter { $0.hides && $0.decision != nil })
     }
 }
 

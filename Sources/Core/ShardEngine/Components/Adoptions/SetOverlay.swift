@@ -18,8 +18,10 @@ package final class SetOverlay {
 
     let adoption: SetAdoption?
     let checker: RuleChecker?
+    /// Whether Redis commands leave out the hidden members.
+    let conceals: Bool
     private(set) var isCovering = false
-    fileprivate let version: Int
+    fileprivate var version: Int?
     private let key: LeaderboardKey
     /// The board owns the overlay, and the shard the account.
     private unowned let board: Board
@@ -34,6 +36,7 @@ package final class SetOverlay {
         (key, board, self.account) = (set.key, set.allTime, account)
         version = account.overlayVersion
         adoption = account.adoptions.patterns.adoption(of: set.key.id)
+        conceals = adoption != nil || account.adoptions.cases[set.key]?.conceals == true
         checker = adoption.flatMap { RuleChecker($0.rules, column: $0.column, replacing: set.allTime.overlay?.checker) }
     }
 
@@ -47,6 +50,9 @@ package final class SetOverlay {
     func noteChange(of slot: UInt32) {
         if stale?.count == Self.staleCountMax { stale = nil } else { stale?.append(slot) }
     }
+
+    /// Makes the set derive a new overlay.
+    func invalidate() { version = nil }
 
     /// Hides the entries until `lift`. Nil if there is nothing to lift. The set must not change in between.
     func cover() -> SetOverlay? {
@@ -73,6 +79,17 @@ package final class SetOverlay {
         account.hasBan(on: member) || account.adoptions.cases[key]?[Array(member)]?.hides == true
     }
 
+    /// Sorted.
+    ///
+    /// - Parameter entries: nil for all
+    func hiddenMembers(among entries: [ScoredMember]?) -> [[UInt8]] {
+        guard let cover = cover() else { return [] }
+        defer { cover.lift() }
+        let slots = entries?.compactMap { board.members.find($0.member) } ?? candidates()
+        return slots.filter { board.ranking.isHidden($0) }.map { board.members.name(of: $0) }
+            .sorted { $0.lexicographicallyPrecedes($1) }
+    }
+
     func standing(of member: UnsafeRawBufferPointer, in order: Column.Order) -> Standing? {
         let cover = cover()
         defer { cover?.lift() }
@@ -83,12 +100,15 @@ package final class SetOverlay {
     }
 
     /// Nil unless the set is adopted.
-    var leader: FeedEvent.Lead? {
+    var leader: FeedEvent.Lead? { entry(at: 0) }
+
+    /// Counts from the best visible score.
+    func entry(at index: Int) -> FeedEvent.Lead? {
         guard let adoption else { return nil }
         let cover = cover()
         defer { cover?.lift() }
-        let place = adoption.order == .ascending ? 0 : board.visibleCount - 1
-        guard board.visibleCount > 0, let slot = board.ranking.entry(at: place, in: 0)?.slot else { return nil }
+        let place = adoption.order == .ascending ? index : board.visibleCount - 1 - index
+        guard board.visibleCount > index, let slot = board.ranking.entry(at: place, in: 0)?.slot else { return nil }
         return FeedEvent.Lead(user: board.members.name(of: slot), score: board.score(of: slot))
     }
 
@@ -125,16 +145,28 @@ extension Leaderboard {
 extension SortedSet {
     package var isAdopted: Bool { leaderboard.adopted != nil }
 
-    /// Leaves out an adopted set's hidden members until the result is lifted. Only for reads.
-    package func hideMembers() -> SetOverlay? { leaderboard.adopted?.cover() }
+    /// Whether it is adopted, or was stored from an adopted set with hidden members.
+    package var concealsMembers: Bool { concealingOverlay != nil }
+
+    /// Leaves out the members that it conceals until the result is lifted. Only for reads.
+    package func hideMembers() -> SetOverlay? { concealingOverlay?.cover() }
 
     /// Whether `hideMembers` would leave a member out.
-    package func hides(_ member: UnsafeRawBufferPointer) -> Bool { leaderboard.adopted?.hides(member) ?? false }
+    package func hides(_ member: UnsafeRawBufferPointer) -> Bool { concealingOverlay?.hides(member) ?? false }
+
+    @inline(__always)
+    private var concealingOverlay: SetOverlay? {
+        guard leaderboard.account?.adoptions.patterns.isEmpty == false, let overlay = leaderboard.overlay else {
+            return nil
+        }
+        return overlay.conceals ? overlay : nil
+    }
 }
 
 extension Adoptions {
-    /// Reads the sources of a union or the like without their hidden members, who would reappear in the result. A source
-    /// that is also the target keeps them. `body` must change nothing.
+    /// Reads the sources of a union or the like without their hidden members. `body` must change nothing.
+    ///
+    /// - Parameter target: of a store before log revision 3, which keeps its own
     package func hidingMembers<Value>(
         of sources: [LeaderboardKey], except target: LeaderboardKey?, at now: Timestamp, _ body: () -> Value
     ) -> Value {

@@ -76,9 +76,11 @@ package struct Trash {
             growth.storedBytes += leaderboard.countedSize.storedBytes - DeletedLeaderboard.prefixByteCount
         }
         try shard.account(of: key.project).require(growth)
+        try shard.reviews.reserveRoom(toTakeOver: key, &record)
         try noteUndeletion(of: key, into: &record)
         for leaderboard in all { log(TrashOperation(leaderboard: leaderboard.number, prefix: ""), into: &record) }
         noteAbsence(since: deleted.deletedAt, of: whole, &record)
+        shard.reviews.takeOverCases(under: key, &record)
         return whole.description
     }
 

@@ -50,7 +50,9 @@ struct OperationSubject {
         case .adoption:
             switch try AdoptionOperation(from: &reader) {
             case .adopt(let project, _), .release(let project, _), .purge(let project): scope = .project(project)
-            case .moderate(let key, _), .forget(let key), .inherit(let key, _), .prune(let key): scope = .key(key)
+            case .moderate(let key, _), .forget(let key), .inherit(let key, _), .prune(let key),
+                .disinherit(let key, _):
+                scope = .key(key)
             }
         case .requestArchive: scope = .shard
         case .move, .restore: scope = .parcel

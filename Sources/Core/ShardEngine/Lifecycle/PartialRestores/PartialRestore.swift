@@ -93,6 +93,7 @@ package struct PartialRestore {
         try shard.requireRoomForLeaderboard()
         let present = survey(batch, at: record.time)
         guard present.isComplete, present.fingerprint == commit.fingerprint else { return .newCommitments }
+        if batch.isDefined { try shard.reviews.reserveRoom(toTakeOver: batch.keys[0], &record) }
         var operation = RestoreOperation(label: commit.label)
         for key in batch.keys where (commit.replaces && key.kind != .playerDirectory) || !present.existing.contains(key)
         {
@@ -116,6 +117,7 @@ package struct PartialRestore {
         }
         log(operation, parcel, into: &record)
         if operation.announced != 0 {
+            shard.reviews.takeOverCases(under: batch.keys[0], &record)
             shard.tombstones.markReplacedCopies(of: batch.keys[0], into: &record)
             shard.trash.noteAbsence(since: batch.moment, of: shard.residentLeaderboard(operation.announced), &record)
         }

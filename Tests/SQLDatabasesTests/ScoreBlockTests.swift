@@ -80,7 +80,7 @@ extension SQLHistory {
             }
             var found = try await latest(of: "p", user: user, limit: 30)
             let before = EventPlace(turn: 7, number: 1500)
-            for (_, score) in try await scoreEvents(of: user ?? "u9", on: race, before: before, limit: 9) {
+            for (_, score) in try await scoreEvents(of: user ?? "u9", on: race, at: nil, before: before, limit: 9) {
                 found.append(try #require(try await scoreEvent(score.id, of: user, on: race)))
             }
             pages.append(EventPage(events: found, end: .start, hasMore: false))

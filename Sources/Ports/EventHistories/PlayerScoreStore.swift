@@ -9,8 +9,11 @@ package protocol PlayerScoreStore: BacklogStore {
 
     /// A player's scores, removals and strikes, the latest first.
     ///
+    /// - Parameter time: when they arrived, or nil for any time
     /// - Parameter place: where the previous page ended
-    func scoreEvents(of user: String, on key: LeaderboardKey, before place: EventPlace?, limit: Int)
+    func scoreEvents(
+        of user: String, on key: LeaderboardKey, at time: Timestamp?, before place: EventPlace?, limit: Int
+    )
         async throws(FeedError) -> [(place: EventPlace, event: EventDocument)]
 
     /// The score with an id. Without a user, only the project's last 100,000 events are searched.

@@ -5,12 +5,15 @@ internal import ShardModel
 
 /// It keeps no reserve scores.
 extension InMemoryHistory: PlayerScoreStore {
-    package func scoreEvents(of user: String, on key: LeaderboardKey, before place: EventPlace?, limit: Int)
+    package func scoreEvents(
+        of user: String, on key: LeaderboardKey, at time: Timestamp?, before place: EventPlace?, limit: Int
+    )
         async throws(FeedError) -> [(place: EventPlace, event: EventDocument)]
     {
         let page = try await scorePage(of: user, on: key)
         let end = place ?? EventPlace(turn: .max, number: .max)
-        return zip(page.places, page.events).filter { $0.0 < end }.suffix(limit).reversed().map { ($0.0, $0.1) }
+        let rows = zip(page.places, page.events).filter { $0.0 < end && (time == nil || $0.1.at == time) }
+        return rows.suffix(limit).reversed().map { ($0.0, $0.1) }
     }
 
     package func scoreEvent(_ id: String, of user: String?, on key: LeaderboardKey) async throws(FeedError)

@@ -10,10 +10,14 @@ extension SQLHistory: PlayerScoreStore {
     ]
     .map { "'\($0.rawValue)'" }.joined(separator: ", ")
 
-    package func scoreEvents(of user: String, on key: LeaderboardKey, before place: EventPlace?, limit: Int)
+    package func scoreEvents(
+        of user: String, on key: LeaderboardKey, at time: Timestamp?, before place: EventPlace?, limit: Int
+    )
         async throws(FeedError) -> [(place: EventPlace, event: EventDocument)]
     {
         let end = place ?? EventPlace(turn: .max, number: .max)
+        let times = (time?.milliseconds ?? .min)...(time?.milliseconds ?? .max)
+        let rest: [SQLValue] = [.text(key.id), .integer(times.lowerBound), .integer(times.upperBound), .count(limit)]
         return try await read(for: key.project) { (connection) throws(SQLError) in
             var found: [(place: EventPlace, event: EventDocument)] = []
             for volume in try connection.volumes(from: .start, through: end.turn).reversed() where found.count < limit {
@@ -21,12 +25,15 @@ extension SQLHistory: PlayerScoreStore {
                     found += try connection.run(
                         "SELECT turn, number, \(EventStatements.event) FROM history_events_\(volume)"
                             + " WHERE project = $1 AND member = $2 AND (turn, number) < ($3, $4) AND leaderboard = $5"
-                            + " AND type IN (\(Self.types)) ORDER BY turn DESC, number DESC LIMIT $6",
-                        [.text(project), .text(user)] + end.values + [.text(key.id), .count(limit)]
+                            + " AND type IN (\(Self.types)) AND at BETWEEN $6 AND $7"
+                            + " ORDER BY turn DESC, number DESC LIMIT $8",
+                        [.text(project), .text(user)] + end.values + rest
                     ).events()
                     guard let scores = try connection.scores(of: project, in: volume) else { continue }
                     let range = ScoreRange(of: [user], before: end)
-                    found += try scores.events(range, backwards: true, limit: limit) { $0.isOn(key.id) }
+                    found += try scores.events(range, backwards: true, limit: limit) {
+                        $0.isOn(key.id) && times.contains($0.at.milliseconds)
+                    }
                 }
             }
             return Array(found.sorted { $0.place > $1.place }.prefix(limit))

@@ -144,7 +144,10 @@ extension Shard {
         case .feedBarrier: break
         case .attach:
             let operation = try prepare(AttachOperation(from: &reader), load)
-            for target in operation.targets { try require(target.leaderboard, load) }
+            for target in operation.targets {
+                try require(target.leaderboard, load)
+                for ranking in target.rankings { try require(ranking, of: target.leaderboard, reading: read) }
+            }
             guard attachments.apply(operation) else { throw ReplayError.outcomeDiffers("entries of an attachment") }
         case .tie: _ = try TieOperation(from: &reader)
         case .cause: _ = try EventCause(from: &reader)

@@ -63,3 +63,33 @@ extension AttachmentExportRequest {
         isDraft = row.isDraft
     }
 }
+
+/// One step of giving the entries that a strike has rewritten the attachments of equal entries.
+package struct AttachmentInheritanceRequest: LeaderboardChange, Hashable, FieldCoded {
+    package static let operation: PeerOperation = "inherit-attachment"
+
+    package var key: LeaderboardKey
+    private var strike: StrikeResult
+    /// The response to the previous step.
+    private var read: EntryAttachment
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.attachments.missing(toInheritAfter: strike, on: key)
+    }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> EntryAttachment {
+        try shard.attachments.inherit(read, after: strike, on: key, into: &record)
+    }
+
+    /// Takes all steps. It can be repeated.
+    package static func run(after strike: StrikeResult, on key: LeaderboardKey, _ service: any LeaderboardService)
+        async throws(ServiceError)
+    {
+        var request = Self(key: key, strike: strike, read: EntryAttachment())
+        while let next = try await service.run(request, ignoring: { $0 == .unknownOperation }), next.bytes != nil {
+            request.read = next
+        }
+    }
+
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.strike), .value(\.read))
+}

@@ -34,11 +34,15 @@ extension LeaderboardActions {
             var command = try await command(for: order, on: board, in: principal.project)
             (command.isForced, command.isDryRun) = (order.isForced, order.isDryRun)
             do {
-                return try await audited(
+                let result = try await audited(
                     order.isStriking ? "score.strike" : "score.restore", id, player: command.user, by: principal,
                     detail: command.target.id + (order.isForced ? ", forced" : ""),
                     if: { $0.isChange && !order.isDryRun },
                     change: { try await service.apply(StrikeRequest(key, command)).value })
+                if !order.isDryRun, !board.definition.runDimensions.isEmpty {
+                    try await AttachmentInheritanceRequest.run(after: result, on: key, service)
+                }
+                return result
             } catch ServiceError.refused(.objection(.busy)) {
                 try await clock.sleep(for: .milliseconds(100))
             }
@@ -68,8 +72,11 @@ extension LeaderboardActions {
             }
         }
         let absences = try await service.absences(of: key)
-        let (scores, unreadable, isCut) = try await PlayerScores(of: user, on: board, in: history())
-            .evidence(before: mark, including: review == nil ? order.score : nil, outside: absences)
+        let own = try PlayerScores(of: user, on: board, in: history())
+        let (scores, unreadable, isCut) = try await own.evidence(before: mark, outside: absences) {
+            guard let review else { return order.score }
+            return try await own.score(receivedAt: review.finding.at, chosenBy: review.score(among:))?.id
+        }
         var target = struck?.score ?? scores.first { $0.id == order.score }
         if let review {
             let strikes = try await service.answer(StrikesQuestion(key, user: user)).value

@@ -48,13 +48,18 @@ package struct PlayerScores: Sendable {
     /// Refilled scores are stored after later ones. This many of a player's latest events are sorted for that.
     private static let sortedCountMax = 1000
 
-    /// The latest scores before a mark in order of arrival, and the one with an id even if it is older.
-    func evidence(before mark: LogMark, including id: String?, outside absences: [Absence]) async throws -> (
-        scores: [RecordedScore], unreadable: [String], isCut: Bool
-    ) {
+    /// The latest scores before a mark in order of arrival.
+    ///
+    /// - Parameter target: the id of a score to include even if it is older
+    func evidence(before mark: LogMark, outside absences: [Absence], including target: () async throws -> String?)
+        async throws -> (
+            scores: [RecordedScore], unreadable: [String], isCut: Bool
+        )
+    {
         var events = try await rows(before: nil, limit: StrikeCommand.scoreCountMax).map(\.event)
         let isCut = events.count == StrikeCommand.scoreCountMax
-        if isCut, let id, let event = try await history.scoreEvent(id, of: EventDocument.text(of: user), on: board.key),
+        if isCut, let id = try await target(),
+            let event = try await history.scoreEvent(id, of: EventDocument.text(of: user), on: board.key),
             event.at >= board.createdAt
         {
             events.append(event)
@@ -70,10 +75,27 @@ package struct PlayerScores: Sendable {
         return (list.scores, list.unreadable, isCut)
     }
 
-    /// Without those of an earlier leaderboard with the same id.
-    private func rows(before place: EventPlace?, limit: Int) async throws -> [(place: EventPlace, event: EventDocument)]
+    /// Chooses among the scores that arrived at one time, however many have followed.
+    func score(receivedAt time: Timestamp, chosenBy choose: ([RecordedScore]) -> RecordedScore?) async throws
+        -> RecordedScore?
     {
-        try await history.scoreEvents(of: EventDocument.text(of: user), on: board.key, before: place, limit: limit)
-            .filter { $0.event.at >= board.createdAt }
+        var (chosen, end) = (RecordedScore?.none, EventPlace?.none)
+        repeat {
+            let page = try await rows(at: time, before: end, limit: StrikeCommand.scoreCountMax)
+            let scores = RecordedScore.list(page.reversed().map(\.event), board.definition).scores
+            chosen = choose(scores + (chosen.map { [$0] } ?? []))
+            end = page.count == StrikeCommand.scoreCountMax ? page.last?.place : nil
+        } while end != nil
+        return chosen
+    }
+
+    /// Without those of an earlier leaderboard with the same id.
+    private func rows(at time: Timestamp? = nil, before place: EventPlace?, limit: Int) async throws -> [(
+        place: EventPlace, event: EventDocument
+    )] {
+        try await history.scoreEvents(
+            of: EventDocument.text(of: user), on: board.key, at: time, before: place, limit: limit
+        )
+        .filter { $0.event.at >= board.createdAt }
     }
 }

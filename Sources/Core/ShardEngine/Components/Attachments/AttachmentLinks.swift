@@ -90,15 +90,18 @@ extension Leaderboard {
     /// Gives an entry that a strike or a replay has rewritten the attachment of the player's entry with the same score
     /// and time in another ranking, if there is one.
     func inheritAttachment(of member: UInt32, in board: Board) {
-        guard members.attachments != nil, let slot = board.slot(of: member), let at = board.updateTime(of: slot),
+        guard members.attachments != nil, let slot = board.slot(of: member),
             !showsAllTime(board.window ?? ""), board.attachmentLink(at: slot) == nil
         else { return }
-        let (user, stamp) = (members.name(of: member), board.stamp(of: slot))
+        if let link = attachmentLink(matching: slot, of: board) { board.setAttachmentLink(link, at: slot) }
+    }
+
+    /// The link of an entry here with the same player, score and time as one in any leaderboard's board.
+    func attachmentLink(matching slot: UInt32, of board: Board) -> AttachmentLink? {
+        guard let at = board.updateTime(of: slot) else { return nil }
+        let (user, stamp) = (board.members.name(of: board.member(of: slot)), board.stamp(of: slot))
         let rankings = [board.rankingName.counterpart, SeasonName.allTimeRanking] + slots(at: at).map(\.name)
-        for ranking in rankings {
-            guard let link = members.attachmentLink(of: user, in: ranking), link.stamp == stamp else { continue }
-            return board.setAttachmentLink(link, at: slot)
-        }
+        return rankings.compactMap { members.attachmentLink(of: user, in: $0) }.first { $0.stamp == stamp }
     }
 
     /// Call this before the draft's boards are swapped with the real ones.

@@ -27,7 +27,7 @@ extension Attachments {
 }
 
 extension Members {
-    fileprivate func attachment(_ link: AttachmentLink?) -> EntryAttachment {
+    func attachment(_ link: AttachmentLink?) -> EntryAttachment {
         var attachment = EntryAttachment()
         guard let link, let store = attachments else { return attachment }
         attachment.digest = link.digest.digestBytes

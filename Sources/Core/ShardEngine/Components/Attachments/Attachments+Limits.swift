@@ -38,7 +38,7 @@ extension Attachments {
     }
 
     /// An upper bound while a part is only on disk.
-    private func attachmentBytes(of whole: Leaderboard) -> Int {
+    func attachmentBytes(of whole: Leaderboard) -> Int {
         var total = 0
         for number in [whole.number] + shard.partNumbers(of: whole) {
             switch shard.leaderboards[number] {

@@ -78,14 +78,7 @@ package struct Attachments {
         let (user, attachment) = (Array(batch.text(submission.user)), batch.text(submission.attachment))
         let parts = batch.text(submission.attributes).withUnsafeBytes { whole.parts(of: $0) }
         let prefix = AttachmentNote.upload(upload, of: user)
-        let stagedCount = whole.stagedBytes(prefix).count
-
-        let next = Array(attachment.dropFirst(stagedCount).prefix(shard.settings.records.attachmentPartByteCount))
-        if stagedCount + next.count < attachment.count {
-            let part = StagedPart(time: record.time, bytes: next)
-            shard.setNote(AttachmentNote.part(of: prefix, at: stagedCount), part.encoded, in: whole, &record)
-            return nil
-        }
+        guard let next = lastPart(of: attachment, stagedAt: prefix, in: whole, &record) else { return nil }
 
         try shard.reserveRoom(for: batch, in: whole, extra: next.count, &record)
         // These references also keep the leaderboards from being folded.
@@ -107,6 +100,18 @@ package struct Attachments {
             preconditionFailure("the attachment's entries were just written")
         }
         return outcome
+    }
+
+    /// Stages the next part and returns nil, unless it is the last one.
+    func lastPart(
+        of attachment: ArraySlice<UInt8>, stagedAt prefix: [UInt8], in whole: Leaderboard, _ record: inout RecordBuilder
+    ) -> [UInt8]? {
+        let stagedCount = whole.stagedBytes(prefix).count
+        let next = Array(attachment.dropFirst(stagedCount).prefix(shard.settings.records.attachmentPartByteCount))
+        if stagedCount + next.count >= attachment.count { return next }
+        let part = StagedPart(time: record.time, bytes: next)
+        shard.setNote(AttachmentNote.part(of: prefix, at: stagedCount), part.encoded, in: whole, &record)
+        return nil
     }
 
     private func submitOnlyScore(

@@ -1,0 +1,68 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+// A leaderboard and each of its parts store their own attachments. So an entry that a strike has rewritten needs a copy
+// if only another of them has its attachment, and the node must first read that from disk.
+extension Attachments {
+    package func missing(toInheritAfter strike: StrikeResult, on key: LeaderboardKey) -> [MissingPiece] {
+        let pieces = shard.missing(for: key)
+        guard pieces.isEmpty, let whole = shard.inMemory(key) else { return pieces }
+        return rewritten(by: strike, in: whole).flatMap { leaderboard, season -> [MissingPiece] in
+            guard let season, let index = leaderboard.index(ofSeason: season.id, window: season.window) else {
+                return []
+            }
+            return leaderboard.missingBoards(of: [leaderboard.seasons[index]])
+        }
+    }
+
+    /// Takes the next step of copying. Call it again with the returned attachment, until that is empty.
+    package func inherit(
+        _ read: EntryAttachment, after strike: StrikeResult, on key: LeaderboardKey, into record: inout RecordBuilder
+    ) throws(Refusal) -> EntryAttachment {
+        let (whole, user) = (try shard.defined(key, at: record.time), strike.subject.user)
+        // Earlier revisions don't load a sealed season to replay an attachment.
+        guard shard.mayWrite(revision: 3) else { return EntryAttachment() }
+        let holders = ([whole] + shard.partNumbers(of: whole).map(shard.residentLeaderboard))
+            .filter { $0.awake?.members.attachments != nil && $0.members.find(user) != nil }
+        var heirs: [(number: UInt32, ranking: SeasonName, link: AttachmentLink, holder: Leaderboard)] = []
+        for (leaderboard, season) in rewritten(by: strike, in: whole) {
+            guard let board = leaderboard.board(named: season), let member = leaderboard.members.find(user),
+                let slot = board.slot(of: member), board.attachmentLink(at: slot) == nil
+            else { continue }
+            for holder in holders {
+                guard let link = holder.attachmentLink(matching: slot, of: board) else { continue }
+                heirs.append((leaderboard.number, board.rankingName, link, holder))
+                break
+            }
+        }
+        guard let first = heirs.first,
+            attachmentBytes(of: whole) + first.link.byteCount <= shard.settings.attachmentByteCountMax
+        else { return EntryAttachment() }
+        let source = first.holder.members.attachment(first.link)
+        guard read.digest == source.digest, let bytes = read.bytes else { return source }
+        if record.byteCount > record.room.attachmentStartMax { throw record.putOff() }
+
+        // Named by their content, staged parts are right for any attempt.
+        let upload = first.link.digest.low
+        let prefix = AttachmentNote.upload(upload, of: user)
+        guard let rest = lastPart(of: bytes[...], stagedAt: prefix, in: whole, &record) else { return source }
+        let rankings = heirs.filter { $0.number == first.number && $0.link.digest == first.link.digest }.map(\.ranking)
+        let operation = AttachOperation(
+            leaderboard: whole.number, user: user, upload: upload, rest: rest,
+            targets: [AttachOperation.Target(leaderboard: first.number, rankings: rankings)])
+        guard apply(shard.log(operation, into: &record)) else { preconditionFailure("the entries were just found") }
+        shard.removeNotes(prefix, of: whole, &record)
+        return source
+    }
+
+    /// Without snapshots, which have no attachments.
+    private func rewritten(by strike: StrikeResult, in whole: Leaderboard) -> [(Leaderboard, SeasonName?)] {
+        strike.changes.compactMap { change in
+            if whole.showsAllTime(change.season?.window ?? "") { return nil }
+            guard let value = change.part else { return (whole, change.season) }
+            let part = LeaderboardPart(whole: whole.key, dimension: value.name, value: value.value)
+            return shard.number(of: part, in: whole).map { (shard.residentLeaderboard($0), change.season) }
+        }
+    }
+}

@@ -3,9 +3,13 @@ import RankTrees
 package import ShardModel
 
 extension Shard {
-    /// Maximum number of hidden members of a leaderboard.
-    package static let hiddenCountMax = 100_000
-    static var tooManyHidden: Refusal { .limitReached(what: "hidden users of a leaderboard", limit: hiddenCountMax) }
+    /// Moderators have twice the limit of rules, so that players can't use up the room for bans.
+    func requireRoom(toHide count: Int, in leaderboard: Leaderboard, byRule: Bool = false) throws(Refusal) {
+        let limit = settings.flaggedCountMax * (byRule ? 1 : 2)
+        if leaderboard.members.marks.count + count > limit {
+            throw .limitReached(what: "hidden users of a leaderboard", limit: limit)
+        }
+    }
 
     /// Hides a member in every ranking of a leaderboard, or shows them again exactly where they were.
     ///
@@ -21,7 +25,7 @@ extension Shard {
         }
         if !isHidden { adoptions.liftBan(of: user, under: key, &record) }
         let (marks, ban) = (leaderboard.localMarks(of: user), HidingReason.leaderboard.rawValue)
-        if isHidden, marks == 0, leaderboard.members.marks.count >= Self.hiddenCountMax { throw Self.tooManyHidden }
+        if isHidden, marks == 0 { try requireRoom(toHide: 1, in: leaderboard) }
         if leaderboard.members.find(user) == nil {
             // A removal forgets the name, and the ban must still cover the player's next score.
             guard isHidden, 1...LeaderboardDefinition.userByteCountMax ~= user.count else {

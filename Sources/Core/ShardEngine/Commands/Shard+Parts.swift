@@ -43,13 +43,20 @@ extension Shard {
             }
             // A Redis client has created a plain set with the part's key.
             if numbers[part.key] != nil { throw .leaderboardExists }
-            let dimension = whole.definition.dimensions.firstIndex(of: part.dimension)!
-            if whole.members.valueCount(dimension: dimension) >= settings.partCountMax {
-                throw .limitReached(what: "values of dimension \(part.dimension)", limit: settings.partCountMax)
-            }
-            if leaderboards.count >= settings.leaderboardCountMax {
-                throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
-            }
+            try requireRoom(toCreate: part, of: whole)
+        }
+    }
+
+    /// - Parameter others: the other parts that the command creates
+    func requireRoom(toCreate part: LeaderboardPart, of whole: Leaderboard, besides others: [LeaderboardPart] = [])
+        throws(Refusal)
+    {
+        let count = whole.members.valueCount(dimension: whole.definition.dimensions.firstIndex(of: part.dimension)!)
+        if count + others.count(where: { $0.dimension == part.dimension }) >= settings.partCountMax {
+            throw .limitReached(what: "values of dimension \(part.dimension)", limit: settings.partCountMax)
+        }
+        if leaderboards.count + others.count >= settings.leaderboardCountMax {
+            throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
         }
     }
 

@@ -32,6 +32,7 @@ extension Shard {
         if !isBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) {
             results.storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
         }
+        strikes.noteRealTime(ofSnapshot: slot, in: leaderboard, into: &record)
         groups.fixGroupRules(of: slot, in: leaderboard, into: &record)
         dropped = dropSeasons(after: slot, of: leaderboard, &run, into: &record)
     }
@@ -85,12 +86,21 @@ extension Shard {
         {
             return nil
         }
-        // Only backfills are limited, so that they never keep the running season from opening.
-        if window.isFinal(season, at: now), leaderboard.openSeasonCount(of: window.name) >= settings.openSeasonCountMax
+        return season
+    }
+
+    /// Only backfills are limited, so that they never keep the running season from opening.
+    ///
+    /// - Parameter others: how many more of the window's seasons the command opens
+    func requireRoom(
+        toOpen season: Season, of window: WindowDefinition, besides others: Int = 0, in leaderboard: Leaderboard,
+        now: Timestamp
+    ) throws(Refusal) {
+        if window.isFinal(season, at: now),
+            leaderboard.openSeasonCount(of: window.name) + others >= settings.openSeasonCountMax
         {
             throw .limitReached(what: "open seasons of a window", limit: settings.openSeasonCountMax)
         }
-        return season
     }
 
     func open(

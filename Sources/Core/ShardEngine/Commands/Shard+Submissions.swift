@@ -171,9 +171,12 @@ extension Shard {
         if passage.isChecked { try requireLeave(for: operation, in: leaderboard, at: record.time) }
         if passage == .trial {
             outcome = try rehearse(operation, in: leaderboard, at: leaderboard.time(at: record.time))
-            return
+            return try atomicSubmissions.addToTrial(operation, in: leaderboard, at: record.time)
         }
-        if !operation.requestKey.isEmpty { idempotencyKeys.prepareArchive(into: &record) }
+        operation.hasPassedTrial = !passage.isChecked
+        if !operation.requestKey.isEmpty {
+            idempotencyKeys.prepareArchive(for: operation.requestKey, in: leaderboard, into: &record)
+        }
         if leaderboard.form.isTournament, !leaderboard.kind.isPart, passage != .promised {
             try tournaments.play(operation, in: leaderboard, outcome: &outcome, into: &record)
         } else {
@@ -187,8 +190,10 @@ extension Shard {
         throws(Refusal)
     {
         if mayHaveNotes, leaderboard.isHeld(operation.user) { throw .objection(.busy) }
-        if mayHaveNotes, leaderboard.members.marks.count >= Self.hiddenCountMax {
-            try reviews.requireNoHiding(for: operation, in: leaderboard, at: now)
+        if mayHaveNotes, leaderboard.members.marks.count >= settings.flaggedCountMax,
+            reviews.wouldHide(operation, in: leaderboard, at: now)
+        {
+            try requireRoom(toHide: 1, in: leaderboard, byRule: true)
         }
         if !operation.terms.isEmpty || leaderboard.form.definition.contest.builds.isRequired {
             try defined(leaderboard.key, at: now).checkTerms(of: operation)
@@ -203,7 +208,10 @@ extension Shard {
     {
         if leaderboard.form.isTournament { _ = try Round(of: leaderboard, at: now).seat(for: operation) }
         for window in leaderboard.definition.windows where operation.lateSeason(of: window.name) == nil {
-            _ = try seasonToOpen(of: window, at: operation.at, in: leaderboard, now: now)
+            guard let season = try seasonToOpen(of: window, at: operation.at, in: leaderboard, now: now) else {
+                continue
+            }
+            try requireRoom(toOpen: season, of: window, in: leaderboard, now: now)
         }
         do { try leaderboard.check(operation) } catch { throw .score(error) }
         if operation.attachmentByteCount > 0 {
@@ -278,10 +286,10 @@ extension Shard {
         for operation: SubmissionOperation, _ leaderboard: Leaderboard, into record: inout RecordBuilder
     ) throws(Refusal) {
         var missing: [(window: WindowDefinition, season: Season)] = []
+        let now = leaderboard.time(at: record.time)
         for window in leaderboard.definition.windows where operation.lateSeason(of: window.name) == nil {
-            if let season = try seasonToOpen(
-                of: window, at: operation.at, in: leaderboard, now: leaderboard.time(at: record.time))
-            {
+            if let season = try seasonToOpen(of: window, at: operation.at, in: leaderboard, now: now) {
+                if !operation.hasPassedTrial { try requireRoom(toOpen: season, of: window, in: leaderboard, now: now) }
                 missing.append((window, season))
             }
         }

@@ -72,7 +72,7 @@ struct ComponentStates: ~Copyable {
     var fences = ErasureFences.State()
     var reviews = Reviews.State()
     var adoptions = Adoptions.State()
-    var atomicSubmissions: [OverduePromise] = []
+    var atomicSubmissions = AtomicSubmissions.State()
     var transactions: [[UInt8]] = []
 
     init(_ settings: ShardSettings) {

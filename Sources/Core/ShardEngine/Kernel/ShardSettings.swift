@@ -19,6 +19,8 @@ package struct ShardSettings: Hashable, Sendable {
     package var leaderboardCountMax = 1 << 20
     /// A backfill opens no more seasons while a window has this many open ones.
     package var openSeasonCountMax = WindowDefinition.openSeasonCountMax
+    /// How many players of a leaderboard its rules can hide, and its number of open reviews from which they are merged.
+    package var flaggedCountMax = 100_000
     /// Maximum number of values of a run dimension.
     package var partCountMax = LeaderboardPart.countMax
     /// Maximum number of entries in a shard's `UploadTable`.

@@ -36,6 +36,8 @@ struct SubmissionOperation {
     /// Whether the score's time decides about its place and about `latest` columns, and only accepted runs change the
     /// member's dimensions.
     var goesByTime = false
+    /// Then no limit refuses it any more. Not logged.
+    var hasPassedTrial = false
     /// Only for the limits that a trial checks, and not logged.
     var attachmentByteCount = 0
 

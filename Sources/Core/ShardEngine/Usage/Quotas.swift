@@ -89,6 +89,11 @@ package struct Quotas {
         let partsMax = operation.attributes.isEmpty ? 0 : leaderboard.form.definition.runDimensions.count
         let bytesMax = (1 + partsMax) * (rowsMax * perRow + perMember) + partsMax * LeaderboardPart.storedBytesMax
         if account.admits(entries: (1 + partsMax) * rowsMax, storedBytes: bytesMax) { return }
+        try account.require(growth(by: operation, in: leaderboard))
+    }
+
+    /// The entries and parts that a submission adds.
+    func growth(by operation: SubmissionOperation, in leaderboard: Leaderboard) -> Holdings {
         var growth = leaderboard.growth(by: operation, leaderboard.members.table.find(operation.user))
         for part in leaderboard.parts(of: operation.attributes) {
             if let number = shard.number(of: part, in: leaderboard) {
@@ -100,7 +105,7 @@ package struct Quotas {
                 growth.storedBytes += StoredBytes.ofLeaderboard(part.key)
             }
         }
-        try account.require(growth)
+        return growth
     }
 
     /// Throws if the plan has no room for the new ones among these members of a plain set. Called before any of them is

@@ -43,7 +43,7 @@ package struct ScoreReview: Hashable, Sendable {
     package var outlivedBan = false
     /// Its score was struck, so it stands for no other score.
     package var isStruck = false
-    /// Above 0 if a strike opened it. It then shares its `number` with the review of the struck score.
+    /// Above 0 if it has the `number` of another review, which it replaced or whose score was struck.
     package var succession = 0
     /// The player's other breaches that this review stands for and that count in a ranking, and what they add to a sum.
     package private(set) var coveredCount = 0

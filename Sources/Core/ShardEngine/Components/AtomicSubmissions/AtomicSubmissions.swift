@@ -5,10 +5,16 @@ package import ShardModel
 package struct AtomicSubmissions {
     let shard: Shard
 
+    struct State {
+        var overdue: [OverduePromise] = []
+        /// Only during the trial of a batch.
+        var demand: JointDemand?
+    }
+
     /// Transactions that `doDueWork` has found unfinished. The node takes them, and settles them.
     package var overdue: [OverduePromise] {
-        get { shard.states.atomicSubmissions }
-        nonmutating _modify { yield &shard.states.atomicSubmissions }
+        get { shard.states.atomicSubmissions.overdue }
+        nonmutating _modify { yield &shard.states.atomicSubmissions.overdue }
     }
 
     /// Promises to enter scores if `decider` decides so, and holds their users' entries until then.
@@ -111,7 +117,9 @@ package struct AtomicSubmissions {
     private func pass(
         _ passage: Shard.Passage, _ batch: SubmissionBatch, in leaderboard: Leaderboard, _ record: inout RecordBuilder
     ) -> [SubmissionOutcome] {
-        batch.bytes.withUnsafeBytes { bytes in
+        if passage == .trial { shard.states.atomicSubmissions.demand = JointDemand() }
+        defer { shard.states.atomicSubmissions.demand = nil }
+        return batch.bytes.withUnsafeBytes { bytes in
             batch.submissions.map { submission in
                 do throws(Refusal) {
                     return try shard.submit(

@@ -7,11 +7,20 @@ extension IdempotencyKeys {
     private static let tableCountMax = 64
 
     /// Call this before a keyed submission is logged.
-    func prepareArchive(into record: inout RecordBuilder) {
+    func prepareArchive(for key: UnsafeRawBufferPointer, in leaderboard: Leaderboard, into record: inout RecordBuilder)
+    {
         guard archive.byteCountMax != shard.settings.requestByteCountMax,
-            archive.isInUse || requests.count >= Self.tableCountMax
+            archive.isInUse || requests.count >= Self.tableCountMax || isKeptForTrash(key, of: leaderboard.key.project)
         else { return }
         changeArchive(.limit(byteCount: shard.settings.requestByteCountMax), into: &record)
+    }
+
+    /// The table has one answer for a key, and a deleted leaderboard needs its own when it returns.
+    private func isKeptForTrash(_ key: UnsafeRawBufferPointer, of project: String) -> Bool {
+        guard requests.mayHave(key),
+            let answer = requests.answer(to: requestName(key, project: project), at: shard.time)
+        else { return false }
+        return shard.leaderboards[answer.leaderboard]?.kind.isInTrash == true
     }
 
     func changeArchive(_ operation: RequestArchiveOperation, into record: inout RecordBuilder) {

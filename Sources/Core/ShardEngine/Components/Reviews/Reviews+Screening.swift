@@ -4,7 +4,7 @@ import ShardModel
 
 // Checks each score before it is entered. The owner logs what it finds, so a log replay doesn't evaluate rules.
 extension Reviews {
-    /// How many reviews a player can have for one rule.
+    /// With this many reviews of a player for one rule, a new one replaces another.
     static let reviewCountMax = 8
 
     /// Enters a score, after opening its reviews and hiding its player if it breaks rules.
@@ -16,7 +16,7 @@ extension Reviews {
         let findings = checker.findings(for: operation, by: member, in: leaderboard.allTime, at: record.time)
         if let value = findings.first?.score.double {
             let isGain: Bool
-            do { isGain = try leaderboard.improves(operation, with: value, of: member) } catch { throw .score(error) }
+            do { isGain = try improvesAnEntry(operation, with: value, in: leaderboard) } catch { throw .score(error) }
             flag(Array(operation.user), findings, isGain: isGain, in: leaderboard, &record)
         }
         try shard.enter(operation, into: leaderboard, known: member, outcome: &outcome, &record)
@@ -25,15 +25,29 @@ extension Reviews {
         }
     }
 
-    /// Refuses a score that would have to hide one more player. Precondition: the leaderboard has no room for that.
-    func requireNoHiding(for operation: SubmissionOperation, in leaderboard: Leaderboard, at now: Timestamp)
-        throws(Refusal)
-    {
+    /// Whether a score would hide a player who is visible.
+    func wouldHide(_ operation: SubmissionOperation, in leaderboard: Leaderboard, at now: Timestamp) -> Bool {
+        guard let checker = leaderboard.members.reviews?.checker, checker.canHide else { return false }
         let member = leaderboard.members.table.find(operation.user)
-        if let member, leaderboard.members.isHidden(member) { return }
-        let checker = leaderboard.members.reviews?.checker
-        let findings = checker?.findings(for: operation, by: member, in: leaderboard.allTime, at: now) ?? []
-        if findings.contains(where: { $0.rule.reaction == .hide }) { throw Shard.tooManyHidden }
+        if let member, leaderboard.members.isHidden(member) { return false }
+        return checker.findings(for: operation, by: member, in: leaderboard.allTime, at: now)
+            .contains { $0.rule.reaction == .hide }
+    }
+
+    private func improvesAnEntry(_ operation: SubmissionOperation, with value: Double, in whole: Leaderboard)
+        throws(ScoreError) -> Bool
+    {
+        if try whole.improves(operation, with: value, of: whole.members.table.find(operation.user)) { return true }
+        for name in whole.parts(of: operation.attributes) {
+            guard let part = shard.number(of: name, in: whole).map(shard.residentLeaderboard) else { return true }
+            if try part.improves(operation, with: value, of: part.members.table.find(operation.user)) { return true }
+            // A part opens its seasons after the whole has taken the score.
+            for slot in whole.slots(at: operation.at)
+            where !slot.isClosed && !whole.showsAllTime(slot.window) && operation.lateSeason(of: slot.window) == nil {
+                if part.index(ofSeasonAt: operation.at, window: slot.window) == nil { return true }
+            }
+        }
+        return false
     }
 
     /// The parts to load before a score, because a rule may hide its player in all of them.
@@ -54,7 +68,6 @@ extension Reviews {
         let (all, count) = (leaderboard.members.notes.reviews(of: user), record.operationCount)
         let origin = ScoreReview.Origin.shard(number: leaderboard.reviewCount + 1, tag: leaderboard.key.reviewTag)
         for finding in findings {
-            if finding.rule.reaction == .note, leaderboard.openReviewCount >= Shard.hiddenCountMax { continue }
             let earlier = all.filter { $0.rule.kind == finding.rule.kind }
             let column = leaderboard.rules.first
             if var covering = earlier.last(where: { $0.covers(finding, in: column, isGain: isGain) }) {
@@ -80,15 +93,26 @@ extension Reviews {
         if let verdict = earlier.last(where: { $0.state == .hidden && $0.hides }) {
             (review.state, review.decision) = (.hidden, verdict.decision)
         }
-        if earlier.count >= Self.reviewCountMax,
-            let old = earlier.first(where: { $0.state == .kept }) ?? earlier.last
-        {
-            if old.state != .kept, !old.isStruck, leaderboard.rules.first.operator == .sum {
-                review.absorb(old, in: leaderboard.rules.first)
+        // However many reviews others have opened, a player gets one.
+        let countMax = leaderboard.openReviewCount < shard.settings.flaggedCountMax ? Self.reviewCountMax : 1
+        // With the same effect, the old review would have covered a score that isn't better than its own.
+        let alike = earlier.last { $0.state == review.state && $0.hides == review.hides }
+        if earlier.count >= countMax, let old = earlier.first(where: { $0.state == .kept }) ?? alike {
+            if old.state != .kept, !old.isStruck { review.absorb(old, in: leaderboard.rules.first) }
+            if old.state == .open, old.number < review.number {
+                number(&review, like: old, among: earlier, in: leaderboard)
             }
-            if old.hides { review.rule.reaction = .hide }
             log(.remove, old, in: leaderboard, &record)
         }
         log(review.state == .open ? .open : .store, review, in: leaderboard, &record)
+    }
+
+    /// Gives a new review the number of another, so that it holds the same results. Migrated reviews have none.
+    func number(
+        _ review: inout ScoreReview, like other: ScoreReview, among earlier: [ScoreReview], in leaderboard: Leaderboard
+    ) {
+        review.origin = .shard(number: max(other.number, 1), tag: leaderboard.key.reviewTag)
+        review.succession = (earlier.map(\.succession).max() ?? 0) + 1
+        while leaderboard.members.notes.review(review.id) != nil { review.succession += 1 }
     }
 }

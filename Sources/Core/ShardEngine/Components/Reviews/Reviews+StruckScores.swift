@@ -44,13 +44,10 @@ extension Reviews {
             return
         }
         let best = breaches.remove(at: index)
-        // With the same number, it holds the claims that the first review held. Migrated reviews have none.
-        let origin = ScoreReview.Origin.shard(number: max(review.number, 1), tag: leaderboard.key.reviewTag)
-        var next = ScoreReview(origin, user: review.user, at: best.at, rule: review.rule, score: best.value)
+        var next = ScoreReview(review.origin, user: review.user, at: best.at, rule: review.rule, score: best.value)
         next.reference = review.reference
         for breach in breaches where column.operator == .sum { next.cover(breach.value, in: column) }
-        next.succession = (earlier.map(\.succession).max() ?? 0) + 1
-        while leaderboard.members.notes.review(next.id) != nil { next.succession += 1 }
+        number(&next, like: review, among: earlier, in: leaderboard)
         add(next, after: earlier, in: leaderboard, &record)
     }
 }

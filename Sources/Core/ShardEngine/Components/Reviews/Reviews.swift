@@ -68,8 +68,8 @@ package struct Reviews {
         guard var review = members.notes.review(id) else { return nil }
         (review.state, review.decision, review.isLifted) = (state, state == .open ? nil : decision, false)
         review.outlivedBan = false
-        if review.hides, leaderboard.localMarks(of: review.user) == 0, members.marks.count >= Shard.hiddenCountMax {
-            throw Shard.tooManyHidden
+        if review.hides, leaderboard.localMarks(of: review.user) == 0 {
+            try shard.requireRoom(toHide: 1, in: leaderboard)
         }
         log(.store, review, in: leaderboard, &record)
         shard.updateHiding(of: review.user, in: leaderboard, &record)

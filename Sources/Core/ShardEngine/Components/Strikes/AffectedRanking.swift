@@ -14,6 +14,8 @@ struct AffectedRanking {
     var isSnapshot = false
     /// Older versions didn't note whether a window that they removed had snapshots, so the player's entry must show it.
     var isPresumed = false
+    /// The real time of a snapshot that was taken by a test clock.
+    var takenAt: Timestamp?
 
     /// The ranking's season, unless it is all-time or a snapshot of that.
     var ownSeason: SeasonName? { isSnapshot ? nil : slot?.name }
@@ -45,11 +47,16 @@ struct AffectedRanking {
         return ReplayedEvent(score).counts(in: slot.season, of: slot.window)
     }
 
-    /// Whether the score arrived before the season was sealed. The past of a test clock is only known from scores' times.
+    /// Whether the score arrived before the season was sealed. With a test clock, its own time decides in doubt.
     func wasOpen(for score: RecordedScore) -> Bool {
-        (leaderboard.form.definition.clockOffsetMilliseconds == 0 ? score.receivedAt : score.at) < slot?.closesAt
+        if let takenAt, score.receivedAt != takenAt { return score.receivedAt < takenAt }
+        return (leaderboard.form.definition.clockOffsetMilliseconds == 0 ? score.receivedAt : score.at) < slot?.closesAt
             ?? .never
     }
+}
+
+extension SeasonNote {
+    fileprivate var realTime: NoteKey<Milestone> { NoteKey(in: prefix, "S") }
 }
 
 extension RecordedScore {
@@ -81,7 +88,7 @@ extension Strikes {
     func rankings(affectedBy score: RecordedScore, of whole: Leaderboard) -> [AffectedRanking] {
         var owners: [(Leaderboard, FeedEvent.Dimension?)] = [(whole, nil)]
         for (number, part) in parts(of: score, in: whole) { owners.append((shard.residentLeaderboard(number), part)) }
-        let rebuiltAt = whole.replays.rebuiltAt
+        let (rebuiltAt, hasTestClock) = (whole.replays.rebuiltAt, whole.form.definition.clockOffsetMilliseconds != 0)
         func isSnapshot(_ slot: Leaderboard.SeasonSlot) -> Bool {
             if whole.showsAllTime(slot.window) { return true }
             guard rebuiltAt[slot.window] == nil, let last = whole[Note.lastSnapshot(of: slot.window)] else {
@@ -98,12 +105,22 @@ extension Strikes {
                 .map { slot in
                     AffectedRanking(
                         leaderboard: leaderboard, part: part, slot: slot,
-                        isSnapshot: isSnapshot(slot) || mayBeSnapshot(slot), isPresumed: mayBeSnapshot(slot))
+                        isSnapshot: isSnapshot(slot) || mayBeSnapshot(slot), isPresumed: mayBeSnapshot(slot),
+                        takenAt: hasTestClock ? whole[slot.note.realTime]?.at : nil)
                 }
                 .filter { $0.mayCount(score, windows: whole.form.windowNames, rebuiltAt: rebuiltAt) }
             return ([AffectedRanking(leaderboard: leaderboard, part: part, slot: nil)] + seasons)
                 .filter { !$0.hasLost(score) }
         }
+    }
+
+    /// Events have the real time, and nothing else says what a test clock showed then.
+    func noteRealTime(ofSnapshot slot: Leaderboard.SeasonSlot, in whole: Leaderboard, into record: inout RecordBuilder)
+    {
+        guard whole.form.definition.clockOffsetMilliseconds != 0, whole.showsAllTime(slot.window), !whole.kind.isPart,
+            shard.mayWrite(revision: 3)
+        else { return }
+        shard.note(slot.note.realTime, Milestone(reviewCount: whole.reviewCount, at: record.time), in: whole, &record)
     }
 
     /// Lets later strikes find the snapshots of the windows that a new definition removes.

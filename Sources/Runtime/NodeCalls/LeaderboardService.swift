@@ -106,6 +106,19 @@ package struct Positioned<Value: Sendable>: Sendable {
 package struct SubmissionAnswer: Sendable {
     package var outcome: Result<SubmissionOutcome, ServiceError>
     package var position: LogPosition
+    /// Set by the client's node, and never sent to another.
+    package var nameFailure: NameFailure?
+
+    /// Why the name in a score's metadata wasn't stored, as the error code for setting it directly.
+    package enum NameFailure: String, Error {
+        case invalid = "invalid_name"
+        case blocked = "name_blocked"
+        case taken = "name_taken"
+        case filtered = "request_blocked"
+        case forbidden = "foreign_leaderboard"
+        case planLimit = "plan_limit"
+        case unavailable
+    }
 
     package init(_ outcome: Result<SubmissionOutcome, ServiceError>, at position: LogPosition) {
         self.outcome = outcome

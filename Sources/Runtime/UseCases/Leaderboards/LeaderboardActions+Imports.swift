@@ -71,7 +71,8 @@ extension LeaderboardActions {
             allowed.submissions[index].requestKey = key
         }
         let answers = try await service.submit(allowed, project: project.text, upload: nil)
-        tally.failedNames += await adoptNames(from: allowed, answers, project: project.text, isImport: true)
+        let named = await adoptNames(from: allowed, answers, project: project.text, by: nil, isImport: true)
+        tally.failedNames += named.count { $0.nameFailure != nil }
         for (submission, answer) in zip(allowed.submissions, answers) {
             tally.count(try answer.outcome.get(), line: submission.line)
         }

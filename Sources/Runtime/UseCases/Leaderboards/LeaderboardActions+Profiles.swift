@@ -1,10 +1,11 @@
+import Admission
 import ControlPlane
 import Formats
 import Leaderboards
 import NameRules
 package import NodeCalls
 package import ShardModel
-import Tenancy
+package import Tenancy
 
 /// Players' display names.
 extension LeaderboardActions {
@@ -34,36 +35,74 @@ extension LeaderboardActions {
     ///
     /// The scores are durable by now, so a name that can't be set doesn't fail them. The player's next score retries.
     ///
-    /// - Returns: for an import, how many names may be missing because storing them failed
-    package func adoptNames(from batch: SubmissionBatch, _ answers: [SubmissionAnswer], project: String, isImport: Bool)
-        async -> Int
-    {
-        guard gatekeeper.namePolicy(of: ProjectID(unchecked: project)).isFromMetadata else { return 0 }
-        var wanted: [Profile] = []
-        for (submission, answer) in zip(batch.submissions, answers) where !submission.metadata.isEmpty {
-            guard case .success(let outcome) = answer.outcome, !outcome.isReplay else { continue }
+    /// - Parameter caller: nil for the dashboard
+    /// - Returns: the answers, with their `nameFailure`
+    package func adoptNames(
+        from batch: SubmissionBatch, _ answers: [SubmissionAnswer], project: String, by caller: Caller?, isImport: Bool
+    ) async -> [SubmissionAnswer] {
+        guard gatekeeper.namePolicy(of: ProjectID(unchecked: project)).isFromMetadata else { return answers }
+        var (answers, wanted) = (answers, [(index: Int, user: [UInt8], text: String)]())
+        for (index, submission) in batch.submissions.enumerated() where !submission.metadata.isEmpty {
+            guard case .success(let outcome) = answers[index].outcome, !outcome.isReplay else { continue }
             if case .refused = outcome.status { continue }
             let user = Array(batch.text(submission.user))
             let metadata = batch.text(submission.metadata).withUnsafeBytes {
                 try? JSONValue($0, allowsRepeatedNames: true)
             }
-            guard case .string(let name)? = metadata?["name"], !user.contains(0) else { continue }
-            wanted.append(Profile(user: user, name: name))
+            switch metadata?["name"] ?? .null {
+            case .null: break
+            case .string(let text) where !user.contains(0): wanted.append((index, user, text))
+            default: answers[index].nameFailure = .invalid
+            }
         }
         var current = await names.names(of: wanted.map(\.user), in: project)
-        let changes = wanted.compactMap { profile -> NameChange? in
-            guard profile.name != current[profile.user], let name = try? Nickname(profile.name) else { return nil }
-            let former = current.updateValue(name.text, forKey: profile.user)
-            return former == name.text ? nil : NameChange(user: profile.user, name: name)
+        var changes: [NameChange] = []
+        // Places in `changes`: of each player's latest, and of the one that each score depends on.
+        var (latest, places) = ([[UInt8]: Int](), [Int: Int]())
+        for (index, user, text) in wanted {
+            do throws(NameFailure) {
+                if let name = try newName(text, replacing: current[user], in: project, by: caller) {
+                    (current[user], latest[user]) = (name.text, changes.count)
+                    changes.append(NameChange(user: user, name: name))
+                }
+                places[index] = latest[user]
+            } catch {
+                answers[index].nameFailure = error
+            }
         }
-        if changes.isEmpty { return 0 }
-        let adopt: @Sendable () async -> [NamingOutcome]? = {
-            try? await setNames(changes, in: project, from: .metadata)
+        if changes.isEmpty { return answers }
+        let adopt: @Sendable () async -> [NameFailure?]? = { [changes] in
+            do throws(ServiceError) {
+                return try await setNames(changes, in: project, from: .metadata).map(\.failure)
+            } catch {
+                guard case .refused(.planLimit) = error else { return nil }
+                return Array(repeating: .planLimit, count: changes.count)
+            }
         }
         // An import has no next score to retry with, so it waits as long as it takes.
-        if isImport || changes.count > NamingRequest.countMax { return await adopt() == nil ? changes.count : 0 }
-        _ = await names.attempt(in: project, adopt)
-        return 0
+        let isPatient = isImport || changes.count > NamingRequest.countMax
+        let failures = isPatient ? await adopt() : await names.attempt(in: project, adopt)
+        for (index, place) in places {
+            answers[index].nameFailure = if let failures { failures[place] } else { .unavailable }
+        }
+        return answers
+    }
+
+    /// Checks a name from metadata like one that is set directly. Nil if the player already has it.
+    private func newName(_ text: String, replacing old: String?, in project: String, by caller: Caller?)
+        throws(NameFailure) -> Nickname?
+    {
+        if text == old { return nil }
+        guard let name = try? Nickname(text) else { throw .invalid }
+        if name.text == old { return nil }
+        if let caller, caller.userName == nil, !caller.seesAllLeaderboards { throw .forbidden }
+        // The filter has seen the metadata, but not the normalized name.
+        if let filter = gatekeeper.filter(of: ProjectID(unchecked: project)),
+            gatekeeper.refusal(of: name.text, as: .user, by: filter) != nil
+        {
+            throw .filtered
+        }
+        return name
     }
 
     /// Sets names in order, by the project's rules. After an error, some may be set. The caller checks permissions.
@@ -83,5 +122,18 @@ extension LeaderboardActions {
             names.invalidate(indices.filter { outcomes[$0] == .done }.map { changes[$0].user }, in: project)
         }
         return outcomes
+    }
+}
+
+private typealias NameFailure = SubmissionAnswer.NameFailure
+
+extension NamingOutcome {
+    /// A name that was set directly or reset is meant to win over metadata.
+    fileprivate var failure: NameFailure? {
+        switch self {
+        case .done, .overridden: nil
+        case .taken: .taken
+        case .blocked, .barred: .blocked
+        }
     }
 }

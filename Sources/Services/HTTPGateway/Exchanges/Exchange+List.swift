@@ -53,7 +53,7 @@ extension Exchange {
     func awaitList(after failure: ServiceError?) {
         actor.run {
             self.inFlight.adoptTask()
-            return try await self.gateway.submit(self.score.batch, project: self.project, after: failure)
+            return try await self.gateway.submit(self.score.batch, by: self.caller, after: failure)
         } then: { result in
             do { self.reply(with: try result.get()) } catch { self.failScores(error) }
         }

@@ -110,23 +110,23 @@ extension Exchange {
     /// For a shard on another node, and for a second attempt.
     private func awaitScore(after failure: ServiceError?) {
         actor.run {
-            try await self.gateway.submit(self.score.batch, project: self.project, after: failure)[0]
+            try await self.gateway.submit(self.score.batch, by: self.caller, after: failure)[0]
         } then: { result in
             do {
                 let answer = try result.get()
                 (self.score.outcomes, self.position) = ([try answer.outcome.get()], answer.position)
-                self.replyWithOutcome()
+                self.replyWithOutcome(answer.nameFailure)
             } catch {
                 self.fail(error)
             }
         }
     }
 
-    private func replyWithOutcome() {
+    private func replyWithOutcome(_ nameFailure: SubmissionAnswer.NameFailure? = nil) {
         if case .refused(let refusal) = score.outcomes[0].status {
             return fail(Problem(refusal, of: score.batch.submissions[0]))
         }
-        json.outcome(score.outcomes[0], of: score.batch.submissions[0], in: score.batch, at: position)
+        json.outcome(score.outcomes[0], of: score.batch.submissions[0], in: score.batch, at: position, nameFailure)
         reply(isReplay: score.outcomes[0].isReplay)
     }
 }

@@ -24,12 +24,14 @@ extension GatewayResponder {
             && gatekeeper.namePolicy(of: ProjectID(unchecked: project)).isFromMetadata
     }
 
-    @discardableResult
-    func adoptNames(from batch: SubmissionBatch, _ answers: [SubmissionAnswer], project: String, isImport: Bool = false)
-        async -> Int
+    func adoptNames(
+        from batch: SubmissionBatch, _ answers: [SubmissionAnswer], by caller: Caller, isImport: Bool = false
+    )
+        async -> [SubmissionAnswer]
     {
-        guard mayAdoptNames(from: batch, project: project) else { return 0 }
-        return await actions.adoptNames(from: batch, answers, project: project, isImport: isImport)
+        let project = caller.project.text
+        guard mayAdoptNames(from: batch, project: project) else { return answers }
+        return await actions.adoptNames(from: batch, answers, project: project, by: caller, isImport: isImport)
     }
 }
 

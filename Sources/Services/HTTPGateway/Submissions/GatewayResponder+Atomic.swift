@@ -28,8 +28,8 @@ extension GatewayResponder {
             throw Problem(Denial.replayedSignature)
         }
         sample(updates.batch, answers, inquiry.project)
-        await adoptNames(from: updates.batch, answers, project: inquiry.project)
-        return try answer(answers, to: updates)
+        let named = await adoptNames(from: updates.batch, answers, by: inquiry.caller)
+        return try answer(named, to: updates)
     }
 }
 

@@ -17,7 +17,7 @@ extension GatewayResponder {
         let age = key == nil ? nil : try idempotencyAge(inquiry.request.headers)
         var updates = try await admittedUpdates(in: body(of: inquiry, withAttachment: true), key, inquiry)
         if let age { try await refuseForgotten(&updates, age: age, project: inquiry.project) }
-        let answers = updates.batch.count == 0 ? [] : try await submit(updates.batch, project: inquiry.project)
+        let answers = updates.batch.count == 0 ? [] : try await submit(updates.batch, by: inquiry.caller)
         return try answer(answers, to: updates)
     }
 
@@ -64,24 +64,23 @@ extension GatewayResponder {
         let outcome = try answers[0].result(of: batch.submissions[0], isKnownBySignature: updates.areKnownBySignature)
             .get()
         var writer = JSONWriter()
-        writer.outcome(outcome, of: batch.submissions[0], in: batch, at: answers[0].position)
+        writer.outcome(outcome, of: batch.submissions[0], in: batch, at: answers[0].position, answers[0].nameFailure)
         return answer(writer, headers: outcome.isReplay ? [.idempotencyReplayed: "true"] : [:])
     }
 
     /// Submits a batch. Returns an answer for each submission.
     ///
     /// - Parameter failure: of an earlier attempt. An unknown outcome stays unknown if this attempt fails too.
-    func submit(_ batch: SubmissionBatch, project: String, after failure: ServiceError? = nil)
+    func submit(_ batch: SubmissionBatch, by caller: Caller, after failure: ServiceError? = nil)
         async throws(ServiceError) -> [SubmissionAnswer]
     {
         var doubt = Doubt()
         if let failure { _ = doubt.noting(failure) }
         let answers: [SubmissionAnswer]
-        do { answers = try await submitWithoutNames(batch, project: project, upload: nil) } catch {
+        do { answers = try await submitWithoutNames(batch, project: caller.project.text, upload: nil) } catch {
             throw doubt.last(error)
         }
-        await adoptNames(from: batch, answers, project: project)
-        return answers
+        return await adoptNames(from: batch, answers, by: caller)
     }
 
     func submitWithoutNames(
@@ -271,7 +270,8 @@ struct Updates {
                 }
                 let (answer, submission) = (answers[answered], batch.submissions[answered])
                 switch answer.result(of: submission, isKnownBySignature: areKnownBySignature) {
-                case .success(let outcome): writer.outcome(outcome, of: submission, in: batch, at: answer.position)
+                case .success(let outcome):
+                    writer.outcome(outcome, of: submission, in: batch, at: answer.position, answer.nameFailure)
                 case .failure(let problem): writer.problemElement(problem)
                 }
                 answered += 1

@@ -1,12 +1,14 @@
 import Events
 import Formats
 import Leaderboards
+import NodeCalls
 import ShardModel
 
 extension JSONWriter {
     /// The outcome of a submission in all of its rankings.
     mutating func outcome(
-        _ outcome: SubmissionOutcome, of submission: Submission, in batch: SubmissionBatch, at position: LogPosition
+        _ outcome: SubmissionOutcome, of submission: Submission, in batch: SubmissionBatch, at position: LogPosition,
+        _ nameFailure: SubmissionAnswer.NameFailure? = nil
     ) {
         batch.bytes.withUnsafeBytes { bytes in
             object {
@@ -16,6 +18,7 @@ extension JSONWriter {
                 $0.user(bytes[submission.user])
                 $0.members(of: outcome)
                 if outcome.isReplay { $0.member("replayed", true) }
+                if let nameFailure { $0.member("name_error", nameFailure.rawValue) }
                 $0.member("position", position)
             }
         }

@@ -121,8 +121,8 @@ private struct Upload: Sendable {
             switch await answers {
             case .success(let answers):
                 tally.settle(current, answers)
-                tally.failedNames += await responder.adoptNames(
-                    from: current.batch, answers, project: caller.project.text, isImport: true)
+                let named = await responder.adoptNames(from: current.batch, answers, by: caller, isImport: true)
+                tally.failedNames += named.count { $0.nameFailure != nil }
             case .failure(let problem): tally.interrupt(current, problem)
             }
             if tally.interruption != nil { break }

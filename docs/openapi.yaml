@@ -1186,6 +1186,21 @@ paths:
       responses:
         "200": {description: "The result and a page of its places.", content: {application/json: {schema: {$ref: "#/components/schemas/ResultPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/result/erased:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: listErasedPlaces
+      summary: List the places of erased players in a closed season, best first.
+      description: Requires the `admin` scope. Each `user` is a pseudonym. Hide it to free the place, and show it to give the place back.
+      parameters:
+        - {$ref: "#/components/parameters/query_window", description: "Required. The window name."}
+        - {$ref: "#/components/parameters/query_season", description: "A season ID or `previous`. Defaults to `previous`."}
+        - {$ref: "#/components/parameters/query_limit", description: "The page size. Defaults to 100."}
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: "A page of places.", content: {application/json: {schema: {$ref: "#/components/schemas/ErasedPlacePage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/result/confirm:
     parameters:
       - $ref: "#/components/parameters/id"
@@ -1938,6 +1953,24 @@ components:
             places: {type: array, items: {$ref: "#/components/schemas/Placing"}}
             hidden_claims: {type: array, items: {$ref: "#/components/schemas/HiddenClaim"}, description: "On the first page, up to 100 claims of players who are now hidden."}
             next: {type: [string, "null"]}
+    ErasedPlacePage:
+      type: object
+      required: [season, places, next]
+      properties:
+        season: {type: [string, "null"]}
+        places: {type: array, items: {$ref: "#/components/schemas/ErasedPlace"}}
+        next: {type: [string, "null"]}
+        position: {$ref: "#/components/schemas/Position"}
+    ErasedPlace:
+      allOf:
+        - $ref: "#/components/schemas/ScoreMembers"
+        - type: object
+          required: [user, kept, rank, cohort]
+          properties:
+            user: {type: string, description: "The erased player's pseudonym on this leaderboard."}
+            kept: {type: boolean, description: "False if a ban or a review has freed the place."}
+            rank: {type: [integer, "null"], description: "The rank of a kept place, within its cohort if there are cohorts."}
+            cohort: {type: [integer, "null"]}
     HiddenClaim:
       allOf:
         - $ref: "#/components/schemas/Award"

@@ -120,6 +120,13 @@ class BoardTest(NodeTest):
     def erase(self, user: str) -> None:
         self.assertNotIn("code", self.node.ask("DELETE", f"/v1/users/{user}"))
 
+    def erased_places(self, **query: Any) -> dict[str, int | None]:
+        """The ranks by pseudonym."""
+        return {place["user"]: place["rank"] for place in self.do("GET /result/erased", **DAY | query)["places"]}
+
+    def ranks(self) -> dict[str, int]:
+        return {place["user"]: place["rank"] for place in self.do("GET /result", **DAY)["places"]}
+
     def claim(self, user: str, verb: str = "claim", once: str | None = None) -> str:
         answer = self.node.on(self.board, f"POST /rewards/{user}/{verb}", once=once, **DAY)
         return str(answer.get("reward") or answer["code"])

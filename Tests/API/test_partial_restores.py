@@ -91,6 +91,39 @@ class Leaderboards(BoardTest):
         words = ("restore-part", self.board, "--project", "play", "--leaderboard", self.board, *words)
         return laurel(self.node.folder, admin or self.node.admin, *words, code=code)
 
+    def test_no_erased_player_gets_back_a_place_that_a_moderator_freed(self) -> None:
+        key = self.node.make_key("play", "publishable")
+        guest = self.node.ask("POST", "/v1/sessions", {}, key=key)
+        self.start("freed", DAILY, **{guest["user"]: 95}, local=90, everywhere=80, afterwards=70, late=65, later=64, honest=60, ann=50)
+        self.next_day()
+        self.back_up()
+        for user in (guest["user"], "local", "late"):
+            self.do(f"PUT /hidden/{user}")
+        for user in ("everywhere", "later"):
+            self.node.ask("PUT", f"/v1/hidden/{user}")
+        self.assertNotIn("code", self.node.ask("DELETE", f"/v1/users/{guest['user']}", key=guest["token"]))
+        for user in ("local", "everywhere", "afterwards", "honest"):
+            self.erase(user)
+        freed, kept = self.erased_places()
+        self.do(f"PUT /hidden/{freed}")
+        for is_purged in (False, True):
+            if is_purged:
+                self.destroy()
+                self.erase("late")
+                self.erase("later")
+            self.assertNotIn("Warning", self.restore("--replace"))
+            self.assertEqual((self.ranks(), self.erased_places()), ({"ann": 2}, {freed: None, kept: 1}))
+            self.assertIn(guest["user"], str(self.do("GET /hidden")))
+
+    def test_a_player_who_was_banned_and_erased_before_the_closing_gets_no_place(self) -> None:
+        self.start("early", DAILY, cheat=90, ann=50)
+        self.back_up()
+        self.do("PUT /hidden/cheat")
+        self.erase("cheat")
+        self.next_day()
+        self.restore("--replace")
+        self.assertEqual(self.ranks(), {"ann": 1})
+
     def test_it_returns_whole_and_survives_restarts(self) -> None:
         def state() -> list[Document]:
             rankings = [self.do("GET /top", **query) for query in ({}, DAY, {"dimension": "car:red"})]

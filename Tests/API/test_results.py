@@ -1,5 +1,6 @@
 """Results of closed seasons: kept places, holds, upgrades, minimum scores and stable event ids."""
 
+import itertools
 import json
 import random
 import shutil
@@ -108,9 +109,6 @@ class Results(BoardTest):
             self.assertEqual(found[0], [place for place in found[1] if place[0] not in erased], tie)
 
     def test_a_strike_and_a_replay_keep_the_order_of_names_around_an_erased_one(self) -> None:
-        def ranks() -> dict[str, int]:
-            return {place["user"]: place["rank"] for place in self.do("GET /result", **DAY)["places"]}
-
         self.start("names", tie="member")
         self.play(eve=9, bob=5, dan=5, cid=5, ann=5)
         self.play(ann=7)
@@ -118,14 +116,14 @@ class Results(BoardTest):
         self.erase("cid")
         (cheat,) = eventually(lambda: [score["id"] for score in self.do("GET /scores/ann")["scores"] if score["score"] == 7])
         self.do(f"PUT /strikes/{cheat}")
-        self.assertEqual(ranks(), {"eve": 1, "ann": 2, "bob": 3, "dan": 5})
+        self.assertEqual(self.ranks(), {"eve": 1, "ann": 2, "bob": 3, "dan": 5})
         path = f"/replays/{self.do('POST /replays', {'without_users': ['eve']})['id']}"
         eventually(lambda: self.do(f"GET {path}")["state"] == "ready")
         self.do(f"POST {path}/adopt")
         eventually(lambda: self.do(f"GET {path}")["state"] == "adopted")
-        self.assertEqual(ranks(), {"ann": 1, "bob": 2, "dan": 4})
+        self.assertEqual(self.ranks(), {"ann": 1, "bob": 2, "dan": 4})
         self.node.restart(orderly=False)
-        self.assertEqual(ranks(), {"ann": 1, "bob": 2, "dan": 4})
+        self.assertEqual(self.ranks(), {"ann": 1, "bob": 2, "dan": 4})
 
     def test_an_erasure_neither_promotes_nor_saves_anybody(self) -> None:
         self.start("tiers", tournament={"cohort_size": 3, "leagues": {**LEAGUES, "promote": 3}})
@@ -226,17 +224,79 @@ class Results(BoardTest):
         self.assertEqual(self.announced(), ("reviews", [("ann", "gold"), ("bob", "silver")]))
         self.assertEqual([self.claim("ann"), self.claim("bob")], ["gold", "silver"])
 
-    def test_a_hold_ends_when_the_reviewed_player_is_gone(self) -> None:
-        for board in ["gone", "removed"]:
-            self.start(board, hold_claims="reviews")
-            self.hide_beyond(500)
+    def test_a_hold_ends_when_the_reviewed_player_is_removed(self) -> None:
+        self.start("removed", hold_claims="reviews")
+        self.hide_beyond(500)
+        self.play(eve=900, ann=50)
+        self.next_day()
+        self.do("DELETE /entries/eve")
+        self.assertEqual(self.announced(), ("reviews", [("ann", "gold")]))
+
+    def test_an_erasure_leaves_the_hold_and_the_decision_to_a_moderator(self) -> None:
+        guest = self.node.ask("POST", "/v1/sessions", {}, key=self.node.make_key("play", "publishable"))
+        cases = list(itertools.product((guest["user"], "eve"), ("note", "hide"), (False, True), ("keep", "hide")))
+        for number, (user, reaction, is_banned, _) in enumerate(cases):
+            self.start(f"gone-{number}", hold_claims="reviews")
+            self.do("PUT /rules", {"rules": [{"rule": "beyond", "score": 500, "then": reaction}]})
+            self.play(**{user: 900}, ann=50)
+            self.next_day()
+            if is_banned:
+                self.do(f"PUT /hidden/{user}")
+        self.erase("eve")
+        self.assertNotIn("code", self.node.ask("DELETE", f"/v1/users/{guest['user']}", key=guest["token"]))
+        for orderly in (False, True):
+            self.node.restart(orderly=orderly)
+        for number, (user, reaction, is_banned, decision) in enumerate(cases):
+            self.board = f"gone-{number}"
+            self.assertEqual(self.claim("ann"), "claims_held", number)
+            (pseudonym,) = self.erased_places()
+            self.erase(pseudonym)
+            self.assertEqual(self.do("GET /result", **DAY)["open_reviews"], 1, number)
+            self.assertEqual(self.ranks(), {"ann": 1 if is_banned or reaction == "hide" else 2}, number)
+            self.assertNotIn(repr(user), str(self.node.ask("GET", f"/v1/reviews?leaderboard={self.board}")))
+            self.decide(pseudonym, decision)
+            self.assertEqual(self.claim("ann"), "gold" if is_banned or decision == "hide" else "silver", number)
+
+    def test_a_ban_on_a_pseudonym_frees_its_place_until_it_is_lifted(self) -> None:
+        def state() -> tuple[int | None, int, str]:
+            return self.erased_places()[pseudonym], self.ranks()["ann"], self.do("GET /groups", **DAY)["groups"][0]["group"]
+
+        variants: Document = {"freed": {"dimensions": ["clan", {"name": "car", "of": "run"}]},
+                              "freed-cohort": {"dimensions": ["clan", "car"], "tournament": {"cohort_size": 2},
+                                               "hold_claims": "confirmation"}}
+        for board, definition in variants.items():
+            self.start(board, groups=[{"dimension": "clan"}], **definition)
+            for user, score, clan in (("eve", 900, "cheats"), ("ann", 50, "owls"), ("bob", 40, "owls")):
+                self.submit(board, user, score, dimensions={"clan": clan, "car": "red"})
+            self.next_day()
+            self.erase("eve")
+            self.erase("bob")
+            pseudonym, other = self.erased_places()
+            self.assertEqual(self.erased_places(cursor=self.do("GET /result/erased", limit=1, **DAY)["next"]),
+                             {other: 3 if board == "freed" else 1})
+            self.assertRegex(self.laurel(f"results erased {board}"), rf"1 +{pseudonym} +900")
+            for scope in (f"/v1/leaderboards/{board}", "/v1"):
+                self.node.ask("PUT", f"{scope}/hidden/{pseudonym}")
+                self.assertEqual(state(), (None, 1, "owls"))
+                self.node.ask("DELETE", f"{scope}/hidden/{pseudonym}")
+                self.assertEqual(state(), (1, 2, "cheats"))
+            self.assertEqual(self.scores(board, dimension="car:red", **DAY), {"ann": 50})
+            self.assertEqual(self.audit("player.hide") + self.audit("player.show"), [f"play/{board}/{pseudonym}"] * 2)
+        for option, rank in (("", None), ("--undo", 1)):
+            self.assertEqual(json.loads(self.laurel(f"results free {board} {pseudonym} --json {option}"))["rank"], rank)
+        with self.assertRaises(subprocess.CalledProcessError):
+            self.laurel(f"results free {board} ann")
+
+    def test_a_player_who_returns_has_no_link_to_their_pseudonym(self) -> None:
+        self.start("twice")
+        for _ in range(2):
             self.play(eve=900, ann=50)
             self.next_day()
-            if board == "gone":
-                self.erase("eve")
-            else:
-                self.do("DELETE /entries/eve")
-            self.assertEqual(self.announced(), ("reviews", [("ann", "gold")]))
+            self.erase("eve")
+        (first,), (second,) = self.erased_places(), self.erased_places(season="previous")
+        for user in ("eve", second):
+            self.do(f"PUT /hidden/{user}")
+        self.assertEqual(self.erased_places() | self.erased_places(season="previous"), {first: 1, second: None})
 
     def test_a_held_result_outlasts_new_rules_and_expiry_until_it_is_confirmed(self) -> None:
         self.start("held", hold_claims="confirmation", expire={"seasons_kept": 1})

@@ -72,6 +72,17 @@ class Winners(DisplayTest):
         self.assertRegex(self.words(self.response.headers["location"]), "(?s)p1gold, claimed999.*The claim is upgraded")
         self.assertIn("no claim to upgrade", self.browse(form))
 
+    def test_an_erased_winners_place_is_freed_and_given_back(self) -> None:
+        self.play(2, rewards=[{"name": "gold", "rank": 1}])
+        self.do("PUT", f"{BOARD}/rules", {"rules": [{"rule": "beyond", "score": 5000}]})
+        self.do("POST", "/v1/scores/update", {"leaderboard": "harbour", "user": "p0", "score": 9999})
+        season = self.end_season()
+        self.do("DELETE", "/v1/users/p0")
+        self.assertRegex(self.words(f"{HOME}/review"), "erased-[0-9a-f]{16}")
+        for action, rank in (("free-place", 1), ("keep-place", 2)):
+            self.assertEqual(self.post(f"{PAGE}/result?{season}", {"do": action}), 303)
+            self.assertEqual(self.do("GET", f"{BOARD}/result?{season}")["places"][0]["rank"], rank)
+
     def test_winners_without_cohorts_end_with_the_last_reward(self) -> None:
         self.play(1000, rewards=[{"name": "gold", "rank": 501}])
         self.assertEqual(self.players(f"{PAGE}/result?show=winners"), list(range(501)))

@@ -121,6 +121,7 @@ extension Route: CustomTestStringConvertible {
             method: .post, path: "/v1/leaderboards/race/rewards/ann/upgrade?window=w&season=s", needs: .admin,
             success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/result?window=w", needs: .admin, success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/result/erased?window=w", needs: .admin, success: 404),
         Row(method: .post, path: "/v1/leaderboards/race/result/confirm?window=w&season=s", needs: .admin, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/scores/ann", needs: .admin),
         Row(method: .get, path: "/v1/leaderboards/race/strikes", needs: .admin),

@@ -186,6 +186,8 @@ export interface Group extends Scored {
 export interface ResultCalls {
   /** A season's state and a page of its places. */
   result(query: SeasonQuery): Promise<SeasonResult & Paged & { places: Placing[] }>
+  /** A page of the places of erased players. Hide a place's `user` to free it. */
+  erasedPlaces(query: Omit<SeasonQuery, 'user'>): Promise<Paged & { season: string | null, places: ErasedPlace[] }>
   /** Settles a held result, which allows claims. */
   confirm(season: SeasonName): Promise<SeasonResult>
   /** A page of a season's winners. They can claim once it is `final`. */
@@ -256,6 +258,14 @@ export interface Scored {
   /** The first of `scores`. */
   score: Score
   scores: Score[]
+}
+
+export interface ErasedPlace extends Scored {
+  /** A pseudonym. */
+  user: string
+  kept: boolean
+  rank: number | null
+  cohort: number | null
 }
 
 export interface Placing extends Scored {

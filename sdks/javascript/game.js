@@ -367,6 +367,10 @@ class Leaderboard extends internals.Leaderboard {
     return this.#list('result', 'places', query)
   }
 
+  async erasedPlaces(query = {}) {
+    return this.#list('result/erased', 'places', query)
+  }
+
   async confirm(query = {}) {
     return convert(await this.#call('POST', 'result/confirm', query))
   }

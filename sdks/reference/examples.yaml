@@ -141,6 +141,11 @@ Results:
     python: result = laurel.leaderboard("cup").result(window="weekly")
     csharp: var result = await laurel.Leaderboard("cup").ResultAsync("weekly");
     swift: 'let result = try await laurel.leaderboard("cup").result(window: "weekly")'
+  listErasedPlaces:
+    id: cup
+    query: window=weekly
+    javascript: "const { places } = await laurel.leaderboard('cup').erasedPlaces({ window: 'weekly' })"
+    python: places = laurel.leaderboard("cup").erased_places(window="weekly").places
   confirmResult:
     id: cup
     query: window=weekly&season=2026-W47

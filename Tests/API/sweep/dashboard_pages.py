@@ -19,8 +19,8 @@ EDGES = [*ODD_TEXTS, *map(str, ODD_NUMBERS)]
 CLUSTER_ACTIONS = {"drain"}
 # These succeed only with Stripe, in test_payments.py.
 STRIPE_ACTIONS = {"portal"}
-# These succeed only after a winner is banned, in test_winner_pages.py.
-CLAIM_ACTIONS = {"upgrade-claim"}
+# Pages offer these only after a winner is banned or erased, as in test_winner_pages.py.
+CLAIM_ACTIONS = {"upgrade-claim", "free-place", "keep-place"}
 # A user's own account is independent of projects and roles. test_account_pages.py covers it.
 ACCOUNT_ACTIONS = {"password", "verify", "switch", "enable", "renew", "disable"}
 # Outside a project, but about its tenant.
@@ -84,7 +84,8 @@ class DashboardPages:
                   for action in ("retry", "retry-failed", "skip")]
         forms += [Form("POST", "/service", {"do": action, "node": "1"}) for action in CLUSTER_ACTIONS]
         forms += [Form("POST", f"{self.home}/plan/change", {"do": action}) for action in STRIPE_ACTIONS]
-        forms += [Form("POST", held.path.removesuffix("/result"), held.fields | {"do": action, "user": PLAYER}) for action in CLAIM_ACTIONS]
+        forms += [Form("POST", held.path.removesuffix("/result"), held.fields | {"do": action, "user": "erased-0" if "place" in action else PLAYER})
+                  for action in sorted(CLAIM_ACTIONS)]
         forms.append(Form("POST", f"{self.home}/player", {"do": "reset-name", "user": PLAYER}))
         # A page may be out of date, so each leaderboard also gets the forms of the others.
         forms += [Form("POST", form.path.replace(own.id, board.id), form.fields)

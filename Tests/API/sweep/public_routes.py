@@ -24,6 +24,7 @@ SCOPES = {
     "write": {"submitScores", "submitAtomically", "uploadScores", "getReceipt", "joinTournament", "claimReward", "joinGroup", "leaveGroup",
               "setName"},
     "admin": {"listHidden", "listHiddenEverywhere", "getRules", "listReviews", "listReplays", "getReplay", "getResult", "listScores",
+              "listErasedPlaces",
               "listStrikes", "exportUser", "listDeletedLeaderboards", "listAdoptions"}}
 # A key for some leaderboards gets a filtered response from the first group, and is refused by the second.
 FILTERED = {"listLeaderboards", "listEvents", "exportEvents", "listReviews", "makeTicket", "getProfile"}
@@ -152,7 +153,7 @@ class PublicRoutes:
                 self.project.ask("POST", f"{board.path}/replays/{known['replay']()}/adopt")
             case "endSeason":
                 extra = {"window": "weekly", "season": self.season(board, "current")}
-            case "listRewards" | "getResult" | "listResets":
+            case "listRewards" | "getResult" | "listErasedPlaces" | "listResets":
                 extra = {"window": "weekly"}
             case "claimReward" | "upgradeClaim" | "confirmResult":
                 extra = {"window": "weekly", "season": self.season(board, "previous")}

@@ -7,7 +7,7 @@ from ._contests import Column, Definition, Group, Groups, Season, Seasons, Stand
 from ._errors import FieldError, LaurelError
 from ._leaderboard import AsyncLeaderboard, AsyncPage
 from ._queue import AsyncQueue, Queued, QueueOptions
-from ._results import Placing, SeasonResult, Winner, Winners
+from ._results import ErasedPlace, ErasedPlaces, Placing, SeasonResult, Winner, Winners
 from ._statistics import Bucket, Distance, Mark, ScorePlace, ScoreRange, Tier, Tiers
 from ._store import DirectoryStore, Store
 from ._strikes import EntryChange, RecordedScore, ScorePage, StrikeOutcome
@@ -16,8 +16,8 @@ from ._values import Entry, Place, Ranks, Score, Update, WindowPlace
 
 __all__ = [
     "AsyncLaurel", "AsyncLeaderboard", "AsyncPage", "AsyncQueue", "Bucket", "Column", "Definition", "DirectoryStore", "Distance", "Entry",
-    "EntryChange", "FieldError", "Group", "Groups", "Laurel", "LaurelError", "Leaderboard", "Mark", "Page", "Place", "Placing", "Player",
-    "Queue", "QueueOptions", "Queued", "Ranks", "RecordedScore", "Score", "ScorePage", "ScorePlace", "ScoreRange", "Season",
-    "SeasonResult", "Seasons", "Standing", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament", "TransferCode", "Update",
-    "WindowPlace", "Winner", "Winners", "player_token",
+    "EntryChange", "ErasedPlace", "ErasedPlaces", "FieldError", "Group", "Groups", "Laurel", "LaurelError", "Leaderboard", "Mark", "Page",
+    "Place", "Placing", "Player", "Queue", "QueueOptions", "Queued", "Ranks", "RecordedScore", "Score", "ScorePage", "ScorePlace",
+    "ScoreRange", "Season", "SeasonResult", "Seasons", "Standing", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament", "TransferCode",
+    "Update", "WindowPlace", "Winner", "Winners", "player_token",
 ]

@@ -15,7 +15,7 @@ from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournamen
 from ._errors import LaurelError
 from ._leaderboard import AsyncLeaderboard, AsyncPage
 from ._queue import AsyncQueue, QueueOptions
-from ._results import SeasonQuery, SeasonResult, Winner, Winners
+from ._results import ErasedPlaces, SeasonQuery, SeasonResult, Winner, Winners
 from ._session import OnWaiting, Options
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
 from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
@@ -243,6 +243,10 @@ class Leaderboard:
     def result(self, *, window: str, **query: Unpack[SeasonQuery]) -> SeasonResult:
         """A season's state and a page of its places. Needs the admin scope."""
         return wait(self._board.result(window=window, **query))
+
+    def erased_places(self, *, window: str, season: str = "previous", **paging: Unpack[Paging]) -> ErasedPlaces:
+        """A page of the places of erased players. Hide a place's `user` to free it. Needs the admin scope."""
+        return wait(self._board.erased_places(window=window, season=season, **paging))
 
     def confirm(self, *, window: str, season: str) -> SeasonResult:
         """Settles a held result, which allows claims. Needs the admin scope."""

@@ -8,7 +8,7 @@ from typing import Any, Unpack
 
 from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournament
 from ._errors import LaurelError
-from ._results import SeasonQuery, SeasonResult, Winner, Winners
+from ._results import ErasedPlaces, SeasonQuery, SeasonResult, Winner, Winners
 from ._session import OnWaiting, Session
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
 from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
@@ -144,6 +144,10 @@ class AsyncLeaderboard:
     async def result(self, *, window: str, **query: Unpack[SeasonQuery]) -> SeasonResult:
         """A season's state and a page of its places. Needs the admin scope."""
         return SeasonResult.of(await self._read("result", {**query, "window": window}))
+
+    async def erased_places(self, *, window: str, season: str = "previous", **paging: Unpack[Paging]) -> ErasedPlaces:
+        """A page of the places of erased players. Hide a place's `user` to free it. Needs the admin scope."""
+        return ErasedPlaces.of(await self._read("result/erased", {**paging, "window": window, "season": season}))
 
     async def confirm(self, *, window: str, season: str) -> SeasonResult:
         """Settles a held result, which allows claims. Needs the admin scope."""

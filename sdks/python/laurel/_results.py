@@ -83,5 +83,25 @@ class SeasonResult:
             [Placing.of(row) for row in page.get("places", [])], page.get("next"))
 
 
+@dataclass(frozen=True)
+class ErasedPlace(Scored):
+    user: str  # A pseudonym.
+    kept: bool
+    rank: int | None
+    cohort: int | None
+
+
+@dataclass(frozen=True)
+class ErasedPlaces:
+    season: str | None
+    places: list[ErasedPlace]
+    next_cursor: str | None
+
+    @classmethod
+    def of(cls, page: Document) -> Self:
+        places = [ErasedPlace(scores(row), row["user"], row["kept"], row["rank"], row["cohort"]) for row in page["places"]]
+        return cls(page["season"], places, page["next"])
+
+
 def claim_in(row: Document, name: str) -> Winner | None:
     return Winner.of({"user": row["user"], **row[name]}) if row.get(name) else None

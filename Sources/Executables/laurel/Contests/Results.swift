@@ -3,7 +3,8 @@ import Formats
 
 struct Results: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "The result of a season: show, erased, confirm.", subcommands: [Show.self, Erased.self, Confirm.self])
+        abstract: "The result of a season: show, erased, free, confirm.",
+        subcommands: [Show.self, Erased.self, Free.self, Confirm.self])
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -41,18 +42,47 @@ struct Results: AsyncParsableCommand {
 
     struct Erased: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List the places of erased players. To free one, ban its pseudonym like any other user.")
+            abstract: "List the places of erased players, with their pseudonyms.")
         @OptionGroup var board: BoardOptions
         @Option(help: "The window's name.") var window: String
         @Option(help: "Such as 2026-W47.") var season = "previous"
 
         func run() async throws {
-            let page = try await allPages(of: "places") { cursor, count in
+            let page = try await fetch()
+            if board.json { return try Output.json(page) }
+            Output.say(Table(["rank", "user", "score", "cohort", "kept"], page[list: "places"]).text)
+        }
+
+        func fetch() async throws -> JSONValue {
+            try await allPages(of: "places") { cursor, count in
                 let query = [("window", window), ("season", season), ("cursor", cursor), ("limit", count)]
                 return try await patiently { try await board.ask(.get, "result/erased", query) }
             }
-            if board.json { return try Output.json(page) }
-            Output.say(Table(["rank", "user", "score", "cohort", "kept"], page[list: "places"]).text)
+        }
+    }
+
+    struct Free: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Free an erased player's places in all seasons, by banning their pseudonym.")
+        @OptionGroup var erased: Erased
+        @Argument(help: "As listed by laurel results erased.") var pseudonym: String
+        @Flag(help: "Give the places back.") var undo = false
+
+        func run() async throws {
+            // A ban on a mistyped name would succeed.
+            _ = try await place()
+            _ = try await erased.board.ask(undo ? .delete : .put, "hidden/\(pseudonym)", [])
+            let place = try await place()
+            if undo, place[field: "rank"] == .null {
+                throw Failure(.conflict, "The place is still free, because a review or the project hides its player.")
+            }
+            try erased.board.show(place, "user", "score", "kept", "rank")
+        }
+
+        private func place() async throws -> JSONValue {
+            guard let place = try await erased.fetch()[list: "places"].first(where: { $0[text: "user"] == pseudonym })
+            else { throw Failure(.notFound, "This season has no such pseudonym. See laurel results erased.") }
+            return place
         }
     }
 

@@ -8,7 +8,7 @@ package enum LeaderboardCalls {
         NamesQuestion.self, ExportQuestion.self,
         CreationRequest.self, UpdateRequest.self, DeletionRequest.self, VersionDeletionRequest.self,
         TrashQuestion.self, UndeletionRequest.self, TrashPurgeRequest.self, TrashErasureRequest.self,
-        AbsencesQuestion.self, RestoreStepRequest.self,
+        AbsencesQuestion.self, RestoreStepRequest.self, SelfErasureListing.self, ErasedPlacesQuestion.self,
         AttachmentQuestion.self, PlayerQuestion<AttachmentQuestion>.self, AttachmentExportRequest.self,
         RemovalRequest.self, ReviewRulesQuestion.self, ReviewRulesRequest.self, ReviewsQuestion.self,
         ReviewDecisionRequest.self, ReviewImportRequest.self, ReviewedBoardsQuestion.self,

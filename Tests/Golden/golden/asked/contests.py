@@ -118,5 +118,6 @@ def contest_state() -> Iterator[Step]:
         "coins", "coins/top", "cup-daily", "cup-daily/tournament?user=ann", "cup-daily/tournament?user=cleo",
         f"cup-daily/rewards?{SEASON}", f"cup-daily/top?{SEASON}&dimension=cohort:1",
         "cup-daily/groups", f"cup-daily/groups?by=country&{SEASON}", "cup-daily/groups/owls", f"held/result?{SEASON}", "held/strikes",
+        f"held/result/erased?{SEASON}",
     ):  # fmt: skip
         yield lab(f"GET /v1/leaderboards/{target}")

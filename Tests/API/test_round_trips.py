@@ -105,6 +105,18 @@ class RoundTrips(CommandTest):
             found = [{name: entry[name] for name in entry if name != "dimensions"} for page in pages for entry in page["entries"]]
             self.assertEqual(found, expected, seed)
 
+    def test_pages_leave_out_players_who_are_erased_meanwhile(self) -> None:
+        self.create("race", {})
+        self.ask("POST", "/v1/scores/update", {"updates": [{"leaderboard": "race", "user": f"p{n}", "score": -n} for n in range(1, 13)]})
+        cursor = self.page("a")["next"]
+        self.page("a", cursor)
+        for number in (4, 5, 6, 8, 12):
+            self.ask("DELETE", f"/v1/users/p{number}")
+        retried = self.page("a", cursor)
+        last = self.page("a", retried["next"])
+        found = [(entry["user"], entry["rank"]) for entry in retried["entries"] + last["entries"]]
+        self.assertEqual((found, last["next"]), ([(f"p{number}", number) for number in (7, 9, 10, 11)], None))
+
     def test_sorted_sets_and_the_limits_of_exports(self) -> None:
         def redis(commands: str) -> None:
             run("redis-cli", "-p", str(self.redis), input=f"AUTH {self.key}\n{commands}\n")

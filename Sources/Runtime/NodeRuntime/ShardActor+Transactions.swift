@@ -1,3 +1,4 @@
+import ClusterTopology
 import Leaderboards
 import NodeCalls
 package import ShardEngine

@@ -217,10 +217,8 @@ struct DraftSample: StateSample {
 struct TransactionSample: StateSample {
     var contract: Contract {
         Contract(
-            scope: .leaderboard, endedBy: [.deletion], isRestored: false,
-            erasure: .keeps(because: "Erasure doesn't stop writes in flight"),
-            selfErasure: .keeps(because: "Erasure doesn't stop writes in flight"), purge: .removes,
-            export: .omits(because: "It lasts for seconds"), payer: .storedBytes)
+            scope: .leaderboard, endedBy: [.deletion], isRestored: false, erasure: .removes, selfErasure: .removes,
+            purge: .removes, export: .omits(because: "It lasts for seconds"), payer: .storedBytes)
     }
 
     func fill(_ project: TestProject) throws {
@@ -241,7 +239,7 @@ struct TransactionSample: StateSample {
     }
 }
 
-/// The second page of an export in progress. It shows the ranking as it was, even after an erasure.
+/// The second page of an export in progress, which has the player.
 struct RankingExportSample: StateSample {
     private func page(_ offset: Int, for user: [UInt8], in project: TestProject) throws -> ExportPage? {
         let request = ExportRequest(name: "\(user[0])", isReversed: user == TestProject.ann, offset: offset, limit: 1)
@@ -252,8 +250,7 @@ struct RankingExportSample: StateSample {
     var contract: Contract {
         Contract(
             scope: .leaderboard, endedBy: [.replay, .recovery, .eviction, .split, .move, .reranking], isRestored: false,
-            erasure: .keeps(because: "It lasts for minutes"), selfErasure: .keeps(because: "It lasts for minutes"),
-            purge: .removes, export: .omits(because: "It copies entries"),
+            erasure: .removes, selfErasure: .removes, purge: .removes, export: .omits(because: "It copies entries"),
             payer: .nobody(because: "A project has at most eight, in memory"))
     }
 

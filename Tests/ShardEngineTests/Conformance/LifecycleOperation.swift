@@ -167,6 +167,16 @@ extension TestProject {
     private func erase(_ kind: ErasureKind) throws {
         let (user, isByPlayer) = (Self.ann, kind != .complete)
         _ = try send(.listErasure(user: user, kind: kind), to: ErasureList.key(of: name))
+        for key in listedKeys {
+            // An atomic submission commits while the erasure waits for it.
+            let shard = try shard(of: key)
+            guard case .hold? = shard.missing(toErase: user, from: key).first else { continue }
+            for promise in shard.inMemory(key)?.promises ?? [] where promise.batch.users.contains(user) {
+                try change(key) {
+                    try $0.atomicSubmissions.finish(promise.transaction, isCommitted: true, in: key, into: &$1)
+                }
+            }
+        }
         for key in listedKeys { try change(key) { try $0.erase(key, user: user, kind: kind, into: &$1) } }
         try change(directory) { $0.eraseProfile(of: user, in: name, keepsResets: isByPlayer, into: &$1) }
         for harness in cluster.all {

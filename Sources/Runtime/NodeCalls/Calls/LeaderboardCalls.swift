@@ -4,6 +4,8 @@ package import Leaderboards
 package enum LeaderboardCalls {
     /// A new call is added here.
     package static let all: [any LeaderboardCall.Type] = [
+        FenceRequest.self, ErasureProgressRequest.self, SessionChange<NamingRequest>.self,
+        SessionChange<TournamentRequest>.self, SessionChange<MembershipRequest>.self,
         NamingRequest.self, NameRemovalRequest.self, ProfileQuestion.self, ProfileSearchQuestion.self,
         NamesQuestion.self, ExportQuestion.self,
         CreationRequest.self, UpdateRequest.self, DeletionRequest.self, VersionDeletionRequest.self,

@@ -73,7 +73,9 @@ extension LeaderboardActions {
         if changes.isEmpty { return answers }
         let adopt: @Sendable () async -> [NameFailure?]? = { [changes] in
             do throws(ServiceError) {
-                return try await setNames(changes, in: project, from: .metadata).map(\.failure)
+                return try await setNames(
+                    changes, in: project, from: .metadata, accountGeneration: batch.accountGeneration
+                ).map(\.failure)
             } catch {
                 guard case .refused(.planLimit) = error else { return nil }
                 return Array(repeating: .planLimit, count: changes.count)
@@ -106,7 +108,9 @@ extension LeaderboardActions {
     }
 
     /// Sets names in order, by the project's rules. After an error, some may be set. The caller checks permissions.
-    package func setNames(_ changes: [NameChange], in project: String, from source: NameSource)
+    package func setNames(
+        _ changes: [NameChange], in project: String, from source: NameSource, accountGeneration: Int? = nil
+    )
         async throws(ServiceError) -> [NamingOutcome]
     {
         let policy = gatekeeper.namePolicy(of: ProjectID(unchecked: project))
@@ -117,7 +121,7 @@ extension LeaderboardActions {
         for indices in allowed.chunks(of: NamingRequest.countMax) {
             let batch = indices.map { changes[$0] }
             let request = NamingRequest(batch, in: project, from: source, areUnique: policy.isUnique)
-            let results = try await service.apply(request).value
+            let results = try await service.apply(request, accountGeneration: accountGeneration).value
             for (index, outcome) in zip(indices, results) { outcomes[index] = outcome }
             names.invalidate(indices.filter { outcomes[$0] == .done }.map { changes[$0].user }, in: project)
         }

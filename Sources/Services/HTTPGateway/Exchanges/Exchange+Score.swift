@@ -69,6 +69,7 @@ extension Exchange {
     func submit(for caller: Caller) throws {
         if !score.isList, score.batch.mayNameLogin(besides: caller.userName) { return handOverLogin() }
         score.batch.offlineSecondsMax = caller.offlineSecondsMax
+        score.batch.accountGeneration = caller.accountGeneration
         try check(for: caller)
         if score.isList { return try submitList(for: caller) }
         score.withLeaderboard { setKey(id: $0, of: caller) }

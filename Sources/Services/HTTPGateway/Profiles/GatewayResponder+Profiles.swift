@@ -63,7 +63,8 @@ extension GatewayResponder {
         let outcome =
             try query.flag(.force)
             ? await actions.forceName(change, by: inquiry.principal)
-            : await actions.setNames([change], in: inquiry.project, from: .profile)[0]
+            : await actions.setNames(
+                [change], in: inquiry.project, from: .profile, accountGeneration: caller.accountGeneration)[0]
         if let problem = outcome.problem { throw problem }
         return answer { $0.profile(user, change.name?.text) }
     }

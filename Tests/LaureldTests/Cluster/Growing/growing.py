@@ -173,10 +173,13 @@ def erasure(cluster: Launched) -> None:
     with cluster.running(*options):
         cluster.ask(0, "DELETE", "users/eve")
     with cluster.running(*options):
+        # Like a backup during the move, a second run keeps the records of the move as they are.
+        until("it is backed up", lambda: cluster.try_laurel("backup", "continued").returncode == 0)
         move("eu")
-        cluster.laurel("backup", "erased")
-    stored = b"".join(file.read_bytes() for file in cluster.directory.glob("erased/shards/*/*"))
-    assert set(re.findall(rb"street of (...)", stored)) == {b"kim"}
+        for name in ("erased", "continued"):
+            cluster.laurel("backup", name)
+            stored = b"".join(file.read_bytes() for file in cluster.directory.glob(f"{name}/shards/*/*"))
+            assert set(re.findall(rb"street of (...)", stored)) == {b"kim"}, name
 
 
 def regions(cluster: Launched) -> None:

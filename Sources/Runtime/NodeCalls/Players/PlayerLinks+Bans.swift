@@ -17,7 +17,7 @@ extension PlayerLinks {
         if isLinked, service.clusterSupports(revision: 3) {
             do {
                 return try await change(isBanned ? .add : liftsAll ? .removeAll : .remove, id, account, on: leaderboard)
-            } catch ServiceError.unknownOperation {
+            } catch let error as ServiceError where error == .unknownOperation {
                 // The player directory is in a region that runs an earlier release.
             }
         }
@@ -116,7 +116,14 @@ extension PlayerLinks {
     func store(_ isBanned: Bool, _ id: [UInt8], on leaderboard: String?) async throws -> Bool {
         if let leaderboard {
             let request = HidingRequest(key(leaderboard), user: id, isHidden: isBanned)
-            return try await service.apply(ReportedHidingRequest(request)).value
+            let isChange = try await service.apply(ReportedHidingRequest(request)).value
+            do throws(ServiceError) {
+                if !isBanned { try await service.updateInheritedHiding(of: id, from: request.key) }
+            } catch {
+                // Only this error leaves an audit entry.
+                throw isChange ? ServiceError.outcomeUnknown("copies of the set may still hide the player") : error
+            }
+            return isChange
         }
         let wasBanned = try await service.isBanned(id, in: project)
         // Sent in any case: an earlier call may have reached only some of the shards.

@@ -80,7 +80,7 @@ class Fences(PlayerTest):
         self.assertEqual(self.own(session, "PUT /players/{}", {"name": "Ann"})["name"], "Ann")
 
     def test_pages_keep_the_fence_and_a_node_finishes_them_after_a_crash(self):
-        self.create("a", **WEEKLY, dimensions=["clan"], groups=[{"by": "clan"}])
+        self.create("a", **WEEKLY, dimensions=["clan"], groups=[{"dimension": "clan"}])
         self.create("cup", **WEEKLY, tournament={"window": "week"})
         for number in range(5000):
             self.create(f"m{number}")

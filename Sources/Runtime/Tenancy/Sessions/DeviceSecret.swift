@@ -15,7 +15,7 @@ package struct DeviceSecret: Sendable {
     package let generation: Int
     /// The login that it came from.
     package let login: String?
-    package let device: DeviceID
+    package var device: DeviceID
 
     package init(for state: AccountState, login: String? = nil, device: DeviceID) {
         (user, generation) = (String(decoding: state.user, as: UTF8.self), state.generation)

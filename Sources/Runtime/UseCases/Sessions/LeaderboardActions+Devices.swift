@@ -108,6 +108,22 @@ extension LeaderboardActions {
 }
 
 extension AccountRoster {
+    /// Lists a secret's device, and returns its ID. A new device moves on to the next millisecond if its own is taken.
+    ///
+    /// Errors are ignored, since a full plan or disk must not keep players out, and each renewal tries again.
+    func list(_ secret: DeviceSecret, isNew: Bool) async -> DeviceID {
+        var id = secret.device
+        for _ in 0..<16 {
+            let request = DeviceRequest(
+                .list, of: Array(secret.user.utf8), in: project.text, device: Device(id, hasLogin: secret.login != nil),
+                generation: secret.generation)
+            let isAdded = try? await service.apply(request).value
+            guard isNew, isAdded == false else { break }
+            id = DeviceID(time: id.time.advanced(by: .milliseconds(1)))
+        }
+        return id
+    }
+
     func devices(of user: [UInt8]) async throws(ServiceError) -> [Device] {
         guard user.first == UInt8(ascii: "_") else { return [] }
         do throws(ServiceError) {

@@ -52,15 +52,12 @@ package struct PlayerSessions: Sendable {
         let (service, project) = (roster.service, caller.project)
         let keys = try await service.deviceKeys(of: project.text, proposing: gatekeeper.deviceKey(of: project))
         guard let current = keys.last else { throw Denial.unavailable }
-        let (state, secret, key) = try await identify(proof, keys)
+        let (state, proposed, key) = try await identify(proof, keys)
+        var secret = proposed
         // Older nodes can't read a token that names its device. They have all left once a device was signed out.
         let knowsDevices = service.clusterSupports(revision: 3) || !state.signedOut.isEmpty
         if knowsDevices, secret.device != .first || state.generation > 0 {
-            // A full plan or disk must not keep players out. Each renewal tries again.
-            _ = try? await service.apply(
-                DeviceRequest(
-                    .list, of: state.user, in: project.text,
-                    device: Device(secret.device, hasLogin: secret.login != nil), generation: state.generation))
+            secret.device = await roster.list(secret, isNew: key == nil)
         }
         let seconds = gatekeeper.sessionSettings(of: project).tokenSeconds
         let token = gatekeeper.sessionToken(

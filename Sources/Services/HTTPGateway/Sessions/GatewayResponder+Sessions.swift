@@ -12,7 +12,7 @@ extension GatewayResponder {
     static let sessionRoutes = [
         Route(.post, "/v1/sessions", scope: .publishable) { try await $0.signIn($1, $3) },
         Route(.post, "/v1/players/{user}/links", scope: .write) { try await $0.linkLogin($1, $2, $3) },
-        Route(.post, "/v1/players/{user}/transfer-codes", scope: .write) { try await $0.offerTransfer($1, $2, $3) },
+        Route(.post, "/v1/players/{user}/transfer-codes", scope: .admin) { try await $0.offerTransfer($1, $2, $3) },
     ]
 
     func signIn(_ inquiry: Inquiry, _: Query) async throws -> Response {

@@ -26,7 +26,9 @@ extension Route {
     ]
 
     /// Their handlers check that the user is the caller.
-    private static let forSessions: Set<String> = ["GET /v1/users/{user}/export", "DELETE /v1/users/{user}"]
+    private static let forSessions: Set<String> = [
+        "GET /v1/users/{user}/export", "DELETE /v1/users/{user}", "POST /v1/players/{user}/transfer-codes",
+    ]
 
     static func exemption(of method: HTTPRequest.Method, _ template: String) -> ScopeExemption {
         let name = "\(method.rawValue) \(template)"

@@ -873,9 +873,54 @@ paths:
     post:
       operationId: createTransferCode
       summary: Create a code that signs a guest in on another device.
-      description: Requires the guest's session token in place of a key.
+      description: With the guest's session token, the code lasts ten minutes. With a key that has the `admin` scope for all leaderboards, it lasts 24 hours.
       responses:
         "201": {description: The code replaces the previous one and works once., content: {application/json: {schema: {$ref: "#/components/schemas/TransferCode"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/devices:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: listDevices
+      summary: List the devices that a player has signed in on.
+      description: Requires the `admin` scope for all leaderboards.
+      responses:
+        "200": {description: "The first device, the latest 16 others and those that were signed out.", content: {application/json: {schema: {$ref: "#/components/schemas/DeviceList"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/sign-out:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    post:
+      operationId: signOutDevice
+      summary: End the secret and tokens of one of a player's devices, or of all.
+      description: Requires the `admin` scope for all leaderboards.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SignOut"}}}}
+      responses:
+        "204": {description: The device is signed out.}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/device-keys:
+    get:
+      operationId: listDeviceKeys
+      summary: List the keys whose device secrets are accepted.
+      description: Requires the `admin` scope for all leaderboards.
+      responses:
+        "200": {description: "The keys, oldest first.", content: {application/json: {schema: {$ref: "#/components/schemas/DeviceKeys"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/device-keys/rotate:
+    post:
+      operationId: rotateDeviceKey
+      summary: Create a key for device secrets. Devices get a new secret when they renew their token.
+      description: Requires the `admin` scope for all leaderboards. A project can have eight keys.
+      responses:
+        "200": {description: "The keys, oldest first.", content: {application/json: {schema: {$ref: "#/components/schemas/DeviceKeys"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/device-keys/retire:
+    post:
+      operationId: retireDeviceKeys
+      summary: End the device secrets of all keys but the newest.
+      description: Requires the `admin` scope for all leaderboards. It can't be undone.
+      responses:
+        "200": {description: The remaining key., content: {application/json: {schema: {$ref: "#/components/schemas/DeviceKeys"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/users/{user}:
     parameters:
@@ -2102,7 +2147,40 @@ components:
         name: {type: string, description: Absent if the player has none.}
         token: {type: string, description: An opaque player token.}
         expires_in: {type: integer, description: The token's lifetime in seconds.}
-        device_secret: {type: string, description: Store it to renew the token. Absent in a renewal.}
+        device: {type: string, description: The ID of this device among the player's.}
+        device_secret: {type: string, description: Store it to renew the token. A renewal has one only after the key was rotated.}
+    Device:
+      type: object
+      required: [id, method, signed_in_at, signed_out]
+      properties:
+        id: {type: string, description: "`first` for the device that created the guest, otherwise opaque."}
+        method: {type: string, enum: [guest, transfer_code, login], description: How it signed in.}
+        signed_in_at: {type: [string, "null"], format: date-time, description: Null for the first device.}
+        signed_out: {type: boolean}
+    DeviceList:
+      type: object
+      required: [user, devices]
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        devices: {type: array, items: {$ref: "#/components/schemas/Device"}, description: Oldest first.}
+    SignOut:
+      type: object
+      required: [device]
+      additionalProperties: false
+      properties:
+        device: {type: string, description: "The ID of a listed device, or `all`."}
+    DeviceKeys:
+      type: object
+      required: [keys]
+      properties:
+        keys:
+          type: array
+          items:
+            type: object
+            required: [created_at, current]
+            properties:
+              created_at: {type: [string, "null"], format: date-time, description: Null for the project's original key.}
+              current: {type: boolean, description: Whether it signs new secrets.}
     AccountLink:
       type: object
       required: [user, account]
@@ -2125,6 +2203,7 @@ components:
         project: {type: string}
         exported_at: {type: string, format: date-time}
         accounts: {type: array, items: {type: string}, description: "A guest's linked accounts, if any."}
+        devices: {type: array, items: {$ref: "#/components/schemas/Device"}, description: "The player's stored devices, if any."}
         linked_to: {type: string, description: "For a linked account, the guest who has its data."}
         banned: {type: boolean, description: Whether the user is hidden across the project.}
         leaderboards: {type: array, items: {$ref: "#/components/schemas/ExportedLeaderboard"}}

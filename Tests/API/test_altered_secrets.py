@@ -85,6 +85,11 @@ class Verifiers(AccountPagesTest):
         self.check(guest["device_secret"], lambda sent: self.succeeded(self.api.ask(key, "POST", "/v1/sessions", {"device_secret": sent})))
         code = self.api.require(guest["token"], "POST", f"/v1/players/{guest['user']}/transfer-codes")["code"]
         self.check(code, lambda sent: self.succeeded(self.api.ask(key, "POST", "/v1/sessions", {"transfer_code": sent})), is_reusable=False)
+        self.ask("POST", "/v1/device-keys/rotate")
+        code = self.ask("POST", f"/v1/players/{guest['user']}/transfer-codes")["code"]
+        moved = self.api.require(key, "POST", "/v1/sessions", {"transfer_code": code})
+        self.check(moved["token"], self.reads)
+        self.check(moved["device_secret"], lambda sent: self.succeeded(self.api.ask(key, "POST", "/v1/sessions", {"device_secret": sent})))
 
     def test_score_signatures(self) -> None:
         def submits(signature: str) -> bool:

@@ -42,6 +42,9 @@ class Guides(NodeTest):
     def test_guests(self) -> None:
         self.follow("guests", 5)
 
+    def test_devices(self) -> None:
+        self.follow("devices", 3, "run")
+
     def test_strikes(self) -> None:
         self.follow("strikes", 4, "run")
 

@@ -130,7 +130,14 @@ extension Route: CustomTestStringConvertible {
         Row(method: .post, path: "/v1/sessions", needs: .publishable, body: "{}", foreign: "missing_scope"),
         // None of these credentials is a session's token, which only a publishable key can get.
         Row(method: .post, path: "/v1/players/ann/links", needs: .publishable, foreign: "missing_scope"),
-        Row(method: .post, path: "/v1/players/ann/transfer-codes", needs: .publishable, foreign: "missing_scope"),
+        Row(method: .post, path: "/v1/players/ann/transfer-codes", needs: .admin, success: 409, foreign: "not_a_guest"),
+        Row(method: .get, path: "/v1/players/ann/devices", needs: .admin, foreign: ""),
+        Row(
+            method: .post, path: "/v1/players/ann/sign-out", needs: .admin, body: #"{"device":"first"}"#, success: 404,
+            foreign: "unknown_device"),
+        Row(method: .get, path: "/v1/device-keys", needs: .admin, foreign: ""),
+        Row(method: .post, path: "/v1/device-keys/rotate", needs: .admin, foreign: ""),
+        Row(method: .post, path: "/v1/device-keys/retire", needs: .admin, foreign: ""),
         Row(method: .get, path: "/v1/users/ann/export", needs: .admin, foreign: ""),
         Row(method: .get, path: "/v1/leaderboards/race/entries/ann/attachment", needs: .read, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/groups", needs: .read, success: 404),

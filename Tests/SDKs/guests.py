@@ -8,6 +8,8 @@ import time
 from stage import Document
 
 ISSUER_SECRET = b"the secret of a stand-in identity provider"
+# Guests aren't stored, so any ID of this form is one.
+LOST_GUEST = "_guest:5d0c7a52-93be-4f0e-8c41-7be2a61f03d9"
 GENEROUS = {"requests": 10000, "seconds": 1, "burst": 10000}
 SIGN_IN: Document = {
     "issuers": [{"name": "club", "issuer": "club", "audiences": ["game"],

@@ -2,6 +2,7 @@
 
 from urllib.parse import quote
 
+from guests import LOST_GUEST
 from languages import Driver
 from stage import SUM, Document, Stage, eventually
 
@@ -73,6 +74,14 @@ class Moderation(Results):
         self.check("result", bob, places=[["1 bob 7", 1, "tin", "iron", "gold", SILVER, True]])
         self.proxy.faults = ["lose"]
         self.check("upgrade", bob, winner=["bob", "gold", 1, GOLD, True], replaces=SILVER)
+
+    def test_a_guest_gets_a_code_and_their_lost_device_is_signed_out(self) -> None:
+        self.start()
+        guest = {"user": LOST_GUEST}
+        code = self.check("transfer_code", guest)["code"]
+        self.ask("POST", "/v1/sessions", {"transfer_code": code}, {"Authorization": f"Bearer {self.make_key('publishable')}"})
+        self.check("sign_out_device", guest | {"device": "first"})
+        self.check("devices", guest, devices=[["guest", False, True], ["transfer_code", True, False]])
 
     def test_a_score_is_struck_restored_and_exported(self) -> None:
         self.create("race", SUM)

@@ -82,6 +82,8 @@ class Rules(Results):
         self.proxy.faults += step.get("faults", [])
         if "network" in step:
             self.proxy.otherwise = lambda _: str(step["network"])
+        if "admin" in step:
+            self.assertNotIn("code", self.ask("POST", step["admin"]))
         for user, score in step.get("others", {}).items():
             self.submit("race", user, score)
         for number in range(step.get("fill", 0)):

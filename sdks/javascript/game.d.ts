@@ -24,8 +24,16 @@ export class Laurel<Given extends Options = Options> extends Core {
   signOut(): void
   /** Lets the guest sign in with this account from now on. */
   link(login: AccountLogin): Promise<void>
-  /** A single-use code that signs the guest in on another device. `expiresIn` is in seconds. */
-  transferCode(): Promise<{ code: string; expiresIn: number }>
+  /** A single-use code that signs the guest in on another device. `expiresIn` is in seconds. Other users need the `admin` scope. */
+  transferCode(user?: string): Promise<{ code: string; expiresIn: number }>
+  /** A player's devices, oldest first. This and the next three calls need the `admin` scope. */
+  devices(user: string): Promise<Device[]>
+  /** Ends the secret and tokens of a device, or of `all`. */
+  signOutDevice(user: string, device: string): Promise<void>
+  /** Devices get a new secret when they renew their token. */
+  rotateDeviceKey(): Promise<void>
+  /** Signs out the devices that haven't renewed since the last rotation. */
+  retireDeviceKeys(): Promise<void>
   profile(user?: string): Promise<Player>
   setName(name: string | null, user?: string): Promise<Player>
   /** Clears the player's own name. For another user it needs the admin scope, and blocks that name for them. */
@@ -45,6 +53,14 @@ export class Laurel<Given extends Options = Options> extends Core {
 export interface Player {
   user: string
   name: string | null
+}
+
+export interface Device {
+  id: string
+  method: 'guest' | 'transfer_code' | 'login'
+  /** Null for the device that created the guest. */
+  signedInAt: string | null
+  signedOut: boolean
 }
 
 export type AccountLogin = { idToken: string } | { steamTicket: string }

@@ -57,8 +57,26 @@ export class Laurel extends internals.Laurel {
     await this.request('POST', `/v1/players/${segment(this.#me())}/links`, proofOf(login))
   }
 
-  async transferCode() {
-    return convert(await this.request('POST', `/v1/players/${segment(this.#me())}/transfer-codes`))
+  async transferCode(user = this.#me()) {
+    return convert(await this.request('POST', `/v1/players/${segment(user)}/transfer-codes`))
+  }
+
+  /** @param {string} user */
+  async devices(user) {
+    return convert(await this.request('GET', `/v1/players/${segment(user)}/devices`)).devices
+  }
+
+  /** @param {string} user @param {string} device */
+  async signOutDevice(user, device) {
+    await this.request('POST', `/v1/players/${segment(user)}/sign-out`, { device })
+  }
+
+  async rotateDeviceKey() {
+    await this.request('POST', '/v1/device-keys/rotate')
+  }
+
+  async retireDeviceKeys() {
+    await this.request('POST', '/v1/device-keys/retire')
   }
 
   async profile(user = this.#me()) {
@@ -228,7 +246,11 @@ class Account {
 
   /** @param {number} [tries] */
   async #renew(tries) {
-    return this.remember(await this.#post({ device_secret: this.session.device_secret ?? '' }, tries))
+    const device_secret = this.session.device_secret ?? ''
+    const grant = await this.#post({ device_secret }, tries)
+    // A rotated key brings a new secret. Another tab may have signed in or out meanwhile.
+    if (grant.device_secret && this.session?.device_secret === device_secret) this.#save(grant)
+    return this.remember(grant)
   }
 
   async #resume() {

@@ -228,6 +228,23 @@ Sessions:
     body: {id_token: ID_TOKEN}
   createTransferCode:
     path: /v1/players/GUEST_ID/transfer-codes
+Devices:
+  listDevices:
+    path: /v1/players/GUEST_ID/devices
+    javascript: const devices = await laurel.devices('GUEST_ID')
+    python: devices = laurel.devices("GUEST_ID")
+  signOutDevice:
+    path: /v1/players/GUEST_ID/sign-out
+    body: {device: first}
+    javascript: await laurel.signOutDevice('GUEST_ID', 'first')
+    python: laurel.sign_out_device("GUEST_ID", "first")
+  rotateDeviceKey:
+    javascript: await laurel.rotateDeviceKey()
+    python: laurel.rotate_device_key()
+  listDeviceKeys:
+  retireDeviceKeys:
+    javascript: await laurel.retireDeviceKeys()
+    python: laurel.retire_device_keys()
 Adopted sorted sets:
   adoptSets:
     path: /v1/adoptions/lb:*

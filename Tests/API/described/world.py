@@ -6,7 +6,7 @@ import socket
 from typing import Any
 from urllib.parse import quote
 
-from guests import SIGN_IN, id_token
+from guests import LOST_GUEST, SIGN_IN, id_token
 from stage import PATIENCE, SECRET, Document, Stage, eventually, token
 
 from described.checker import Answer
@@ -33,7 +33,7 @@ BOARDS: dict[str, Document] = {
 }
 WORDS: dict[str, list[Any]] = {
     "leaderboard": [*BOARDS, "plain:set", "fresh"], "id": ["fresh", "cup"], "slug": ["race", "none"], "pattern": ["plain:*"],
-    "user": USERS, "users": USERS, "without_users": USERS,
+    "user": USERS, "users": USERS, "without_users": USERS, "device": ["first", "all"],
     "window": ["weekly", "weekly", "days", "all_time"], "season": ["2026-W47", "2026-W48", "current", "previous"],
     "name": ["clan", "weekly", "car"], "names": ["tin", "gold", "iron", "lead"], "league": ["tin"], "match": ["clan", "owls"],
     "dimension": ["clan", "car"], "dimensions": ["clan", "car"], "by": ["clan", "car"], "group": ["owls", "bats"],
@@ -78,6 +78,8 @@ class World:
         elif name in ("linkAccount", "createTransferCode"):
             request.headers["Authorization"] = f"Bearer {self.guest['token']}"
             request.target = request.target.replace("/ann/", f"/{self.guest['user']}/")
+        elif name in ("listDevices", "signOutDevice"):
+            request.target = request.target.replace("/ann/", f"/{LOST_GUEST}/")
 
     def review(self) -> str:
         def find() -> Any:

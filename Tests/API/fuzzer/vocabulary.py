@@ -26,6 +26,7 @@ WORDS: dict[str, list[Any]] = {
     "allowed_addresses": ["127.0.0.0/8", "::/0"], "denied_addresses": ["192.0.2.0/24", "2001:db8::/128"], "cors_origins": ["*"],
     "colour": ["#102030"], "accent": ["#ffffff"], "currency": ["EUR", "JPY"], "month": ["current", "0001-01", "9999-12"],
     "base": ["10", "0", "999999999999"], "amount": ["5", "999999999999"], "email": ["ann@example.com", "e" * 64 + "@example.com"],
+    "device": ["first", "all", "1"],
     "prefix": ["a", "é", "x" * 255], "user_column": ["user"], "score_column": ["score"], "at_column": ["at"], "ignore": ["at"]}
 WORDS["time_zone"] = WORDS["timezone"]
 # Each is known once a response has named it.

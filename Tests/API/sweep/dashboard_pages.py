@@ -3,6 +3,7 @@
 import base64
 
 from described.values import ODD_NUMBERS, ODD_TEXTS
+from guests import LOST_GUEST
 from stage import token
 
 from sweep.boards import PLAYER, Board, make_boards
@@ -87,6 +88,8 @@ class DashboardPages:
         forms += [Form("POST", held.path.removesuffix("/result"), held.fields | {"do": action, "user": "erased-0" if "place" in action else PLAYER})
                   for action in sorted(CLAIM_ACTIONS)]
         forms.append(Form("POST", f"{self.home}/player", {"do": "reset-name", "user": PLAYER}))
+        forms += [Form("POST", f"{self.home}/player", {"user": LOST_GUEST, **fields})
+                  for fields in ({"do": "transfer-code"}, {"do": "sign-out", "device": "first"})]
         # A page may be out of date, so each leaderboard also gets the forms of the others.
         forms += [Form("POST", form.path.replace(own.id, board.id), form.fields)
                   for form in forms if (own := self.board_of(form)) for board in self.sampling.share(self.boards, 0)]

@@ -4,7 +4,7 @@ import json
 
 from described.description import OPERATIONS, Operation
 from described.requests import Request
-from guests import id_token
+from guests import LOST_GUEST, id_token
 from stage import Document, eventually
 
 from sweep.arguments import BODY, Arguments
@@ -25,11 +25,12 @@ SCOPES = {
               "setName"},
     "admin": {"listHidden", "listHiddenEverywhere", "getRules", "listReviews", "listReplays", "getReplay", "getResult", "listScores",
               "listErasedPlaces",
-              "listStrikes", "exportUser", "listDeletedLeaderboards", "listAdoptions"}}
+              "listStrikes", "exportUser", "listDeletedLeaderboards", "listAdoptions", "listDevices", "listDeviceKeys"}}
 # A key for some leaderboards gets a filtered response from the first group, and is refused by the second.
 FILTERED = {"listLeaderboards", "listEvents", "exportEvents", "listReviews", "makeTicket", "getProfile"}
 PROJECT_WIDE = {"listHiddenEverywhere", "hideUserEverywhere", "showUserEverywhere", "eraseUser", "exportUser", "listDeletedLeaderboards",
-                "searchProfiles", "setName", "setNames", "resetName", "listAdoptions", "adoptSets", "releaseSets"}
+                "searchProfiles", "setName", "setNames", "resetName", "listAdoptions", "adoptSets", "releaseSets", "createTransferCode",
+                "listDevices", "signOutDevice", "listDeviceKeys", "rotateDeviceKey", "retireDeviceKeys"}
 FOR_PUBLISHABLE_KEYS = {
     "describeLeaderboard", "top", "rank", "around", "ranks", "placeOfScore", "range", "histogram", "tiers", "distribution",
     "listSeasons", "listResets", "listGroups", "getGroup", "getAttachment", "watchLeaderboard", "watchLeaderboards", "makeTicket",
@@ -49,7 +50,7 @@ def expected_access(operation: Operation, credential: Credential, board: Board) 
         return "foreign_user"
     if "publishable" in credential.scopes and name in FOR_PUBLISHABLE_KEYS:
         return GRANTED
-    if scope not in credential.scopes or name in FOR_GUESTS:
+    if scope not in credential.scopes or name == "linkAccount":
         return "missing_scope"
     if credential.boards and name not in FILTERED and (board.id not in credential.boards or name in PROJECT_WIDE):
         return "foreign_leaderboard"
@@ -141,6 +142,8 @@ class PublicRoutes:
                 self.project.require("PUT", "/v1/adoptions/swept:*", {"order": "asc"})
             case "linkAccount":
                 extra = {BODY: {"id_token": id_token("sweep", self.project.id)}}
+            case "createTransferCode" | "listDevices" | "signOutDevice":
+                known |= {"user": LOST_GUEST, "device": "first"}
             case "decideReview":
                 known["id"] = self.review
             case "getReceipt":

@@ -103,7 +103,9 @@ async function call(step) {
     case 'sign_in': return laurel.signIn(step.transfer_code ? { transferCode: step.transfer_code } : step.id_token && { idToken: step.id_token })
     case 'sign_out': laurel.signOut(); break
     case 'link': await laurel.link({ idToken: step.id_token }); break
-    case 'transfer_code': return laurel.transferCode()
+    case 'transfer_code': return laurel.transferCode(user)
+    case 'devices': return { devices: (await laurel.devices(user)).map(each => [each.method, !!each.signedInAt, each.signedOut]) }
+    case 'sign_out_device': await laurel.signOutDevice(user, step.device); break
     case 'profile': return laurel.profile(user)
     case 'set_name': return laurel.setName(step.name, user)
     case 'reset_name': await laurel.resetName(user); break

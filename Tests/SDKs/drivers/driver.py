@@ -166,8 +166,11 @@ class Driver:
                 await use(self.laurel.queue.flush)
             case "sign_in" | "transfer_code" | "profile" | "set_name" as name:
                 return dict(vars(await use(getattr(self.laurel, name), **pick(step, "transfer_code", "id_token", "user", "name"))))
-            case "sign_out" | "link" | "reset_name" as name:
-                await use(getattr(self.laurel, name), **pick(step, "id_token", "user"))
+            case "sign_out" | "link" | "reset_name" | "sign_out_device" as name:
+                await use(getattr(self.laurel, name), **pick(step, "id_token", "user", "device"))
+            case "devices":
+                devices = await use(self.laurel.devices, user)
+                return {"devices": [[each.method, bool(each.signed_in_at), each.signed_out] for each in devices]}
             case "find_players":
                 return {"players": [f"{each.user} {each.name}" for each in await use(self.laurel.find_players, step["prefix"])]}
             case "erase":

@@ -46,7 +46,7 @@ extension IdempotencyKeys: SampledComponent {
 }
 
 extension PlayerAccounts: SampledComponent {
-    static var samples: [any StateSample] { [AccountSample()] }
+    static var samples: [any StateSample] { [AccountSample(), DeviceSample(), DeviceKeySample()] }
 }
 
 extension Profiles: SampledComponent {

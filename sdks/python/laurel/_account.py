@@ -4,6 +4,7 @@ import asyncio
 import json
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any, TypedDict
 
 from ._errors import LaurelError, is_passing
@@ -32,6 +33,14 @@ class Player:
 class TransferCode:
     code: str
     expires_in: int  # In seconds.
+
+
+@dataclass(frozen=True)
+class Device:
+    id: str
+    method: str  # guest, transfer_code or login.
+    signed_in_at: datetime | None  # None for the device that created the guest.
+    signed_out: bool
 
 
 def proof_of(login: Mapping[str, object]) -> Document:

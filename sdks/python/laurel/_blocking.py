@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Self, TypeVar, Unpack
 
-from ._account import AccountLogin, Login, Player, TransferCode
+from ._account import AccountLogin, Device, Login, Player, TransferCode
 from ._client import AsyncLaurel
 from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournament
 from ._errors import LaurelError
@@ -93,9 +93,25 @@ class Laurel:
         """Lets the guest sign in with this account from now on."""
         wait(self._client.link(**login))
 
-    def transfer_code(self) -> TransferCode:
-        """A single-use code that signs the guest in on another device."""
-        return wait(self._client.transfer_code())
+    def transfer_code(self, user: str | None = None) -> TransferCode:
+        """A single-use code that signs the guest in on another device. Other users need the admin scope."""
+        return wait(self._client.transfer_code(user))
+
+    def devices(self, user: str) -> list[Device]:
+        """A player's devices, oldest first. Needs the admin scope."""
+        return wait(self._client.devices(user))
+
+    def sign_out_device(self, user: str, device: str) -> None:
+        """Ends the secret and tokens of a device, or of `all`. Needs the admin scope."""
+        wait(self._client.sign_out_device(user, device))
+
+    def rotate_device_key(self) -> None:
+        """Devices get a new secret when they renew their token. Needs the admin scope."""
+        wait(self._client.rotate_device_key())
+
+    def retire_device_keys(self) -> None:
+        """Signs out the devices that haven't renewed since the last rotation. Needs the admin scope."""
+        wait(self._client.retire_device_keys())
 
     def profile(self, user: str | None = None) -> Player:
         return wait(self._client.profile(user))

@@ -3,12 +3,12 @@
 from collections.abc import AsyncGenerator, Mapping, Sequence
 from typing import Any, Self, Unpack
 
-from ._account import AccountLogin, Login, Player, TransferCode, proof_of
+from ._account import AccountLogin, Device, Login, Player, TransferCode, proof_of
 from ._errors import LaurelError, error_of
 from ._leaderboard import AsyncLeaderboard
 from ._queue import AsyncQueue, QueueOptions
 from ._session import OnWaiting, Options, Session
-from ._values import Document, Place, Update, search, segment, submission
+from ._values import Document, Place, Update, moment, search, segment, submission
 
 
 class AsyncLaurel:
@@ -47,10 +47,27 @@ class AsyncLaurel:
         """Lets the guest sign in with this account from now on."""
         await self.request("POST", f"{self._player()}/links", proof_of(login))
 
-    async def transfer_code(self) -> TransferCode:
-        """A single-use code that signs the guest in on another device."""
-        answer = await self.request("POST", f"{self._player()}/transfer-codes")
+    async def transfer_code(self, user: str | None = None) -> TransferCode:
+        """A single-use code that signs the guest in on another device. Other users need the admin scope."""
+        answer = await self.request("POST", f"{self._player(user)}/transfer-codes")
         return TransferCode(answer["code"], answer["expires_in"])
+
+    async def devices(self, user: str) -> list[Device]:
+        """A player's devices, oldest first. Needs the admin scope."""
+        answer = await self.request("GET", f"{self._player(user)}/devices")
+        return [Device(row["id"], row["method"], moment(row["signed_in_at"]), row["signed_out"]) for row in answer["devices"]]
+
+    async def sign_out_device(self, user: str, device: str) -> None:
+        """Ends the secret and tokens of a device, or of `all`. Needs the admin scope."""
+        await self.request("POST", f"{self._player(user)}/sign-out", {"device": device})
+
+    async def rotate_device_key(self) -> None:
+        """Devices get a new secret when they renew their token. Needs the admin scope."""
+        await self.request("POST", "/v1/device-keys/rotate")
+
+    async def retire_device_keys(self) -> None:
+        """Signs out the devices that haven't renewed since the last rotation. Needs the admin scope."""
+        await self.request("POST", "/v1/device-keys/retire")
 
     async def profile(self, user: str | None = None) -> Player:
         return await self._account.remember(await self.request("GET", self._player(user)))

@@ -83,6 +83,11 @@ def guest() -> Iterator[Step]:
     yield http("POST /v1/sessions", "a transfer code that was used", "publishable", json=transfer)
     yield with_token("guest-token", "POST /v1/players/{{guest}}/transfer-codes", "a transfer code that stays unused", loose=True)
     yield with_token("guest-token", "POST /v1/players/{{guest}}/links", "a link with an invalid ID token", json={"id_token": "none"})
+    yield http("POST /v1/sessions", "a guest who loses their device", "publishable", json={}, save={"lost": "json.user"}, loose=True)
+    yield http("POST /v1/players/{{lost}}/sign-out", key="indie-key", json={"device": "first"})
+    for request in ("GET /v1/players/{{lost}}/devices", "POST /v1/device-keys/retire", "POST /v1/device-keys/rotate",
+                    "GET /v1/device-keys"):  # fmt: skip
+        yield http(request, key="indie-key", loose=True)
 
 
 def adopted_set() -> Iterator[Step]:

@@ -35,7 +35,9 @@ class RandomHistory(unittest.TestCase):
         for interrupt in (history.servers.kill, history.servers.restart, history.servers.restore):
             interrupt()
             history.play(80)
-        self.assertGreater(len(history.flagged), 3)
+        self.assertGreater(len(history.reviews), 3)
+        self.assertEqual(set(history.seen), {"RENAME", "COPY", "ZUNIONSTORE", "ZINTERSTORE", "ZDIFFSTORE", "ZRANGESTORE",
+                                             "inherited keep", "inherited hide", "inherited reopen", "inherited lift"})
 
 
 class Restores(unittest.TestCase):
@@ -125,8 +127,49 @@ class Adoption(unittest.TestCase):
         self.redis.zremrangebyrank("lb", 1000, -1)
         self.redis.zunionstore("lb", {"lb": 0.5})
         self.redis.flushall()
-        self.expect_events("leaderboard.created, leaderboard.changed, leader.changed p999, leaderboard.deleted, leaderboard.created, "
-                           "leaderboard.deleted")
+        self.expect_events("leaderboard.created, leader.changed p1999, leaderboard.changed, leader.changed p999, leaderboard.deleted, "
+                           "leaderboard.created, leaderboard.deleted")
+
+    def test_a_rebuild_of_any_length_announces_at_most_one_leader(self) -> None:
+        self.adopt()
+        members = {f"{number:0200}": number for number in range(6000)}
+        self.redis.pipeline(transaction=False).zadd("lb", {"ann": 1}).zadd("lb", {"bob": 2}).execute()
+        self.redis.pipeline().zrem("lb", "bob").zadd("lb", {"bob": 3}).zadd("elsewhere", {"bob": 3}).execute()
+        self.redis.pipeline().delete("lb").zadd("lb", members | {"cid": 7000}).execute()
+        self.redis.eval("redis.call('DEL', KEYS[1]) redis.call('ZADD', KEYS[1], 1, 'ann') for i = 1, 3e6 do end "
+                        "redis.call('ZADD', KEYS[1], 2, 'dan')", 1, "lb")
+
+        def leaders() -> list[str]:
+            return [event["data"]["user"] for event in self.ask("GET /v1/events?type=leader.changed")["events"]]
+
+        eventually(lambda: len(leaders()) >= 4)
+        self.assertEqual(leaders(), ["ann", "bob", "cid", "dan"])
+
+    def test_a_leaderboard_takes_over_the_bans_and_reviews_of_its_key(self) -> None:
+        self.adopt(rules=[HIDE])
+        self.redis.zadd("lb", {"eve": 500})
+        self.ask("PUT /v1/leaderboards/lb/hidden/bob")
+        self.redis.rename("lb", "lb:old")
+        self.ask("POST /v1/leaderboards", {"id": "lb", **SUM})
+        self.redis.zadd("lb", {"ann": 1, "bob": 2, "eve": 3})
+        self.assertEqual((self.top(), self.top("lb:old")), (["ann"], []))
+        (review,) = self.ask("GET /v1/reviews")["reviews"]
+        self.ask(f"POST /v1/reviews/{review['id']}", {"decision": "keep"})
+        self.assertEqual((self.top(), self.top("lb:old")), (["eve", "ann"], ["eve"]))
+        self.ask("DELETE /v1/leaderboards/lb/hidden/bob")
+        self.ask("DELETE /v1/leaderboards/lb")
+        self.ask("PUT /v1/leaderboards/lb/hidden/ann")
+        self.ask("POST /v1/leaderboards/lb/undelete")
+        self.assertEqual(self.top(), ["eve", "bob"])
+
+    def test_showing_a_player_in_a_copy_lifts_a_ban_before_an_inherited_review(self) -> None:
+        self.adopt(rules=[HIDE])
+        self.redis.zadd("lb:day", {"eve": 500})
+        self.redis.zunionstore("lb", ["lb:day"])
+        self.ask("PUT /v1/leaderboards/lb/hidden/eve")
+        for expected in ([], ["eve"]):
+            self.ask("DELETE /v1/leaderboards/lb/hidden/eve")
+            self.assertEqual((self.top(), self.top("lb:day")), (expected, []))
 
     def test_a_review_outlasts_its_set_until_it_is_decided(self) -> None:
         self.adopt(rules=[HIDE])
@@ -198,7 +241,7 @@ class Adoption(unittest.TestCase):
         self.redis.rename("{lb}a", "lb")
         self.assertEqual(self.top()[0], "p998")
 
-    def test_large_stores_omit_hidden_members_of_other_keys_also_in_a_replay(self) -> None:
+    def test_large_stores_keep_members_hidden_also_in_a_replay(self) -> None:
         self.redis.zadd("lb", {f"p{number}": number for number in range(1000)})
         self.adopt()
         self.ask("PUT /v1/leaderboards/lb/hidden/p999")
@@ -207,8 +250,11 @@ class Adoption(unittest.TestCase):
         self.redis.zrangestore("{lb}range", "lb", 0, 899, desc=True)
         self.server.kill()
         self.redis.connection_pool.disconnect()
+        self.http = self.enterContext(contextlib.closing(Client(self.server.ports[0], self.http.key)))
         self.assertEqual([self.top(key)[0] for key in ("lb", "{lb}union", "{lb}range")], ["p998"] * 3)
-        self.assertEqual(self.redis.zscore("lb", "p999"), 1998)
+        self.ask("DELETE /v1/leaderboards/lb/hidden/p999")
+        for key in ("lb", "{lb}union", "{lb}range"):
+            self.assertEqual(self.redis.zrevrange(key, 0, 0, withscores=True), [("p999", 1998)])
 
     def test_a_public_page_begins_with_the_best_score(self) -> None:
         self.redis.zadd("lb", {"lowest-player": 1, "highest-player": 2})

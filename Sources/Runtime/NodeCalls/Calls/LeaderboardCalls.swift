@@ -14,6 +14,7 @@ package enum LeaderboardCalls {
         AttachmentQuestion.self, PlayerQuestion<AttachmentQuestion>.self, AttachmentExportRequest.self,
         RemovalRequest.self, ReviewRulesQuestion.self, ReviewRulesRequest.self, ReviewsQuestion.self,
         ReviewDecisionRequest.self, ReviewImportRequest.self, ReviewedBoardsQuestion.self,
+        ConditionalDecisionRequest.self, AttachmentInheritanceRequest.self,
         StrikesQuestion.self, ScoreWatchRequest.self, StrikeRequest.self, PurgeRequest.self, PlayerDataRequest.self,
         AccountQuestion.self, AccountRequest.self, SigningKeyQuestion.self, SigningKeyRequest.self,
         DevicesQuestion.self, DeviceRequest.self, DeviceKeyRequest.self,

@@ -135,6 +135,8 @@ export interface Place {
   accepted: boolean
   /** Whether an earlier try had entered the score. */
   replayed: boolean
+  /** The error code if `metadata.name` wasn't stored as the player's name. */
+  nameError?: string
   rank: number | null
   previousRank: number | null
   score: Score

@@ -117,12 +117,14 @@ class Place(Scored):
     previous_rank: int | None
     previous_scores: list[Score]
     windows: list[WindowPlace]
+    name_error: str | None = None
+    """The error code if `metadata.name` wasn't stored as the player's name."""
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
             scores(row), row["accepted"], row.get("replayed", False), row["rank"], row["previous_rank"], scores(row, "previous_score"),
-            [WindowPlace.of(window) for window in row["windows"]])
+            [WindowPlace.of(window) for window in row["windows"]], row.get("name_error"))
 
 
 @dataclass(frozen=True)

@@ -65,12 +65,15 @@ namespace Laurel
         public Score Score => Scores[0];
         /// <summary>Whether an earlier try had entered the score.</summary>
         public readonly bool Replayed;
+        /// <summary>The error code if metadata.name wasn't stored as the player's name.</summary>
+        public readonly string NameError;
         public readonly IReadOnlyList<Score> PreviousScores;
         public readonly IReadOnlyList<WindowPlace> Windows;
 
         internal Place(object json) : base(json)
         {
             Replayed = json.Flag("replayed");
+            NameError = json.Text("name_error");
             PreviousScores = json.Scores("previous_score");
             Windows = json.List("windows", window => new WindowPlace(window));
         }

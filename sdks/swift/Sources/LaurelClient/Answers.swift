@@ -52,6 +52,8 @@ public struct Place: Sendable, Hashable {
     public let accepted: Bool
     /// Whether an earlier try had entered the score.
     public let replayed: Bool
+    /// The error code if `metadata.name` wasn't stored as the player's name.
+    public let nameError: String?
     public let rank: Int?
     public let previousRank: Int?
     public let scores: [Score]
@@ -62,6 +64,7 @@ public struct Place: Sendable, Hashable {
     init(_ json: JSON) throws {
         accepted = json["accepted"] == true
         replayed = json["replayed"] == true
+        nameError = json["name_error"].string
         rank = json["rank"].int
         previousRank = json["previous_rank"].int
         scores = try required(json.scores())

@@ -6,6 +6,8 @@ extends LaurelScored
 var accepted: bool
 ## Whether an earlier attempt had recorded the score.
 var replayed: bool
+## The error code if metadata.name wasn't stored as the player's name.
+var name_error: String
 var rank: int
 var previous_rank: int
 var previous_scores: Array

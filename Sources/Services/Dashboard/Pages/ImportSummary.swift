@@ -31,7 +31,7 @@ struct ImportSummary: View {
         let names: HTML? =
             tally.failedNames == 0
             ? nil
-            : "<p>Up to \(Words.count(tally.failedNames, "name")) couldn’t be stored. Check your plan’s storage, then <a href=\"/docs/build/names#use-existing-names\">adopt them from the entries</a>.</p>"
+            : "<p>Up to \(Words.count(tally.failedNames, "name")) couldn’t be stored. Check the rules for names and your plan’s storage, then <a href=\"/docs/build/names#use-existing-names\">adopt them from the entries</a>.</p>"
         return importFrame(
             "<strong>\(Words.count(tally.entered, "score"))</strong> entered.",
             "<a href=\"\(boardPath)\">See the ranking</a>, or <a href=\"\(boardPath)/import\">import another file</a>.",

@@ -94,7 +94,8 @@ class Leaderboards(BoardTest):
     def test_no_erased_player_gets_back_a_place_that_a_moderator_freed(self) -> None:
         key = self.node.make_key("play", "publishable")
         guest = self.node.ask("POST", "/v1/sessions", {}, key=key)
-        self.start("freed", DAILY, **{guest["user"]: 95}, local=90, everywhere=80, afterwards=70, late=65, later=64, honest=60, ann=50)
+        self.start("freed", DAILY, **{guest["user"]: 95}, local=90, everywhere=80, afterwards=70, late=65, later=64, honest=60, ann=50,
+                   removed=63)
         self.next_day()
         self.back_up()
         for user in (guest["user"], "local", "late"):
@@ -102,10 +103,12 @@ class Leaderboards(BoardTest):
         for user in ("everywhere", "later"):
             self.node.ask("PUT", f"/v1/hidden/{user}")
         self.assertNotIn("code", self.node.ask("DELETE", f"/v1/users/{guest['user']}", key=guest["token"]))
-        for user in ("local", "everywhere", "afterwards", "honest"):
+        self.do("DELETE /entries/removed")
+        for user in ("local", "everywhere", "afterwards", "honest", "removed"):
             self.erase(user)
         freed, kept = self.erased_places()
         self.do(f"PUT /hidden/{freed}")
+        self.do("PUT /hidden/honest")  # The former ID doesn't reach the place.
         for is_purged in (False, True):
             if is_purged:
                 self.destroy()

@@ -85,7 +85,8 @@ class DashboardPages:
                   for action in ("retry", "retry-failed", "skip")]
         forms += [Form("POST", "/service", {"do": action, "node": "1"}) for action in CLUSTER_ACTIONS]
         forms += [Form("POST", f"{self.home}/plan/change", {"do": action}) for action in STRIPE_ACTIONS]
-        forms += [Form("POST", held.path.removesuffix("/result"), held.fields | {"do": action, "user": "erased-0" if "place" in action else PLAYER})
+        forms += [Form("POST", held.path.removesuffix("/result"),
+                       held.fields | {"do": action, "user": "erased-0" if "place" in action else PLAYER})
                   for action in sorted(CLAIM_ACTIONS)]
         forms.append(Form("POST", f"{self.home}/player", {"do": "reset-name", "user": PLAYER}))
         forms += [Form("POST", f"{self.home}/player", {"user": LOST_GUEST, **fields})

@@ -45,8 +45,9 @@ final class PlayerErasure {
         for number in [leaderboard.number] + shard.partNumbers(of: leaderboard) {
             _ = user.withUnsafeBytes { shard.erase($0, from: shard.residentLeaderboard(number), into: &record) }
         }
+        let wasKnown = record.operationCount > count
         for change in lastChanges { change.run(&record) }
-        return record.operationCount > count
+        return wasKnown
     }
 }
 

@@ -20,7 +20,7 @@ extension Results {
     /// Plans an erasure so that it moves no place and ends no hold. It loads no season.
     func keepPlaces(in erasure: PlayerErasure) {
         let (leaderboard, members) = (erasure.leaderboard, erasure.leaderboard.members)
-        guard let member = members.find(erasure.user) else { return }
+        guard let member = members.find(erasure.user) else { return noteRemoval(before: erasure) }
         let closed = leaderboard.seasons.filter(leaderboard.keepsPlaces)
         let hiding = leaderboard.hidingByOpenReviews(of: member)
         let isBanned = members.isHidden(member) && hiding == nil
@@ -47,6 +47,19 @@ extension Results {
             let marks = leaderboard.marks(of: pseudonym.name, isBanned: isBanned ? true : nil)
             if marks != 0 { shard.hideSilently(pseudonym.name, marks: marks, on: leaderboard, into: &record) }
         }
+    }
+
+    /// Keeps a partial restore from giving places to a player whom a moderator has removed.
+    private func noteRemoval(before erasure: PlayerErasure) {
+        let (leaderboard, members) = (erasure.leaderboard, erasure.leaderboard.members)
+        let hash = erasure.user.withUnsafeBytes { members.table.hash(of: $0) }
+        guard shard.mayWrite(revision: 3), members.withdrawn.values.contains(hash),
+            leaderboard.seasons.contains(where: leaderboard.keepsPlaces)
+        else { return }
+        let pseudonym = members.nextPseudonym(of: erasure.user)
+        // An earlier erasure has left the same hash.
+        if pseudonym.generation > 0 { return }
+        erasure.finish(logging: 64) { shard.setNote(Note.forfeit(of: pseudonym), [], in: leaderboard, &$0) }
     }
 }
 

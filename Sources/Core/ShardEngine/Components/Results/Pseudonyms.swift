@@ -23,6 +23,9 @@ struct Pseudonym {
         self.generation = generation
         name = Self.prefix + Array(SHA256.digest(of: writer.bytes).bytes.prefix(8)).hexadecimal.utf8
     }
+
+    /// Says that its player was banned only after their erasure had kept their places.
+    fileprivate static func laterBanTrace(of name: [UInt8]) -> IDHash { IDHash(of: [0] + name) }
 }
 
 extension Members {
@@ -38,6 +41,27 @@ extension Members {
     var pseudonyms: [[UInt8]] { withdrawn.keys.sorted().compactMap(pseudonym) }
 
     func isPseudonym(_ user: [UInt8]) -> Bool { user.starts(with: Pseudonym.prefix) && pseudonyms.contains(user) }
+
+    /// Hashes that tell a partial restore what erasures did to places, where the list of bans would mislead it.
+    ///
+    /// - Parameter banned: the members on that list
+    func erasureTraces(banned: [UInt32]) -> [IDHash] {
+        var traces: [IDHash] = []
+        notes.forEachNote(withPrefix: Note.forfeits) { key, _ in traces.append(IDHash(of: key)) }
+        let hashes = Set(banned.map(nameHash))
+        let kept = withdrawn.filter { hashes.contains($0.value) }.keys.compactMap(pseudonym)
+        return traces + kept.map(Pseudonym.laterBanTrace).sorted { $0.value < $1.value }
+    }
+
+    /// Whether a player in a backup had lost their places by the time of their erasure.
+    ///
+    /// - Parameter traces: the hashes of the banned players of later copies, and their `erasureTraces`
+    func hasForfeited(_ user: [UInt8], accordingTo traces: Set<IDHash>) -> Bool {
+        let next = nextPseudonym(of: user)
+        if traces.contains(IDHash(of: Note.forfeit(of: next))) { return true }
+        // The erasure may not have reached the copy yet, and never reaches a tombstone.
+        return traces.contains(IDHash(of: user)) && !traces.contains(Pseudonym.laterBanTrace(of: next.name))
+    }
 
     /// The one that a player would get if they were erased now. O(withdrawn members).
     func nextPseudonym(of user: [UInt8]) -> Pseudonym {

@@ -56,7 +56,7 @@ struct ReviewWait: Equatable, FieldCoded {
 
 extension Note {
     static func erasedMember(named placeholder: [UInt8]) -> NoteKey<ErasedMember> { NoteKey("H", placeholder) }
-    /// An empty note for partial restores: the player was banned when they were erased, so they have kept no place.
+    /// An empty note for partial restores: the player was banned or removed before their erasure, and has no place.
     static func forfeit(of pseudonym: Pseudonym) -> [UInt8] { NoteKey<Never>("Z", pseudonym.name).bytes }
     static let forfeits = NoteKey<Never>("Z").bytes
     static func reviewWait(of season: SeasonNote) -> NoteKey<ReviewWait> { NoteKey("J", season.prefix) }

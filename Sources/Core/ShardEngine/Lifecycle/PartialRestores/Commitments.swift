@@ -42,7 +42,7 @@ struct Commitments: Sendable {
     /// Nil for the copy that is being served.
     var deletedAt: Timestamp?
     let clockOffsetMilliseconds: Int64
-    /// Of banned players, and of the keys of `Note.forfeit`.
+    /// Of banned players, followed by `Members.erasureTraces`.
     var banned: [IDHash]
     var strikes: [Strike] = []
     var seasons: [PaidSeason] = []
@@ -76,9 +76,7 @@ extension Commitments {
         incarnation = whole.incarnation
         deletedAt = DeletedLeaderboard(trashKey: whole.key)?.deletedAt
         clockOffsetMilliseconds = whole.form.definition.clockOffsetMilliseconds
-        var forfeits: [IDHash] = []
-        members.notes.forEachNote(withPrefix: Note.forfeits) { key, _ in forfeits.append(IDHash(of: key)) }
-        banned = names.map { IDHash(of: $0) } + forfeits
+        banned = names.map { IDHash(of: $0) } + members.erasureTraces(banned: slots)
         bannedNames = names
         strikes = whole.strikes(of: nil).map {
             Strike(

@@ -50,7 +50,14 @@ final class Reconciliation {
         followTestClock(&record)
         shard.broadcast(.partialRestore(self), into: &record)
         let banned = copies.map { Set($0.commitments.banned) }
-        for erasure in erasures { erase(erasure, banned: banned, &record) }
+        let traces = Set(banned.joined())
+        for erasure in erasures where !whole.members.isPseudonym(erasure.user) {
+            // A banned player keeps no place, and the erasure ends the ban.
+            if erasure.wasBanned || whole.members.hasForfeited(erasure.user, accordingTo: traces) {
+                ban(erasure.user, &record)
+            }
+            PlayerErasure(of: erasure.user, from: whole, erasure.kind, in: shard, &record).run(&record)
+        }
         // These aren't members, but bans still apply to them.
         let absent = erasures.filter { $0.kind != .complete }.map(\.user) + whole.members.pseudonyms
         for (copy, hashes) in zip(copies, banned) {
@@ -61,23 +68,6 @@ final class Reconciliation {
         }
         for change in exchange(&afterErasures, with: []) { change(&record) }
         return warnings
-    }
-
-    /// A player who was banned at the time of their erasure keeps no place.
-    ///
-    /// - Parameter banned: the hashes in each copy
-    private func erase(_ erasure: ErasureList.Erasure, banned: [Set<IDHash>], _ record: inout RecordBuilder) {
-        let user = erasure.user
-        if whole.members.isPseudonym(user) { return }
-        let forfeit = IDHash(of: Note.forfeit(of: whole.members.nextPseudonym(of: user)))
-        let wasBannedHere = zip(copies, banned).contains { copy, hashes in
-            // No erasure visits a tombstone.
-            let isOlder = copy.notes == nil && copy.commitments.deletedAt ?? .never <= erasure.at
-            return hashes.contains(forfeit) || (isOlder && hashes.contains(IDHash(of: user)))
-        }
-        // The ban goes with the member.
-        if wasBannedHere || erasure.wasBanned { ban(user, &record) }
-        PlayerErasure(of: user, from: whole, erasure.kind, in: shard, &record).run(&record)
     }
 
     /// A test clock never goes back.

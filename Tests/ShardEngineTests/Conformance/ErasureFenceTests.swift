@@ -41,7 +41,8 @@ extension TestProject {
 @Suite("An erasure's fences and progress")
 struct ErasureFenceTests {
     private let project: TestProject
-    private let (ann, busy) = (TestProject.ann, Refusal.objection(.busy))
+    private let ann = TestProject.ann
+    private let busy = Refusal.objection(.busy)
     private var shard: Shard { project.cluster.home[0].shard }
 
     init() throws { project = try TestProject("p", in: TestCluster()) }

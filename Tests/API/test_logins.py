@@ -266,6 +266,22 @@ class Logins(LoginTest):
 class ClusterLogins(LoginTest):
     kind = Cluster
 
+    def test_no_node_takes_the_writes_of_a_guest_who_was_just_erased(self) -> None:
+        guest = json.loads(self.call("POST", "/v1/sessions", self.publishable, {}).text)
+        user, signed = guest["user"], guest["token"]
+
+        def statuses() -> set[int]:
+            found = set()
+            for port in self.server.ports:
+                self.port = port
+                found |= {self.submit(signed, user), self.call("PUT", f"/v1/players/{user}", signed, {"name": "Eve"}).status}
+            return found
+
+        eventually(lambda: statuses() == {200})
+        eventually(lambda: self.call("DELETE", f"/v1/users/{user}", self.key).status == 200)
+        self.assertLessEqual(statuses(), {401, 503})
+        eventually(lambda: statuses() == {401})
+
     def test_refusals_of_all_nodes_add_up(self) -> None:
         eventually(lambda: "code" not in self.admin("PATCH", "settings", {"issuers": [self.providers.issuer("apple")]}))
         signed = self.providers.token("apple")

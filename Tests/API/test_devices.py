@@ -116,6 +116,12 @@ class Support(PlayerTest):
         self.assertEqual((self.errors(moved), self.devices(guest)), ([ENDED], []))
         self.assertEqual([self.sign_out(guest, "all"), self.offer(guest)["code"]], ["unknown_user"] * 2)
 
+    def test_the_devices_of_a_login_end_when_it_is_linked(self) -> None:
+        login, guest = self.sign_in(id_token=id_token("pat", "play")), self.sign_in()
+        self.assertNotIn("code", self.link(guest, "pat"))
+        self.node.ask("DELETE", f"/v1/users/{guest['user']}")
+        self.assertEqual((self.errors(login), self.devices(login)), ([ENDED], []))
+
     def test_mistakes_are_refused(self) -> None:
         guest = self.sign_in()
         for user in ("ann", "_club:nobody", guest["user"][:-1]):

@@ -19,8 +19,12 @@ extension LeaderboardActions {
     ///
     /// It takes no cursor: with a forged one, a cheater could erase their history and keep their entries.
     package func eraseSelf(_ user: [UInt8], by principal: Principal, from address: IPAddress?) async throws -> Int {
-        try await gatekeeper.charge(.erase, by: principal.session(of: user), from: address)
-        let account = try await accounts(of: principal).state(of: String(decoding: user, as: UTF8.self))
+        let caller = try principal.session(of: user)
+        try await gatekeeper.charge(.erase, by: caller, from: address)
+        // The cache may not know yet that the device was signed out.
+        let account = try await accounts(of: principal).state(
+            of: String(decoding: user, as: UTF8.self), at: caller.sessionGeneration ?? 0, on: caller.sessionDevice)
+        guard let account else { throw Denial.invalidCredential }
         let kind: ErasureKind = account.hasLogin ? .keepingBansAndSeats : .keepingBans
         var count = 0
         var last: String?

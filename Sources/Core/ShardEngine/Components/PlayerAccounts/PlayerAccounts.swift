@@ -76,7 +76,12 @@ package struct PlayerAccounts {
             throw .limitReached(what: "linked accounts of a player", limit: Self.linkCountMax)
         }
         account.links.append(PlayerAccount.Link(key: key, login: String(decoding: login, as: UTF8.self)))
-        let former = removal(ofLogin: login, in: project).filter { $0.key != key }
+        var former = removal(ofLogin: login, in: project).filter { $0.key != key }
+        if shard.directory.note(key, of: project) == [] {
+            // The login's own devices end for good, even if the guest's erasure frees it again.
+            let ended = PlayerAccount(generation: playerAccount(of: login, in: project).generation + 1)
+            former += [ended.note(of: login), DirectoryNote(AccountNote.devices.key(login), nil)]
+        }
         try shard.directory.write(
             former + [DirectoryNote(key, guest), account.note(of: guest)], of: project, into: &record)
         // Causes aren't kept current while a guest has no links.

@@ -175,7 +175,7 @@ class Pages(DisplayTest):
         self.post(PAGE, {"do": "hide", "user": GUEST})
         self.assertNotIn("Gus", self.words("/b/harbour?user=Guest+0cb1"))
 
-    def test_a_guest_and_their_login_refer_to_each_other(self) -> None:
+    def test_a_guest_and_their_login_have_one_page(self) -> None:
         self.do("PATCH", "/admin/v1/projects/default/settings", SIGN_IN)
         self.key = self.laurel("keys", "publishable").stdout.strip()
         eventually(lambda: "entries" in self.ask("GET", f"{BOARD}/top"))
@@ -183,7 +183,7 @@ class Pages(DisplayTest):
         self.key = guest["token"]
         self.do("POST", f"/v1/players/{guest['user']}/links", {"id_token": id_token("kim", "default")})
         self.assertIn("Linked to _club:kim.", self.words(f"{HOME}/player?user={guest['user']}"))
-        self.assertIn(f"Linked to Guest {guest['user'][7:15]}.", self.words(f"{HOME}/player?user=_club:kim"))
+        self.assertIn(guest["user"], self.words(f"{HOME}/player?user=_club:kim"))
 
     def test_players_are_found_by_name_and_names_are_moderated(self) -> None:
         for typed in ("monk", MONK[:8]):

@@ -121,9 +121,8 @@ class Guests(PlayerTest):
         guest, direct = self.sign_in(), {"user": "_club:kim", "token": id_token("kim", "play")}
         self.assertIn("entries", self.own(direct, "GET /leaderboards/linked/top"))
         self.assertEqual(self.link(guest, "kim"), {"user": guest["user"], "account": "_club:kim"})
-        self.assertEqual(self.play(direct, "linked")["code"], "foreign_user")
-        sessions = [guest, direct | {"user": guest["user"]}, self.log_in("kim")]
-        self.assertEqual([self.play(each, "linked")["score"] for each in sessions], [1, 2, 3])
+        sessions = [guest, direct, direct | {"user": guest["user"]}, self.log_in("kim")]
+        self.assertEqual([self.play(each, "linked")["score"] for each in sessions], [1, 2, 3, 4])
         self.play({"user": "_club:lee", "token": id_token("lee", "play")}, "linked")
         self.node.ask("PUT", "/v1/hidden/_club:mal")
         self.assertEqual({self.link(guest, subject)["code"] for subject in ("lee", "mal")}, {"account_in_use"})

@@ -20,7 +20,7 @@ struct FeatureTableTests {
         "build/formats": ["test_display"],
         "build/attachments": ["test_attachments", "test_twin"],
         "build/chat": ["test_chat"],
-        "build/guests": ["test_guests", "test_twin"],
+        "build/guests": ["test_guests", "test_linked_accounts", "test_twin"],
         "build/logins": ["test_logins"],
         "build/names": ["ProfileTests", "test_profiles", "test_name_rules"],
         "build/testing": ["test_contests"],

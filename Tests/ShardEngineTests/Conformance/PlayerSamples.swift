@@ -131,7 +131,7 @@ struct ProfileSample: StateSample {
     }
 }
 
-/// A linked login and a transfer code.
+/// A linked login, the cause of a ban and a transfer code.
 struct AccountSample: StateSample {
     var contract: Contract {
         Contract(
@@ -144,6 +144,8 @@ struct AccountSample: StateSample {
         for user in TestProject.players {
             try project.change(project.directory) { shard, record in
                 try shard.accounts.link(login: [user[0]], to: user, in: project.name, into: &record)
+                _ = try shard.accounts.changeBanCauses(
+                    .add, [user[0]], scope: [], presumed: [], in: project.name, into: &record)
                 try shard.accounts.offerTransfer(of: user, code: [user[0]], in: project.name, into: &record)
             }
         }

@@ -90,7 +90,8 @@ extension PlayerLinks {
         if leaderboard == nil, !causes.isEmpty, !others.isEmpty {
             present.scored = try await presenceEverywhere(of: others).values.flatMap(\.scored)
         }
-        for id in others {
+        // The guest comes last: a login that is banned without them would keep its scores.
+        for id in others.reversed() {
             let isBanned = !causes.isEmpty && present.scored.contains(id)
             // On a leaderboard, showing an id without a ban lifts its reviews. A project's ban may be partial.
             guard isBanned || present.banned.contains(id) || id == named || leaderboard == nil else { continue }

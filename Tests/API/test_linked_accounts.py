@@ -1,0 +1,257 @@
+"""A guest and their linked accounts are one player, whichever ID a request names."""
+
+import contextlib
+import http.client
+import itertools
+import json
+import socket
+from concurrent.futures import ThreadPoolExecutor
+from unittest import mock
+
+import restartable
+import test_guests
+from described.description import OPERATIONS, resolved
+from guests import SIGN_IN, id_token
+from players import PlayerTest
+from stage import PATIENCE, eventually
+from test_guests import SUM, UPDATE, WEEKLY
+
+BOARD = "/v1/leaderboards/{id}"
+CLOSED = "window=week&season=2031-W10"
+SCORE = {"leaderboard": "{id}", "user": "{user}", "score": 1}
+# The queries that reads need.
+QUERIES = {f"{BOARD}/tiers": "ranks=1", f"{BOARD}/rewards": CLOSED, f"{BOARD}/result": CLOSED, "/v1/live": "board={id}"}
+# In an order in which each has an effect.
+WRITES = [
+    (f"POST {BOARD}/rewards/{{user}}/upgrade?{CLOSED}", None), (f"POST {BOARD}/rewards/{{user}}/claim?{CLOSED}", None),
+    (f"DELETE {BOARD}/strikes/{{score}}?user={{user}}", None), (f"PUT {BOARD}/strikes/{{score}}?user={{user}}", None),
+    (f"PUT {BOARD}/tournament/players/{{user}}/attempts?extra=2", None), (f"PUT {BOARD}/tournament/players/{{user}}", None),
+    (f"POST {UPDATE}", SCORE), (f"POST {UPDATE}", {"updates": [SCORE]}), ("POST /v1/scores/atomic", {"updates": [SCORE]}),
+    ("POST /v1/scores/bulk", SCORE), (f"POST {BOARD}/ranks", {"users": ["{user}"]}),
+    (f"PUT {BOARD}/memberships/{{user}}?by=clan&group=red", None), (f"DELETE {BOARD}/memberships/{{user}}?by=clan", None),
+    ("PUT /v1/players/{user}", {"name": "Eva"}), ("POST /v1/players", {"players": [{"user": "{user}", "name": "Evi"}]}),
+    ("DELETE /v1/players/{user}/name", None),
+    (f"PUT {BOARD}/hidden/{{user}}", None), (f"DELETE {BOARD}/hidden/{{user}}", None),
+    ("PUT /v1/hidden/{user}", None), ("DELETE /v1/hidden/{user}", None), (f"DELETE {BOARD}/entries/{{user}}", None),
+    ("POST /v1/players/{user}/sign-out", {"device": "first"}), ("DELETE /v1/users/{user}", None),
+]
+# These show their player only in a second request, and have tests of their own.
+INDIRECT = {f"POST {BOARD}/replays", "POST /v1/players/{user}/transfer-codes", "POST /v1/players/{user}/links"}
+
+
+def mentions_user(node):
+    if isinstance(node, dict):
+        return node.get("$ref", "").endswith("/User") or "user" in node or mentions_user(list(resolved(node).values()))
+    return isinstance(node, list) and any(map(mentions_user, node))
+
+
+NAMING = {f"{each.method} {each.path}" for each in OPERATIONS.values() if mentions_user([each.parameters, each.bodies])}
+
+
+class LinkedAccounts(PlayerTest):
+    sign_in, log_in, own, play, link = (getattr(test_guests.Guests, name) for name in ("sign_in", "log_in", "own", "play", "link"))
+
+    @classmethod
+    def setUpClass(cls):
+        ports = restartable.on_free_ports
+        cls.enterClassContext(mock.patch.object(restartable, "on_free_ports", lambda *names: ports(*names, "redis")))
+        super().setUpClass()
+        cls.node.administer("PATCH", "/projects/play/settings", SIGN_IN)
+        cls.key = cls.node.make_key("play", "publishable")
+
+    def linked(self, *subjects):
+        guest = self.sign_in()
+        for subject in subjects:
+            self.assertNotIn("code", self.link(guest, subject))
+        return guest
+
+    def do(self, method, path):
+        self.assertNotIn("code", self.node.ask(method, path))
+
+    def send(self, request, body=None, **values):
+        """Returns the status and the documents of the response, or of a stream up to the player's entry."""
+        text = json.dumps([request, body])
+        for name, value in values.items():
+            text = text.replace(f"{{{name}}}", value)
+        request, body = json.loads(text)
+        headers = {"X-Api-Key": self.node.key, "Content-Type": "application/x-ndjson" if "/bulk" in request else "application/json"}
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=PATIENCE)) as node:
+            node.request(*request.split(), body and json.dumps(body), headers)
+            response = node.getresponse()
+            if response.getheader("Content-Type") == "text/event-stream":
+                return response.status, next(line for line in response if b'"me":' in line).decode()
+            varying = dict.fromkeys(["position", "request_id", "exported_at", "next"])
+            return response.status, [json.loads(line) | varying for line in response.read().splitlines()]
+
+    def test_every_operation_that_names_a_player_reaches_the_guest(self):
+        reads = sorted(each for each in NAMING if each.startswith("GET "))
+        self.assertEqual(NAMING - {request.split("?")[0] for request, _ in WRITES} - INDIRECT, set(reads))
+        self.assertGreater(len(reads), 15)
+        self.create("all", **WEEKLY, columns=SUM, dimensions=["clan"], groups=[{"dimension": "clan"}], tournament={"attempts": 20},
+                    rewards=[{"name": "gold", "rank": 1}, {"name": "silver", "rank": 2}])
+        self.node.on("all", "PUT /rules", {"rules": [{"rule": "beyond", "score": 4}]})
+        self.configure(public_boards=[{"slug": "all", "leaderboard": "all"}])
+        guest = self.linked("eve")
+        user = guest["user"]
+        self.own(guest, "PUT /players/{}", {"name": "Eve"})
+        self.submit("all", "rival", 99)
+        self.play(guest, "all", 5)
+        self.node.on("all", "POST /clock", seconds=7 * 86400)
+        self.node.ask("POST", f"/v1/leaderboards/all/rewards/{user}/claim?{CLOSED}", once="claim")
+        self.node.on("all", "PUT /hidden/rival")
+        self.play(guest, "all", 2)
+        eventually(lambda: len(self.node.on("all", f"GET /scores/{user}")["scores"]) == 2)
+        values = {"id": "all", "slug": "all", "key": "once", "score": self.node.on("all", f"GET /scores/{user}")["scores"][0]["id"]}
+        self.node.on("all", f"PUT /strikes/{values['score']}")
+        self.node.ask("POST", UPDATE, {"leaderboard": "all", "user": user, "score": 1, "attachment": "e30="}, key=guest["token"], once="once")
+        eventually(lambda: len(self.node.on("all", f"GET /scores/{user}")["scores"]) == 3)
+
+        for read in reads:
+            with self.subTest(read):
+                request = f"{read}?{QUERIES.get(read[4:], '')}" + ("" if "{user}" in read else "&user={user}")
+                by_login, by_guest, by_other = (self.send(request, user=each, **values) for each in ("%5Fclub:eve", user, "_club:none"))
+                if read.endswith("{user}/export"):
+                    self.assertEqual(by_login[1][0].pop("linked_to"), user)
+                self.assertEqual(by_login, (200, by_guest[1]))
+                self.assertNotEqual(by_login, by_other)
+        events = self.node.administer("GET", "/projects/play/events?user=_club:eve", None)["items"]
+        self.assertEqual({event["user"] for event in events}, {user})
+
+        def state():
+            return self.node.ask("GET", f"/v1/users/{user}/export") | dict.fromkeys(["exported_at", "events", "unranked_scores"])
+
+        for request, body in WRITES:
+            with self.subTest(request):
+                before = state()
+                status, response = self.send(request, body, user="_club:eve", **values)
+                if "/claim" in request:
+                    self.assertEqual(response[0]["code"], "already_claimed")
+                    continue
+                self.assertLess(status, 300, response)
+                self.assertTrue(user in str(response) or state() != before, response)
+
+    def test_codes_links_replays_and_friends_lists_name_the_guest(self):
+        self.create("second")
+        guest = self.linked("sam")
+        self.play(guest, "second")
+        code = self.node.ask("POST", "/v1/players/_club:sam/transfer-codes")["code"]
+        self.assertEqual(self.sign_in(transfer_code=code)["user"], guest["user"])
+        self.assertEqual(self.link(guest | {"user": "_club:sam"}, "sam2")["user"], guest["user"])
+        self.assertEqual(self.play(self.sign_in() | {"user": "_club:sam"}, "second")["code"], "foreign_user")
+        friends = self.node.on("second", "POST /ranks", {"users": ["_club:sam", "_club:none"]}, key=self.key)
+        self.assertEqual((friends["linked"], friends["not_found"]), ({"_club:sam": guest["user"]}, ["_club:none"]))
+        eventually(lambda: self.events("leaderboard=second&type=score.changed"))
+        replay = self.node.on("second", "POST /replays", {"without_users": ["_club:sam"]})["id"]
+        eventually(lambda: self.node.on("second", f"GET /replays/{replay}")["state"] == "ready")
+        self.assertEqual(self.node.on("second", f"GET /replays/{replay}")["comparison"]["new_total"], 0)
+
+    def test_a_ban_lasts_until_each_of_its_causes_is_lifted(self):
+        self.create("causes")
+        guest = self.linked("one", "two")
+        self.play(guest, "causes")
+        ids = [guest["user"], "_club:one", "_club:two"]
+        for scope, order in itertools.product(["/v1", "/v1/leaderboards/causes"], itertools.permutations(ids)):
+            first, second, never = (f"{scope}/hidden/{each}" for each in order)
+            for method, path in [("PUT", first), ("DELETE", never), ("PUT", second), ("DELETE", first), ("DELETE", first)]:
+                self.do(method, path)
+                self.assertEqual(self.scores("causes"), {}, (method, path, order))
+            if list(order) == ids:
+                self.node.restart(orderly=scope == "/v1")
+            self.do("DELETE", second)
+            self.assertEqual(set(self.node.ask("GET", f"{scope}/hidden")["users"]) & set(ids), set())
+
+    def test_a_ban_survives_the_simultaneous_end_of_another(self):
+        self.create("raced")
+        guest = self.linked("fast")
+        self.play(guest, "raced")
+        paths = [f"/v1/hidden/{guest['user']}", "/v1/hidden/_club:fast"]
+        with ThreadPoolExecutor(2) as pool:
+            for _ in range(10):
+                list(pool.map(self.do, ["PUT", "DELETE"], paths))
+                self.assertEqual(self.scores("raced"), {})
+                paths.reverse()
+
+    def test_an_account_lifts_neither_an_earlier_ban_nor_a_review(self):
+        self.create("kept")
+        self.node.on("kept", "PUT /rules", {"rules": [{"rule": "beyond", "score": 100, "then": "hide"}]})
+        banned, flagged = self.sign_in(), self.linked("flagged")
+        self.do("PUT", f"/v1/hidden/{banned['user']}")
+        self.link(banned, "late")
+        self.play(banned, "kept")
+        self.play(flagged, "kept", 999)
+        for method in ("DELETE", "PUT", "DELETE", "DELETE"):
+            self.do(method, "/v1/hidden/_club:late")
+            self.do(method, "/v1/leaderboards/kept/hidden/_club:flagged")
+            self.assertEqual(self.scores("kept"), {})
+
+    def test_causes_end_with_their_leaderboard_and_outlast_their_link(self):
+        guest = self.linked("gone", "stays")
+        self.create("again")
+        self.node.on("again", f"PUT /hidden/{guest['user']}")
+        self.node.on("again", "DELETE")
+        self.create("again")
+        self.play(guest, "again")
+        hidden = "/v1/leaderboards/again/hidden"
+        for method, path, count in [
+                ("PUT", f"{hidden}/_club:gone", 0), ("DELETE", f"{hidden}/_club:gone", 1), ("PUT", f"{hidden}/_club:gone", 0),
+                ("DELETE", "/v1/users/_club:gone", 0), ("DELETE", f"{hidden}/_club:stays", 0), ("DELETE", f"{hidden}/{guest['user']}", 1)]:
+            self.do(method, path)
+            self.assertEqual(len(self.scores("again")), count, (method, path))
+
+    def test_an_erased_or_empty_account_is_linked_with_its_bans(self):
+        self.create("return")
+        self.node.on("return", "PUT /rules", {"rules": [{"rule": "beyond", "score": 100, "then": "hide"}]})
+        board = "/v1/leaderboards/return"
+        for start, (cause, scope) in itertools.product(
+                [self.linked, self.log_in], [("none", None), ("project", "/v1"), ("board", board), ("review", board)]):
+            subject = f"{start.__name__}-{cause}"
+            old = start(subject)
+            self.play(old, "return", 999 if cause == "review" else 1)
+            if cause in ("project", "board"):
+                self.do("PUT", f"{scope}/hidden/{old['user']}")
+            self.assertEqual(self.link(self.sign_in(), subject)["code"], "account_in_use")
+            self.own(old, "DELETE /users/{}")
+            new = self.linked(subject)
+            self.assertEqual(self.play(self.log_in(subject), "return")["user"], new["user"])
+            if scope:
+                self.assertNotIn(new["user"], self.scores("return"), subject)
+                self.do("DELETE", f"{scope}/hidden/_club:{subject}")
+            self.assertIn(new["user"], self.scores("return"), subject)
+        idle = self.log_in("idle")
+        self.node.on("return", "PUT /hidden/_club:unplayed")
+        self.assertNotIn(self.play(self.linked("idle", "unplayed"), "return")["user"], self.scores("return"))
+        self.assertEqual(self.play(idle, "return")["code"], "invalid_api_key")
+
+    def test_an_account_with_something_to_lose_is_in_use(self):
+        self.create("used", **WEEKLY, tournament={"attempts": 1})
+        self.create("deleted")
+        self.submit("used", "_club:served", 1)
+        self.node.ask("PUT", "/v1/players/_club:named", {"name": "Ned"})
+        self.submit("deleted", "_club:trashed", 1)
+        self.node.on("deleted", "PUT /hidden/_club:barred")
+        self.node.on("deleted", "DELETE")
+        seated, guest = self.log_in("seated"), self.sign_in()
+        self.play(seated, "used")
+        self.own(seated, "DELETE /users/{}")
+        for subject in ("served", "named", "trashed", "barred", "seated"):
+            self.assertEqual(self.link(guest, subject).get("code"), "account_in_use", subject)
+        self.node.on("used", "POST /clock", seconds=7 * 86400)
+        self.linked("seated")
+
+    def test_an_entry_under_the_accounts_own_id_stays_within_reach(self):
+        """Redis takes IDs literally, as every route of earlier releases did."""
+        self.create("old", columns=SUM)
+        guest = self.linked("old")
+        self.play(guest, "old")
+        with socket.create_connection(("127.0.0.1", self.node.laureld.port("redis")), PATIENCE) as redis, redis.makefile() as replies:
+            redis.sendall(f"AUTH {self.node.key}\r\nZINCRBY old 7 _club:old\r\nQUIT\r\n".encode())
+            self.assertNotIn("-", replies.read())
+        self.assertEqual(self.submit("old", "_club:old", 1)["score"], 8)
+        self.assertEqual(self.node.ask("GET", "/v1/users/_club:old/export")["user"], "_club:old")
+        for scope, user in itertools.product(["/v1", "/v1/leaderboards/old"], [guest["user"], "_club:old"]):
+            for method, count in [("PUT", 0), ("DELETE", 2)]:
+                self.do(method, f"{scope}/hidden/{user}")
+                self.assertEqual(len(self.scores("old")), count)
+        self.node.on("old", "DELETE /entries/_club:old")
+        self.play({"user": "_club:old", "token": id_token("old", "play")}, "old")
+        self.assertEqual(self.scores("old"), {guest["user"]: 2})

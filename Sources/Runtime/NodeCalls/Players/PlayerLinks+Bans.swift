@@ -5,6 +5,9 @@ import ShardModel
 // Without a leaderboard, these functions concern the project's bans. All can be repeated after an error.
 extension PlayerLinks {
     private static let roundCountMax = 4
+    /// Unlike other errors it leaves an audit entry, which a retry that changes nothing wouldn't.
+    private static let interrupted = ServiceError.outcomeUnknown(
+        "the change may not have reached all of the player's IDs")
 
     /// Bans a player by one of their ids, or lifts what that did. Returns whether anything has changed.
     ///
@@ -12,7 +15,7 @@ extension PlayerLinks {
     package func setBanned(_ isBanned: Bool, _ id: [UInt8], on leaderboard: String?, liftsAll: Bool) async throws
         -> Bool
     {
-        var account = try await account(of: id)
+        let account = try await account(of: id)
         let isLinked = account.user != id || (account.hasLogin && !id.mayBeLogin)
         if isLinked, service.clusterSupports(revision: 3) {
             do {
@@ -27,7 +30,7 @@ extension PlayerLinks {
         }
         if isBanned, !isLinked, id.mayBeLogin, service.clusterSupports(revision: 3) {
             // A link looks for bans after it is made, and a ban for links, so one finds the other.
-            account = try await self.account(of: id)
+            guard let account = try? await self.account(of: id) else { throw Self.interrupted }
             if account.user != id { try await change(.add, id, account, on: leaderboard) }
         }
         return isChange
@@ -58,17 +61,19 @@ extension PlayerLinks {
         for round in 0..<Self.roundCountMax {
             do {
                 if try await enforce(causes.ids, ids, named: round == 0 ? id : nil, on: leaderboard) { isChange = true }
+                // Another request may have changed the causes, and its bans may have been overwritten.
+                let present = try await note(.settle)
+                if present.ids == causes.ids { return isChange }
+                causes = present
             } catch ServiceError.refused(let refusal) {
                 if change == .add, causes.isChanged { _ = try await note(.remove) }
                 _ = try await note(.settle)
                 throw ServiceError.refused(refusal)
+            } catch {
+                throw isChange ? Self.interrupted : error
             }
-            // Another request may have changed the causes, and its bans may have been overwritten.
-            let present = try await note(.settle)
-            if present.ids == causes.ids { return isChange }
-            causes = present
         }
-        throw ServiceError.unavailable("the player's bans keep changing", retryAfter: 1)
+        throw Self.interrupted
     }
 
     /// While there are causes, bans the guest, the causes, and the logins with scores of their own.
@@ -94,7 +99,10 @@ extension PlayerLinks {
         for id in others.reversed() {
             let isBanned = !causes.isEmpty && present.scored.contains(id)
             // On a leaderboard, showing an id without a ban lifts its reviews. A project's ban may be partial.
-            guard isBanned || present.banned.contains(id) || id == named || leaderboard == nil else { continue }
+            if let leaderboard, !isBanned, !present.banned.contains(id), id != named {
+                try await service.updateInheritedHiding(of: id, from: key(leaderboard))
+                continue
+            }
             do {
                 if try await store(isBanned, id, on: leaderboard) { isChange = true }
             } catch ServiceError.refused(.unknownUser) where id != ids[0] {}

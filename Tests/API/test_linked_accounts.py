@@ -103,7 +103,8 @@ class LinkedAccounts(PlayerTest):
         eventually(lambda: len(self.node.on("all", f"GET /scores/{user}")["scores"]) == 2)
         values = {"id": "all", "slug": "all", "key": "once", "score": self.node.on("all", f"GET /scores/{user}")["scores"][0]["id"]}
         self.node.on("all", f"PUT /strikes/{values['score']}")
-        self.node.ask("POST", UPDATE, {"leaderboard": "all", "user": user, "score": 1, "attachment": "e30="}, key=guest["token"], once="once")
+        self.node.ask("POST", UPDATE, {"leaderboard": "all", "user": user, "score": 1, "attachment": "e30="},
+                      key=guest["token"], once="once")
         eventually(lambda: len(self.node.on("all", f"GET /scores/{user}")["scores"]) == 3)
 
         for read in reads:
@@ -194,8 +195,10 @@ class LinkedAccounts(PlayerTest):
         hidden = "/v1/leaderboards/again/hidden"
         for method, path, count in [
                 ("PUT", f"{hidden}/_club:gone", 0), ("DELETE", f"{hidden}/_club:gone", 1), ("PUT", f"{hidden}/_club:gone", 0),
-                ("DELETE", "/v1/users/_club:gone", 0), ("DELETE", f"{hidden}/_club:stays", 0), ("DELETE", f"{hidden}/{guest['user']}", 1)]:
+                ("DELETE", "/v1/users/_club:gone", 0), ("DELETE", f"{hidden}/_club:stays", 0), ("DELETE", f"{hidden}/_club:gone", 0),
+                ("DELETE", f"{hidden}/{guest['user']}", 1)]:
             self.do(method, path)
+            self.assertNotIn("code", self.link(guest, "gone"))
             self.assertEqual(len(self.scores("again")), count, (method, path))
 
     def test_an_erased_or_empty_account_is_linked_with_its_bans(self):

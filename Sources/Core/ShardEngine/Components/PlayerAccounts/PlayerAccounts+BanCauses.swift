@@ -15,7 +15,8 @@ package struct BanCauses: FieldCoded {
     package static let layout = Layout(Self.init, .list(\.ids, of: .bytes(\.self), atMost: 64), .flag(\.isChanged))
 }
 
-/// Each cause is the key that a login's note would have for its id.
+/// Each cause is the key that a login's note would have for its id. A login's own generation follows, which unlinking
+/// raises, so that linking it again doesn't revive the cause.
 struct StoredBanCauses: FieldCoded {
     let keys: [[UInt8]]
 
@@ -32,15 +33,25 @@ extension PlayerAccounts {
     ) throws(Refusal) -> BanCauses {
         guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let guest = guest(linkedTo: id, in: project) ?? id
-        let (own, named) = (AccountNote.login.key(guest), AccountNote.login.key(id))
+        let own = AccountNote.login.key(guest)
+        func cause(_ key: [UInt8]) -> [UInt8] {
+            if key == own { return key }
+            let account: PlayerAccount? = shard.directory.leaderboard(of: project)?.members.notes.decoded(
+                [AccountNote.player.rawValue] + key.dropFirst())
+            return key + String(account?.generation ?? 0).utf8
+        }
+        let named = cause(AccountNote.login.key(id))
         var ids = [own: guest]
-        for link in playerAccount(of: guest, in: project).links { ids[link.key] = Array((link.login ?? "").utf8) }
+        for link in playerAccount(of: guest, in: project).links {
+            ids[cause(link.key)] = Array((link.login ?? "").utf8)
+        }
         ids[named] = id
 
         let key = AccountNote.banCauses.key(guest) + AccountNote.banCauses.key(scope).dropFirst()
         let stored: StoredBanCauses? = shard.directory.leaderboard(of: project)?.members.notes.decoded(key)
         // The ban of a login that was unlinked becomes the guest's own.
-        let old = Set((stored?.keys ?? presumed.map(AccountNote.login.key)).map { ids[$0] == nil ? own : $0 })
+        let old = Set(
+            (stored?.keys ?? presumed.map(AccountNote.login.key).map(cause)).map { ids[$0] == nil ? own : $0 })
         let new: Set<[UInt8]> =
             switch change {
             case .add: old.union([named])

@@ -760,6 +760,7 @@ paths:
               required: [decision]
               properties:
                 decision: {enum: [keep, hide, reopen]}
+                breaches: {type: integer, minimum: 1, description: "As you read it. `keep` returns `condition_failed` if the review has another number."}
                 note: {type: string, maxLength: 1000}
       responses:
         "200": {description: The updated review., content: {application/json: {schema: {$ref: "#/components/schemas/Review"}}}}
@@ -1596,10 +1597,11 @@ components:
       allOf:
         - $ref: "#/components/schemas/Finding"
         - type: object
-          required: [id, leaderboard, state, hidden, decided_at, decided_by, note]
+          required: [id, leaderboard, breaches, state, hidden, decided_at, decided_by, note]
           properties:
             id: {type: string}
             leaderboard: {type: string, description: "A leaderboard's ID, or the key of an adopted sorted set."}
+            breaches: {type: integer, description: The number of scores that keeping the review accepts.}
             state: {enum: [open, kept, hidden]}
             hidden: {type: boolean, description: Whether the player is hidden because of this review.}
             decided_at: {type: [string, "null"], format: date-time}
@@ -1742,6 +1744,7 @@ components:
           properties:
             user: {type: string}
             replayed: {type: boolean}
+            name_error: {type: string, description: "With `names.from_metadata`, the error code if `metadata.name` wasn't stored. The score counts."}
     Season:
       type: object
       required: [window, season, begin, end, entries, final]

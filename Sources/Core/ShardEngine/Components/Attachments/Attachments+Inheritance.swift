@@ -8,11 +8,11 @@ extension Attachments {
     package func missing(toInheritAfter strike: StrikeResult, on key: LeaderboardKey) -> [MissingPiece] {
         let pieces = shard.missing(for: key)
         guard pieces.isEmpty, let whole = shard.inMemory(key) else { return pieces }
-        return rewritten(by: strike, in: whole).flatMap { leaderboard, season -> [MissingPiece] in
-            guard let season, let index = leaderboard.index(ofSeason: season.id, window: season.window) else {
-                return []
-            }
-            return leaderboard.missingBoards(of: [leaderboard.seasons[index]])
+        return rewritten(by: strike, in: whole).compactMap { leaderboard, season in
+            guard let season, let index = leaderboard.index(ofSeason: season.id, window: season.window),
+                leaderboard.seasons[index].board == nil
+            else { return nil }
+            return .season(leaderboard: leaderboard.number, window: season.window, season: season.id)
         }
     }
 

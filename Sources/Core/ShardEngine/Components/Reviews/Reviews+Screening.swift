@@ -98,7 +98,11 @@ extension Reviews {
         // With the same effect, the old review would have covered a score that isn't better than its own.
         let alike = earlier.last { $0.state == review.state && $0.hides == review.hides }
         if earlier.count >= countMax, let old = earlier.first(where: { $0.state == .kept }) ?? alike {
-            if old.state != .kept, !old.isStruck { review.absorb(old, in: leaderboard.rules.first) }
+            if old.state != .kept, !old.isStruck {
+                review.absorb(old, in: leaderboard.rules.first)
+                // A strike of the new score must still find the old one to be a breach.
+                if old.number > 0, old.rule == review.rule { review.reference = old.reference }
+            }
             if old.state == .open, old.number < review.number {
                 number(&review, like: old, among: earlier, in: leaderboard)
             }

@@ -1,12 +1,18 @@
-"""Keeping the review of a struck score excuses no other score."""
+"""Keeping the review of a struck score excuses no other score, and keeping any review accepts only what was seen."""
 
-from stage import Document
+import contextlib
+import os
+import subprocess
+
+from stage import PATIENCE, PROGRAMS, SUM, Document
+from sweep.clients import HTTPClient
+from sweep.html_forms import Form, Page, link
 from test_strikes import W10, WEEKS, StrikeTest
 
 
 class StruckReviews(StrikeTest):
-    def cheat(self, board: str, rule: Document, *scores: int) -> None:
-        self.create(board, **WEEKS, rewards=[{"name": "gold", "rank": 1}], hold_claims="reviews")
+    def cheat(self, board: str, rule: Document, *scores: int, **definition: object) -> None:
+        self.create(board, **WEEKS, rewards=[{"name": "gold", "rank": 1}], hold_claims="reviews", **definition)
         self.node.on(board, "PUT /rules", {"rules": [{**rule, "then": "hide"}]})
         self.submit(board, "ann", 50)
         for score in scores:
@@ -36,6 +42,47 @@ class StruckReviews(StrikeTest):
         self.strike_and_keep("again", 9999)
         self.submit("again", "eve", 9998)
         self.assertEqual(self.scores("again"), {"ann": 50})
+
+    def test_a_score_is_found_below_more_scores_than_a_strike_reads(self) -> None:
+        self.cheat("buried", {"rule": "beyond", "score": 500}, 30, 9999, **SUM)
+        for _ in range(6):
+            self.node.ask("POST", "/v1/scores/update", {"updates": [{"leaderboard": "buried", "user": "eve", "score": 1}] * 850})
+        self.strike_and_keep("buried", 9999)
+        self.assertEqual([self.scores("buried"), self.scores("buried", **W10)], [{"eve": 5130, "ann": 50}] * 2)
+
+    def test_keeping_accepts_no_breach_that_came_after_the_review_was_read(self) -> None:
+        def laurel(*words: str) -> subprocess.CompletedProcess[str]:
+            variables = os.environ | {"LAUREL_KEY": self.node.key, "LAUREL_HTTP": f"http://127.0.0.1:{self.node.port}"}
+            return subprocess.run(
+                [PROGRAMS / "laurel", "reviews", *words], env=variables, capture_output=True, text=True, timeout=PATIENCE, check=False)
+
+        def keep_button() -> Form:
+            player = Page("/", dashboard.send(link("/p/play/player?user=eve").request(), session).text)
+            (own,) = [each for each in player.links if each.path == "/p/play/review" and each.fields]
+            page = Page(own.path, dashboard.send(own.request(), session).text)
+            return next(form for form in page.targets() if (form.fields.get("case"), form.fields.get("do")) == (review["id"], "keep"))
+
+        dashboard = self.enterContext(contextlib.closing(HTTPClient(self.node.laureld.port("admin"))))
+        sign_in = Form("POST", "/sign-in", {"token": self.node.laureld.secret("operator.key")})
+        session = {"Cookie": dashboard.send(sign_in.request(), {}).headers["set-cookie"]}
+        self.cheat("seen", {"rule": "beyond", "score": 500}, 600, **SUM)
+        (review,) = self.node.ask("GET", "/v1/reviews?leaderboard=seen")["reviews"]
+        self.cheat("flood", {"rule": "beyond", "score": 500})
+        flood = [{"leaderboard": "flood", "user": f"u{number}", "score": 999} for number in range(101)]
+        self.node.ask("POST", "/v1/scores/update", {"updates": flood})
+        path, outdated = f"/v1/reviews/{review['id']}", keep_button()
+        self.submit("seen", "eve", 590)
+        self.assertIn("broken the rule again", dashboard.send(outdated.request(), session).text)
+        self.assertEqual(self.node.ask("POST", path, {"decision": "keep", "breaches": review["breaches"]})["code"], "condition_failed")
+        self.assertEqual(self.node.ask("POST", path, {"decision": "keep", "breaches": 0})["status"], 422)
+        self.assertEqual(laurel("keep", review["id"]).returncode, 4)
+        self.assertRegex(laurel("list", "--leaderboard", "seen").stdout, "eve +open +2 +600 is beyond")
+
+        dashboard.send(keep_button().request(), session)
+        self.assertEqual(self.scores("seen"), {"eve": 1190, "ann": 50})
+        self.assertEqual(self.node.ask("POST", path, {"decision": "hide", "breaches": 1})["state"], "hidden")
+        for words, state in ("reopen", "open"), ("hide", "hidden"), ("keep --breaches 2", "kept"):
+            self.assertRegex(laurel(*words.split(), review["id"]).stdout, f"state: +{state}")
 
     def test_options_in_the_body_are_refused(self) -> None:
         (score,) = self.play("body", 7)

@@ -95,13 +95,16 @@ struct PlayerPage: DashboardPage {
         let also: HTML? =
             places.isEmpty ? nil : "<p class=\"also\">Hidden on \(places): only they can still see themselves.</p>"
         let links: [HTML] = linkedIDs.map { "<p class=\"also\">Linked to \(link(to: text(of: $0))).</p>" }
+        let reviews: HTML? =
+            state.hasMoreReviews || openReviews.contains { $0.finding.user == name }
+            ? "<p><a href=\"\(home)/review?user=\(Form.encoded(name))\">Their open reviews</a></p>" : nil
         return frame(
             playerLabel(name), in: nil,
             """
             <header class="field"><div class="wide"><p class="when"><code>\(name)</code></p><h1 class="say">\(title)</h1>\(also)\(links)</div></header>
             <div class="wide page split">
               <section aria-labelledby="places"><h2 id="places">Where they stand</h2>\(table(standings))\(partial)</section>
-              <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))\(events.count < Self.eventCountMax ? nil : earlierEvents)</section>
+              <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))\(events.count < Self.eventCountMax ? nil : earlierEvents)\(reviews)</section>
               \(scoreList.map(section))\(devices.map(deviceSection))
               <div class="beside">\(mayChange ? actions(name, isBanned, hiddenOn) : nil)</div>
             </div>

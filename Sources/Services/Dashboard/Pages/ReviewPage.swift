@@ -13,7 +13,10 @@ import UseCases
 struct ReviewPage: SimplePage {
     let state: PageState
     let checksScores: Bool
-    /// One for each open review that is shown.
+    /// Only this player's open reviews are shown, so that a flood of others can't bury them.
+    let player: String?
+    let shown: [Review]
+    /// One for each review that is shown.
     let evidence: [Evidence?]
     var decided: [Review]
     let names: [String: String]
@@ -32,13 +35,16 @@ struct ReviewPage: SimplePage {
     init(_ context: RequestContext) async throws {
         state = context.state
         checksScores = try await Self.hasReviewRules(context)
-        let open = Array(context.openReviews.prefix(Self.caseCountMax))
-        evidence = try await open.concurrentMap { try await Self.evidence(context, for: $0) }
+        var own = ReviewQuery(project: context.project.id.text)
+        (own.state, own.user) = (.open, (try? context.player(context.query).name).map(EventDocument.text(of:)))
+        let open = own.user == nil ? context.openReviews : try await context.actions.reviewQueue.reviews(own)
+        (player, shown) = (own.user, Array(open.prefix(Self.caseCountMax)))
+        evidence = try await shown.concurrentMap { try await Self.evidence(context, for: $0) }
         decided = try await context.reviews(.kept, limit: Self.caseCountMax + 1)
         decided += try await context.reviews(.hidden, limit: Self.caseCountMax + 1)
         decided.sort { $0.decision?.at ?? $0.finding.at > $1.decision?.at ?? $1.finding.at }
         names = await context.names(of: decided.prefix(Self.caseCountMax).compactMap { $0.decision?.by })
-        for key in Set(open.map(\.key)) where context.history != nil {
+        for key in Set(shown.map(\.key)) where context.history != nil {
             if (try? await context.service.describe(key))?.value.definition.isPlainSet == false {
                 strikable.insert(key.id)
             }
@@ -46,10 +52,14 @@ struct ReviewPage: SimplePage {
     }
 
     func render() -> HTML {
-        let cases: [HTML] = zip(openReviews, evidence).map { article($0, $1) }
+        let cases: [HTML] = zip(shown, evidence).map { article($0, $1) }
+        let only: HTML? = player.map {
+            "<p>Showing \(Words.count(cases.count, "open review")) of \(link(to: $0)). <a href=\"\(home)/review\">Show everybody’s</a></p>"
+        }
         let more: HTML? =
-            openReviews.count > cases.count
-            ? "<p class=\"small soft\">These are the latest \(cases.count). The others come up as you decide.</p>" : nil
+            player == nil && openReviews.count > cases.count
+            ? "<p class=\"small soft\">These are the latest \(cases.count). The others come up as you decide, and a player’s page leads to theirs.</p>"
+            : nil
         let decided = decidedEarlier()
         let title: HTML =
             switch openReviews.count {
@@ -65,7 +75,8 @@ struct ReviewPage: SimplePage {
         let rules: HTML = " · <a href=\"\(reviewRulesAddress)\">Which scores come here?</a>"
         return frame(
             "Review", in: "Review", scripts: ["review.js"], heading: title,
-            remark: "You can undo whatever you decide. \(hiddenLink)\(rules)", "\(cases)\(more)\(empty)\(decided)",
+            remark: "You can undo whatever you decide. \(hiddenLink)\(rules)",
+            "\(only)\(cases)\(more)\(empty)\(decided)",
             overlays: decision())
     }
 

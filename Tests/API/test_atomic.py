@@ -6,6 +6,7 @@ import random
 import threading
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
+from datetime import date, timedelta
 
 from restartable import NodeTest
 from stage import PATIENCE, SUM, Document, eventually
@@ -144,6 +145,16 @@ class Requests(NodeTest):
                 answer = self.atomic(good, good | {"leaderboard": "b"} | change)
                 self.assertEqual((answer["code"], answer["errors"][0]["field"][:10]), (code, "updates[1]"))
                 self.assertEqual(self.scores("a"), {})
+
+    def test_scores_that_each_need_the_last_backfill_are_refused_together(self) -> None:
+        self.create("past", windows=[{"name": "day", "every": "day"}])
+        self.create("rest")
+        scores = [{"leaderboard": "past", "user": f"u{day}", "score": 1, "at": f"{date(2020, 1, 1) + timedelta(day)}T12:00:00Z"}
+                  for day in range(1001)]
+        self.node.ask("POST", "/v1/scores/update", {"updates": scores[:999]})
+        for others in ([], [{"leaderboard": "rest", "user": "ann", "score": 1}]):
+            self.assertEqual(self.atomic(*scores[999:], *others).get("code"), "limit_reached")
+            self.assertEqual((len(self.scores("past")), self.scores("rest")), (999, {}))
 
     def test_it_has_at_most_100_scores_for_16_leaderboards(self) -> None:
         for number in range(17):

@@ -154,6 +154,17 @@ class OneNode(NodeTest):
         self.do(f"PUT /strikes/{found['id']}")
         self.assertEqual((self.ghost("ann"), self.ghost("ann", window="day")), (b"fair", NONE))
 
+    def test_a_strike_falls_back_to_that_of_a_run_dimension_on_disk(self) -> None:
+        self.start("inherited", **DAILY, **CARS)
+        self.play("ida", 5, noise(5), dimensions={"car": "red"})
+        self.play("ida", 99, b"cheat", dimensions={"car": "blue"})
+        self.do("POST /clock", seconds=86400)
+        self.node.restart(orderly=True)
+        (found,) = eventually(lambda: [each for each in self.do("GET /scores/ida")["scores"] if each["score"] == 99])
+        self.do(f"PUT /strikes/{found['id']}")
+        self.node.restart(orderly=False)
+        self.assertEqual([self.ghost("ida", **query) == noise(5) for query in ({}, FIRST_DAY, {"dimension": "car:red"})], [True] * 3)
+
     def test_a_replay_keeps_those_of_unchanged_entries_and_an_undo_returns_the_others(self) -> None:
         self.start("replays", **DAILY)
         for user, score in [("ann", 1), ("ann", 2), ("bob", 3), ("cid", 5)]:

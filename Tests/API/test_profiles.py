@@ -130,6 +130,27 @@ class Profiles(PlayerTest):
         self.assertIsNone(play("Max"))
         self.assertIn("Skipped 1", self.command("players", "adopt-names", "meta"))
 
+    def test_a_name_from_metadata_is_checked_like_any_and_its_failure_is_reported(self) -> None:
+        def score(user: str, name: object) -> Document:
+            return {"leaderboard": "checked", "user": user, "score": 1, "metadata": {"name": name}}
+
+        self.create("checked")
+        self.configure(names={"from_metadata": True, "unique": True, "blocked_words": ["admin"]}, filter={"mode": "block"})
+        self.addCleanup(self.configure, filter=None)
+        key = self.node.administer("POST", "/projects/play/keys", {"name": "one", "scopes": ["write"], "leaderboards": ["checked"]})["key"]
+        eventually(lambda: "rank" in self.node.ask("POST", "/v1/scores/update", score("m0", None), key=key))
+        self.assertEqual(self.node.ask("POST", "/v1/scores/update", score("m0", "Mo"), key=key).get("name_error"), "foreign_leaderboard")
+        expected = [("Mina", None), ("Mina", "name_taken"), ("Admin", "name_blocked"), ("", "invalid_name"), (7, "invalid_name"),
+                    ("\uff1cscript\uff1e", "request_blocked")]
+        updates = [score(f"m{number}", name) for number, (name, _) in enumerate(expected, 1)]
+        for route in ("update", "atomic"):
+            def errors(route: str = route) -> list[str | None]:
+                found = [each.get("name_error") for each in self.node.ask("POST", f"/v1/scores/{route}", {"updates": updates})["results"]]
+                return [] if "unavailable" in found else found
+
+            self.assertEqual(eventually(errors), [code for _, code in expected])
+        self.assertEqual([self.name(user) for user in sorted(self.scores("checked"))], [None, "Mina", *[None] * 5])
+
     def test_search_equals_a_scan_for_all_forms_of_id(self) -> None:
         chance = Random(1)
         uuids = [str(uuid.UUID(int=(0xF0A + chance.randrange(9)) << 116 | chance.getrandbits(96))) for _ in range(14)]

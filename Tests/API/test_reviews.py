@@ -76,6 +76,31 @@ class Reviews(PlayerTest):
             self.submit("again", "eve", score)
         self.assertEqual([review["state"] for review in self.reviews("leaderboard=again")], ["hidden"] * 8)
 
+    def test_later_scores_do_not_displace_the_hold_of_a_review(self) -> None:
+        def state() -> str:
+            return str(self.node.on("held", "GET /result", window="week", season="2031-W10")["state"])
+
+        self.checked("held", BEYOND | {"then": "note"}, **WEEK, hold_claims="reviews")
+        for score in (*range(501, 508), 9999):
+            self.submit("held", "eve", score)
+        self.node.on("held", "POST /clock", seconds=7 * 86400)
+        self.node.ask("POST", "/v1/scores/update", {"updates": [{"leaderboard": "held", "user": "eve", "score": n} for n in (1e4, 2e4)]})
+        for index in range(1, 8):
+            self.decide("held", "keep", index)
+        self.assertEqual(state(), "held")
+        self.assertEqual([(each["score"], each["breaches"]) for each in self.reviews("leaderboard=held&state=open")], [(20000, 3)])
+        self.decide("held", "keep")
+        self.assertEqual(state(), "settled")
+
+    def test_a_kept_score_excuses_no_gain_in_a_run_dimension(self) -> None:
+        self.checked("tracks", **WEEK, dimensions=[{"name": "map", "of": "run"}])
+        self.submit("tracks", "eve", 900, dimensions={"map": "ice"})
+        self.decide("tracks", "keep")
+        self.submit("tracks", "eve", 800, dimensions={"map": "ice"})
+        self.assert_visible("tracks", "eve", "ann")
+        self.submit("tracks", "eve", 800, dimensions={"map": "lava"})
+        self.assert_visible("tracks", "ann")
+
     def test_sums_are_judged_by_increment_and_best_scores_by_result(self) -> None:
         self.checked("sum", BEYOND, {"rule": "jump", "factor": 3}, columns=[{"name": "xp", "operator": "sum"}])
         self.checked("best")

@@ -73,6 +73,15 @@ class WholeHistory(StrikeTest):
         cls.node.administer("PATCH", "/projects/play/settings", {"history": "all"})
         cls.node.make_key("play", "read")
 
+    def test_a_backdated_score_is_not_in_a_snapshot_that_a_test_clock_took_earlier(self) -> None:
+        self.play("backdated", 5, 7, now=WEEKS["now"], windows=[{"name": "week", "every": "week", "snapshots": 3}], **SUM)
+        self.end_week("backdated")
+        self.submit("backdated", "eve", 100, at="2031-03-06T12:00:00Z")
+        early, _, late = self.ids("backdated", 3)
+        for score, method, total, snapshot in (late, "PUT", 12, 12), (late, "DELETE", 112, 12), (early, "PUT", 107, 7):
+            self.assertEqual(self.strike("backdated", score, method), [])
+            self.assertEqual([self.scores("backdated"), self.scores("backdated", **W10)], [{"eve": total}, {"eve": snapshot}])
+
     def fill(self, board: str, operators: tuple[str, ...], runs: list[Document], without: set[int]) -> None:
         self.create(
             board, now=WEEKS["now"], windows=[*WEEKS["windows"], {"name": "past", "every": "week", "snapshots": 3}],

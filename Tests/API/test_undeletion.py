@@ -130,6 +130,20 @@ class Undeletion(NodeTest):
         self.node.on("race", f"POST {replay}/undo")
         eventually(lambda: self.scores("race") == {"eve": 20})
 
+    def test_a_retry_counts_once_in_each_leaderboard_that_had_the_id(self) -> None:
+        def retry() -> int:
+            return int(self.node.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 5}, once="k")["score"])
+
+        times = []
+        for _ in range(2):
+            self.create("race", **SUM)
+            self.assertEqual(retry(), 5)
+            times.append(self.delete())
+        for deleted_at in times:
+            self.undelete(deleted_at)
+            self.assertEqual((retry(), self.scores("race")), (5, {"ann": 5}))
+            self.delete()
+
     def test_a_season_is_paid_once_for_an_id(self) -> None:
         self.create("race", **PRIZES)
         self.submit("race", "ann", 1)

@@ -298,6 +298,18 @@ class Results(BoardTest):
             self.do(f"PUT /hidden/{user}")
         self.assertEqual(self.erased_places() | self.erased_places(season="previous"), {first: 1, second: None})
 
+    def test_a_held_season_keeps_the_rankings_of_its_run_dimensions(self) -> None:
+        self.start("cars", hold_claims="confirmation", expire={"seasons_kept": 1}, dimensions=[{"name": "car", "of": "run"}])
+
+        def total_after_a_day() -> int:
+            self.submit("cars", "ann", 5, dimensions={"car": "red"})
+            self.next_day()
+            return int(self.do("GET /top", dimension="car:red", **DAY)["total"])
+
+        self.assertEqual([total_after_a_day(), total_after_a_day()], [1, 1])
+        self.do("POST /result/confirm", **DAY)
+        self.assertEqual(total_after_a_day(), 0)
+
     def test_a_held_result_outlasts_new_rules_and_expiry_until_it_is_confirmed(self) -> None:
         self.start("held", hold_claims="confirmation", expire={"seasons_kept": 1})
         self.play(ann=50, bob=40)

@@ -33,8 +33,15 @@ extension Shard {
         if isSnapshot { run.onDisk = nil }
         let isFirst = run.trimmedWindows.insert(closed.window).inserted
         var dropped: [SeasonName] = []
+        // A part has no results of its own.
+        var holder = leaderboard
+        if leaderboard.kind.isPart, let number = numbers[whole(of: leaderboard.key)],
+            case .resident(let owner)? = leaderboards[number]
+        {
+            holder = owner
+        }
         for slot in leaderboard.surplus(after: closed, keeping: kept, includingEarlier: isFirst)
-        where record.hasSpareRoom && !leaderboard.isHeld(slot) {
+        where record.hasSpareRoom && !holder.isHeld(slot) {
             let (key, end) = (Note.lastDropped(of: slot.window), slot.season.end ?? .never)
             if leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true {
                 note(key, Milestone(reviewCount: leaderboard.reviewCount, at: end), in: leaderboard, &record)

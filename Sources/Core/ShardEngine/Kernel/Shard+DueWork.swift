@@ -39,7 +39,8 @@ extension Shard {
             case .stored(let stored): .leaderboard(stored)
             case .resident(let leaderboard):
                 leaderboard.missingSeasonToCheck
-                    ?? (leaderboard.form.expires ? missingWhole(whole(of: leaderboard.key)) : nil)
+                    ?? (leaderboard.form.expires || leaderboard.form.definition.expiry.seasonsKept != nil
+                        ? missingWhole(whole(of: leaderboard.key)) : nil)
             case nil: nil
             }
         }

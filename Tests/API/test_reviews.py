@@ -119,6 +119,8 @@ class Reviews(PlayerTest):
         self.assert_visible("pace", "ann")
         self.submit("pace", "ann", 1)
         self.assertEqual([review["reason"] for review in self.reviews("leaderboard=pace")], ["4 scores within 3600 seconds."])
+        self.submit("pace", "ann", 60)
+        self.assertEqual([review["breaches"] for review in self.reviews("leaderboard=pace")], [2])
         self.decide("pace", "keep")
         self.submit("pace", "ann", 1)
         self.assert_visible("pace", "ann")

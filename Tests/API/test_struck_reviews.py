@@ -43,11 +43,12 @@ class StruckReviews(StrikeTest):
         self.submit("again", "eve", 9998)
         self.assertEqual(self.scores("again"), {"ann": 50})
 
-    def test_a_score_is_found_below_more_scores_than_a_strike_reads(self) -> None:
-        self.cheat("buried", {"rule": "beyond", "score": 500}, 30, 9999, **SUM)
+    def test_breaches_are_found_below_more_scores_than_a_strike_reads(self) -> None:
+        self.cheat("buried", {"rule": "beyond", "score": 500}, 30, 9999, 9998, **SUM)
         for _ in range(6):
             self.node.ask("POST", "/v1/scores/update", {"updates": [{"leaderboard": "buried", "user": "eve", "score": 1}] * 850})
-        self.strike_and_keep("buried", 9999)
+        for score in (9999, 9998):
+            self.strike_and_keep("buried", score)
         self.assertEqual([self.scores("buried"), self.scores("buried", **W10)], [{"eve": 5130, "ann": 50}] * 2)
 
     def test_keeping_accepts_no_breach_that_came_after_the_review_was_read(self) -> None:

@@ -73,7 +73,11 @@ extension LeaderboardActions {
         }
         let absences = try await service.absences(of: key)
         let own = try PlayerScores(of: user, on: board, in: history())
-        let (scores, unreadable, isCut) = try await own.evidence(before: mark, outside: absences) {
+        // The review's other breaches get a new review, however many lesser scores have followed them.
+        let coversOthers = (review?.breachCount ?? 1) > 1
+        let (scores, unreadable, isCut) = try await own.evidence(
+            before: mark, outside: absences, withBest: coversOthers
+        ) {
             guard let review else { return order.score }
             return try await own.score(receivedAt: review.finding.at, chosenBy: review.score(among:))?.id
         }

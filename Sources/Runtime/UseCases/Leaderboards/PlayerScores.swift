@@ -50,13 +50,17 @@ package struct PlayerScores: Sendable {
 
     /// The latest scores before a mark in order of arrival.
     ///
+    /// - Parameter withBest: whether to include the best of the older ones
     /// - Parameter target: the id of a score to include even if it is older
-    func evidence(before mark: LogMark, outside absences: [Absence], including target: () async throws -> String?)
+    func evidence(
+        before mark: LogMark, outside absences: [Absence], withBest: Bool, including target: () async throws -> String?
+    )
         async throws -> (
             scores: [RecordedScore], unreadable: [String], isCut: Bool
         )
     {
-        var events = try await rows(before: nil, limit: StrikeCommand.scoreCountMax).map(\.event)
+        let latest = try await rows(before: nil, limit: StrikeCommand.scoreCountMax)
+        var events = latest.map(\.event)
         let isCut = events.count == StrikeCommand.scoreCountMax
         if isCut, let id = try await target(),
             let event = try await history.scoreEvent(id, of: EventDocument.text(of: user), on: board.key),
@@ -64,6 +68,7 @@ package struct PlayerScores: Sendable {
         {
             events.append(event)
         }
+        if isCut, withBest { events += try await bestEvents(before: latest.last?.place) }
         events.removeAll { absences.include($0.at) }
         // A history that was refilled has events out of order, and may have some twice.
         var seen: Set<String> = []
@@ -73,6 +78,27 @@ package struct PlayerScores: Sendable {
         .filter { $0.mark.precedes(mark) && seen.insert($0.event.id).inserted }
         let list = RecordedScore.list(marked.sorted { $0.mark.precedes($1.mark) }.map(\.event), board.definition)
         return (list.scores, list.unreadable, isCut)
+    }
+
+    private static let searchedPageCountMax = 100
+    private static let bestCountMax = 100
+
+    /// The events of the best scores between the player's last removal and a place.
+    private func bestEvents(before place: EventPlace?) async throws -> [EventDocument] {
+        let sign: Double = board.definition.columns[0].order == .ascending ? -1 : 1
+        var (best, end) = ([(value: Double, event: EventDocument)](), place)
+        for _ in 0..<Self.searchedPageCountMax {
+            let page = try await rows(before: end, limit: StrikeCommand.scoreCountMax)
+                .prefix { $0.event.type != .entryRemoved && $0.event.type != .entryExpired }
+            for (_, event) in page {
+                guard let recorded = RecordedScore.list([event], board.definition).scores.first else { continue }
+                best.append((sign * recorded.score.value(0).double, event))
+            }
+            best = Array(best.sorted { $0.value > $1.value }.prefix(Self.bestCountMax))
+            guard page.count == StrikeCommand.scoreCountMax else { break }
+            end = page.last?.place
+        }
+        return best.map(\.event)
     }
 
     /// Chooses among the scores that arrived at one time, however many have followed.

@@ -44,6 +44,7 @@ extension Reviews {
             // A part opens its seasons after the whole has taken the score.
             for slot in whole.slots(at: operation.at)
             where !slot.isClosed && !whole.showsAllTime(slot.window) && operation.lateSeason(of: slot.window) == nil {
+                guard whole.form.windowNames.contains(slot.window) else { continue }
                 if part.index(ofSeasonAt: operation.at, window: slot.window) == nil { return true }
             }
         }
@@ -72,7 +73,7 @@ extension Reviews {
             let column = leaderboard.rules.first
             if var covering = earlier.last(where: { $0.covers(finding, in: column, isGain: isGain) }) {
                 // Keeping that review accepts this score too, so the moderator must hear of it.
-                guard column.operator == .sum || (isGain && finding.rule.kind != .pace) else { continue }
+                guard isGain || column.operator == .sum || column.operator == .count else { continue }
                 covering.cover(finding.score, in: column)
                 log(.store, covering, in: leaderboard, &record)
                 continue

@@ -428,6 +428,7 @@ paths:
                     properties:
                       entries: {type: array, items: {$ref: "#/components/schemas/Entry"}}
                       not_found: {type: array, items: {type: string}}
+                      linked: {type: object, additionalProperties: {type: string}, description: "For each linked account that was found, the guest who has its entry."}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/entries/{user}:
     parameters:
@@ -863,7 +864,7 @@ paths:
     post:
       operationId: linkAccount
       summary: Link an account to a guest. Safe to retry.
-      description: Requires the guest's session token in place of a key. An account that already has a player gets `account_in_use`.
+      description: Requires the guest's session token in place of a key. An account whose player isn't empty gets `account_in_use`.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Login"}}}}
       responses:
         "200": {description: The account now signs in as this guest., content: {application/json: {schema: {$ref: "#/components/schemas/AccountLink"}}}}
@@ -942,6 +943,7 @@ paths:
                 required: [leaderboards, next]
                 properties:
                   leaderboards: {type: integer, minimum: 0, description: The number of leaderboards in which this request found the user.}
+                  linked_to: {type: string, description: "For a linked account, its guest, who isn't erased."}
                   next: {type: [string, "null"], description: "The cursor for the next request, or null when the erasure is complete."}
         default: {$ref: "#/components/responses/Problem"}
   /v1/users/{user}/export:

@@ -1,3 +1,4 @@
+import Tenancy
 import ControlPlane
 import Formats
 import HTTPTypes

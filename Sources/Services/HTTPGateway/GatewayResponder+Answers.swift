@@ -1,3 +1,4 @@
+import Tenancy
 import Formats
 import HTTPServing
 import HTTPTypes

@@ -108,7 +108,9 @@ class Leaderboards(BoardTest):
             self.erase(user)
         freed, kept = self.erased_places()
         self.do(f"PUT /hidden/{freed}")
-        self.do("PUT /hidden/honest")  # The former ID doesn't reach the place.
+        # Bans on former IDs don't reach the places.
+        self.do("PUT /hidden/honest")
+        self.node.ask("PUT", "/v1/hidden/afterwards")
         for is_purged in (False, True):
             if is_purged:
                 self.destroy()

@@ -69,7 +69,11 @@ extension Bans: ShardComponent {
         let (account, bans) = (shard.usage.account(of: restore.whole.key.project), BannedUsers())
         let inBackup = account.banned
         let kept = restore.erased.filter { user in user.withUnsafeBytes { inBackup?.contains($0) ?? false } }
-        for user in restore.projectBans + kept { _ = user.withUnsafeBytes { bans.set(true, $0) } }
+        // The restore itself decides whether a later ban came before the erasure.
+        let erased = Set(restore.erased)
+        for user in restore.projectBans.filter({ !erased.contains($0) }) + kept {
+            _ = user.withUnsafeBytes { bans.set(true, $0) }
+        }
         account.banned = bans
         for leaderboard in restore.wholeAndParts { leaderboard.followBans() }
         account.banned = inBackup

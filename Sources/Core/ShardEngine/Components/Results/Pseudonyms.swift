@@ -44,18 +44,19 @@ extension Members {
 
     /// Hashes that tell a partial restore what erasures did to places, where the list of bans would mislead it.
     ///
-    /// - Parameter banned: the members on that list
-    func erasureTraces(banned: [UInt32]) -> [IDHash] {
+    /// - Parameter banned: the players whom the leaderboard or the project bans
+    func erasureTraces(banned: @autoclosure () -> [[UInt8]]) -> [IDHash] {
         var traces: [IDHash] = []
         notes.forEachNote(withPrefix: Note.forfeits) { key, _ in traces.append(IDHash(of: key)) }
-        let hashes = Set(banned.map(nameHash))
+        if withdrawn.isEmpty { return traces }
+        let hashes = Set(banned().map { name in name.withUnsafeBytes { table.hash(of: $0) } })
         let kept = withdrawn.filter { hashes.contains($0.value) }.keys.compactMap(pseudonym)
         return traces + kept.map(Pseudonym.laterBanTrace).sorted { $0.value < $1.value }
     }
 
     /// Whether a player in a backup had lost their places by the time of their erasure.
     ///
-    /// - Parameter traces: the hashes of the banned players of later copies, and their `erasureTraces`
+    /// - Parameter traces: the hashes of banned players, and the `erasureTraces` of later copies
     func hasForfeited(_ user: [UInt8], accordingTo traces: Set<IDHash>) -> Bool {
         let next = nextPseudonym(of: user)
         if traces.contains(IDHash(of: Note.forfeit(of: next))) { return true }

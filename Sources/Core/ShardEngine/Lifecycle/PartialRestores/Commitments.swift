@@ -76,7 +76,8 @@ extension Commitments {
         incarnation = whole.incarnation
         deletedAt = DeletedLeaderboard(trashKey: whole.key)?.deletedAt
         clockOffsetMilliseconds = whole.form.definition.clockOffsetMilliseconds
-        banned = names.map { IDHash(of: $0) } + members.erasureTraces(banned: slots)
+        banned =
+            names.map { IDHash(of: $0) } + members.erasureTraces(banned: names + (whole.account?.bannedNames ?? []))
         bannedNames = names
         strikes = whole.strikes(of: nil).map {
             Strike(

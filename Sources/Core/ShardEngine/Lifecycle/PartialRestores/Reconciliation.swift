@@ -50,7 +50,7 @@ final class Reconciliation {
         followTestClock(&record)
         shard.broadcast(.partialRestore(self), into: &record)
         let banned = copies.map { Set($0.commitments.banned) }
-        let traces = Set(banned.joined())
+        let traces = Set(banned.joined()).union(projectBans.map { IDHash(of: $0) })
         for erasure in erasures where !whole.members.isPseudonym(erasure.user) {
             // A banned player keeps no place, and the erasure ends the ban.
             if erasure.wasBanned || whole.members.hasForfeited(erasure.user, accordingTo: traces) {

@@ -172,6 +172,16 @@ class LinkedAccounts(PlayerTest):
                 self.assertEqual(self.scores("raced"), {})
                 paths.reverse()
 
+    def test_a_simultaneous_link_escapes_no_ban(self):
+        self.create("chased")
+        with ThreadPoolExecutor(1) as pool:
+            for index in range(10):
+                guest = self.sign_in()
+                link = pool.submit(self.link, guest, f"chased{index}")
+                self.do("PUT", f"/v1/leaderboards/chased/hidden/_club:chased{index}")
+                self.assertEqual(link.result()["user"], self.play(guest, "chased")["user"])
+        self.assertEqual(self.scores("chased"), {})
+
     def test_an_account_lifts_neither_an_earlier_ban_nor_a_review(self):
         self.create("kept")
         self.node.on("kept", "PUT /rules", {"rules": [{"rule": "beyond", "score": 100, "then": "hide"}]})

@@ -45,6 +45,9 @@ struct BanCausesRequest: LeaderboardChange, FieldCoded {
     let scope: [UInt8]
     let presumed: UserNames
 
+    /// The scope whose cause only says that an unlinked login was ever banned from a leaderboard.
+    static let anyLeaderboard: [UInt8] = [0]
+
     var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
     func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> BanCauses {
@@ -68,14 +71,23 @@ struct LinkRequest: LeaderboardChange, FieldCoded {
     let generation: Int
     let expected: AccountState
 
+    struct Answer: FieldCoded {
+        let wasEverBanned: Bool
+        let account: AccountState
+
+        static let layout = Layout(Self.init, .flag(\.wasEverBanned), .value(\.account))
+    }
+
     var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
-    func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> AccountState {
+    func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
         guard shard.accounts.accountState(of: guest, in: project).generation <= generation else { throw .unknownUser }
+        let bans = try shard.accounts.changeBanCauses(
+            .settle, login, scope: BanCausesRequest.anyLeaderboard, presumed: [], in: project, into: &record)
         if shard.accounts.accountState(of: login, in: project) == expected {
             try shard.accounts.link(login: login, to: guest, isVacant: true, in: project, into: &record)
         }
-        return shard.accounts.accountState(of: login, in: project)
+        return Answer(wasEverBanned: !bans.ids.isEmpty, account: shard.accounts.accountState(of: login, in: project))
     }
 
     static let layout = Layout(

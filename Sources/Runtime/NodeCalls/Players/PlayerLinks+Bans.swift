@@ -20,7 +20,7 @@ extension PlayerLinks {
         if isLinked, service.clusterSupports(revision: 3) {
             do {
                 return try await change(isBanned ? .add : liftsAll ? .removeAll : .remove, id, account, on: leaderboard)
-            } catch let error as ServiceError where error == .unknownOperation {
+            } catch let error as ServiceError where error.isFromOlderRegion {
                 // The player directory is in a region that runs an earlier release.
             }
         }
@@ -30,6 +30,12 @@ extension PlayerLinks {
         }
         if isBanned, !isLinked, id.mayBeLogin, service.clusterSupports(revision: 3) {
             // A link looks for bans after it is made, and a ban for links, so one finds the other.
+            if leaderboard != nil {
+                let mark = BanCausesRequest(
+                    project: project, change: .add, id: id, scope: BanCausesRequest.anyLeaderboard,
+                    presumed: UserNames([]))
+                do { _ = try await service.run(mark, ignoring: \.isFromOlderRegion) } catch { throw Self.interrupted }
+            }
             guard let account = try? await self.account(of: id) else { throw Self.interrupted }
             if account.user != id { try await change(.add, id, account, on: leaderboard) }
         }
@@ -139,4 +145,8 @@ extension PlayerLinks {
         try await service.setBanned(isBanned, project: project, user: id)
         return wasBanned != isBanned
     }
+}
+
+extension ServiceError {
+    var isFromOlderRegion: Bool { self == .unknownOperation || self == .refused(.objection(.olderNodes)) }
 }

@@ -20,14 +20,17 @@ extension PlayerLinks {
         }
         let request = LinkRequest(
             project: project, login: login, guest: guest, generation: generation, expected: former)
-        guard let linked = try await service.run(request, ignoring: { $0 == .unknownOperation }) else {
+        guard let answer = try await service.run(request, ignoring: \.isFromOlderRegion) else {
             return try await service.apply(plain).value
         }
+        let linked = answer.account
         guard linked.user == guest else { return linked }
         // A moderator may have banned the login in the meantime.
         var all = scopes
         if try await service.isBanned(login, in: project) { all.insert(nil) }
-        for (id, found) in try await presenceEverywhere(of: [login]) where !found.banned.isEmpty { all.insert(id) }
+        if answer.wasEverBanned || former.user != login {
+            for (id, found) in try await presenceEverywhere(of: [login]) where !found.banned.isEmpty { all.insert(id) }
+        }
         for scope in all { try await change(.add, login, linked, on: scope, presumed: presumed[scope]) }
         return linked
     }

@@ -1,10 +1,12 @@
 """Random histories on real servers equal those of a plain model. `make twin` and `make twin-cluster` play many more."""
 
+import re
 import unittest
-from collections import Counter
 from unittest import mock
 
+from described.description import OPERATIONS
 from twin.batch import INTERRUPTIONS, Batch
+from twin.definitions import EXTRA_FEATURES
 from twin.events import Journal
 from twin.reviews import Moderation
 from twin.rewards import Payout
@@ -25,24 +27,49 @@ OUTCOMES = [
     "flagged by beyond", "flagged by jump", "flagged by pace", "review.keep", "review.hide", "review.reopen",
     "score.struck", "score.restored", "claims_held", "settled by reviews", "settled by moderator", "reward by min_score",
     "replay changed nothing", "replay changed a ranking", "leaderboard.undo-replay", "entry carried over", "exchange interrupted",
-    "score during an exchange", "leaderboard.undelete", "leaderboard.restore"]
+    "score during an exchange", "leaderboard.undelete", "leaderboard.restore",
+    "claimed with a session", "self-erasure", "hold outlasted an erasure", "place freed", "place given back", "erasure interrupted",
+    "linked", "linked again", "unlinked", "named by a linked ID", "moderated by a linked ID", "ban followed a link",
+    "player.transfer-code", "player.sign-out", "device-key.retire", "secret replaced",
+    "line accepted", "line rejected", "line skipped", "snapshot read", "strike in a snapshot", "score rolled back",
+    "review replaced", "unseen breach not kept",
+    "submit_twice", "claim_twice", "redeem_twice", "submit_during_ban", "link_during_ban", "score stopped by an erasure"]
+
+# Routes of docs/openapi.yaml, other than GET, that the twin needn't call.
+WITHOUT_STEP = {
+    "POST /v1/live/tickets": "It signs a ticket, and stores nothing.",
+    "POST /v1/leaderboards/{id}/rules/try": "It only reads the history.",
+    "POST /v1/leaderboards/{id}/fill": "It submits scores that the server invents, so no model can predict them.",
+    "PUT /v1/adoptions/{pattern}": "The model of sorted sets is a real Redis, in test_adoption.py.",
+    "DELETE /v1/adoptions/{pattern}": "It concerns only sorted sets, which test_adoption.py covers."}
+
+
+def uncalled_routes(writes: set[str]) -> set[str]:
+    routes = {f"{each.method} {each.path}" for each in OPERATIONS.values() if each.method != "GET"}
+    return {route for route in routes if not any(map(re.compile(re.sub(r"{\w+}", "[^/]+", route)).fullmatch, writes))}
 
 
 class Twin(unittest.TestCase):
-    def play(self, batch: Batch) -> Counter[str]:
+    def play(self, batch: Batch) -> Batch:
         if failures := batch.play().failures:
-            command = f'make twin{"-cluster" * batch.is_cluster} ARGS="--steps {batch.steps} --seeds {",".join(map(str, failures))}"'
+            options = f"--steps {batch.steps} --seeds {','.join(map(str, failures))}" + " --without" * bool(batch.without)
+            command = f'make twin{"-cluster" * batch.is_cluster} ARGS="{" ".join([options, *sorted(batch.without)])}"'
             self.fail("\n\n".join([f"To repeat: {command}", *filter(None, failures.values())]))
-        return batch.seen
+        return batch
 
     def test_random_histories_through_crashes_and_a_restore(self) -> None:
         # The last three get a history only after some scores, so their replays carry entries over.
-        seen = self.play(Batch([*range(40), 147, 306, 369], 300))
-        self.assertEqual([outcome for outcome in OUTCOMES if seen[outcome] < 3], [])
+        batch = self.play(Batch([*range(40), 147, 306, 369], 300))
+        self.assertEqual(uncalled_routes(batch.writes), set(WITHOUT_STEP), "A route that changes state needs a step or a reason.")
+        self.assertEqual([outcome for outcome in OUTCOMES if batch.seen[outcome] < 3], [])
+
+    def test_random_histories_with_small_limits(self) -> None:
+        batch = self.play(Batch([192, 193, 195, 196], 100, has_small_limits=True))
+        self.assertGreaterEqual(batch.seen["atomic beyond a limit"], 3)
 
     def test_histories_that_have_found_faults(self) -> None:
         """A hold that outlasted its reviews, a retry refused by new bounds, a lost clan, and a restored score's wrong time."""
-        self.play(Batch([151, 305, 732, 1581], 100))
+        self.play(Batch([151, 305, 732, 1581], 100, set(EXTRA_FEATURES)))
 
     def test_random_histories_on_a_cluster_with_postgres(self) -> None:
         self.play(Batch(list(range(6)), 60, {"restart", "restore"}, is_cluster=True))
@@ -55,7 +82,11 @@ class Twin(unittest.TestCase):
             r" erase: ": mock.patch.object(Table, "keep_place")}
         for problem, rule in wrong.items():
             with rule, self.assertRaisesRegex(AssertionError, rf"seed \d+ at .*{problem}"):
-                self.play(Batch(list(range(5)), 125, {*INTERRUPTIONS, "replays", "strikes", "results"}))
+                self.play(Batch(list(range(5)), 125, {*INTERRUPTIONS, *EXTRA_FEATURES, "replays", "strikes", "results"}))
+
+    def test_canary_a_request_counts_only_for_its_own_route(self) -> None:
+        self.assertEqual(uncalled_routes(set()) - uncalled_routes({"DELETE /v1/leaderboards/race/hidden/ann"}),
+                         {"DELETE /v1/leaderboards/{id}/hidden/{user}"})
 
     def test_canary_an_event_must_appear_once_and_keep_its_id(self) -> None:
         journal, event = Journal("all"), {"id": "a", "type": "season.closed", "data": {"season": "1", "entries": 2}}

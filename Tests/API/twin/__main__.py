@@ -1,15 +1,18 @@
 """Plays seeded random histories on real servers and on a model, and prints each difference with the requests that led to it."""
 
 import argparse
+import gc
 import sys
 import time
 from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
 
 from twin.batch import INTERRUPTIONS, Batch
-from twin.definitions import FEATURES
+from twin.definitions import EXTRA_FEATURES, FEATURES
 
-OPTIONAL = sorted({*FEATURES, *INTERRUPTIONS, "audit", "leader.changed", "season.settled"})
+OPTIONAL = sorted({*FEATURES, *EXTRA_FEATURES, *INTERRUPTIONS, "audit", "leader.changed", "season.settled"})
+# On one node, the last seeds of every 200 play with `limits=small`. A shard then has room for the leaderboards of only so many.
+SMALL_COUNT = 10
 
 
 def seeds(text: str) -> list[int]:
@@ -38,8 +41,11 @@ def main() -> int:
     parser.add_argument("--batch", type=positive, default=50, help="seeds that share a server (default %(default)s)")
     parser.add_argument("--workers", type=positive, default=5, help="servers that run at once (default %(default)s)")
     options = parser.parse_args()
-    batches = [Batch(options.seeds[first:first + options.batch], options.steps, set(options.without), options.cluster, options.thorough,
-                     options.full, options.move) for first in range(0, len(options.seeds), options.batch)]
+    small = [seed for seed in options.seeds if seed % 200 >= 200 - SMALL_COUNT and not options.cluster and "limits" not in options.without]
+    groups = [([seed for seed in options.seeds if seed not in small], options.batch), (small, min(options.batch, SMALL_COUNT))]
+    batches = [Batch(group[first:first + size], options.steps, set(options.without), options.cluster, options.thorough, options.full,
+                     options.move, has_small_limits=group is small) for group, size in groups for first in range(0, len(group), size)]
+    gc.set_threshold(100_000)
     start, played, failed, seen = time.monotonic(), 0, [], Counter[str]()
     with ProcessPoolExecutor(min(options.workers, len(batches))) as workers:
         for batch in workers.map(Batch.play, batches):

@@ -5,6 +5,7 @@ import json
 
 from stage import Document
 
+from twin.entries import Entry, Score, row_of
 from twin.session import Session
 
 
@@ -20,6 +21,17 @@ class Attachments(Session):
         content = json.dumps(score["metadata"], separators=(",", ":")).ljust(32 + self.count).encode()
         self.attachment_sizes[score["metadata"]["run"]] = len(content)
         return score | {"attachment": base64.b64encode(content).decode()}
+
+    def check_inherited_attachment(self, struck: Score, former: Entry | None) -> None:
+        """An all-time entry that falls back to a run with another car gets that run's attachment."""
+        user, table = struck.user, self.board.all_time
+        if not (entry := table.entries.get(user)) or not former or (entry.score, entry.at) == (former.score, former.at):
+            return
+        for car in [car for car, runs in table.runs.items() if car != struck.car and runs.get(user) == entry]:
+            run, whole = (row_of(user, self.ask("GET /top", user=user, dimension=each)["entries"]) or {} for each in (f"car:{car}", None))
+            if "attachment_bytes" in run:
+                self.compare(self.target("GET /top"), whole, {"user": user, "attachment_bytes": run["attachment_bytes"]})
+                self.seen["attachment inherited"] += 1
 
     def check_attachments(self, request: str, entries: list[Document]) -> None:
         """`request` is the read of the top list that returned the entries."""

@@ -2,6 +2,7 @@
 
 import contextlib
 import math
+import sys
 import tempfile
 import traceback
 from collections import Counter
@@ -11,8 +12,8 @@ from functools import partial
 from itertools import pairwise
 from pathlib import Path
 
-from twin.client import Client
 from twin.history import History
+from twin.project_client import ProjectClient
 from twin.servers import Cluster, Standalone
 from twin.session import MismatchError
 
@@ -28,11 +29,17 @@ class Batch:
     is_thorough: bool = False
     is_full: bool = False
     moved_count: int = 0
+    has_small_limits: bool = False
+    writes: set[str] = field(default_factory=set)
+    """The method and path of each request that succeeded, except for GET."""
     seen: Counter[str] = field(default_factory=Counter)
     failures: dict[int, str] = field(default_factory=dict)
 
     def play(self) -> "Batch":
         with contextlib.ExitStack() as stack:
+            # Threads take turns at each request anyway, and all that wait would wake up at this interval.
+            stack.callback(sys.setswitchinterval, sys.getswitchinterval())
+            sys.setswitchinterval(0.5)
             folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="laurel-twin-")))
             server = stack.enter_context(contextlib.closing(Cluster(folder) if self.is_cluster else Standalone(folder)))
             try:
@@ -48,6 +55,7 @@ class Batch:
         threads = stack.enter_context(ThreadPoolExecutor(len(self.seeds) + 1))
         if self.moved_count:
             server.extra_settings[-1]["cluster-pool"] = "twin"
+        server.has_small_limits = self.has_small_limits
         server.open()
         histories = [History(server, seed, self.without) for seed in self.seeds]
         for history in histories:
@@ -56,8 +64,9 @@ class Batch:
         rounds = list(pairwise([None, *(name for name in INTERRUPTIONS if name not in self.without), None]))
         for number, (previous, following) in enumerate(rounds):
             for history in histories:
-                port = server.ports[(history.seed + number) % server.size]
-                history.client = stack.enter_context(contextlib.closing(Client(port, history.key)))
+                ports = [server.ports[(history.seed + number + offset) % server.size] for offset in range(2)]
+                clients = [ProjectClient(port, history.key, history.stand_ins, self.writes) for port in ports]
+                history.client, history.second_client = (stack.enter_context(contextlib.closing(client)) for client in clients)
             moving = threads.submit(server.move, [each.project for each in histories[number:self.moved_count:len(rounds)]], "twin")
             list(threads.map(partial(self.play_round, math.ceil(self.steps / len(rounds)), previous, following), histories))
             assert not server.crashes(), server.crashes()

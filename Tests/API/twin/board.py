@@ -5,20 +5,31 @@ from datetime import date, datetime, timedelta
 
 from stage import Document
 
+from twin.definitions import has_cars
 from twin.entries import RefusedError, Score, combine, ranked, rounded, row_of, written
 from twin.events import Journal
 from twin.reviews import Moderation
 from twin.seasons import OFFLINE_AGE, Season, Window
+from twin.snapshots import Snapshots
 from twin.tables import Table
 from twin.tournament import Tournament
 
+SMALL_OPEN_SEASONS, SMALL_RUN_VALUES = 10, 12
+
 
 class Board:
-    def __init__(self, definition: Document, banned: set[str], history: str, seen: Counter[str]) -> None:
+    has_small_limits = False
+
+    def __init__(self, definition: Document, banned: set[str], history: str, seen: Counter[str], *, has_snapshots: bool) -> None:
         self.definition, self.seen = definition, seen
         self.all_time = Table({name: definition[name] for name in ("columns", "tie")})
         self.windows = {rule["name"]: Window(rule, self.all_time) for rule in definition["windows"]}
         self.moderation, self.journal = Moderation(banned, seen), Journal(history)
+        self.snapshots = Snapshots(self.all_time, self.journal, is_on=has_snapshots)
+        self.has_cars = has_cars(definition)
+        self.cars: set[str] = set()
+        self.stand_ins: list[str] = []
+        """The model's names for the pseudonyms of erased players. Each sorts like the former ID, which may return as a new player."""
         self.scores: list[Score] = []
         self.half_restored: set[str] = set()
         """Players whom an undo brought back, except in a result that had closed meanwhile. Their history doesn't explain it."""
@@ -67,7 +78,25 @@ class Board:
         has_prizes = bool(self.rewards(season) or has_leagues or self.rules(season).get("hold_claims"))
         return season.is_sealed and not season.is_backfill and has_prizes
 
+    def has_played(self, user: str, now: datetime) -> bool:
+        return (any(user in table.entries for table in self.tables()) or any(user in season.claims for season in self.seasons())
+                or bool(self.tournament and self.tournament.seat(user, now)))
+
+    def has_rows_of(self, stand_in: str) -> bool:
+        return any(stand_in in table.erased for table in self.tables())
+
     # Scores
+
+    def exceeds_limits(self, bodies: list[Document], seasons: list[Season], now: datetime) -> bool:
+        """For scores that arrive together, and the seasons that they enter. Only backfills are refused for the number of seasons."""
+        if not self.has_small_limits:
+            return False
+        counts = {name: window.open_count() for name, window in self.windows.items()}
+        for season in dict.fromkeys(season for season in seasons if not season.seals_at):
+            counts[season.window] += 1
+            if counts[season.window] > SMALL_OPEN_SEASONS and self.windows[season.window].is_over(season, now):
+                return True
+        return len((self.cars | {body.get("dimensions", {}).get("car") for body in bodies}) - {None}) > SMALL_RUN_VALUES
 
     def admit(self, body: Document, now: datetime, *, by_player: bool = False) -> tuple[Score, dict[Season, bool]]:
         """Changes nothing. Returns the score and, for each of its seasons, whether it is late."""
@@ -84,8 +113,12 @@ class Board:
             raise RefusedError("build_refused")
         if "if" in body:
             self.require(body["if"], body["user"], seasons)
+        if self.exceeds_limits([body], [], now):
+            raise RefusedError("limit_reached")
         if self.tournament:
             self.tournament.admit(body["user"], at, now)
+        if self.exceeds_limits([], [season for season, is_late in seasons.items() if not is_late], now):
+            raise RefusedError("limit_reached")
         return Score(body, granted), seasons
 
     def submit(self, body: Document, now: datetime, *, by_player: bool = False) -> Document:
@@ -95,9 +128,12 @@ class Board:
         seat = self.tournament.play(user, match or None, now) if self.tournament else None
         self.scores.append(score)
         self.last_days[user] = now.date()
+        self.cars.update(filter(None, [score.car]))
+        self.snapshots.note_score(now)
 
         tables = [self.all_time] + [season.table for season, is_late in seasons.items() if not is_late]
-        before = [table.entries[user].score[0] if user in table.entries else None for table in tables]
+        rankings = [table.entries for table in tables] + [table.runs[score.car] for table in tables if score.car]
+        before = [entries[user].score[0] if user in entries else None for entries in rankings]
         answer = {"leaderboard": body["leaderboard"], "user": user, **self.enter(self.all_time, score), "windows": []}
         for season, is_late in seasons.items():
             window = self.windows[season.window]
@@ -180,7 +216,7 @@ class Board:
         self.values.pop(user, None)
         for score in self.scores:
             score.is_removed |= score.user == user
-        for table in self.tables():
+        for table in self.tables() + [season.table for season in self.snapshots.taken]:
             table.remove(user)
 
     def strike(self, score: Score, now: datetime) -> None:
@@ -197,6 +233,9 @@ class Board:
             table.recompute(score.user)
             if was_ranked and score.user not in table.entries:
                 table.struck_out.add(score.user)
+        for season in self.snapshots.taken:
+            self.seen["strike in a snapshot"] += score in season.table.scores.get(score.user, [])
+            season.table.recompute(score.user)
         self.bring_back(now)
         self.journal.add("score.struck" if score.is_struck else "score.restored", user=score.user)
 
@@ -207,15 +246,30 @@ class Board:
                 for name in self.values[user]:
                     self.move(user, name, [table], now)
 
-    def erase(self, user: str) -> None:
+    def leave_places(self, user: str) -> str | None:
+        """Begins an erasure, which moves no place and ends no hold. Returns the stand-in that takes over the rows and open reviews."""
+        moderation, sealed = self.moderation, [season for season in self.seasons() if season.is_sealed]
+        count = max((season.review_count for season in sealed + self.snapshots.taken), default=0)
+        reviews, is_banned = [review for review in moderation.undecided(count) if review.user == user], user in moderation.disqualified(0)
+        if is_banned and not reviews:
+            return None
+        self.stand_ins.append(stand_in := f"{user}({self.definition['id']}{len(self.stand_ins)})")
+        for review in reviews:
+            review.user = stand_in
+        if is_banned:
+            moderation.by_hand.add(stand_in)
+        for season in sealed:
+            if user in season.table.entries:
+                season.table.keep_place(stand_in, season.table.entries[user], season.table.values[user])
+                self.seen.update({"place kept": 1, "hold outlasted an erasure": season.hold == "reviews" and bool(reviews)})
+        return stand_in
+
+    def erase(self, user: str, now: datetime, *, keeps_seat: bool) -> None:
         for season in self.seasons():
             season.claims.pop(user, None)
-            if season.is_sealed and user in self.places(season):
-                season.table.keep_place(user, season.table.entries[user], season.table.values[user])
-                self.seen["place kept"] += 1
         self.remove(user)
         self.scores = [score for score in self.scores if score.user != user]
-        self.moderation.erase(user)
+        self.moderation.reviews = [review for review in self.moderation.reviews if review.user != user]
         self.journal.erase(user)
-        if self.tournament:
+        if self.tournament and not (keeps_seat and self.tournament.seat(user, now)):
             self.tournament.last_seats.pop(user, None)

@@ -12,6 +12,7 @@ from twin.definitions import VALUES
 from twin.entries import text
 from twin.reads import View
 from twin.rewards import Payout
+from twin.seasons import MOMENT, Season
 from twin.session import MismatchError
 from twin.tables import Table
 
@@ -29,7 +30,13 @@ class Checks(Attachments):
                 payout = Payout(board, season, self.now)
                 route, model = ("GET /result", payout.result) if "results" in self.features else ("GET /rewards", payout.winners)
                 probes[target(route, **season.query)] = model
+        for season in board.snapshots.taken:
+            probes[target("GET /top", at=text(season.end + MOMENT))] = partial(self.snapshot, season)
         return probes
+
+    def snapshot(self, season: Season) -> Document:
+        self.seen["snapshot read"] += 1
+        return {"season": season.id, "entries": self.board.rows(season.table)}
 
     def ranking(self, table: Table) -> Document:
         return {"entries": [row | {"metadata": table.entries[row["user"]].metadata} for row in self.board.rows(table)]}
@@ -39,12 +46,12 @@ class Checks(Attachments):
         requests = [self.sampling.choice(list(probes))] if is_sample else list(probes)
         for request, response in zip(requests, self.client.read_all(requests)):
             self.compare(request, response, probes[request]())
-            if "/top?" in request:
+            if "/top?metadata" in request:
                 self.check_attachments(request, response["entries"])
 
-    def check_slices(self) -> None:
-        board, clan = self.board, f"clan:{self.sampling.choice(VALUES['clan'])}"
-        views = {self.target("GET /top", dimension=clan, **query): View(board, table, dimension=clan)
+    def check_slices(self, name: str) -> None:
+        board, dimension = self.board, f"{name}:{self.sampling.choice(VALUES[name])}"
+        views = {self.target("GET /top", dimension=dimension, **query): View(board, table, dimension=dimension)
                  for table, query in [(board.all_time, {}), *((season.table, season.query) for season in board.seasons())]}
         for (request, view), response in zip(views.items(), self.client.read_all(list(views))):
             self.compare(request, response, {"entries": view.rows()})
@@ -56,11 +63,12 @@ class Checks(Attachments):
         builds = self.check("GET", lambda: rules).get("builds", {})
         self.compare(self.target("GET"), {"refused": [], "required": False} | builds, board.definition["builds"])
         seasons = [season.query | {"final": season.is_sealed, "begin": text(season.start), "end": text(season.end)}
-                   for season in board.seasons()]
+                   for season in board.seasons() + board.snapshots.taken]
         # The list includes the current seasons, even before their first score.
         empty = [season.query for window in board.windows.values() if not (season := window.at(self.now)).seals_at]
         listed = [each for each in self.pages("GET /seasons", "seasons")
-                  if each["entries"] or {"window": each["window"], "season": each["season"]} not in empty]
+                  if each["entries"] or {"window": each["window"], "season": each["season"]} not in empty
+                  if each["final"] or each["window"] in board.windows]
         self.compare_sets("GET /seasons", listed, seasons, "window", "season")
         if "rules" in self.features:
             self.check("GET /rules", lambda: {"rules": board.moderation.rules})

@@ -8,6 +8,11 @@ import time
 from stage import PATIENCE, Document
 
 LENGTH = re.compile(rb"content-length: *(\d+)", re.IGNORECASE)
+RETRIED = ("unavailable", "overloaded")
+
+
+class Lines(str):
+    """A body in NDJSON."""
 
 
 class Client:
@@ -15,7 +20,7 @@ class Client:
         self.key = key
         self.socket = socket.create_connection(("127.0.0.1", port), PATIENCE)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        self.buffer = b""
+        self.buffer, self.retries = b"", 0
 
     def close(self) -> None:
         self.socket.close()
@@ -26,8 +31,9 @@ class Client:
         while True:
             self.send(request, body, key=key, once=once)
             response = self.receive()
-            if response.get("code") not in ("unavailable", "overloaded") or time.monotonic() > end:
+            if response.get("code") not in RETRIED or time.monotonic() > end:
                 return response
+            self.retries += 1
             time.sleep(0.3)
 
     def read_all(self, requests: list[str]) -> list[Document]:
@@ -40,12 +46,16 @@ class Client:
         self.socket.sendall(self.encode(request, body, key, once))
 
     def encode(self, request: str, body: object = None, key: str | None = None, once: str | None = None) -> bytes:
-        head = f"{request} HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: Bearer {key or self.key}\r\n"
+        head = f"{self.translate(request)} HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: Bearer {key or self.key}\r\n"
         if once:
             head += f"Idempotency-Key: {once}\r\n"
-        if content := "" if body is None else json.dumps(body):
-            head += f"Content-Type: application/json\r\nContent-Length: {len(content)}\r\n"
-        return f"{head}\r\n{content}".encode()
+        if body is None:
+            return f"{head}\r\n".encode()
+        kind, content = ("x-ndjson", self.translate(body)) if isinstance(body, Lines) else ("json", self.translate(json.dumps(body)))
+        return f"{head}Content-Type: application/{kind}\r\nContent-Length: {len(content)}\r\n\r\n{content}".encode()
+
+    def translate(self, text: str) -> str:
+        return text
 
     def receive(self) -> Document:
         head, body = self.take_until(b"\r\n\r\n"), b""
@@ -53,7 +63,10 @@ class Client:
             body = self.take(int(length[1]))
         elif b"chunked" in head:
             body = b"".join(iter(self.take_chunk, b""))
-        document: Document = json.loads(body.decode() or "{}")
+        return self.parse(body.decode() or "{}")
+
+    def parse(self, text: str) -> Document:
+        document: Document = json.loads(text)
         return document
 
     def take_chunk(self) -> bytes:

@@ -8,6 +8,7 @@ from twin.seasons import Season
 
 
 def pass_time(board: Board, now: datetime) -> None:
+    board.snapshots.pass_time(now, board.moderation)
     due = {season: season.seals_at for season in board.seasons() if not season.is_sealed and season.seals_at and season.seals_at <= now}
     for season in sorted(due, key=lambda season: due[season]):
         close(board, season, now)
@@ -25,8 +26,7 @@ def pass_time(board: Board, now: datetime) -> None:
 
 def close(board: Board, season: Season, now: datetime) -> None:
     season.definition, season.review_count = dict(board.definition), board.moderation.count
-    first = [{name: row[name] for name in row if name != "updated_at"} for row in board.rows(season.table)]
-    board.journal.add("season.closed", **season.query, first=first, backfill=season.is_backfill or None)
+    board.journal.add_closing(season.query, board.rows(season.table), is_backfill=season.is_backfill)
     if board.has_result(season) or (board.windows[season.window].duration and not season.is_backfill):
         season.hold = board.definition.get("hold_claims")
         if not (payout := Payout(board, season, now)).must_wait():

@@ -7,7 +7,9 @@ def difference(value: Any, model: Any) -> str | None:
     """The first one, in the fields that the model has. Times are compared to the hour, because the server's clock keeps running."""
     if isinstance(model, dict) and isinstance(value, dict):
         for name, expected in model.items():
-            if (found := value.get(name)) != expected and (problem := difference(found, expected)):
+            if (found := value.get(name)) == expected or (name == "updated_at" and str(found)[:13] == expected[:13]):
+                continue
+            if problem := difference(found, expected):
                 return f".{name}{problem}"
         return None
     if isinstance(model, list) and isinstance(value, list):

@@ -59,7 +59,7 @@ class ContestSteps(Session):
         hour = self.now.replace(minute=0, second=0, microsecond=0)
         start = season.start if season.seals_at else hour + timedelta(hours=self.chance.choice([-2, 3]))
         window.move(start, max(start, hour) + timedelta(hours=self.chance.choice([1, 9, 40])))
-        self.check("PATCH", dict, {"windows": [each.rule for each in self.board.windows.values()]})
+        self.check("PATCH", dict, {"windows": [each.rule for each in self.board.windows.values()] + self.board.snapshots.rules})
         self.seen["event moved"] += 1
 
     # Time
@@ -70,6 +70,7 @@ class ContestSteps(Session):
         sealings = [season.seals_at for board in self.boards.values() for season in board.seasons() if season.seals_at]
         while any(abs(time - self.now) < timedelta(minutes=5) for time in sealings):
             self.now += timedelta(hours=1)
+        self.pause()
         for name, board in self.boards.items():
             pass_time(board, self.now)
             self.check(f"POST /v1/leaderboards/{name}/clock", lambda: {"now": text(self.now)}, to=text(self.now))
@@ -97,7 +98,10 @@ class ContestSteps(Session):
         payout = self.some_payout()
         user = self.chance.choice([self.user, *payout.season.claims, *list(payout.places)[:3]])
         key = self.chance.choice([None, "other", "usual", "usual", "usual"])
-        self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, key), once=key, **payout.season.query)
+        device = self.accounts.device(user)
+        answer = self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, key), once=key, key=device and device.token,
+                            **payout.season.query)
+        self.seen["claimed with a session"] += bool(device) and "code" not in answer
 
     def upgrade(self) -> None:
         payouts = [Payout(self.board, season, self.now) for season in self.board.seasons()]

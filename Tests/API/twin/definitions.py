@@ -9,6 +9,8 @@ from twin.entries import text
 
 FEATURES = ["tokens", "late", "groups", "tournaments", "early-ends", "fixed-dates", "expiry", "options", "patches", "bans", "rules",
             "strikes", "erasures", "exports", "results", "replays", "new-rules"]
+# These and their steps are drawn from another generator, so that a seed without them keeps the history with which it found a fault.
+EXTRA_FEATURES = ["guests", "support", "uploads", "snapshots", "concurrency", "rollbacks", "limits", "pseudonyms"]
 # Ten minutes after the hour, some days before Europe's summer time.
 START = datetime(2031, 3, 26, 1, 10, tzinfo=UTC)
 TIES = ["first", "last", "member", "shared_with_gap", "shared_dense"]
@@ -25,11 +27,15 @@ def hours(chance: Random, *counts: int) -> int:
     return chance.choice(counts) * 3600 + 1800
 
 
+def has_cars(made: Document) -> bool:
+    return len(made["dimensions"]) == len(VALUES)
+
+
 def definition(chance: Random, name: str, tie: str, features: set[str]) -> Document:
     # A leaderboard with a run dimension can't be replayed.
-    has_cars = chance.random() < (0.1 if "replays" in features else 0.7)
+    with_cars = chance.random() < (0.1 if "replays" in features else 0.7)
     made: Document = {
-        "id": name, "tie": tie, "dimensions": ["country", "clan", *[{"name": "car", "of": "run"}] * has_cars],
+        "id": name, "tie": tie, "dimensions": ["country", "clan", *[{"name": "car", "of": "run"}] * with_cars],
         "columns": [
             {"name": f"c{index}", "type": chance.choice(["integer", "decimal"]), "order": chance.choice(["asc", "desc"]),
              "operator": chance.choice(OPERATORS + ["count"] * index)} for index in range(chance.choice([1, 1, 2]))],
@@ -47,7 +53,7 @@ def definition(chance: Random, name: str, tie: str, features: set[str]) -> Docum
                                 "grace": chance.choice([0, hours(chance, 9)])})
     expire = some(chance, 0.4, idle_days=chance.randint(1, 2), seasons_kept=3) if "expiry" in features else {}
     # Not modelled: during a grace period, each value of a run dimension waits only for its own season.
-    if expire and not (has_cars and "idle_days" in expire):
+    if expire and not (with_cars and "idle_days" in expire):
         made["expire"] = expire
     if "options" in features:
         for column in made["columns"]:

@@ -38,6 +38,10 @@ class Journal:
         if source:
             source.is_recorded, source.is_lost = self.events[-1].is_required, self.history == "none"
 
+    def add_closing(self, query: Document, rows: list[Document], *, is_backfill: bool = False) -> None:
+        first = [{name: row[name] for name in row if name != "updated_at"} for row in rows]
+        self.add("season.closed", **query, first=first, backfill=is_backfill or None)
+
     def erase(self, user: str) -> None:
         self.events = [event for event in self.events if event.data.get("user") != user]
         for event in self.events:

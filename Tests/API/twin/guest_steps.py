@@ -1,135 +1,189 @@
-"""Sign-in, links, transfer codes and erasure of guests, who play on a leaderboard of their own."""
-
-from dataclasses import dataclass
-from random import Random
+"""Steps of guests and logins, who play on the same leaderboards as everybody else: sign-in, links, transfers and support."""
 
 from guests import id_token
 from stage import Document
 
-from twin.session import Session
+from twin.accounts import LOGINS, Device, is_guest
+from twin.erasure_steps import ErasureSteps
+from twin.score_steps import UPDATE
+
+SESSIONS = "POST /v1/sessions"
+PLAYERS_MAX = 10
+DEVICE_KEYS_MAX = 8
 
 
-@dataclass
-class Device:
-    user: str
-    token: str
-    secret: str
-    subject: str | None
-    is_erased: bool = False
+class GuestSteps(ErasureSteps):
+    def begin_guests(self) -> None:
+        """Guests are created at once and sorted, because their IDs are random and break ties."""
+        count = len(self.users) // 2
+        for _ in range(count + 2):
+            self.sign_in({}, {})
+        self.accounts.devices.sort(key=lambda device: device.user)
+        guests = [device.user for device in self.accounts.devices]
+        self.users[count:], self.newcomers = guests[:count], guests[count:]
 
+    def some_device(self) -> Device:
+        devices = [device for device in self.accounts.devices if device.user not in self.newcomers]
+        return self.chance.choices(devices, [1 if device.has_ended else 4 for device in devices])[0]
 
-class GuestSteps:
-    """It has its own random numbers, so a seed's other steps don't depend on it."""
+    def refusal(self, device: Device, *, for_guests: bool = False) -> Document:
+        if device.has_ended:
+            return {"code": "invalid_api_key"}
+        return {"code": "not_a_guest"} if for_guests and not is_guest(device.user) else {}
 
-    def __init__(self, session: Session) -> None:
-        self.session, self.chance = session, Random(session.seed)
-        self.devices: list[Device] = []
-        self.players: dict[str, str] = {}
-        """By the subject of an account."""
-        self.codes: dict[str, str | None] = {}
-        """The guest of each code, while it is valid."""
-        self.scores: dict[str, int] = {}
-        self.hidden: set[str] = set()
-        self.scans: list[str] = []
-        session.check("POST /v1/leaderboards", dict, {"id": "guests", "columns": [{"type": "integer", "operator": "sum"}]})
-        self.create()
+    def proof(self, login: str) -> Document:
+        return {"id_token": id_token(login.partition(":")[2], self.project)}
 
-    def play(self, count: int) -> None:
-        steps = {self.create: 1, self.log_in: 1, self.renew: 2, self.link: 3, self.offer: 2, self.redeem: 2, self.submit: 4,
-                 self.hide: 1, self.erase: 1, self.export: 1}
-        for step in self.chance.choices(list(steps), list(steps.values()), k=count):
-            self.device, self.subject = self.chance.choice(self.devices), self.chance.choice("abc")
-            step()
-        request = "GET /v1/leaderboards/guests/top?limit=1000"
-        entries = self.session.client.ask(request, key=self.session.publishable_key)["entries"]
-        self.session.compare(request, {"scores": sorted([each["user"], each["score"]] for each in entries)},
-                             {"scores": sorted([user, score] for user, score in self.scores.items() if user not in self.hidden)})
+    # Sessions
 
-    def sign_in(self, proof: Document, expected: Document) -> Document:
-        found = self.session.check("POST /v1/sessions", lambda: expected, proof, key=self.session.publishable_key)
-        if "device_secret" in found:
-            subject = self.subject if "id_token" in proof else None
-            self.devices.append(Device(found["user"], found["token"], found["device_secret"], subject))
-        return found
+    def sign_in(self, proof: Document, expected: Document, login: str | None = None) -> None:
+        self.pause()
+        self.add_device(self.check(SESSIONS, lambda: expected, proof, key=self.publishable_key), login)
 
-    def act(self, request: str, expected: Document, body: object = None, *, for_guests: bool = False) -> Document | None:
-        """Sends a request with the device's token. None if it is rightly refused."""
-        if self.device.is_erased:
-            expected = {"code": "invalid_api_key"}
-        elif for_guests and not self.device.user.startswith("_guest:"):
-            expected = {"code": "not_a_guest"}
-        found = self.session.check(request.format(self.device.user), lambda: expected, body, key=self.device.token)
-        return None if "code" in expected else found
-
-    def create(self) -> None:
-        self.sign_in({}, {})
+    def add_device(self, session: Document, login: str | None = None) -> None:
+        if "token" in session:
+            self.accounts.devices.append(Device(
+                session["user"], session.get("device", ""), [session["token"]], session["device_secret"], login, self.accounts.keys[-1]))
 
     def log_in(self) -> None:
-        user = self.players.setdefault(self.subject, f"_club:{self.subject}")
-        self.sign_in({"id_token": id_token(self.subject, self.session.project)}, {"user": user})
+        login = self.chance.choice(LOGINS)
+        user = self.accounts.players.setdefault(login, login)
+        self.sign_in(self.proof(login), {"user": user}, login)
+        if user not in self.users and len(self.users) < PLAYERS_MAX:
+            self.users.append(user)
 
     def renew(self) -> None:
-        expected = {"code": "invalid_device_secret"} if self.device.is_erased else {"user": self.device.user}
-        if not self.device.is_erased and self.device.subject and self.players.get(self.device.subject) != self.device.user:
+        device, keys = self.some_device(), self.accounts.keys
+        expected: Document = {"user": device.user, **({"device_secret": None} if device.key == keys[-1] else {})}
+        if device.has_ended or device.key not in keys:
+            expected = {"code": "invalid_device_secret"}
+        elif device.login and self.accounts.player(device.login) != device.user:
             expected = {"code": "login_refused"}
-        self.device.token = self.sign_in({"device_secret": self.device.secret}, expected).get("token", self.device.token)
+        found = self.check(SESSIONS, lambda: expected, {"device_secret": device.secret}, key=self.publishable_key)
+        device.tokens.append(found.get("token", device.token))
+        if "token" in found and device.key != keys[-1]:
+            device.secret, device.key = found["device_secret"], keys[-1]
+            self.seen["secret replaced"] += 1
+
+    def read_as_player(self) -> None:
+        device, board = self.some_device(), self.board
+        self.check("GET /top", lambda: {"entries": board.rows(board.all_time)}, key=self.publishable_key)
+        foreign = {"leaderboard": self.name, "user": "other", "scores": [1] * len(board.definition["columns"])}
+        self.check(UPDATE, lambda: self.refusal(device) or {"code": "foreign_user"}, foreign, key=device.token)
+        if self.may_scan(device.user):
+            request, refusal = f"GET /v1/users/{device.user}/export", self.refusal(device)
+            export = self.check(request, lambda: refusal or {"banned": False, "reviews": []}, key=device.token)
+            if not refusal:
+                found = self.compare_export(request, export, device.user)
+                self.compare(request, found, {"hidden": False, "strikes": []})
+
+    # Links
 
     def link(self) -> None:
-        user = self.device.user
-        expected = {"user": user} if self.players.get(self.subject, user) == user else {"code": "account_in_use"}
-        if self.act("POST /v1/players/{}/links", expected, {"id_token": id_token(self.subject, self.session.project)}, for_guests=True):
-            self.players[self.subject] = user
+        device, login = self.some_device(), self.chance.choice(LOGINS)
+        if self.is_in_use(login) is not None:
+            self.log.append((f"link {login} to {device.user}", None))
+            self.check(f"POST /v1/players/{device.user}/links", lambda: self.linked(login, device), self.proof(login), key=device.token)
 
-    def offer(self) -> None:
-        request = f"POST /v1/players/{self.device.user}/transfer-codes"
-        if self.device.is_erased or not self.device.user.startswith("_guest:"):
-            self.act(request, {}, for_guests=True)
-            return
-        # Here `code` isn't an error.
-        found = self.session.ask(request, key=self.device.token)
-        self.session.compare(request, found | {"code": None}, {"expires_in": 600})
-        self.end_codes()
-        self.codes[found["code"]] = self.device.user
+    def is_in_use(self, login: str) -> bool | None:
+        """None if its player has scores but no entry, because a replay may still have one."""
+        user = self.accounts.player(login)
+        if (user != login and user not in self.accounts.erased) or (login in self.banned and login not in self.accounts.players):
+            return True
+        if user in self.names or any(board.has_played(user, self.now) for board in self.boards.values()):
+            return True
+        return None if any(score.user == user for board in self.boards.values() for score in board.scores) else False
 
-    def end_codes(self) -> None:
-        self.codes = {code: None if user == self.device.user else user for code, user in self.codes.items()}
+    def linked(self, login: str, device: Device) -> Document:
+        """Links in the model, and returns the response."""
+        accounts, former = self.accounts, self.accounts.player(login)
+        if (refusal := self.refusal(device, for_guests=True)) or former == device.user:
+            return refusal or {"user": former}
+        if self.is_in_use(login):
+            return {"code": "account_in_use"}
+        self.seen["linked again" if login in accounts.players else "linked"] += 1
+        accounts.unlink(login, [self.bans(scope) for scope in self.scopes()])
+        accounts.players[login] = device.user
+        for scope in self.scopes():
+            if former in self.bans(scope):
+                self.change_ban(login, scope, is_banned=True)
+                self.seen["ban followed a link"] += 1
+        accounts.devices = [each for each in accounts.devices if each.user != login]
+        self.sent = [each for each in self.sent if login not in str(each[2])]
+        if login in self.users:
+            self.users.remove(login)
+        return {"user": device.user}
 
-    def redeem(self) -> None:
-        code = self.chance.choice(list(self.codes)[-2:] or ["0000-0000-0000"])
-        user, self.codes[code] = self.codes.get(code), None
-        self.sign_in({"transfer_code": code}, {"user": user} if user else {"code": "invalid_transfer_code"})
-        self.session.seen["guest moved"] += bool(user)
+    def unlink(self) -> None:
+        self.user = self.chance.choice(LOGINS)
+        self.seen["unlinked"] += self.accounts.player(self.user) != self.user
+        self.erase()
 
-    def submit(self) -> None:
-        user = self.chance.choice([self.device, self.chance.choice(self.devices)]).user
-        expected: Document = {"score": self.scores.get(user, 0) + 1} if user == self.device.user else {"code": "foreign_user"}
-        if self.act("POST /v1/scores/update", expected, {"leaderboard": "guests", "user": user, "score": 1}):
-            self.scores[user] = expected["score"]
+    def ban_by_login(self) -> None:
+        """Or lifts the ban, even if there is none."""
+        login, scope = self.chance.choice([*LOGINS, *self.accounts.players]), self.chance.choice([None, self.name])
+        user, bans = self.accounts.player(login), self.bans(scope)
+        name = self.chance.choice([login, login, user])
+        self.seen["moderated by a linked ID"] += name != user
+        self.set_ban(name, scope, is_banned=user not in bans or self.chance.random() < 0.3)
 
-    def hide(self) -> None:
-        self.session.check(f"PUT /v1/leaderboards/guests/hidden/{self.device.user}", dict)
-        self.hidden.add(self.device.user)
+    # Transfers
 
-    def may_scan(self) -> bool:
-        """Stays below the rate limits, which the model omits."""
-        self.scans.append(self.device.user)
-        return self.scans.count(self.device.user) <= 3 and len(self.scans) <= 20
+    def offer_code(self) -> None:
+        device = self.some_device()
+        self.request_code(device.user, self.refusal(device, for_guests=True) or {"expires_in": 600}, device.token)
 
-    def export(self) -> None:
-        score = self.scores.get(self.device.user)
-        boards = [{"hidden": False, "entries": [{"score": score}]}] if score else []
-        if self.may_scan():
-            self.act("GET /v1/users/{}/export", {"leaderboards": boards})
+    def request_code(self, user: str, expected: Document, key: str | None = None) -> str | None:
+        found = self.ask(request := f"POST /v1/players/{user}/transfer-codes", key=key)
+        # In a success, `code` isn't an error.
+        code: str | None = None if "status" in found else found.pop("code")
+        self.compare(request, found, expected)
+        if code:
+            self.accounts.end_code(user)
+            self.accounts.codes[code] = user
+        return code
 
-    def erase(self) -> None:
-        user = self.device.user
+    def redeem_code(self) -> None:
+        code = self.chance.choice(list(self.accounts.codes)[-2:] or ["0000-0000-0000"])
+        self.sign_in({"transfer_code": code}, self.redeemed(code))
+
+    def redeemed(self, code: str) -> Document:
+        user, self.accounts.codes[code] = self.accounts.codes.get(code), None
+        self.seen["guest moved"] += bool(user)
+        return {"user": user} if user else {"code": "invalid_transfer_code"}
+
+    # Support
+
+    def absence(self, user: str) -> Document:
+        is_present = self.accounts.logins(user) or (is_guest(user) and user not in self.accounts.erased)
+        return {} if is_present else {"code": "unknown_user"}
+
+    def issue_code(self) -> None:
+        user = self.some_device().user
+        if code := self.request_code(user, (self.absence(user) or {"expires_in": 86400}) if is_guest(user) else {"code": "not_a_guest"}):
+            self.accounts.support_codes.add(code)
+            self.audited["player.transfer-code"] += 1
+
+    def sign_out(self) -> None:
+        device = self.some_device()
+        user, path = device.user, f"/v1/players/{device.user}/devices"
         if self.chance.random() < 0.3:
-            self.session.check(f"DELETE /v1/users/{user}", dict)
-            self.hidden.discard(user)
-            self.players = {subject: other for subject, other in self.players.items() if user not in (other, f"_club:{subject}")}
-        elif not (self.may_scan() and self.act("DELETE /v1/users/{}", {"leaderboards": int(user in self.scores)})):
-            return
-        self.scores.pop(user, None)
-        self.end_codes()
-        for device in self.devices:
-            device.is_erased |= device.user == user
+            if "code" not in self.check(f"DELETE {path}", lambda: self.absence(user)):
+                self.accounts.sign_out(user)
+                self.audited["player.sign-out"] += 1
+        elif not device.is_listed:
+            self.check(f"DELETE {path}/{device.id}", lambda: {"code": "unknown_device"})
+        elif "code" not in self.check(f"DELETE {path}/{device.id}", lambda: self.absence(user)) and not device.has_ended:
+            device.has_ended = True
+            self.accounts.end_code(user, spares_support=True)
+            self.audited["player.sign-out"] += 1
+        if is_guest(user):
+            listed = [each for each in self.accounts.devices if each.user == user and each.is_listed]
+            self.check(f"GET {path}", lambda: {"user": user, "devices": [{"id": each.id, "signed_out": each.has_ended} for each in listed]})
+
+    def change_device_keys(self) -> None:
+        keys = self.accounts.keys
+        action = "retire" if len(keys) == DEVICE_KEYS_MAX or self.chance.random() < 0.4 else "rotate"
+        new = self.accounts.keys = keys[-1:] if action == "retire" else range(keys.start, keys.stop + 1)
+        self.check(f"POST /v1/device-keys/{action}", lambda: {"keys": [{"current": key == new[-1]} for key in new]})
+        self.audited[f"device-key.{action}"] += new != keys

@@ -1,34 +1,53 @@
 """One seed's random steps, each taken on a real server and on the model."""
 
+import contextlib
+import time
 from collections.abc import Callable
 
-from twin.contest_steps import ContestSteps
+from twin.bulk_steps import BulkSteps
+from twin.concurrent_steps import ConcurrentSteps
 from twin.entries import text
-from twin.guest_steps import GuestSteps
-from twin.moderation_steps import ModerationSteps
-from twin.profile_steps import ProfileSteps
 from twin.read_steps import ReadSteps
 from twin.replay_steps import ReplaySteps
+from twin.restore_steps import RestoreSteps
 from twin.seasons import MOMENT
 from twin.session import MismatchError
 from twin.trash_steps import TrashSteps
 
 Step = Callable[[], None]
 
+ERASURES = {"erase", "erase_self", "unlink", "submit_during_erasure", "retry_erasure"}
+BANS = {"hide", "ban", "ban_by_login", "ban_suspect", "free_place", "submit_during_ban", "link_during_ban"}
+LISTS = {"submit_atomically", "submit_batch", "upload"}
+REWRITES = {"strike", "strike_suspect", "replay", "retry_exchange"}
+# These tell a player's IDs apart. The others must treat them as one.
+LITERAL = ERASURES | BANS | {"export", "link", "read_as_player"}
+# These change no leaderboard.
+UNRANKED = {"read_ranking", "read_rewards", "read_standing", "read_groups", "read_as_player", "log_in", "renew", "offer_code",
+            "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "rename_many"}
+# These can change both leaderboards.
+PROJECT_WIDE = ERASURES | LISTS | {"wait", "end_season", "ban", "ban_by_login", "ban_suspect", "link", "link_during_ban"}
+# These can change the leader more than once.
+COMPOUND = LISTS | {"replay", "burst", "wait", "end_season", "escalate", "fill_to_limit", "submit_during_ban", "submit_during_erasure",
+                    "retry_erasure"}
+# The responses of these have already shown what they changed.
+ROUTINE = {"submit", "submit_atomically", "submit_batch", "submit_twice", "escalate", "claim", "claim_twice", "join", "set_group", "replay",
+           "link", "link_during_ban"}
 
-class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps, ProfileSteps):
+
+class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, TrashSteps):
     is_thorough = False
     """Checks every ranking and waits for the events after every step."""
-    step = "begin"
 
     def begin(self) -> None:
-        self.sent, self.erased_runs = [], set()
+        self.sent, self.erased_runs, self.newcomers, self.scans = [], set(), [], []
         self.begin_profiles()
         self.attachment_sizes = {}
         self.wait_until(lambda: self.ask("GET /v1/leaderboards").get("code"))
         for name in ("duel", "race"):
             self.create_board(name)
-        self.guests = GuestSteps(self)
+        if "guests" in self.features:
+            self.begin_guests()
         self.move_clocks(0)
         if "rules" in self.features:
             self.set_rules()
@@ -45,41 +64,60 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps,
             "exports": {self.export: 0.7}, "results": {self.confirm: 1, self.upgrade: 1.5}, "replays": {self.replay: 5}}
         for feature in sorted(self.features):
             weights |= optional.get(feature, {})
+        extra = self.extra_weights()
         for step in self.chance.choices(list(weights), list(weights.values()), k=count):
-            self.name, self.user = "race" if self.chance.random() < 0.9 else "duel", self.chance.choice(self.users)
+            self.choose_subject()
             self.take(step)
             self.use_profile()
-        self.step = "guests"
-        self.guests.play(count // 10)
+            if self.extras.random() * 100 < sum(extra.values()):
+                self.choose_subject()
+                self.take(self.extras.choices(list(extra), list(extra.values()))[0])
+                self.choose_subject()
 
-    def take(self, step: Step) -> None:
-        self.step = step.__name__
+    def extra_weights(self) -> dict[Step, float]:
+        """How often each of these steps comes for 100 others."""
+        optional: dict[str, dict[Step, float]] = {
+            "guests": {self.log_in: 1.5, self.renew: 2, self.link: 4, self.offer_code: 1.5, self.redeem_code: 2, self.read_as_player: 1,
+                       self.erase_self: 1.5, self.unlink: 0.4, self.ban_by_login: 2},
+            "guests support": {self.issue_code: 0.7, self.sign_out: 1, self.change_device_keys: 1},
+            "guests concurrency": {self.redeem_twice: 0.4, self.link_during_ban: 0.7, self.submit_during_erasure: 0.7},
+            "concurrency": {self.submit_twice: 1, self.claim_twice: 1, self.submit_during_ban: 0.3},
+            "uploads": {self.upload: 1.5, self.submit_batch: 0.5, self.rename_many: 0.5}, "pseudonyms": {self.free_place: 3},
+            "limits": {self.escalate: 2, self.fill_to_limit: 2 * self.server.has_small_limits}}
+        return {step: weight for names, steps in optional.items() if self.features >= {*names.split()} for step, weight in steps.items()}
+
+    def choose_subject(self) -> None:
+        self.name, self.user = "race" if self.chance.random() < 0.9 else "duel", self.chance.choice(self.users)
+
+    def take(self, step: Step, accident_rate: float = 0.4) -> None:
+        kind = self.step = step.__name__
         self.now += MOMENT
-        before = {name: (board.moderation.hidden_here(), self.leaders(name)) for name, board in self.boards.items()}
+        names = [] if kind in UNRANKED else list(self.boards) if kind in PROJECT_WIDE or kind == "repeat" else [self.name]
+        before = {name: (self.boards[name].moderation.hidden_here(), self.leaders(name)) for name in names}
         length = len(self.log)
-        if step in (self.strike, self.replay, self.retry_exchange):
+        if kind in REWRITES:
             self.rewritten_until = self.count
-        with self.accident(0.4 if step in (self.ban, self.erase) else 0) as deleted:
+        with (self.accident(accident_rate if kind in ("ban", "erase") else 0) as deleted,
+              contextlib.nullcontext() if kind in LITERAL else self.linked_ids()):
             step()
-        if step == self.erase:
-            self.erase_profile()
-        if self.step.startswith("read"):
-            return
-        own = self.name
-        for name in self.boards if step in (self.wait, self.end_season, self.ban, self.erase, self.submit_atomically) else [own]:
+        if kind in ERASURES:
+            self.erased_at = time.monotonic()
+        for name in [self.name] if kind == "repeat" else names:
             self.name, (hidden, former) = name, before[name]
-            toggled = set() if step == self.erase else hidden ^ self.board.moderation.hidden_here()
+            toggled = set() if kind in ERASURES else hidden ^ self.board.moderation.hidden_here()
             for user in sorted(toggled):
                 self.board.journal.add("entry.shown" if user in hidden else "entry.hidden", user=user)
-            is_single = step not in (self.replay, self.burst, self.submit_atomically, self.wait, self.end_season)
-            if is_single and name != deleted and (leaders := self.leaders(name)) and not set(leaders) & set(former):
+            if kind not in COMPOUND and name != deleted and (leaders := self.leaders(name)) and not set(leaders) & set(former):
                 self.board.journal.add("leader.changed", user=leaders[0])
+            is_sample = (kind in ROUTINE or len(self.log) == length) and not toggled and not self.is_thorough
+            if kind in ERASURES or (kind in ("free_place", "replay", "retry_exchange") and len(self.log) > length):
+                self.check_erased_places()
             self.check_settled()
-            # These steps' responses have already shown what they changed.
-            is_routine = step in (self.submit, self.submit_atomically, self.claim, self.join, self.set_group, self.replay)
-            self.check_rankings(is_sample=(is_routine or len(self.log) == length) and not toggled and not self.is_thorough)
-            if step in (self.replay, self.strike) and "groups" in self.features:
-                self.check_slices()
+            self.check_rankings(is_sample=is_sample)
+            if kind in REWRITES and "groups" in self.features:
+                self.check_slices("clan")
+            if self.board.cars and not is_sample:
+                self.check_slices("car")
             if self.is_thorough:
                 self.check_events()
 
@@ -102,7 +140,12 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps,
             if self.name in self.replays and self.chance.random() < 0.5:
                 self.wait_for_replay(self.replays[self.name])
                 self.retry = self.retry_exchange
+            elif "concurrency" in self.features and self.extras.random() < 0.15:
+                self.prepare_erasure()
+                self.retry = self.retry_erasure
             return
+        if interruption == "restore":
+            self.wait_after_erasure()
         self.delete_by_mistake("race", 0.5)
         self.step = "events"
         self.check_all(self.check_events)
@@ -120,21 +163,40 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps,
         if self.retry == self.retry_exchange:
             replay = self.replays[self.name]
             self.client.send(self.target(f"POST /replays/{replay.id}/{replay.action}"))
+        elif self.retry == self.retry_erasure:
+            self.client.send(f"DELETE /v1/users/{self.user}")
         else:
             self.submit_without_waiting()
 
+    def retry_erasure(self) -> None:
+        self.erase()
+        self.seen["erasure interrupted"] += 1
+
+    def roll_back(self) -> None:
+        """Precondition: the server was just restored from the backup."""
+        if "rollbacks" in self.features:
+            self.name = "race"
+            self.choose_suspect(self.users)
+            for step in self.steps_after_backup():
+                self.take(step, accident_rate=0)
+                if self.chance.random() < 0.3:
+                    self.choose_suspect(self.users)
+            self.submit_in_vain()
+        self.replace_from_backup("race")
+
     def recover(self, interruption: str) -> None:
         self.log.append((interruption, None))
-        if interruption == "restore":
-            self.replace_from_backup("race", 0.5)
+        self.step = interruption
+        if interruption == "restore" and (found := self.erased_runs & self.server.backed_up_runs):
+            raise MismatchError(f"the backup has the metadata of erased players: {sorted(found)}")
+        if interruption == "restore" and self.may_replace("race", 0.8 if "rollbacks" in self.features else 0.5):
+            self.roll_back()
         self.undelete()
         if interruption == "kill":
             self.take(self.retry)
         self.step = interruption
-        if interruption == "restore" and (found := self.erased_runs & self.server.backed_up_runs):
-            raise MismatchError(f"the backup has the metadata of erased players: {sorted(found)}")
         self.check("GET /v1/hidden", lambda: {"users": sorted(self.banned)})
-        self.check_all(self.check_rankings, self.check_settings, self.check_names)
+        self.check_all(self.check_rankings, self.check_erased_places, self.check_settings, self.check_names)
 
     def end(self) -> None:
         if "erasures" in self.features:

@@ -38,7 +38,7 @@ class ReplaySteps(ScoreSteps):
         return body
 
     def start_replay(self) -> None:
-        if len(self.board.definition["dimensions"]) == len(("country", "clan", "car")):
+        if self.board.has_cars or self.board.snapshots.rules:
             return
         self.replays[self.name] = replay = Replay(self.board, self.replay_body())
         has_gaps = replay.needs_history and (self.history != "all" or not all(score.is_recorded for score in self.board.scores))

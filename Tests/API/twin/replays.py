@@ -48,16 +48,16 @@ class Replay:
         """Otherwise the player's place in a result depends on how far the replay has come."""
         return "closed_results" not in self.body and (self.is_adopted or user not in self.body.get("without_users", []))
 
-    def erase(self, user: str) -> None:
+    def erase(self, user: str, stand_in: str | None) -> None:
         without, protected = self.body.get("without_users", []), self.protected()
         for season in self.board.seasons():
             table = season.table
             if season.is_sealed and table not in protected and user in table.scores:
                 table.has_vague_places |= self.needs_history or user in without
-            elif user in without and table in self.results and user not in self.board.moderation.disqualified(season.review_count):
+            elif user in without and table in self.results and stand_in:
                 scores = [score for score in table.scores.get(user, []) if not score.is_struck and score not in self.former[table][1]]
                 if entry := table.fold(scores):
-                    self.erased.append((table, user, entry, table.values[user]))
+                    self.erased.append((table, stand_in, entry, table.values[user]))
         if user in without:
             self.body = self.body | {"without_users": []}
 

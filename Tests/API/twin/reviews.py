@@ -7,6 +7,8 @@ from functools import partial
 
 from stage import Document
 
+from twin.accounts import Bans
+
 REVIEWS_PER_RULE_MAX = 8
 
 
@@ -44,7 +46,7 @@ def breaks(rule: Document, previous: float | None, value: float, sign: int) -> b
 class Moderation:
     def __init__(self, banned: set[str], seen: Counter[str]) -> None:
         self.banned, self.seen = banned, seen
-        self.by_hand: set[str] = set()
+        self.by_hand = Bans()
         self.rules: list[Document] = []
         self.reviews: list[Review] = []
         self.count = 0
@@ -101,8 +103,14 @@ class Moderation:
                 return False
         if any(review.hides and review.state == "hidden" for review in earlier):
             new.state = "hidden"
-        if len(earlier) == REVIEWS_PER_RULE_MAX:
-            self.reviews.remove(next((review for review in earlier if review.state == "kept"), earlier[-1]))
+        kept = [review for review in earlier if review.state == "kept"]
+        alike = [review for review in earlier if (review.state, review.hides) == (new.state, new.hides)]
+        for old in (kept[:1] or alike[-1:]) if len(earlier) >= REVIEWS_PER_RULE_MAX else []:
+            self.reviews.remove(old)
+            new.number = min(new.number, old.number) if old.state == "open" else new.number
+            if (old.rule, old.then) == ("jump", new.then) and old.state != "kept" and not old.is_struck:
+                new.is_breach = old.is_breach
+            self.seen["review replaced"] += 1
         self.reviews.append(new)
         self.reviews.sort(key=lambda review: review.number)
         self.seen[f"flagged by {new.rule}"] += 1

@@ -24,7 +24,7 @@ class Payout:
     def must_wait(self) -> bool:
         season = self.season
         reviews = self.board.moderation.undecided(season.review_count) if season.hold else []
-        return season.hold == "confirmation" or any(review.user in season.table.entries for review in reviews)
+        return season.hold == "confirmation" or any(review.user in season.table.entries | season.table.erased for review in reviews)
 
     def settle(self, by: str) -> None:
         self.season.has_waited = bool(self.season.hold) and by != "moderator"

@@ -1,14 +1,14 @@
 """Steps that send scores."""
 
-import time
 from datetime import timedelta
 
-from stage import Document, token
+from stage import Document
 
 from twin.checks import Checks
 from twin.definitions import BUILDS, VALUES, some
 from twin.entries import RefusedError, text
-from twin.seasons import MOMENT
+from twin.seasons import MOMENT, Season
+from twin.session import outcome
 
 UPDATE = "POST /v1/scores/update"
 
@@ -21,8 +21,7 @@ class ScoreSteps(Checks):
         """The metadata identifies the score in entries, events and backups."""
         self.now += MOMENT
         self.count += 1
-        # The model orders by time alone, so the server must not give two scores the same.
-        time.sleep(MOMENT.total_seconds())
+        self.pause()
         chance, made = self.chance, self.boards[name].definition
         dimensions = {key: chance.choice(values) for key, values in list(VALUES.items())[:len(made["dimensions"])]
                       if chance.random() < (0.8 if key == "car" else 0.3) and "groups" in self.features}
@@ -52,22 +51,22 @@ class ScoreSteps(Checks):
 
     def submit(self) -> None:
         score = self.attach(self.score(self.name, self.user))
-        by_player = "tokens" in self.features and "operator" not in score and self.count % 2 == 0
-        try:
-            expected = self.board.submit(score, self.now, by_player=by_player) | {"replayed": None}
-        except RefusedError as refusal:
-            expected = {"code": str(refusal)}
-        self.send(UPDATE, score, expected, set(), token(self.user, project=self.project) if by_player else None)
+        player = self.credential(self.user) if "operator" not in score and self.count % 2 == 0 else None
+        expected = outcome(lambda: self.board.submit(score, self.now, by_player=bool(player)) | {"replayed": None})
+        self.send(UPDATE, score, expected, set(), player)
 
     def submit_atomically(self) -> None:
-        """If several scores are refused, the answer may name any of them."""
         pairs = self.chance.sample([(name, user) for name in self.boards for user in self.users], self.chance.randint(2, 4))
         # The node would give two scores for one leaderboard the same time, and the twin orders by time alone.
-        scores = [self.score(name, user, is_dated=name in dict(pairs[:index])) for index, (name, user) in enumerate(pairs)]
-        codes = set()
+        self.send_atomically([self.score(name, user, is_dated=name in dict(pairs[:index])) for index, (name, user) in enumerate(pairs)])
+
+    def send_atomically(self, scores: list[Document]) -> None:
+        """If several scores are refused, the answer may name any of them."""
+        pairs, codes = [(score["leaderboard"], score["user"]) for score in scores], set()
+        seasons: dict[str, list[Season]] = {name: [] for name in self.boards}
         for score in scores:
             try:
-                self.boards[score["leaderboard"]].admit(score, self.now)
+                seasons[score["leaderboard"]] += self.boards[score["leaderboard"]].admit(score, self.now)[1]
             except RefusedError as refusal:
                 codes.add(str(refusal))
         if len({name for name, _ in pairs if self.boards[name].tournament}) > 1:
@@ -75,6 +74,9 @@ class ScoreSteps(Checks):
         for name, board in self.boards.items():
             if board.tournament and not board.tournament.has_room([user for to, user in pairs if to == name], self.now):
                 codes.add("tournament_full")
+            if board.exceeds_limits([score for score in scores if score["leaderboard"] == name], seasons[name], self.now):
+                self.seen["atomic beyond a limit"] += not codes
+                codes.add("limit_reached")
         self.seen["atomic undone" if codes else "atomic done"] += 1
         results = [self.boards[score["leaderboard"]].submit(score, self.now) for score in scores if not codes]
         self.send("POST /v1/scores/atomic", {"updates": scores}, {"code": min(codes)} if codes else {"results": results}, codes)
@@ -83,6 +85,9 @@ class ScoreSteps(Checks):
         if not self.sent:
             return
         request, key, body, first, player = self.chance.choice(self.sent)
+        if any(device.has_ended and player in device.tokens for device in self.accounts.devices):
+            self.check(request, lambda: {"code": "invalid_api_key"}, body, once=key, key=player)
+            return
         results = [result | {"replayed": True} for result in first.get("results", [first])]
         self.name = results[-1]["leaderboard"]
         self.check(request, lambda: {"results": results} if "results" in first else results[0], body, once=key, key=player)

@@ -81,6 +81,9 @@ class Window:
     def is_over(self, season: Season, now: datetime) -> bool:
         return self.closing(season) <= now
 
+    def open_count(self) -> int:
+        return sum(bool(season.seals_at) and not season.is_sealed for season in self.seasons)
+
     def open(self, season: Season, now: datetime) -> None:
         """A season of the past that gets its first score takes more of them for a day, as in an import."""
         season.table.order, season.is_backfill = self.all_time.order, self.is_over(season, now)

@@ -26,6 +26,7 @@ def probe(port: int) -> bytes:
 
 class Standalone:
     size = 1
+    has_small_limits = False
 
     def __init__(self, folder: Path) -> None:
         self.folder, self.ports, self.admin = folder, free_ports(self.size), free_port()
@@ -40,7 +41,8 @@ class Standalone:
 
     def settings(self, index: int) -> Document:
         return {"shards": 4, "log-segment-bytes": 16 << 20, "http": f"127.0.0.1:{self.ports[index]}", "http-idle-seconds": 3600,
-                **({} if index else {"admin": f"127.0.0.1:{self.admin}"}), **self.extra_settings[index]}
+                **({} if index else {"admin": f"127.0.0.1:{self.admin}"}), **({"limits": "small"} if self.has_small_limits else {}),
+                **self.extra_settings[index]}
 
     def spawn(self, name: str, *command: str | Path, user: str | None = None, **variables: str) -> None:
         """Starts a server that the nodes need."""
@@ -133,7 +135,7 @@ class Standalone:
             "--leaderboard", leaderboard, "--admin", f"127.0.0.1:{self.admin}", "--token", f"@{self.data(0)}/operator.key")
 
     def prepare_restore(self) -> list[str]:
-        return ["--set", f"log-segment-bytes={16 << 20}"]
+        return ["--set", f"log-segment-bytes={16 << 20}", *["--set", "limits=small"] * self.has_small_limits]
 
 
 class Cluster(Standalone):

@@ -1,28 +1,31 @@
 """One seed's project on a real server and in the model, and the comparison of their responses."""
 
 import base64
+import contextlib
 import json
 import re
 import time
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from random import Random
 from typing import Any
 
 from guests import SIGN_IN
-from stage import PATIENCE, SECRET, Document
+from stage import PATIENCE, SECRET, Document, token
 
+from twin.accounts import Accounts, Bans
 from twin.board import Board
-from twin.client import Client
 from twin.comparison import difference, trimmed
-from twin.definitions import FEATURES, START, TIES, definition
+from twin.definitions import EXTRA_FEATURES, FEATURES, START, TIES, definition, has_cars
 from twin.entries import RefusedError, text
+from twin.project_client import ProjectClient
 from twin.replays import Replay
-from twin.seasons import OFFLINE_AGE, Season
+from twin.seasons import MOMENT, OFFLINE_AGE, Season
 from twin.servers import Standalone
 
 USERS = ["ann", "bob", "cid", "dan", "eva", "fay", "gus", "hal"]
-NAMES = re.compile(rf"\b({'|'.join(USERS)})\b")
+NAMES = re.compile(rf"\b({'|'.join(USERS)}|_guest:\w+|_club:\w)\b")
+NOISE = re.compile(r"(?<=_guest:\w{4})[-\w]{32}|(?<=id_token:)[-.\w]+|(?<=lrl_device_)[-\w]+|(?<=attachment:)[+/=\w]+")
 
 
 class MismatchError(AssertionError):
@@ -33,10 +36,19 @@ def brief(value: object) -> str:
     return json.dumps(value, separators=(",", ":")).replace('"', "")
 
 
+def outcome(model: Callable[[], Document | None]) -> Document:
+    try:
+        return model() or {}
+    except RefusedError as refusal:
+        return {"code": str(refusal)}
+
+
 class Session:
     """`seen` counts the outcomes that occurred. `name` and `user` are those of the present step."""
 
-    client: Client
+    client: ProjectClient
+    second_client: ProjectClient
+    step = "begin"
 
     def __init__(self, server: Standalone, seed: int, without: set[str]) -> None:
         self.server, self.seed, self.without, self.chance = server, seed, without, Random(seed)
@@ -44,11 +56,15 @@ class Session:
         """Chooses checks, so that they don't affect the steps."""
         # Swarm testing: each seed omits some features, so that the others meet more often.
         self.features = {name for name in FEATURES if self.chance.random() < 0.7} - without
+        self.extras = Random(f"extras {seed}")
+        self.features |= {name for name in EXTRA_FEATURES if self.extras.random() < 0.7} - without
         self.history = self.chance.choice(["all", "all", "all", "changes", "changes", "none"])
         self.users = USERS[:self.chance.choice([4, 6, 8])]
         self.project, self.now, self.name, self.user = f"seed-{seed}", START, "race", "ann"
         self.seen: Counter[str] = Counter()
-        self.banned: set[str] = set()
+        self.banned, self.accounts = Bans(), Accounts()
+        self.stand_ins: dict[str, str] = {}
+        """By the pseudonyms that the server has revealed."""
         self.boards: dict[str, Board] = {}
         self.replays: dict[str, Replay] = {}
         self.audited: Counter[str] = Counter()
@@ -62,17 +78,42 @@ class Session:
         administer("POST /tenants", {"id": project, "name": project, "plan": "unlimited"})
         administer(f"POST /tenants/{project}/projects", {"id": project, "name": project, "environment": "test"})
         signer = {"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}
-        tokens = {"player_tokens": {"keys": [signer], "offline_seconds_max": OFFLINE_AGE.seconds}} if "tokens" in self.features else {}
-        administer(f"PATCH /projects/{project}/settings", {"history": self.history, **tokens, **SIGN_IN})
-        administer(f"PATCH /projects/{project}/settings", {"names": {"unique": self.seed % 2 == 1, "blocked_words": ["admin"]}})
+        has_tokens = self.features & {"tokens", "guests"}
+        tokens = {"player_tokens": {"keys": [signer], "offline_seconds_max": OFFLINE_AGE.seconds}} if has_tokens else {}
+        names = {"unique": self.seed % 2 == 1, "blocked_words": ["admin"]}
+        administer(f"PATCH /projects/{project}/settings", {"history": self.history, "names": names, **tokens, **SIGN_IN})
         self.publishable_key = administer(f"POST /projects/{project}/keys", {"name": "game", "scopes": ["publishable"]})["key"]
         self.key = administer(f"POST /projects/{project}/keys", {"name": "twin", "scopes": ["read", "write", "admin"]})["key"]
         self.log.append((f"history={self.history}", None))
 
     def create_board(self, name: str) -> None:
         made = definition(self.chance, name, self.chance.choice(TIES), self.features)
-        self.name, self.boards[name] = name, Board(made, self.banned, self.history, self.seen)
-        self.check("POST /v1/leaderboards", lambda: {"id": name}, json.loads(json.dumps(made)))
+        # A leaderboard with snapshots can't be replayed.
+        has_snapshots = "snapshots" in self.features and (has_cars(made) or "replays" not in self.features)
+        self.name, self.boards[name] = name, Board(made, self.banned, self.history, self.seen, has_snapshots=has_snapshots)
+        self.board.has_small_limits = self.server.has_small_limits
+        body = made | {"windows": made["windows"] + self.board.snapshots.rules}
+        self.check("POST /v1/leaderboards", lambda: {"id": name}, json.loads(json.dumps(body)))
+
+    def credential(self, user: str) -> str | None:
+        """The player's own token, if they have one."""
+        if user.startswith("_"):
+            return device.token if (device := self.accounts.device(user)) else None
+        return token(user, project=self.project) if "tokens" in self.features else None
+
+    @contextlib.contextmanager
+    def linked_ids(self) -> Iterator[None]:
+        """Meanwhile, requests may name guests by their logins, which must make no difference."""
+        if self.accounts.players and self.extras.random() < 0.4:
+            self.client.aliases = {user: login for login, user in self.accounts.players.items() if user != login}
+            self.seen["named by a linked ID"] += self.user in self.client.aliases
+        yield
+        self.client.aliases = {}
+
+    def pause(self) -> None:
+        """The model orders by time alone, so the server must not give two writes the same."""
+        if (rest := self.client.written_at + MOMENT.total_seconds() - time.monotonic()) > 0:
+            time.sleep(rest)
 
     @property
     def board(self) -> Board:
@@ -80,14 +121,16 @@ class Session:
 
     def target(self, request: str, **query: object) -> str:
         """A path that doesn't start with /v1 is below the present leaderboard."""
-        method, _, path = request.partition(" ")
-        parameters = "&".join(f"{name}={value}" for name, value in query.items() if value is not None)
-        return f"{method} {path if path.startswith('/v1') else f'/v1/leaderboards/{self.name}{path}'}?{parameters}".rstrip("?")
+        if " /v1" not in request:
+            method, _, path = request.partition(" ")
+            request = f"{method} /v1/leaderboards/{self.name}{path}"
+        parameters = query and "&".join([f"{name}={value}" for name, value in query.items() if value is not None])
+        return f"{request}?{parameters}" if parameters else request
 
     def ask(self, request: str, body: object = None, *, key: str | None = None, once: str | None = None, **query: object) -> Document:
         response = self.client.ask(target := self.target(request, **query), body, key=key, once=once)
-        if not request.startswith(("GET", "POST /ranks")) and "code" not in response and "replayed" not in response:
-            self.log.append((target + " as the player" * bool(key), body))
+        if not request.startswith("GET") and "/ranks" not in request and "status" not in response and "replayed" not in response:
+            self.log.append((target + " as the player" * bool(key) + " by linked IDs" * bool(self.client.aliases), body))
         return response
 
     def compare(self, request: str, response: Document, expected: Document, body: object = None) -> None:
@@ -96,12 +139,10 @@ class Session:
             raise MismatchError(f"{request} {problem} {brief(body) if body else ''}\n"
                                 f"  server: {brief(trimmed(response, expected))}\n  model:  {brief(expected)}")
 
-    def check(self, request: str, model: Callable[[], Document | None], body: object = None, **query: Any) -> Document:
-        try:
-            expected = model() or {}
-        except RefusedError as refusal:
-            expected = {"code": str(refusal)}
-        self.compare(self.target(request, **query), response := self.ask(request, body, **query), expected, body)
+    def check(self, request: str, model: Callable[[], Document | None], body: object = None, *, key: str | None = None,
+              once: str | None = None, **query: Any) -> Document:
+        expected, target = outcome(model), self.target(request, **query)
+        self.compare(target, response := self.ask(target, body, key=key, once=once), expected, body)
         return response
 
     def wait_until(self, problem: Callable[[], str | None]) -> None:
@@ -143,4 +184,4 @@ class Session:
             lines.append(line)
         if not is_full and len(lines) > 30:
             lines[2:-25] = [f"({len(lines) - 27} more; --full shows all)"]
-        return "\n    ".join([f"seed {self.seed} at {text(self.now)}: {problem}", *lines])
+        return NOISE.sub("", "\n    ".join([f"seed {self.seed} at {text(self.now)}: {problem}", *lines]))

@@ -30,12 +30,17 @@ class Table:
     founders: set[Score] = field(default_factory=set)
     """The scores that created an entry when they arrived."""
     erased: Entries = field(default_factory=dict)
-    """The places that erased players keep in a closed season."""
+    """The rows that erased players have left in a closed season, by stand-in."""
     has_vague_places: bool = False
     """A player was erased while a replay recomputed the table, so their place may follow either rules."""
+    last_ranking: tuple[Entries, Document, list[Document]] = field(default_factory=lambda: ({}, {}, []))
+    """The arguments and the result. Most steps change few tables."""
 
     def rows(self, unseen: set[str]) -> list[Document]:
-        return ranked({user: entry for user, entry in self.entries.items() if user not in unseen}, self.order)
+        entries = {user: entry for user, entry in self.entries.items() if user not in unseen}
+        if (entries, self.order) != self.last_ranking[:2]:
+            self.last_ranking = entries, self.order, ranked(entries, self.order)
+        return self.last_ranking[2]
 
     def counted(self, user: str) -> list[Score]:
         return [score for score in self.scores.get(user, []) if not score.is_struck and score not in self.excluded]
@@ -58,6 +63,5 @@ class Table:
         self.former_values.pop(user, None)
         self.recompute(user)
 
-    def keep_place(self, user: str, entry: Entry, values: dict[str, str]) -> None:
-        """The placeholder sorts like the name, which may return as a new player."""
-        self.erased[user + " "], self.values[user + " "] = entry, values
+    def keep_place(self, stand_in: str, entry: Entry, values: dict[str, str]) -> None:
+        self.erased[stand_in], self.values[stand_in] = entry, values

@@ -30,13 +30,14 @@ class TrashSteps(Session):
             self.audited["leaderboard.undelete"] += 1
             self.deleted = None
 
-    def replace_from_backup(self, name: str, probability: float) -> None:
-        """Precondition: the server was just restored from that backup, so the leaderboard must stay as it is."""
-        if self.accidents.random() < probability and name not in (self.deleted, *self.replays) and "undeletions" not in self.without:
-            self.log.append((f"restore-part {name}", None))
-            self.server.restore_part(self.project, name)
-            self.check(f"POST /v1/leaderboards/{name}/purge", lambda: self.boards[name].journal.add("leaderboard.deleted"))
-            self.audited.update(["leaderboard.restore", "leaderboard.purge"])
+    def may_replace(self, name: str, probability: float) -> bool:
+        return self.accidents.random() < probability and name not in (self.deleted, *self.replays) and "undeletions" not in self.without
+
+    def replace_from_backup(self, name: str) -> None:
+        self.log.append((f"restore-part {name}", None))
+        self.server.restore_part(self.project, name)
+        self.check(f"POST /v1/leaderboards/{name}/purge", lambda: self.boards[name].journal.add("leaderboard.deleted"))
+        self.audited.update(["leaderboard.restore", "leaderboard.purge"])
 
     @contextlib.contextmanager
     def accident(self, probability: float) -> Iterator[str | None]:

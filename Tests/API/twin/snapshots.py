@@ -1,0 +1,36 @@
+"""Daily copies of the all-time ranking. Each has the scores that had arrived when it was taken, whatever their times."""
+
+from datetime import datetime
+
+from stage import Document
+
+from twin.events import Journal
+from twin.reviews import Moderation
+from twin.seasons import Season, Window
+from twin.tables import Table
+
+RULE: Document = {"name": "shots", "every": "day", "timezone": "UTC", "snapshots": 2}
+
+
+class Snapshots(Window):
+    def __init__(self, all_time: Table, journal: Journal, *, is_on: bool) -> None:
+        super().__init__(RULE | {"grace": 0}, all_time)
+        self.journal, self.rules = journal, [RULE] * is_on
+        self.taken: list[Season] = []
+        self.pending: Season | None = None
+
+    def note_score(self, now: datetime) -> None:
+        if self.rules and not self.pending:
+            self.pending = self.at(now)
+            self.journal.add("season.opened", **self.pending.query)
+
+    def pass_time(self, now: datetime, moderation: Moderation) -> None:
+        if not (season := self.pending) or now < season.end:
+            return
+        season.definition, season.review_count = {}, moderation.count
+        season.table.entries = dict(self.all_time.entries)
+        season.table.scores = {user: list(scores) for user, scores in self.all_time.scores.items()}
+        self.journal.add_closing(season.query, season.table.rows(moderation.hidden()))
+        self.taken, self.pending = [*self.taken, season], None
+        if len(self.taken) > RULE["snapshots"]:
+            self.journal.add("season.removed", **self.taken.pop(0).query)

@@ -122,6 +122,15 @@ class Support(PlayerTest):
         self.node.ask("DELETE", f"/v1/users/{guest['user']}")
         self.assertEqual((self.errors(login), self.devices(login)), ([ENDED], []))
 
+    def test_a_guest_who_has_returned_from_their_erasure_stays_within_reach(self) -> None:
+        guest = self.sign_in()
+        self.link(guest, "sam")
+        self.node.ask("DELETE", f"/v1/users/{guest['user']}", key=guest["token"])
+        moved = self.move(self.sign_in(id_token=id_token("sam", "play")))
+        self.node.ask("DELETE", "/v1/users/_club:sam")
+        self.assertEqual([self.sign_out(moved), self.sign_out(moved, "all")], [None, None])
+        self.assertEqual(self.errors(moved, self.move(guest)), [ENDED, VALID])
+
     def test_mistakes_are_refused(self) -> None:
         guest = self.sign_in()
         for user in ("ann", "_club:nobody", guest["user"][:-1]):

@@ -42,7 +42,7 @@ extension FakeService {
         case is ReceiptQuestion, is ResultQuestion, is RewardQuestion, is GroupQuestion:
             throw await noContest(in: question.key)
         case is ProfileQuestion, is ProfileSearchQuestion, is ReviewsQuestion, is ReviewedBoardsQuestion,
-            is TrashQuestion, is AdoptionsQuestion:
+            is SigningKeyQuestion, is DevicesQuestion, is TrashQuestion, is AdoptionsQuestion:
             return try answerFromShard(question)
         case let question as ReviewRulesQuestion:
             answer = (try? answerFromShard(question)) ?? Positioned([[ReviewRule]](), at: .start)
@@ -103,6 +103,7 @@ extension FakeService {
                 _ = try? applyToShard(CreationRequest(change.key, definition))
             }
             return try applyToShard(change)
+        case is SigningKeyRequest, is DeviceKeyRequest: return try applyToShard(change)
         case is TrashErasureRequest, is RestoreStepRequest: return try applyToShard(change)
         case is FenceRequest, is ErasureProgressRequest: return try applyToShard(change)
         case is UndeletionRequest, is TrashPurgeRequest: throw .refused(.unknownLeaderboard)

@@ -22,7 +22,7 @@ package struct DevicesQuestion: LeaderboardQuestion, FieldCoded {
 
 /// Changes a player's devices. The answer is false if there was nothing to do.
 ///
-/// Refused with `unknownUser` if the player was erased, and has no login to return with.
+/// Refused with `unknownUser` if the player was erased, and has neither a login nor a device.
 package struct DeviceRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "device-change"
     package static let recoverySeconds = PlayerAccounts.recoverySeconds
@@ -52,7 +52,10 @@ package struct DeviceRequest: LeaderboardChange, FieldCoded {
         guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let accounts = shard.accounts
         let state = accounts.accountState(of: user, in: project)
-        if !state.hasLogin, accounts.wasErased(user, in: project) { throw .unknownUser }
+        // A guest who has returned with a login keeps their devices when it is unlinked.
+        let isGone =
+            !state.hasLogin && accounts.wasErased(user, in: project) && accounts.devices(of: user, in: project).isEmpty
+        if isGone, action != .list { throw .unknownUser }
         switch action {
         case .list where state.generation > generation, .signOut where state.generation > generation: return false
         case .list: return try accounts.list(device, of: user, in: project, into: &record)

@@ -3,13 +3,13 @@ package import ShardModel
 
 /// A player's devices. The list decides only which ones are signed out: one that it lacks still works.
 struct DeviceList: FieldCoded {
-    /// How many generations began with a sign-out of all devices. An erasure removes the list, and this count with it.
-    var resetCount = 0
+    /// The player's generation after the latest sign-out of all devices. An erasure removes the list, and this with it.
+    var resetGeneration = 0
     var devices: [Device] = []
 
     func note(of user: [UInt8]) -> DirectoryNote { DirectoryNote(AccountNote.devices.key(user), encoded) }
 
-    static let layout = Layout(Self.init, .count(\.resetCount), .value(\.devices))
+    static let layout = Layout(Self.init, .count(\.resetGeneration), .value(\.devices))
 }
 
 extension PlayerAccounts {
@@ -23,8 +23,9 @@ extension PlayerAccounts {
         deviceList(of: user, in: project).devices
     }
 
+    /// Whether the player's present generation began with an erasure.
     package func wasErased(_ user: [UInt8], in project: String) -> Bool {
-        playerAccount(of: user, in: project).generation > deviceList(of: user, in: project).resetCount
+        playerAccount(of: user, in: project).generation > deviceList(of: user, in: project).resetGeneration
     }
 
     /// False if it was listed already.
@@ -68,13 +69,13 @@ extension PlayerAccounts {
         try endTransfer(of: user, in: project, into: &record)
         var account = playerAccount(of: user, in: project)
         account.generation += 1
-        let list = DeviceList(resetCount: deviceList(of: user, in: project).resetCount + 1)
+        let list = DeviceList(resetGeneration: account.generation)
         try shard.directory.write(
             [account.note(of: user), list.note(of: user)], of: project, ignoresPlan: true, into: &record)
     }
 
     private func note(_ devices: [Device], of user: [UInt8], in project: String) -> DirectoryNote {
-        DeviceList(resetCount: deviceList(of: user, in: project).resetCount, devices: devices).note(of: user)
+        DeviceList(resetGeneration: deviceList(of: user, in: project).resetGeneration, devices: devices).note(of: user)
     }
 
     private func deviceList(of user: [UInt8], in project: String) -> DeviceList {

@@ -183,7 +183,7 @@ class Pages(DisplayTest):
         self.key = guest["token"]
         self.do("POST", f"/v1/players/{guest['user']}/links", {"id_token": id_token("kim", "default")})
         self.assertIn("Linked to _club:kim.", self.words(f"{HOME}/player?user={guest['user']}"))
-        self.assertIn(guest["user"], self.words(f"{HOME}/player?user=_club:kim"))
+        self.assertIn("Linked to _club:kim.", self.words(f"{HOME}/player?user=_club:kim"))
 
     def test_players_are_found_by_name_and_names_are_moderated(self) -> None:
         for typed in ("monk", MONK[:8]):

@@ -225,7 +225,7 @@ class Outage(RedisTest):
         with redis.Redis("127.0.0.1", self.port, password=self.node.key) as client:
             for number in range(1400):
                 client.set("filler", f"{number:60000}")
-            eventually(lambda: client.set("filler", os.urandom(60_000)) and not first.exists())
+            eventually(lambda: client.set("filler", os.urandom(60_000)) and not first.exists(), steady=True)
         self.flood("xp", 100)
         self.node.restart(orderly=False)
         self.sql("DROP TRIGGER everything")

@@ -62,7 +62,7 @@ class Backpressure(ConfiguredTest):
             chance = random.Random(1)
             for _ in range(16 * 44):
                 client.set("filler", chance.randbytes(1 << 16))
-            eventually(self.is_paused)
+            eventually(self.is_paused, steady=True)
 
             refusal = (429, "history_behind", "2")
             self.assertEqual(self.post("/v1/scores/update", SCORE, token("ann")), refusal)
@@ -78,7 +78,7 @@ class Backpressure(ConfiguredTest):
                 self.assertIsInstance(plain, int)
                 return "RATELIMIT" in str(board)
 
-            eventually(is_redis_paused)
+            eventually(is_redis_paused, steady=True)
             self.assertEqual(client.zincrby("plain", 1, "ann"), 2)
             for command in ("ZADD xp 1 ann", "ZADD xp CH 1 ann 1 bob", "ZINCRBY xp 1 ann"):
                 self.assertRaisesRegex(redis.ResponseError, "RATELIMIT the event history", client.execute_command, *command.split())
@@ -99,7 +99,7 @@ class Backpressure(ConfiguredTest):
             eventually(lambda: not self.is_paused())
             self.assertIn("Some will be dropped", self.page("/p/default/history"))
             self.ask("PATCH", f"{PROJECT}/settings", {"history_backpressure": True})
-            eventually(self.is_paused)
+            eventually(self.is_paused, steady=True)
 
         eventually(lambda: not self.is_paused())
         self.assertEqual(client.zincrby("xp", 1, "ann"), 2)

@@ -197,7 +197,7 @@ class Profiles(PlayerTest):
         self.node.administer("POST", "/tenants/tiny/projects", {"id": "tiny", "name": "Tiny", "environment": "test"})
         key, numbers = self.node.make_key("tiny", "read", "write"), iter(range(10_000))
         self.assertEqual(self.rename("first", "A", key), "A")
-        eventually(lambda: self.rename(f"{next(numbers):0200}", "A", key) == "plan_limit")
+        eventually(lambda: self.rename(f"{next(numbers):0200}", "A", key) == "plan_limit", steady=True)
         self.assertEqual(self.rename("first", "A longer name", key), "A longer name")
 
 

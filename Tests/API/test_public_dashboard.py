@@ -75,7 +75,7 @@ class PublicDashboard(SecureTest):
 
         for proxies, status in (("127.0.0.1", 403), ("none", 429)):
             self.start(f"dashboard=127.0.0.1:{(port := free_port())}", f"trusted-proxies={proxies}")
-            eventually(lambda: fail("192.0.2.1") == 429)
+            eventually(lambda: fail("192.0.2.1") == 429, steady=True)
             self.assertEqual(max(fail(f"192.0.2.{number}") for number in range(2, 12)), status)
 
     def test_it_serves_tls_itself(self) -> None:

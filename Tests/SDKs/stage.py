@@ -42,11 +42,13 @@ def run(*command: str | Path, **options: Any) -> str:
     return str(done.stdout)
 
 
-def eventually(find: Callable[[], Any]) -> Any:
-    end = time.monotonic() + PATIENCE
+def eventually(find: Callable[[], Any], *, steady: bool = False) -> Any:
+    """Asks less often as the wait grows. `steady` is for attempts that themselves bring the result about."""
+    start = time.monotonic()
     while not (found := find()):
-        assert time.monotonic() < end, "it never happened"
-        time.sleep(0.02)
+        waited = time.monotonic() - start
+        assert waited < PATIENCE, "it never happened"
+        time.sleep(0.02 if steady else min(0.02 + waited / 10, 0.15))
     return found
 
 

@@ -33,6 +33,7 @@ class Fences(PlayerTest):
                 body = one if path == "update" else {"updates": [one, one | {"leaderboard": "other"}]}
                 if (status := self.own(guest, f"POST /scores/{path}", body).get("status")) not in (None, 503):
                     return status
+            return None
 
         for turn in range(4):
             guest = self.sign_in()

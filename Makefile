@@ -3,7 +3,7 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 
 # The Debian packages that laureld is built with, and those that its tests need too.
-packages := binutils ca-certificates curl libc6-dev libpq-dev librocksdb-dev libsqlite3-dev liburing-dev libssl-dev tzdata \
+packages := binutils ca-certificates curl libc6-dev libjemalloc2 libpq-dev librocksdb-dev libsqlite3-dev liburing-dev libssl-dev tzdata \
 	libargon2-dev libcurl4-openssl-dev libexpat1-dev liblua5.4-dev libnghttp2-dev libqrencode-dev libzip-dev libzxcvbn-dev zlib1g-dev
 sdk_packages := libmono-system-net-http4.0-cil mono-mcs node-typescript python3-pip python3-setuptools python3-wheel python3-yaml
 test_packages := $(packages) btrfs-progs chromium-headless-shell e2fsprogs fonts-noto-core gcc gzip iproute2 libhiredis-dev mount \

@@ -395,11 +395,8 @@ let package = Package(
     name: "laurel",
     // For LaurelClient. The server runs on Linux.
     platforms: [.iOS(.v16), .macOS(.v13), .tvOS(.v16), .watchOS(.v9)],
-    products: [
-        .executable(name: "laureld", targets: ["laureld"]),
-        .executable(name: "laurel", targets: ["laurel"]),
-        .library(name: "LaurelClient", targets: ["LaurelClient"]),
-    ],
+    // SwiftPM adds the programs by itself. If they were listed, the SDK's users would fetch the server's libraries.
+    products: [.library(name: "LaurelClient", targets: ["LaurelClient"])],
     dependencies: libraries.map { repository, version, _ in
         // Hummingbird's default traits bring swift-configuration, which Laurel doesn't use.
         let traits: Set<Package.Dependency.Trait> = repository.hasSuffix("/hummingbird") ? [] : [.defaults]

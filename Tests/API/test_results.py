@@ -108,6 +108,17 @@ class Results(BoardTest):
             self.assertEqual(len(found[1]), 13)
             self.assertEqual(found[0], [place for place in found[1] if place[0] not in erased], tie)
 
+    def test_a_review_from_after_the_closing_is_erased_even_during_a_replay(self) -> None:
+        self.start("drafted")
+        self.play(eve=9, ann=5)
+        self.next_day()
+        self.hide_beyond(500)
+        self.play(eve=999)
+        path = f"/replays/{self.do('POST /replays', {'without_users': ['ann']})['id']}"
+        eventually(lambda: self.do(f"GET {path}")["state"] == "ready")
+        self.erase("eve")
+        self.assertEqual(self.node.ask("GET", "/v1/reviews?leaderboard=drafted")["reviews"], [])
+
     def test_a_strike_and_a_replay_keep_the_order_of_names_around_an_erased_one(self) -> None:
         self.start("names", tie="member")
         self.play(eve=9, bob=5, dan=5, cid=5, ann=5)

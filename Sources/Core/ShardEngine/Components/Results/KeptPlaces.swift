@@ -34,7 +34,7 @@ extension Results {
         }
         let pseudonym = members.nextPseudonym(of: erasure.user)
         var reviews = members.notes.reviews(of: erasure.user).filter { review in
-            review.state == .open && closed.contains { leaderboard.mayAffect($0, review) }
+            review.state == .open && closed.contains { !$0.isDraft && leaderboard.mayAffect($0, review) }
         }
         if isBanned, reviews.isEmpty {
             return erasure.changes.append { shard.setNote(Note.forfeit(of: pseudonym), [], in: leaderboard, &$0) }

@@ -46,7 +46,10 @@ class Accounts:
     codes: dict[str, str | None] = field(default_factory=dict)
     """The guest of each transfer code, while it is valid."""
     support_codes: set[str] = field(default_factory=set)
-    erased: set[str] = field(default_factory=set)
+    signed_out: set[str] = field(default_factory=set)
+    """The players who have lost all their devices at some time, to support or to an erasure."""
+    gone: set[str] = field(default_factory=set)
+    """The erased players who have neither signed in nor been signed out since."""
     keys: range = range(1)
     """Those of device secrets that haven't been retired."""
 
@@ -68,6 +71,7 @@ class Accounts:
                 self.codes[code] = None
 
     def sign_out(self, user: str) -> None:
+        self.signed_out.add(user)
         self.end_code(user)
         for device in self.devices:
             if device.user == user:
@@ -82,7 +86,7 @@ class Accounts:
 
     def erase(self, user: str, scopes: list[Bans], *, by_player: bool) -> None:
         self.sign_out(user)
-        self.erased.add(user)
+        self.gone.add(user)
         if not by_player:
             for login in [user, *self.logins(user)]:
                 self.unlink(login, scopes)

@@ -93,6 +93,7 @@ class BulkSteps(ScoreSteps):
     def fill_to_limit(self) -> None:
         """Leaves room for one backfill or car. An atomic submission that needs two then fails, and a batch gets only one."""
         board, day = self.board, self.board.windows["day"]
+        fields: list[Document]
         if board.has_cars and self.chance.random() < 0.5:
             names = [name for number in range(SMALL_RUN_VALUES + 2) if (name := f"car{number}") not in board.cars]
             room, fields = SMALL_RUN_VALUES - len(board.cars), [{"dimensions": {"car": name}} for name in names]

@@ -98,9 +98,8 @@ class ContestSteps(Session):
         payout = self.some_payout()
         user = self.chance.choice([self.user, *payout.season.claims, *list(payout.places)[:3]])
         key = self.chance.choice([None, "other", "usual", "usual", "usual"])
-        device = self.accounts.device(user)
-        answer = self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, key), once=key, key=device and device.token,
-                            **payout.season.query)
+        token = device.token if (device := self.accounts.device(user)) else None
+        answer = self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, key), once=key, key=token, **payout.season.query)
         self.seen["claimed with a session"] += bool(device) and "code" not in answer
 
     def upgrade(self) -> None:

@@ -21,6 +21,8 @@ class GuestSteps(ErasureSteps):
         self.accounts.devices.sort(key=lambda device: device.user)
         guests = [device.user for device in self.accounts.devices]
         self.users[count:], self.newcomers = guests[:count], guests[count:]
+        # The game's server can submit for a login that has never signed in.
+        self.users += LOGINS[:self.seed % 4 == 3]
 
     def some_device(self) -> Device:
         devices = [device for device in self.accounts.devices if device.user not in self.newcomers]
@@ -42,6 +44,7 @@ class GuestSteps(ErasureSteps):
 
     def add_device(self, session: Document, login: str | None = None) -> None:
         if "token" in session:
+            self.accounts.gone.discard(session["user"])
             self.accounts.devices.append(Device(
                 session["user"], session.get("device", ""), [session["token"]], session["device_secret"], login, self.accounts.keys[-1]))
 
@@ -88,7 +91,7 @@ class GuestSteps(ErasureSteps):
     def is_in_use(self, login: str) -> bool | None:
         """None if its player has scores but no entry, because a replay may still have one."""
         user = self.accounts.player(login)
-        if (user != login and user not in self.accounts.erased) or (login in self.banned and login not in self.accounts.players):
+        if (user != login and user not in self.accounts.signed_out) or (login in self.banned and login not in self.accounts.players):
             return True
         if user in self.names or any(board.has_played(user, self.now) for board in self.boards.values()):
             return True
@@ -155,7 +158,7 @@ class GuestSteps(ErasureSteps):
     # Support
 
     def absence(self, user: str) -> Document:
-        is_present = self.accounts.logins(user) or (is_guest(user) and user not in self.accounts.erased)
+        is_present = self.accounts.logins(user) or (is_guest(user) and user not in self.accounts.gone)
         return {} if is_present else {"code": "unknown_user"}
 
     def issue_code(self) -> None:
@@ -166,20 +169,20 @@ class GuestSteps(ErasureSteps):
 
     def sign_out(self) -> None:
         device = self.some_device()
-        user, path = device.user, f"/v1/players/{device.user}/devices"
+        user, request = device.user, f"POST /v1/players/{device.user}/sign-out"
         if self.chance.random() < 0.3:
-            if "code" not in self.check(f"DELETE {path}", lambda: self.absence(user)):
+            if "code" not in self.check(request, lambda: self.absence(user), {"device": "all"}):
                 self.accounts.sign_out(user)
+                self.accounts.gone.discard(user)
                 self.audited["player.sign-out"] += 1
-        elif not device.is_listed:
-            self.check(f"DELETE {path}/{device.id}", lambda: {"code": "unknown_device"})
-        elif "code" not in self.check(f"DELETE {path}/{device.id}", lambda: self.absence(user)) and not device.has_ended:
+        else:
+            self.check(request, lambda: {} if device.is_listed else {"code": "unknown_device"}, {"device": device.id})
+            if not device.has_ended:
+                self.accounts.end_code(user, spares_support=True)
+                self.audited["player.sign-out"] += 1
             device.has_ended = True
-            self.accounts.end_code(user, spares_support=True)
-            self.audited["player.sign-out"] += 1
-        if is_guest(user):
-            listed = [each for each in self.accounts.devices if each.user == user and each.is_listed]
-            self.check(f"GET {path}", lambda: {"user": user, "devices": [{"id": each.id, "signed_out": each.has_ended} for each in listed]})
+        listed = [{"id": each.id, "signed_out": each.has_ended} for each in self.accounts.devices if each.user == user and each.is_listed]
+        self.check(f"GET /v1/players/{user}/devices", lambda: {"user": user, "devices": listed})
 
     def change_device_keys(self) -> None:
         keys = self.accounts.keys

@@ -31,7 +31,7 @@ PROJECT_WIDE = ERASURES | LISTS | {"wait", "end_season", "ban", "ban_by_login", 
 COMPOUND = LISTS | {"replay", "burst", "wait", "end_season", "escalate", "fill_to_limit", "submit_during_ban", "submit_during_erasure",
                     "retry_erasure"}
 # The responses of these have already shown what they changed.
-ROUTINE = {"submit", "submit_atomically", "submit_batch", "submit_twice", "escalate", "claim", "claim_twice", "join", "set_group", "replay",
+ROUTINE = {"submit", "submit_atomically", "submit_batch", "submit_twice", "claim", "claim_twice", "join", "set_group", "replay",
            "link", "link_during_ban"}
 
 

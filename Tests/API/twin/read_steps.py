@@ -31,7 +31,7 @@ class ReadSteps(Session):
         reads: list[Callable[[], object]] = [
             lambda: self.check(f"GET /rank/{user}", lambda: view.rank(user) | frame, **query),
             lambda: self.check(f"GET /around/{user}", lambda: view.around(user, 2) | frame, radius=2, **query),
-            lambda: self.check("POST /ranks", lambda: view.ranks(users) | frame, {"users": users}, **query),
+            lambda: self.check("POST /ranks", lambda: view.ranks(users, self.client.aliases) | frame, {"users": users}, **query),
             lambda: self.check("GET /tiers", lambda: view.tiers(measure, bounds) | frame, **query, **{measure: ",".join(map(str, bounds))}),
         ]
         chance.choice(reads)()

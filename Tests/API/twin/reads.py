@@ -45,9 +45,10 @@ class View:
         found = self.around(user, 0)
         return {**found["me"], "total": found["total"]}
 
-    def ranks(self, users: list[str]) -> Document:
+    def ranks(self, users: list[str], aliases: dict[str, str]) -> Document:
+        """Players without an entry are named as in the request."""
         found = {user: row_of(user, self.rows()) for user in users}
-        return {"entries": list(filter(None, found.values())), "not_found": [user for user in users if not found[user]]}
+        return {"entries": list(filter(None, found.values())), "not_found": [aliases.get(user, user) for user in users if not found[user]]}
 
     def tiers(self, measure: str, bounds: list[int]) -> Document:
         rows = self.rows()

@@ -21,10 +21,12 @@ class Payout:
         season = self.season
         return season.is_sealed or season.is_backfill if season.seals_at else self.board.windows[season.window].is_over(season, self.now)
 
+    def open_reviews(self) -> int:
+        rows = self.season.table.entries | self.season.table.erased
+        return sum(review.user in rows for review in self.board.moderation.undecided(self.season.review_count))
+
     def must_wait(self) -> bool:
-        season = self.season
-        reviews = self.board.moderation.undecided(season.review_count) if season.hold else []
-        return season.hold == "confirmation" or any(review.user in season.table.entries | season.table.erased for review in reviews)
+        return self.season.hold == "confirmation" or bool(self.season.hold and self.open_reviews())
 
     def settle(self, by: str) -> None:
         self.season.has_waited = bool(self.season.hold) and by != "moderator"
@@ -70,6 +72,7 @@ class Payout:
             moves = tournament.moves(season, user) if tournament else {}
             places.append(place | moves | {"claimed": claim})
         return {"state": "held" if season.hold else "settled" if self.is_closed() else "open", "places": places,
+                **({"open_reviews": self.open_reviews()} if season.hold else {}),
                 **({"settled_by": season.settled_by, "players": len(self.board.places(season))} if self.board.has_result(season) else {})}
 
     def confirm(self) -> Document:

@@ -40,7 +40,7 @@ package struct ShardSettings: Hashable, Sendable {
         records = .small
         // Not `requestCountMax`: the table has to hold all keys until the archive takes over.
         uploadCountMax = 8
-        (leaderboardCountMax, partCountMax) = (256, 12)
+        (leaderboardCountMax, partCountMax, flaggedCountMax) = (256, 12, 200)
         // Enough for two windows to need a `SeasonIndex`.
         openSeasonCountMax = 10
     }

@@ -23,7 +23,7 @@ struct RingConnectionTests {
                                 // Mostly small; some exceed what the ring takes at once, in either direction.
                                 let count = 1 + random.below(random.chance(8) ? 300_000 : 200)
                                 let first = UInt8(random.below(256))
-                                let bytes = (0..<count).map { first &+ UInt8(truncatingIfNeeded: $0 ^ $0 >> 8) }
+                                let bytes = pattern(count) { first &+ UInt8(truncatingIfNeeded: $0 ^ $0 >> 8) }
                                 // What the server sends meanwhile has room in the sockets or with NIO.
                                 async let sent: Void = writer.write(ByteBuffer(bytes: bytes))
                                 let isSame = try await reader.read(count) == bytes
@@ -199,7 +199,7 @@ struct RingConnectionTests {
                     try await writer.write(ByteBuffer(string: "x"))
                     #expect(try await reader.read(1) == [UInt8(ascii: "x")])
                 }
-                let bytes = (0..<3_000_000).map { UInt8(truncatingIfNeeded: $0 >> 4) }
+                let bytes = pattern(3_000_000) { UInt8(truncatingIfNeeded: $0 >> 4) }
                 async let sent: Void = writer.write(ByteBuffer(bytes: bytes))
                 try await server.connect { reader, writer in
                     try await writer.write(ByteBuffer(string: "x"))
@@ -221,7 +221,7 @@ struct RingConnectionTests {
                     try await writer.write(ByteBuffer(string: "x"))
                     #expect(try await reader.read(1) == [UInt8(ascii: "x")])
                 }
-                let bytes = (0..<byteCount).map { UInt8(truncatingIfNeeded: $0 >> 3) }
+                let bytes = pattern(byteCount) { UInt8(truncatingIfNeeded: $0 >> 3) }
                 async let sent: Void = {
                     try await writer.write(ByteBuffer(bytes: bytes))
                     writer.finish()
@@ -267,3 +267,14 @@ struct RingConnectionTests {
 
 /// Requests after which a connection uses the ring.
 private let warmUpCount = 10
+
+/// Like `(0..<count).map(byte)`, which takes many times as long in unoptimised code.
+private func pattern(_ count: Int, _ byte: (Int) -> UInt8) -> [UInt8] {
+    [UInt8](unsafeUninitializedCapacity: count) { buffer, index in
+        guard let bytes = buffer.baseAddress else { return }
+        while index < count {
+            bytes[index] = byte(index)
+            index += 1
+        }
+    }
+}

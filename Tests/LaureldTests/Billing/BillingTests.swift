@@ -35,7 +35,7 @@ extension RealProcess {
                 for (hour, part) in parts {
                     let node = try AdminNode(directory, settings: settings, at: "2026-\(hour):00:00Z")
                     if part.endIndex == steps.endIndex {
-                        try eventually("November is closed") {
+                        try eventually("November is closed", isCostly: true) {
                             try node.run("statements", "list", "acme").output.contains("closed") ? () : nil
                         }
                     }

@@ -60,7 +60,7 @@ extension RealClusters {
                 let later: Age = try here.get("/v1/leaderboards/eu-cup/top?max_age_ms=3600000").decoded()
                 return later.age_ms > first.age_ms + 1000 ? true : nil
             }
-            _ = try eventually("it is missed") {
+            _ = try eventually("it is missed", isCostly: true) {
                 let status = try pair.laurel("regions", "status")
                 return status.code == 6 && status.output.contains("region eu can't be reached") ? true : nil
             }
@@ -99,7 +99,7 @@ extension RealClusters {
 
         /// Looks at the regions, and changes their file while the nodes run.
         private func administer(_ pair: LaureldRegions) throws {
-            let status = try eventually("all is well") {
+            let status = try eventually("all is well", isCostly: true) {
                 let status = try pair.laurel("regions", "status")
                 return status.code == 0 ? status : nil
             }
@@ -112,13 +112,13 @@ extension RealClusters {
             #expect(shown["default_home"] as? Bool == true && shown["epoch"] as? Int == 1)
 
             try pair.writeFile(gatewaysOfEU: [pair.ports[0], try freePort()])
-            try eventually("another gateway is known") {
+            try eventually("another gateway is known", isCostly: true) {
                 let gateways = try pair.laurel("regions", "show", "eu", "--json").json()["gateways"] as? [[String: Any]]
                 return gateways?.count == 2 && gateways?[0]["chosen"] as? Bool == true ? () : nil
             }
             // Homes don't move while anybody runs, and the rest of such a file does not count either.
             try pair.writeFile(default: "us")
-            let refused = try eventually("homes that move are refused") {
+            let refused = try eventually("homes that move are refused", isCostly: true) {
                 let status = try pair.laurel("regions", "status", "--json")
                 return status.output.contains("homes.default: is us, and eu is in force") ? status : nil
             }

@@ -16,6 +16,7 @@ final class HTTPConnection {
     private var descriptor: Int32
     private var received: [UInt8] = []
     private var start = 0
+    private var buffer = [UInt8](repeating: 0, count: 1 << 16)
 
     init(port: Int, seconds: Int = Int(patience)) throws(Broken) {
         descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue), 0)
@@ -110,17 +111,9 @@ final class HTTPConnection {
     }
 
     private func line() throws(Broken) -> String {
-        var searched = start
         while true {
-            if let end = received[searched...].firstIndex(of: 10) {
-                let text = String(decoding: received[start..<end], as: UTF8.self)
-                start = end + 1
-                return text.hasSuffix("\r") ? String(text.unicodeScalars.dropLast()) : text
-            }
-            searched = received.count
-            let before = start
+            if let line = received.line(from: &start) { return line }
             try more()
-            searched -= before - start
         }
     }
 
@@ -135,9 +128,8 @@ final class HTTPConnection {
             received.removeFirst(start)
             start = 0
         }
-        var buffer = [UInt8](repeating: 0, count: 1 << 16)
         while true {
-            let count = recv(descriptor, &buffer, buffer.count, 0)
+            let count = buffer.withUnsafeMutableBytes { recv(descriptor, $0.baseAddress, $0.count, 0) }
             if count == -1, errno == EINTR { continue }
             guard count > 0 else { throw .inFlight(count == 0 ? "closed" : systemError()) }
             received += buffer[..<count]

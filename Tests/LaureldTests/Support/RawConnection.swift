@@ -4,8 +4,9 @@ import Foundation
 /// A connection that says what it is told to.
 final class RawConnection {
     private var socket: Int32
-    /// What came behind the line that was asked for.
-    private var unread: ArraySlice<UInt8> = []
+    private var received: [UInt8] = []
+    /// The first byte behind the line that was asked for.
+    private var start = 0
 
     init(port: Int) throws {
         socket = Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue), 0)
@@ -55,18 +56,12 @@ final class RawConnection {
 
     /// The next line, without its end.
     func receiveLine() throws -> String {
-        var searched = unread.startIndex
         while true {
-            if let end = unread[searched...].firstIndex(of: UInt8(ascii: "\n")) {
-                defer { unread = unread[(end + 1)...] }
-                let hasReturn = end > unread.startIndex && unread[end - 1] == UInt8(ascii: "\r")
-                return String(decoding: unread[..<(hasReturn ? end - 1 : end)], as: UTF8.self)
-            }
-            let rest = Array(unread)
+            if let line = received.line(from: &start) { return line }
+            let rest = Array(received[start...])
             let some = try receiveSome()
             guard !some.isEmpty else { throw Failure("closed after '\(String(decoding: rest, as: UTF8.self))'") }
-            unread = (rest + some)[...]
-            searched = rest.count
+            (received, start) = (rest + some, 0)
         }
     }
 
@@ -78,8 +73,8 @@ final class RawConnection {
 
     /// All up to the end of the connection, or its reset: who closes with something unread resets.
     func receiveAll() throws -> String {
-        var bytes = Array(unread)
-        unread = []
+        var bytes = Array(received[start...])
+        start = received.count
         while true {
             let some = try receiveSome()
             if some.isEmpty { return String(decoding: bytes, as: UTF8.self) }
@@ -111,6 +106,20 @@ final class RawConnection {
         let count = recv(socket, &bytes, bytes.count, 0)
         guard count >= 0 || errno == ECONNRESET else { throw Failure("nothing received: \(systemError())") }
         return bytes[..<max(count, 0)]
+    }
+}
+
+extension [UInt8] {
+    /// The next whole line without its end. Tests aren't optimised, so a generic search would cost more than the server's work.
+    func line(from start: inout Int) -> String? {
+        withUnsafeBufferPointer { bytes -> String? in
+            guard let first = bytes.baseAddress?.advanced(by: start), let end = memchr(first, 10, bytes.count - start)
+            else { return nil }
+            var length = UnsafeRawPointer(first).distance(to: UnsafeRawPointer(end))
+            start += length + 1
+            if length > 0, first[length - 1] == 13 { length -= 1 }
+            return String(decoding: UnsafeBufferPointer(start: first, count: length), as: UTF8.self)
+        }
     }
 }
 

@@ -116,7 +116,9 @@ extension RealClusters {
                     "webhooks", "create", "--project", "default", "--url", collector.url + "/hook", "--type",
                     "leader.changed"
                 ).code == 0)
-            try eventually("the cluster is at rest") { try laurel("cluster", "status").code == 0 ? () : nil }
+            try eventually("the cluster is at rest", isCostly: true) {
+                try laurel("cluster", "status").code == 0 ? () : nil
+            }
             // Each leaderboard through both nodes.
             for number in 0..<8 {
                 let board = "race-\(number / 2)"

@@ -96,19 +96,19 @@ extension RealProcess {
                 let (id, secret) = try makeEndpoint(node, port)
                 let first = try Receiver(in: directory.path, port: port, secrets: [secret])
                 try lead(client, 1...5000)
-                try eventually("half of them came") { try first.taken().count == 5000 ? () : nil }
+                try eventually("half of them came", isCostly: true) { try first.taken().count == 5000 ? () : nil }
                 let newer = directory.path + "/newer"
                 let rotated = try node.run(
                     "webhooks", "rotate", id, "--project", "default", "--secret-file", newer)
                 #expect(rotated.code == 0 && rotated.field("old secret until") != "-", "\(rotated)")
                 // The old secret is still good, for whoever hasn't heard of the new one.
                 try lead(client, 5001...7500)
-                try eventually("three quarters came") { try first.taken().count == 7500 ? () : nil }
+                try eventually("three quarters came", isCostly: true) { try first.taken().count == 7500 ? () : nil }
                 #expect(!first.process.output.text.contains("wrong"), "\(first.process.output.text)")
                 try first.kill()
                 let second = try Receiver(in: directory.path, port: port, secrets: [secret, newer])
                 try lead(client, 7501...10_000)
-                let taken = try eventually("all came") {
+                let taken = try eventually("all came", isCostly: true) {
                     let taken = try second.taken()
                     return taken.count >= 10_000 ? taken : nil
                 }

@@ -67,14 +67,9 @@ extension CheckpointStoreConformance {
     /// What no compression makes smaller, the same for the same seed.
     package static func bytes(seed: UInt64, count: Int) -> [UInt8] {
         var generator = SplitMix64(seed: seed)
-        return [UInt8](unsafeUninitializedCapacity: count) { buffer, initialized in
-            var word: UInt64 = 0
-            for index in 0..<count {
-                if index % 8 == 0 { word = generator.next() }
-                buffer.initializeElement(at: index, to: UInt8(truncatingIfNeeded: word >> (index % 8 * 8)))
-            }
-            initialized = count
-        }
+        var words: [UInt64] = []
+        while words.count * 8 < count { words.append(generator.next()) }
+        return words.withUnsafeBytes { Array(UnsafeRawBufferPointer(rebasing: $0[..<count])) }
     }
 
     private static func summary(of bytes: [UInt8]?) -> String {

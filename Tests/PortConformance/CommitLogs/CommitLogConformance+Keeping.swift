@@ -1,5 +1,4 @@
 internal import Leaderboards
-internal import Randomness
 internal import ShardModel
 internal import StoragePorts
 
@@ -148,8 +147,7 @@ func collect(_ entries: any LogEntries) async throws -> [LogEntry] {
 
 /// Bytes without a pattern.
 func filler(_ count: Int, seed: UInt64 = 1) -> [UInt8] {
-    var random = SplitMix64(seed: seed)
-    return (0..<count).map { _ in UInt8(truncatingIfNeeded: random.next()) }
+    CheckpointStoreConformance.bytes(seed: seed, count: count)
 }
 
 func expect(_ condition: Bool, _ message: @autoclosure () -> String) throws {

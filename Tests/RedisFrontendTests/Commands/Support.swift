@@ -25,10 +25,11 @@ func problem(_ line: String) -> String? {
 }
 
 private func bytes(_ word: Substring) -> [UInt8] {
+    guard word.utf8.contains(0x5C) else { return Array(word.utf8) }
+    let escapes: [UInt8: UInt8] = [0x30: 0, 0x72: 0x0D, 0x6E: 0x0A]
     var bytes: [UInt8] = []
     var rest = Array(word.utf8)[...]
     while let byte = rest.popFirst() {
-        let escapes: [UInt8: UInt8] = [0x30: 0, 0x72: 0x0D, 0x6E: 0x0A]
         if byte == 0x5C, let next = rest.first, let escaped = escapes[next] {
             bytes.append(escaped)
             rest.removeFirst()

@@ -21,8 +21,7 @@ NPM = ["npm", "install", "--offline", "--no-audit", "--no-fund", "--no-update-no
 PIP = [sys.executable, "-m", "pip", "install", "--no-index", "--no-build-isolation", "--target", "."]
 MCS = ["mcs", "-warnaserror", "-warn:4"]
 UNITY = ["-define:UNITY_5_3_OR_NEWER", "-r:UnityEngine.dll"]
-# A process that makes only a few requests spends much of its time in the JIT compiler.
-QUICK_START = {"csharp": ["--interpreter"], "python": ["-S"]}
+MONO_LIBRARIES = ["Mono.Security", "System", "System.Configuration", "System.Net.Http"]
 # Otherwise each process optimises the WebAssembly of its HTTP parser.
 NODE = ["node", "--liftoff-only"]
 WORK = Path(tempfile.mkdtemp(prefix="laurel-sdks-"))
@@ -49,8 +48,17 @@ def publish(origin: Path, version: str) -> None:
     git("gc", "--prune=now")
 
 
+@cache
+def mono() -> Command:
+    """Compiles the libraries ahead of time. A process that makes only a few requests would spend half of its time in the JIT compiler."""
+    for name in MONO_LIBRARIES:
+        run("mono", f"--aot=nodebug,outfile={WORK}/{name}.dll.so", f"/usr/lib/mono/4.5/{name}.dll", cwd=WORK)
+    return ["mono", f"--aot-path={WORK}"]
+
+
 def compile_runtime(folder: Path, sdk: Path, *flags: str) -> None:
     run(*MCS, "-target:library", "-out:Laurel.dll", *flags, *sdk.glob("Runtime/*.cs"), cwd=folder)
+    run("mono", "--aot=nodebug", "Laurel.dll", cwd=folder)
 
 
 def write_manifest(folder: Path, name: str, source: str) -> None:
@@ -89,8 +97,9 @@ def program(language: str, source: str, folder: Path | None = None) -> Command:
         return ["stdbuf", "-oL", shutil.copy(folder / ".build/debug/game", file)]
     if language in ("csharp", "unity"):
         run(*MCS, "-r:Laurel.dll", *(UNITY if language == "unity" else []), f"-out:{file}.exe", file, SHUTDOWN, cwd=folder)
-        return ["mono", f"{file}.exe"]
-    return [*{"bash": ["bash", "-e"], "javascript": NODE, "python": [sys.executable, "-u"]}[language], file]
+        run("mono", "--aot=nodebug", f"{file}.exe", cwd=folder)
+        return [*mono(), f"{file}.exe"]
+    return [*{"bash": ["bash", "-e"], "javascript": NODE, "python": [sys.executable, "-uS"]}[language], file]
 
 
 def examples(language: str, start: str, cases: list[str], folder: Path | None = None) -> Command:
@@ -122,11 +131,9 @@ class Driver(Child):
     It reads one call a line, and answers each with a line, all in JSON. Lines with an `event` come from its handlers.
     """
 
-    def __init__(self, client: str, options: Document, is_short_lived: bool = False, **more: Any) -> None:
+    def __init__(self, client: str, options: Document, **more: Any) -> None:
         usual = {"delay": 2, "timeout": PATIENCE * 1000, "deadline": PATIENCE * 1000, "automatic": False}
-        runtime, *arguments = driver_command(client)
-        flags = QUICK_START.get(client, []) if is_short_lived else []
-        super().__init__(runtime, *flags, *arguments, json.dumps(usual | options), **more)
+        super().__init__(*driver_command(client), json.dumps(usual | options), **more)
         self.events: list[Document] = []
 
     def call(self, call: str, **step: object) -> Document:

@@ -198,7 +198,7 @@ class Endurance(Rules):
         stored: list[str] = []
         for _ in range(200):
             victim = self.doom(chance)
-            with Driver(self.client, options, is_short_lived=True) as driver, suppress(EOFError, BrokenPipeError):
+            with Driver(self.client, options) as driver, suppress(EOFError, BrokenPipeError):
                 victim.set_result(driver)
                 # Two scores make at least the six moments.
                 for user in map(str, itertools.islice(numbers, 2)):

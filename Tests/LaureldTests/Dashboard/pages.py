@@ -24,6 +24,8 @@ LOOKS: list[dict[str, Any]] = [
     # A small phone, or a screen at four times the usual size.
     {"color_scheme": "light", "viewport": {"width": 320, "height": 640}},
 ]
+# Each page loads axe anew and is gone before optimising it pays off.
+V8_FLAGS = "--max-optimized-bytecode-size=0,--no-maglev,--min-semi-space-size=32,--single-threaded-gc"
 # axe spends much of its time parsing the same few colours again for each element.
 CACHE_COLOURS = """() => {
     const { Color } = axe.commons.color, { parseString } = Color.prototype, parsed = new Map()
@@ -71,7 +73,8 @@ class Visitor:
 
 def launch(tools: Playwright) -> Browser:
     """Chromium's headless shell renders as the full browser does, in less than half of the processor time."""
-    return tools.chromium.launch(executable_path="/usr/bin/chromium-headless-shell", args=["--no-sandbox", "--disable-gpu"])
+    flags = ["--no-sandbox", "--disable-gpu", "--in-process-gpu", f"--js-flags={V8_FLAGS}"]
+    return tools.chromium.launch(executable_path="/usr/bin/chromium-headless-shell", args=flags)
 
 
 def arrive(page: Page, status: str) -> None:

@@ -127,7 +127,7 @@ class SetHistory:
             self.inherited[place] -= {cause for cause in self.inherited[place] if cause.user == user and cause.score is None}
         self.change(ban, "lift")
 
-    def decide(self, *_: str) -> None:
+    def decide(self, key: str, _: str) -> None:
         decision = self.chance.choice(["keep", "keep", "keep", "hide", "reopen"])
         if reviews := [review for review in self.reviews.values() if review.hides == (decision == "keep")]:
             review = self.chance.choice(reviews)

@@ -109,7 +109,7 @@ class Results(BoardTest):
             self.assertEqual(found[0], [place for place in found[1] if place[0] not in erased], tie)
 
     def test_a_review_from_after_the_closing_is_erased_even_during_a_replay(self) -> None:
-        self.start("drafted")
+        self.start("drafted", dimensions=["clan"], groups=[{"dimension": "clan"}])
         self.play(eve=9, ann=5)
         self.next_day()
         self.hide_beyond(500)

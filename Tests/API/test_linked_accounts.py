@@ -21,7 +21,7 @@ CLOSED = "window=week&season=2031-W10"
 SCORE = {"leaderboard": "{id}", "user": "{user}", "score": 1}
 # The queries that reads need.
 QUERIES = {f"{BOARD}/tiers": "ranks=1", f"{BOARD}/rewards": CLOSED, f"{BOARD}/result": CLOSED, "/v1/live": "board={id}"}
-# In an order in which each has an effect.
+# In an order in which each has an effect, or finds the guest's claim or seat.
 WRITES = [
     (f"POST {BOARD}/rewards/{{user}}/upgrade?{CLOSED}", None), (f"POST {BOARD}/rewards/{{user}}/claim?{CLOSED}", None),
     (f"DELETE {BOARD}/strikes/{{score}}?user={{user}}", None), (f"PUT {BOARD}/strikes/{{score}}?user={{user}}", None),
@@ -127,9 +127,11 @@ class LinkedAccounts(PlayerTest):
                 status, response = self.send(request, body, user="_club:eve", **values)
                 if "/claim" in request:
                     self.assertEqual(response[0]["code"], "already_claimed")
-                    continue
-                self.assertLess(status, 300, response)
-                self.assertTrue(user in str(response) or state() != before, response)
+                elif request.endswith("/tournament/players/{user}"):
+                    self.assertEqual(response[0]["me"]["attempts_used"], 2)
+                else:
+                    self.assertLess(status, 300, response)
+                    self.assertTrue(user in str(response) or state() != before, response)
 
     def test_codes_links_replays_and_friends_lists_name_the_guest(self):
         self.create("second")

@@ -7,6 +7,7 @@ import os
 import re
 import signal
 import sys
+import tempfile
 from collections.abc import Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from pathlib import Path
@@ -56,7 +57,11 @@ def run_all(suites: list[Suite], workers: int, logs: Path, seconds_max: float) -
         bound_count = sum(bool(PROCESSOR_BOUND.search(each.name)) for each in [suite, *running.values()])
         return len(running) < workers and bound_count <= max(workers // 2, 1)
 
-    with ThreadPoolExecutor(workers) as pool:
+    with tempfile.TemporaryDirectory(prefix="laurel-cache-") as cache, ThreadPoolExecutor(workers) as pool:
+        # For what suites make once and then copy. Postgres runs as another user.
+        os.chmod(cache, 0o1777)
+        for each in suites:
+            each.environment["TEST_CACHE"] = cache
         while waiting or running:
             while suite := next(filter(may_start, waiting), None):
                 waiting.remove(suite)

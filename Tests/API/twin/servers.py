@@ -1,6 +1,7 @@
 """The system under test: one node, or three with NATS and Postgres. Both can be killed, restarted and restored from a backup."""
 
 import contextlib
+import fcntl
 import json
 import os
 import re
@@ -166,7 +167,13 @@ class Cluster(Standalone):
         self.tools = max(Path("/usr/lib/postgresql").glob("*/bin"))
         user = "postgres" if os.getuid() == 0 else None
         self.folder.chmod(0o1777)
-        run(self.tools / "initdb", "--auth=trust", "--encoding=UTF8", "--no-sync", "-U", "postgres", "postgres", cwd=self.folder, user=user)
+        # Copying takes a fraction of initdb's time, so the suites of a run share its result.
+        empty = Path(os.environ.get("TEST_CACHE", self.folder), "empty-postgres")
+        with empty.with_suffix(".lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            if not empty.exists():
+                run(self.tools / "initdb", "--auth=trust", "--encoding=UTF8", "--no-sync", "-U", "postgres", empty, cwd="/", user=user)
+        run("cp", "-aT", empty, self.folder / "postgres")
         self.resume_postgres()
 
     def resume_postgres(self) -> None:

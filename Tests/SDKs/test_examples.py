@@ -101,6 +101,7 @@ class Documents(Reader):
         for language in SDKS:
             (block,) = self.blocks("docs/start/server-quickstart.md", language)
             run(*examples(language, block, [], self.folder / language), env=self.environment)
+        self.assertEqual(os.listdir(self.folder / "swift/.build/checkouts"), ["laurel"], "the server's libraries are fetched too")
         self.assertEqual(self.scores("race"), {"ann": 480})
 
     def test_a_week_its_friends_and_neighbours_are_as_the_comments_say(self) -> None:

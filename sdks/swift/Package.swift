@@ -1,5 +1,5 @@
 // swift-tools-version: 6.0
-// The client alone. The repository's own package has the same product, and brings the server's dependencies along.
+// The client alone. The repository's own package has the same product.
 import PackageDescription
 
 let package = Package(

@@ -8,7 +8,7 @@ import Testing
 @Suite("Checkpoints that are larger than a batch of the store", .serialized, .timeLimit(.minutes(20)))
 struct LargeCheckpointTests {
     private func name(_ number: Int, bytes: Int) -> String {
-        "\(1_000_000 + number)" + String(repeating: "x", count: bytes - 7)
+        "\(1_000_000 + number)" + String(decoding: [UInt8](repeating: 0x78, count: bytes - 7), as: UTF8.self)
     }
 
     /// A chunk has 1024 names.

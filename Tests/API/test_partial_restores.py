@@ -245,6 +245,16 @@ class Leaderboards(BoardTest):
         self.do(f"DELETE /strikes/{score}")
         self.assertEqual(self.scores("unstruck"), {"ann": 50})
 
+    def test_a_repeated_strike_is_not_taken_for_a_gap_in_the_history(self) -> None:
+        self.start("gapless", SUM, ann=50)
+        self.play(ann=7)
+        self.back_up()
+        score = self.strike("ann", 7)
+        self.restore("--replace")
+        self.submit("gapless", "ann", 55, operator="max")
+        self.do(f"DELETE /strikes/{score}")
+        self.assertEqual(self.scores("gapless"), {"ann": 57})
+
     def test_later_claims_stay_and_the_replaced_copy_cannot_pay_again(self) -> None:
         self.start("claimed", DAILY, ann=3, bob=2)
         self.back_up()

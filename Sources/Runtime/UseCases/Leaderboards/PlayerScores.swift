@@ -69,7 +69,8 @@ package struct PlayerScores: Sendable {
             events.append(event)
         }
         if isCut, withBest { events += try await bestEvents(before: latest.last?.place) }
-        events.removeAll { absences.include($0.at) }
+        // A partial restore repeats strikes, so their events still explain why an entry changed between two scores.
+        events.removeAll { $0.type != .scoreStruck && absences.include($0.at) }
         // A history that was refilled has events out of order, and may have some twice.
         var seen: Set<String> = []
         let marked = events.compactMap { event in

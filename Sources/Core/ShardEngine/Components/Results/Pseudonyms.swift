@@ -54,6 +54,12 @@ extension Members {
         return traces + kept.map(Pseudonym.laterBanTrace).sorted { $0.value < $1.value }
     }
 
+    /// The trace that a banned player's first erasure leaves.
+    func firstForfeitTrace(of user: [UInt8]) -> IDHash {
+        let hash = user.withUnsafeBytes { table.hash(of: $0) }
+        return IDHash(of: Note.forfeit(of: Pseudonym(nameHash: hash, generation: 0)))
+    }
+
     /// Whether a player in a backup had lost their places by the time of their erasure.
     ///
     /// - Parameter traces: the hashes of banned players, and the `erasureTraces` of later copies

@@ -110,7 +110,7 @@ package struct Tombstones {
             later.append(nil)
         }
         if later.isEmpty { return }
-        let own = Commitments(of: whole)
+        let own = Commitments(ofReturning: whole)
         if later.allSatisfy({ $0.map(own.covers) ?? false }) { return }
         throw .objection(.copyOutdated)
     }

@@ -68,6 +68,12 @@ struct Commitments: Sendable {
 }
 
 extension Commitments {
+    /// For `covers`. A restore that repeats a banned player's erasure notes a forfeit, which is no new decision.
+    init(ofReturning whole: Leaderboard) {
+        self.init(of: whole)
+        banned += ((bannedNames ?? []) + (whole.account?.bannedNames ?? [])).map(whole.members.firstForfeitTrace)
+    }
+
     /// Visits all bans, strikes and claims, but no entries.
     init(of whole: Leaderboard) {
         let members = whole.members

@@ -119,6 +119,7 @@ package struct Strikes {
                 let season = try shard.seasonToOpen(of: window, at: score.at, in: leaderboard, now: now),
                 ReplayedEvent(score).counts(in: season, of: window.name)
             else { continue }
+            try shard.requireRoom(toOpen: season, of: window, in: leaderboard, now: now)
             shard.open(season, of: window, in: leaderboard, into: &record)
             shard.drafts.openInDraft(season, of: window.name, in: leaderboard, into: &record)
         }

@@ -88,14 +88,33 @@ extension Uploads: ManifestTable {
         set.uploads?.keep(projects: goes)
     }
 
+    /// The line of a moved leaderboard's prefix between `accept` and `admit`.
+    private static let acceptedLine: UInt64 = 2
+
+    /// Logs that a moved leaderboard's progress counts. Only the receiver knows whether all its nodes read that.
+    func accept(_ parcel: Parcel, into record: inout RecordBuilder) {
+        guard let prefix = parcel.movedUploadPrefix, shard.mayWrite(revision: 3) else { return }
+        apply(shard.log(UploadOperation(upload: prefix, line: Self.acceptedLine), into: &record))
+    }
+
     func admit(_ unpacked: UnpackedParcel) {
         guard let arrived = unpacked.uploads else { return }
-        // A restore can join the shards of several sections, and a moved leaderboard brings its own.
-        if shard.moves.division?.stage == .filling { table = arrived } else { table.add(arrived) }
+        if let prefix = unpacked.parcel.movedUploadPrefix {
+            if table.line(of: prefix, at: shard.time) == Self.acceptedLine { table.add(arrived) }
+            return
+        }
+        // A restore can join the shards of several sections.
+        if shard.moves.division == nil { table.add(arrived) } else { table = arrived }
     }
 
     func dropMoved(by division: Division) { table.keep { shard.keeps($0, after: division) } }
 
     /// The parent's table replaces this one.
     func removeAll() {}
+}
+
+extension Parcel {
+    fileprivate var movedUploadPrefix: String? {
+        movedUploads.isEmpty ? nil : homes.first.map { UploadTable.prefix(ofMoved: $0.key) }
+    }
 }

@@ -93,9 +93,7 @@ package struct MigrationSet: Sendable {
         parcel.homes = [move.at(.arrived)]
         parcel.adoptions += belongings.patterns.filter { $0.project == move.key.project }
         parcel.bans = belongings.bans.filter { $0.project == move.key.project }
-        if settings.logRevision >= 3, let uploads = belongings.uploads {
-            parcel.uploads = uploads.following(move.key, at: manifest.time).encoded
-        }
+        parcel.movedUploads = belongings.uploads?.following(move.key, at: manifest.time).encoded ?? []
         return RequestShipment.parcels(of: belongings.shipments[0] ?? []) + [parcel]
     }
 }

@@ -11,7 +11,8 @@ import ShardModel
 ///   run     uploads, as in a shard's manifest; or empty
 ///   varint  leaderboards, then for each: its entry as in a shard's manifest, varint pieces, and for each of them
 ///           u8 kind, varint serial, run bytes
-///   then    a list of `AdoptionOperation`, unless it is empty
+///   then    a list of `AdoptionOperation`, unless it is empty and last
+///   run     the uploads of a leaderboard from another region, if any. Older versions ignore them here
 ///
 /// Archived request keys travel in parcels of their own, which older versions reject:
 ///
@@ -34,6 +35,7 @@ package struct Parcel: Sendable {
     var homes: [HomeMove] = []
     var adoptions: [AdoptionOperation] = []
     var uploads: [UInt8] = []
+    var movedUploads: [UInt8] = []
     var leaderboards: [StoredLeaderboard] = []
     var shipments: [RequestShipment] = []
     /// The shipments of a parcel that was read.
@@ -68,7 +70,8 @@ package struct Parcel: Sendable {
                 writer.writeRun(try loader.bytes(of: piece))
             }
         }
-        if !adoptions.isEmpty { adoptions.write(to: &writer) }
+        if !adoptions.isEmpty || !movedUploads.isEmpty { adoptions.write(to: &writer) }
+        if !movedUploads.isEmpty { writer.writeRun(movedUploads) }
         return writer.bytes
     }
 
@@ -110,6 +113,7 @@ package struct Parcel: Sendable {
             }
         }
         if !reader.isAtEnd { adoptions = try reader.readValue() }
+        if !reader.isAtEnd { movedUploads = try reader.readArray() }
         return places
     }
 }
@@ -127,7 +131,7 @@ struct UnpackedParcel: @unchecked Sendable {
         let places: [StoredPiece: Range<Int>]
         do {
             places = try bytes.withUnsafeBytes { try parcel.read($0) }
-            uploads = try parcel.uploads.withUnsafeBytes { bytes in
+            uploads = try (parcel.uploads.isEmpty ? parcel.movedUploads : parcel.uploads).withUnsafeBytes { bytes in
                 if bytes.isEmpty { return nil }
                 var (reader, table) = (ByteReader(bytes), UploadTable(horizon: settings.requestHorizon))
                 try table.read(from: &reader)

@@ -58,6 +58,7 @@ extension Shard {
                 return try apply($0, loader.load, loader.pieces(of:), loader.read(_:))
             }
         } catch { throw MoveOutOfTurn() }
+        if let parcel = preparation.unpacked?.parcel, !isRepeated(parcel) { uploads.accept(parcel, into: &record) }
         begin(.move, in: &record)
         operation.write(to: &record.writer)
         record.writer.writeRun(relayed ?? apply(operation, preparation))

@@ -43,10 +43,12 @@ extension PlayerLinks {
         var scopes: Set<String?> = []
         if try await !bans(among: ids, on: nil).banned.isEmpty {
             guard account.hasLogin else { return nil }
+            // Each link bans another guest, so one account could otherwise fill the list that moderators need.
+            let limit = Bans.bannedCountMax / 2
+            guard try await service.banned(project: project, after: nil, limit: limit).count < limit else { return nil }
             scopes.insert(nil)
         }
         let found = try await presenceEverywhere(of: ids)
-        guard found.values.allSatisfy(\.scored.isEmpty) else { return nil }
         for id in ids {
             for key in found.keys.map(key) {
                 let data = try await service.data(of: id, in: PlayerData.Source(key), of: key)

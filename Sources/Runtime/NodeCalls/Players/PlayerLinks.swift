@@ -89,8 +89,8 @@ package struct PlayerLinks: Sendable {
             var presence = PlayerPresence()
             if error.isUnknownLeaderboard { return presence }
             guard error == .unknownOperation else { throw error }
-            // A region that runs an earlier release can't tell.
-            presence.mayHaveData = true
+            // A region that runs an earlier release can't tell, so there each id keeps its own entry and ban.
+            (presence.mayHaveData, presence.scored) = (true, ids)
             return presence
         }
     }

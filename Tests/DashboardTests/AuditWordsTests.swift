@@ -9,12 +9,12 @@ import Testing
     /// Texts of the form `noun.verb`: all in the use cases, and elsewhere those in lines that make a note.
     private func actionsInSources() throws -> Set<String> {
         var actions: Set<String> = []
-        let action = /"([a-z]+\.(?:[a-z_-]+|\\\([^"]*))"/
+        let action = /"([a-z-]+\.(?:[a-z_-]+|\\\([^"]*))"/
         let runtime = ["Runtime/UseCases", "Runtime/AdminUseCases", "Runtime/Jobs"]
         for folder in runtime + ["Services/Dashboard", "Assembly", "Executables"] {
             let root = Self.sources + "/" + folder
             for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
-                let isChange = ["Accounts/", "Decisions/", "Administration/", "Leaderboards/"].contains {
+                let isChange = ["Accounts/", "Decisions/", "Administration/", "Leaderboards/", "Sessions/"].contains {
                     path.hasPrefix($0)
                 }
                 for line in try String(contentsOfFile: root + "/" + path, encoding: .utf8).split(separator: "\n")

@@ -39,16 +39,17 @@ extension FakeService {
                 return NameLookup()
             }
         case is StrikesQuestion: answer = try await describe(question.key).map { _ in [PlayerScore]() }
-        case is ReceiptQuestion, is ResultQuestion, is RewardQuestion, is GroupQuestion:
+        case is ReceiptQuestion, is ResultQuestion, is ErasedPlacesQuestion, is RewardQuestion, is GroupQuestion:
             throw await noContest(in: question.key)
         case is ProfileQuestion, is ProfileSearchQuestion, is ReviewsQuestion, is ReviewedBoardsQuestion,
-            is SigningKeyQuestion, is DevicesQuestion, is TrashQuestion, is AdoptionsQuestion:
+            is SigningKeyQuestion, is DevicesQuestion, is TrashQuestion, is AdoptionsQuestion, is AccountQuestion,
+            is LinksQuestion, is PresenceQuestion:
             return try answerFromShard(question)
         case let question as ReviewRulesQuestion:
             answer = (try? answerFromShard(question)) ?? Positioned([[ReviewRule]](), at: .start)
         case is AbsencesQuestion: answer = Positioned([Absence](), at: .start)
-        // Tests/API has a player's view on real nodes.
         case is HidingOriginQuestion: answer = Positioned(HidingOriginQuestion.Answer(), at: .start)
+        // Tests/API has a player's view on real nodes.
         case is HiddenAmongQuestion: answer = Positioned(UserNames([]), at: .start)
         case let question as any WrappingQuestion: answer = try await question.askWrapped(self)
         default: preconditionFailure("the stand-in does not know \(Question.self)")
@@ -98,12 +99,13 @@ extension FakeService {
             answer = Positioned(PeerNothing(), at: try await delete(change.key, ifVersion: change.version))
         case let change as RemovalRequest:
             answer = Positioned(PeerNothing(), at: try await removeEntry(change.key, user: change.user))
-        case is ReviewRulesRequest, is ReviewImportRequest, is ReviewDecisionRequest:
+        case is ReviewRulesRequest, is ReviewImportRequest, is ReviewDecisionRequest, is ConditionalDecisionRequest:
             if let definition = state.withLock({ $0.boards[change.key]?.definition }) {
                 _ = try? applyToShard(CreationRequest(change.key, definition))
             }
             return try applyToShard(change)
-        case is SigningKeyRequest, is DeviceKeyRequest: return try applyToShard(change)
+        case is SigningKeyRequest, is DeviceKeyRequest, is DeviceRequest, is BanCausesRequest:
+            return try applyToShard(change)
         case is TrashErasureRequest, is RestoreStepRequest: return try applyToShard(change)
         case is FenceRequest, is ErasureProgressRequest: return try applyToShard(change)
         case is UndeletionRequest, is TrashPurgeRequest: throw .refused(.unknownLeaderboard)

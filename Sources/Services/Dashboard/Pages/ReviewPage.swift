@@ -200,7 +200,7 @@ struct ReviewPage: SimplePage {
         guard let id = context.form["case"],
             let action = context.form["do"], let state = decisions[action]
         else { throw AdminProblem.notFound }
-        let breachCount = context.form["breaches"].map { ClientNumber.integer($0, in: 1...Int.max) ?? 0 }
+        let breachCount = context.form["breaches"].map { ClientNumber.integer($0, in: ClientNumber.safeCounts) ?? 0 }
         try await context.actions.decide(review: id, state, breachCount: breachCount, by: context.principal)
         return .redirect(to: "\(context.home)/review?done=\(action)&case=\(Form.encoded(id))")
     }

@@ -46,6 +46,9 @@ package protocol LeaderboardService: Sendable {
     /// Whether all running nodes of this region read a `LogRevision`. Ask before using what it introduced.
     func clusterSupports(revision: Int) -> Bool
 
+    /// Whether another region is known to have nodes of an earlier `LogRevision`.
+    var hasOlderRegions: Bool { get }
+
     /// Whether the node serves; if not, why, and how far it is.
     func readiness() async -> Readiness
 
@@ -56,6 +59,7 @@ package protocol LeaderboardService: Sendable {
 
 extension LeaderboardService {
     package func clusterSupports(revision: Int) -> Bool { true }
+    package var hasOlderRegions: Bool { false }
     package func furtherRegions(of project: String) -> [String] { [] }
     package func foreignHome(of key: LeaderboardKey) -> String? { nil }
     package var shardService: (any SortedSetService)? { nil }

@@ -34,7 +34,10 @@ package struct HomeMover: Service {
         guard known != nil || regions.moved.all.count < HomeMove.countMax else {
             throw .refused(.limitReached(what: "moved leaderboards", limit: HomeMove.countMax))
         }
-        if region != regions.me { try await requireUpgrade(of: region) }
+        if region != regions.me {
+            // An older region would reject what it can't read of the leaderboard, and leave it unserved.
+            try await ask(node.clusterSupports(revision: 3) ? .arrivalCheck3 : .arrivalCheck, of: region)
+        }
         let request = DepartureRequest(key, from: home, to: region)
         let begun: Positioned<HomeMove> =
             home == regions.me
@@ -49,15 +52,27 @@ package struct HomeMover: Service {
             await withDiscardingTaskGroup { group in
                 group.addTask { await regularly { await sendDepartures() } }
                 group.addTask { await regularly { await hearFromPeer() } }
+                for other in others { group.addTask { await awaitUpgrade(of: other) } }
                 // A region that can't be reached is reported by its gateways.
                 for other in others { group.addTask { await regularly { try? await hear(from: other) } } }
             }
         }
     }
 
-    /// An older region would reject what it can't read of the leaderboard, and leave it unserved.
-    private func requireUpgrade(of region: String) async throws(ServiceError) {
-        let check: PeerOperation = node.clusterSupports(revision: 3) ? .arrivalCheck3 : .arrivalCheck
+    /// Returns when all nodes of a region are current.
+    private func awaitUpgrade(of region: String) async {
+        while !Task.isCancelled {
+            do throws(ServiceError) {
+                try await ask(.arrivalCheck3, of: region)
+                return regions.note(isOlder: false, region)
+            } catch {
+                if error == .unknownOperation { regions.note(isOlder: true, region) }
+            }
+            await service.pause(.seconds(1))
+        }
+    }
+
+    private func ask(_ check: PeerOperation, of region: String) async throws(ServiceError) {
         let _: PeerNothing = try decodeAnswer(
             try await regions.links.call(check, PeerNothing().encoded, to: region, within: Self.answerTime))
     }

@@ -15,6 +15,7 @@ package final class RegionRouting: Sendable {
     /// Exceptions from the map.
     package let moved: MovedHomes
     private let newest: Mutex<(epoch: UInt64, region: String)?> = Mutex(nil)
+    private let older = Mutex<Set<String>>([])
 
     /// Precondition: `me` is one of the map's regions.
     package init(_ me: String, of map: RegionMap, links: any RegionLinks, moved: MovedHomes = MovedHomes()) {
@@ -31,6 +32,13 @@ package final class RegionRouting: Sendable {
         guard epoch > map.epoch else { return }
         newest.withLock { if $0.map({ $0.epoch < epoch }) ?? true { $0 = (epoch, region) } }
     }
+
+    /// Notes whether a region has nodes of an earlier `LogRevision`.
+    func note(isOlder: Bool, _ region: String) {
+        older.withLock { if isOlder { $0.insert(region) } else { $0.remove(region) } }
+    }
+
+    var hasOlder: Bool { older.withLock { !$0.isEmpty } }
 
     /// A higher epoch than this node's, and a region that has it.
     package var newestElsewhere: (epoch: UInt64, region: String)? { newest.withLock { $0 } }

@@ -18,5 +18,6 @@ package final class RegionalService: Sendable {
     }
 
     package func clusterSupports(revision: Int) -> Bool { routed.clusterSupports(revision: revision) }
+    package var hasOlderRegions: Bool { regions.hasOlder }
     package var shardCount: Int { routed.node.configuration.shardCount }
 }

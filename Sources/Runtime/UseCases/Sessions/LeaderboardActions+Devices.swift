@@ -96,7 +96,9 @@ extension LeaderboardActions {
     private func apply<Request: LeaderboardChange>(
         _ request: Request, as action: String, to player: [UInt8]? = nil, by principal: Principal, detail: String = ""
     ) async throws where Request.Answer == Bool {
-        guard service.clusterSupports(revision: 3) else { throw ServiceError.refused(.objection(.olderNodes)) }
+        guard service.clusterSupports(revision: 3), !service.hasOlderRegions else {
+            throw ServiceError.refused(.objection(.olderNodes))
+        }
         do {
             try await audited(action, nil, player: player, by: principal, detail: detail, if: { $0 }) {
                 try await service.apply(request).value

@@ -55,7 +55,8 @@ package struct PlayerSessions: Sendable {
         let (state, proposed, key) = try await identify(proof, keys)
         var secret = proposed
         // Older nodes can't read a token that names its device. They have all left once a device was signed out.
-        let knowsDevices = service.clusterSupports(revision: 3) || !state.signedOut.isEmpty
+        let knowsDevices =
+            (service.clusterSupports(revision: 3) && !service.hasOlderRegions) || !state.signedOut.isEmpty
         if knowsDevices, secret.device != .first || state.generation > 0 {
             secret.device = await roster.list(secret, isNew: key == nil)
         }

@@ -47,8 +47,7 @@ class ConcurrentSteps(GuestSteps, ContestSteps):
         self.together(*[Call(UPDATE, expected.pop, score, once=f"key-{self.count}")] * 2)
 
     def claim_twice(self) -> None:
-        payout = self.some_payout()
-        user = self.chance.choice(list(payout.places)[:2] or [self.user])
+        payout, user = self.chance.choice(self.unclaimed_prizes() or [(self.some_payout(), self.user)])
         request = self.target(f"POST /rewards/{user}/claim", **payout.season.query)
         self.together(*(Call(request, partial(payout.claim, user, key), once=key) for key in ("phone", "tablet")))
 

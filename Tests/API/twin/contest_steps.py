@@ -7,11 +7,11 @@ from stage import Document
 from twin.closing import pass_time
 from twin.definitions import VALUES, changeable_rules, some
 from twin.entries import RefusedError, text
+from twin.moderation_steps import ModerationSteps
 from twin.rewards import Payout
-from twin.session import Session
 
 
-class ContestSteps(Session):
+class ContestSteps(ModerationSteps):
     def standing(self, *, joins: bool = False, match: str | None = None, extra: int | None = None) -> Document:
         if not (tournament := self.board.tournament):
             raise RefusedError("no_tournament")
@@ -107,9 +107,24 @@ class ContestSteps(Session):
         if claims := [(payout, user) for payout in payouts for user in payout.season.claims]:
             moved = [(payout, user) for payout, user in claims
                      if payout.places.get(user, {}).get("rank", 9) < payout.season.claims[user][-1][1]["rank"]]
-            payout, user = self.chance.choice(moved or claims)
-            answer = self.check(f"POST /rewards/{user}/upgrade", lambda: payout.upgrade(user), **payout.season.query)
-            self.audited["player.upgrade-reward"] += "code" not in answer
+            self.upgrade_claim(*self.chance.choice(moved or claims))
+
+    def upgrade_claim(self, payout: Payout, user: str) -> None:
+        answer = self.check(f"POST /rewards/{user}/upgrade", lambda: payout.upgrade(user), **payout.season.query)
+        self.audited["player.upgrade-reward"] += "code" not in answer
+
+    def unclaimed_prizes(self) -> list[tuple[Payout, str]]:
+        payouts = [Payout(self.board, each, self.now) for each in self.board.seasons() if self.board.has_result(each) and not each.hold]
+        return [(payout, user) for payout in payouts for user in payout.places if user not in payout.season.claims and payout.prize(user)]
+
+    def ban_winner(self) -> None:
+        """The runner-up has claimed by then, and asks for the better prize."""
+        if prizes := [(payout, user) for payout, user in self.unclaimed_prizes()
+                      if payout.places[user]["reward"] != next(iter(payout.places.values()))["reward"]]:
+            payout, user = self.chance.choice(prizes)
+            if "code" not in self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, None), **payout.season.query):
+                self.set_ban(next(iter(payout.places)), self.name, is_banned=True)
+                self.upgrade_claim(Payout(self.board, payout.season, self.now), user)
 
     def confirm(self) -> None:
         payout = self.some_payout()

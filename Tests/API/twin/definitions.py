@@ -10,7 +10,7 @@ from twin.entries import text
 FEATURES = ["tokens", "late", "groups", "tournaments", "early-ends", "fixed-dates", "expiry", "options", "patches", "bans", "rules",
             "strikes", "erasures", "exports", "results", "replays", "new-rules"]
 # These and their steps are drawn from another generator, so that a seed without them keeps the history with which it found a fault.
-EXTRA_FEATURES = ["guests", "support", "uploads", "snapshots", "concurrency", "rollbacks", "limits", "pseudonyms"]
+EXTRA_FEATURES = ["guests", "support", "uploads", "snapshots", "concurrency", "rollbacks", "limits", "cheaters"]
 # Ten minutes after the hour, some days before Europe's summer time.
 START = datetime(2031, 3, 26, 1, 10, tzinfo=UTC)
 TIES = ["first", "last", "member", "shared_with_gap", "shared_dense"]

@@ -32,12 +32,22 @@ class ErasureSteps(ModerationSteps, ProfileSteps):
         if (device := self.accounts.device(self.user)) and self.may_scan(self.user):
             self.check(self.prepare_erasure(), lambda: self.forget(by_player=True), key=device.token)
 
+    def evade_review(self) -> None:
+        """A player whose review holds a result erases themselves, or has the game do it."""
+        if users := [user for user in self.users if self.holds_result(user)]:
+            self.user = self.chance.choice(users)
+            token = device.token if (device := self.accounts.device(self.user)) and self.may_scan(self.user) else None
+            self.check(self.prepare_erasure(), lambda: self.forget(by_player=bool(token)), key=token)
+
+    def holds_result(self, user: str) -> bool:
+        return any(review.user == user for season in self.board.seasons() if season.hold and user in season.table.entries
+                   for review in self.board.moderation.undecided(season.review_count))
+
     def choose_suspect(self, users: list[str]) -> None:
-        """Prefers players with a place in a result, and most of all those who hold one."""
+        """Prefers players with a place in a result."""
         results = [season for season in self.board.seasons() if self.board.has_result(season)]
         placed = [user for user in users if any(user in season.table.entries for season in results)]
-        holding = [review.user for season in results if season.hold for review in self.board.moderation.undecided(season.review_count)]
-        self.user = self.chance.choice(users + placed * 3 + [user for user in placed if user in holding] * 9 or [self.user])
+        self.user = self.chance.choice(users + placed * 3 or [self.user])
 
     def prepare_erasure(self) -> str:
         for name in [name for name, replay in self.replays.items() if not replay.can_predict_erasure(self.user)]:

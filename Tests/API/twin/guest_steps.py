@@ -8,7 +8,8 @@ from twin.erasure_steps import ErasureSteps
 from twin.score_steps import UPDATE
 
 SESSIONS = "POST /v1/sessions"
-PLAYERS_MAX = 10
+# So that a ranking fits on its first page.
+PLAYERS_MAX = 9
 DEVICE_KEYS_MAX = 8
 
 

@@ -16,8 +16,8 @@ from twin.trash_steps import TrashSteps
 
 Step = Callable[[], None]
 
-ERASURES = {"erase", "erase_self", "unlink", "submit_during_erasure", "retry_erasure"}
-BANS = {"hide", "ban", "ban_by_login", "ban_suspect", "free_place", "submit_during_ban", "link_during_ban"}
+ERASURES = {"erase", "erase_self", "evade_review", "unlink", "submit_during_erasure", "retry_erasure"}
+BANS = {"hide", "ban", "ban_by_login", "ban_suspect", "ban_winner", "free_place", "submit_during_ban", "link_during_ban"}
 LISTS = {"submit_atomically", "submit_batch", "upload"}
 REWRITES = {"strike", "strike_suspect", "replay", "retry_exchange"}
 # These tell a player's IDs apart. The others must treat them as one.
@@ -33,6 +33,7 @@ COMPOUND = LISTS | {"replay", "burst", "wait", "end_season", "escalate", "fill_t
 # The responses of these have already shown what they changed.
 ROUTINE = {"submit", "submit_atomically", "submit_batch", "submit_twice", "claim", "claim_twice", "join", "set_group", "replay",
            "link", "link_during_ban"}
+RARELY_POSSIBLE = {"evade_review", "free_place", "ban_winner", "escalate"}
 
 
 class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, TrashSteps):
@@ -43,7 +44,7 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, 
         self.sent, self.erased_runs, self.newcomers, self.scans = [], set(), [], []
         self.begin_profiles()
         self.attachment_sizes = {}
-        self.wait_until(lambda: self.ask("GET /v1/leaderboards").get("code"))
+        self.wait_until(lambda: self.ask("GET /v1/leaderboards").get("code") or self.second_client.ask("GET /v1/leaderboards").get("code"))
         for name in ("duel", "race"):
             self.create_board(name)
         if "guests" in self.features:
@@ -82,8 +83,9 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, 
             "guests support": {self.issue_code: 0.7, self.sign_out: 1, self.change_device_keys: 1},
             "guests concurrency": {self.redeem_twice: 0.4, self.link_during_ban: 0.7, self.submit_during_erasure: 0.7},
             "concurrency": {self.submit_twice: 1, self.claim_twice: 1, self.submit_during_ban: 0.3},
-            "uploads": {self.upload: 1.5, self.submit_batch: 0.5, self.rename_many: 0.5}, "pseudonyms": {self.free_place: 3},
-            "limits": {self.escalate: 2, self.fill_to_limit: 2 * self.server.has_small_limits}}
+            "uploads": {self.upload: 1.5, self.submit_batch: 0.5, self.rename_many: 0.5},
+            "cheaters": {self.evade_review: 2, self.free_place: 4, self.ban_winner: 4},
+            "limits": {self.escalate: 2}, "": {self.fill_to_limit: 3 * self.server.has_small_limits}}
         return {step: weight for names, steps in optional.items() if self.features >= {*names.split()} for step, weight in steps.items()}
 
     def choose_subject(self) -> None:
@@ -100,6 +102,8 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, 
         with (self.accident(accident_rate if kind in ("ban", "erase") else 0) as deleted,
               contextlib.nullcontext() if kind in LITERAL else self.linked_ids()):
             step()
+        if kind in RARELY_POSSIBLE and len(self.log) == length:
+            return
         if kind in ERASURES:
             self.erased_at = time.monotonic()
         for name in [self.name] if kind == "repeat" else names:
@@ -140,13 +144,13 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, 
             if self.name in self.replays and self.chance.random() < 0.5:
                 self.wait_for_replay(self.replays[self.name])
                 self.retry = self.retry_exchange
-            elif "concurrency" in self.features and self.extras.random() < 0.15:
+            elif "concurrency" in self.features and self.extras.random() < 0.25:
                 self.prepare_erasure()
                 self.retry = self.retry_erasure
             return
         if interruption == "restore":
             self.wait_after_erasure()
-        self.delete_by_mistake("race", 0.5)
+        self.delete_by_mistake("race", 0.25 if interruption == "restore" and "rollbacks" in self.features else 0.5)
         self.step = "events"
         self.check_all(self.check_events)
         # A restart is the only moment at which every node is known to have the new setting.

@@ -2,6 +2,8 @@
 
 from collections.abc import Callable
 
+from stage import Document
+
 from twin.contest_steps import ContestSteps
 from twin.entries import RefusedError
 from twin.erasure_steps import ErasureSteps
@@ -11,9 +13,9 @@ from twin.score_steps import UPDATE
 
 class RestoreSteps(ErasureSteps, ContestSteps):
     def steps_after_backup(self) -> list[Callable[[], None]]:
-        """Strikes come after erasures, which would remove them. The restore would then end the season's rewards."""
-        steps = [self.ban_suspect, self.ban_suspect, self.erase, self.erase_self, self.claim]
-        return [*self.chance.choices(steps, k=3), self.strike_suspect]
+        """A restore ends a season's rewards if an erasure has removed a strike, or if a strike has moved a claimant. Neither happens."""
+        steps = self.chance.choices([self.ban_suspect, self.ban_suspect, self.erase, self.erase_self, self.claim], k=3)
+        return steps if self.claim in steps else [*steps, self.strike_suspect]
 
     def ban_suspect(self) -> None:
         name = self.chance.choice([self.user, *self.known_stand_ins()[-1:]])
@@ -28,14 +30,17 @@ class RestoreSteps(ErasureSteps, ContestSteps):
 
     def submit_in_vain(self) -> None:
         """Only its events stay. It opens no season, whose event would then come twice."""
-        board, user = self.board, "other" if self.board.moderation.rules else self.user
-        try:
-            _, seasons = board.admit(score := self.score(self.name, user), self.now)
-        except RefusedError:
-            return
-        if all(season.seals_at for season in seasons) and (board.snapshots.pending or not board.snapshots.rules):
+        board = self.board
+        scores = (self.score(self.name, "other" if board.moderation.rules else user) for user in self.users)
+        if (score := next(filter(self.enters_open_seasons, scores), None)) and (board.snapshots.pending or not board.snapshots.rules):
             answer = self.check(UPDATE, dict, score)
             is_accepted = any(each["accepted"] for each in [answer, *answer["windows"]])
-            board.journal.add("score.changed" if is_accepted else "score.kept", user=user, metadata=score["metadata"])
+            board.journal.add("score.changed" if is_accepted else "score.kept", user=score["user"], metadata=score["metadata"])
             board.journal.events.append(Event("entry.hidden", {"user": "other"}, is_required=False))
             self.seen["score rolled back"] += 1
+
+    def enters_open_seasons(self, score: Document) -> bool:
+        try:
+            return all(season.seals_at for season in self.board.admit(score, self.now)[1])
+        except RefusedError:
+            return False

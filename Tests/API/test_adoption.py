@@ -222,6 +222,20 @@ class Adoption(unittest.TestCase):
                 self.ask(f"DELETE /v1/leaderboards/{keys[-1]}/hidden/bob")
                 self.assertEqual([self.top(key)[0] for key in keys[-2:]], ["ann", "bob"])
 
+    def test_a_partial_restore_keeps_what_an_unadopted_set_has_inherited(self) -> None:
+        self.adopt(rules=[HIDE])
+        self.redis.zadd("lb", {"ann": 1, "banned": 2, "flagged": 500})
+        self.ask("PUT /v1/leaderboards/lb/hidden/banned")
+        self.redis.zunionstore("total", ["lb"])
+        backup = self.server.folder / "roll-up"
+        operator = ["--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{self.server.data(0)}/operator.key"]
+        run(PROGRAMS / "laurel", "backup", backup, *operator)
+        self.redis.zadd("total", {"later": 3})
+        run(PROGRAMS / "laurel", "restore-part", backup, "--project", self.project, "--replace", *operator)
+        self.assertEqual(self.top("total"), ["ann"])
+        self.ask("DELETE /v1/leaderboards/lb/hidden/banned")
+        self.assertEqual(self.top("total"), ["banned", "ann"])
+
     def test_a_script_that_hits_a_bound_leaves_no_review_or_event(self) -> None:
         self.adopt(rules=[HIDE])
         self.redis.zadd("lb", {"ann": 1})

@@ -95,6 +95,7 @@ package struct PartialRestore {
         guard present.isComplete, present.fingerprint == commit.fingerprint else { return .newCommitments }
         if batch.isDefined { try shard.reviews.reserveRoom(toTakeOver: batch.keys[0], &record) }
         var operation = RestoreOperation(label: commit.label)
+        let sets = Set(parcel.boards.leaderboards.filter(\.isPlainSet).map(\.key))
         for key in batch.keys where (commit.replaces && key.kind != .playerDirectory) || !present.existing.contains(key)
         {
             let old = shard.numbers[key].map(shard.residentLeaderboard)
@@ -102,6 +103,9 @@ package struct PartialRestore {
             if batch.isDefined { try requireFreeParts(of: parcel, replacing: old) }
             if let old, !old.isPlainSet {
                 try shard.delete(key, into: &record)
+            } else if let old, !shard.adoptions.isAdopted(key), sets.contains(key) {
+                // Deleting the set would end the hiding that its key has inherited, which the restored members need.
+                shard.discard(old.number, into: &record)
             } else if let old {
                 shard.delete(SortedSet(leaderboard: old), into: &record)
             }

@@ -213,6 +213,18 @@ class LinkedAccounts(PlayerTest):
             self.assertNotIn("code", self.link(guest, "gone"))
             self.assertEqual(len(self.scores("again")), count, (method, path))
 
+    def test_a_link_carries_the_bans_of_an_adopted_set_that_does_not_exist(self):
+        self.assertNotIn("code", self.node.ask("PUT", "/v1/adoptions/absent", {}))
+        hidden, old = "/v1/leaderboards/absent/hidden", self.linked("absent-erased")
+        for user in (old["user"], "_club:absent-new"):
+            self.do("PUT", f"{hidden}/{user}")
+        self.own(old, "DELETE /users/{}")
+        for subject in ("absent-erased", "absent-new"):
+            guest = self.linked(subject)["user"]
+            self.assertIn(guest, json.dumps(self.node.ask("GET", hidden)))
+            self.do("DELETE", f"{hidden}/_club:{subject}")
+            self.assertNotIn(guest, json.dumps(self.node.ask("GET", hidden)))
+
     def test_an_erased_or_empty_account_is_linked_with_its_bans(self):
         self.create("return")
         self.node.on("return", "PUT /rules", {"rules": [{"rule": "beyond", "score": 100, "then": "hide"}]})

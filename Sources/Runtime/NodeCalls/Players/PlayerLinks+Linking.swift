@@ -53,7 +53,7 @@ extension PlayerLinks {
             for key in found.keys.map(key) {
                 let data = try await service.data(of: id, in: PlayerData.Source(key), of: key)
                 if data.hasPlayed { return nil }
-                if data.isHidden { scopes.insert(key.id) }
+                if data.isHidden || found[key.id]?.banned.contains(id) == true { scopes.insert(key.id) }
                 guard data.seat != nil else { continue }
                 let standing = try await service.run(TournamentRequest(key, user: id)) {
                     $0 == .refused(.objection(.noTournament))

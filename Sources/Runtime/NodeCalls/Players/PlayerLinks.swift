@@ -98,10 +98,16 @@ package struct PlayerLinks: Sendable {
     /// Asks every leaderboard and sorted set of the project, and returns those that may have something, by id.
     func presenceEverywhere(of ids: [[UInt8]]) async throws(ServiceError) -> [String: PlayerPresence] {
         var found: [String: PlayerPresence] = [:]
+        // The bans of an adopted set outlast it.
+        let moderated = try await service.keysOfShards(of: project).concurrentMap { key throws(ServiceError) in
+            try await service.answer(ReviewedBoardsQuestion(key: key, scope: .reviews)).value.map(\.key)
+        }
+        var unlisted = Set(moderated.joined())
         var last: String?
         repeat {
             let keys = try await service.keys(ofProject: project, after: last, countMax: 1000)
-            for batch in keys.chunks(of: 16) {
+            unlisted.subtract(keys)
+            for batch in (keys.isEmpty ? unlisted.sorted() : keys).chunks(of: 16) {
                 let answers = try await batch.concurrentMap { key throws(ServiceError) in
                     try await presence(of: ids, on: key.id)
                 }

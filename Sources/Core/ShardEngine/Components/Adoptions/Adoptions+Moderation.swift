@@ -75,7 +75,12 @@ extension Adoptions {
         return accounts.flatMap(\.adoptions.cases.keys).map { key in
             let reviews = reviews(ofSet: key)
             let openCount = reviews.count { $0.state == .open }
-            return (key, ReviewSummary(hasRules: false, hasReviews: !reviews.isEmpty, openCount: openCount))
+            // A link finds the bans that it must carry by this list, because their set may not exist.
+            let hasLinkableBan = shard.usage[key.project]?.adoptions.cases[key]?.values.contains { player in
+                player.isBanned && player.user.withUnsafeBytes { $0.isGuest || $0.mayBeLogin }
+            }
+            let isListed = !reviews.isEmpty || hasLinkableBan == true
+            return (key, ReviewSummary(hasRules: false, hasReviews: isListed, openCount: openCount))
         }
     }
 

@@ -32,7 +32,7 @@ struct Players: AsyncParsableCommand {
         func run() async throws {
             try confirmation.check("This erases all scores and events of \(Output.printable(user)).")
             let client = try project.client()
-            var (count, cursor) = (Int64(0), String?.none)
+            var (count, cursor, guest) = (Int64(0), String?.none, String?.none)
             repeat {
                 let step = try await patiently {
                     try await client.send(
@@ -41,8 +41,13 @@ struct Players: AsyncParsableCommand {
                 }
                 count += step[number: "leaderboards"] ?? 0
                 cursor = step[text: "next"]
+                guest = guest ?? step[text: "linked_to"]
             } while cursor != nil
             Output.say("Erased the player from \(count) \(count == 1 ? "leaderboard" : "leaderboards").")
+            if let guest {
+                Output.say(
+                    "Unlinked the account from \(Output.printable(guest)). Erase that guest to remove their data.")
+            }
         }
     }
 }

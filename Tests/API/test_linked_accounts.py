@@ -4,6 +4,7 @@ import contextlib
 import http.client
 import itertools
 import json
+import os
 import socket
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
@@ -13,7 +14,7 @@ import test_guests
 from described.description import OPERATIONS, resolved
 from guests import SIGN_IN, id_token
 from players import PlayerTest
-from stage import PATIENCE, eventually
+from stage import PATIENCE, PROGRAMS, eventually, run
 from test_guests import SUM, UPDATE, WEEKLY
 
 BOARD = "/v1/leaderboards/{id}"
@@ -264,6 +265,21 @@ class LinkedAccounts(PlayerTest):
             self.assertEqual(self.link(guest, subject).get("code"), "account_in_use", subject)
         self.node.on("used", "POST /clock", seconds=7 * 86400)
         self.linked("seated")
+
+    def test_a_new_guest_does_not_lift_the_block_on_a_reset_name(self):
+        for start, subject in [(self.linked, "rude"), (self.log_in, "crude")]:
+            old = start(subject)
+            self.own(old, "PUT /players/{}", {"name": subject})
+            self.do("DELETE", f"/v1/players/{old['user']}/name")
+            self.own(old, "DELETE /users/{}")
+            linked = self.link(self.sign_in(), subject)
+            self.assertEqual(self.own(self.log_in(subject), "PUT /players/{}", {"name": subject}).get("code"), "name_blocked")
+            self.assertEqual(linked["code"], "account_in_use")
+
+    def test_the_command_names_the_guest_whom_it_has_not_erased(self):
+        guest = self.linked("leaver")
+        variables = {"LAUREL_HTTP": f"127.0.0.1:{self.node.port}", "LAUREL_KEY": self.node.key}
+        self.assertIn(guest["user"], run(PROGRAMS / "laurel", "players", "erase", "_club:leaver", "--yes", env=os.environ | variables))
 
     def test_an_entry_under_the_accounts_own_id_stays_within_reach(self):
         """Redis takes IDs literally, as every route of earlier releases did."""

@@ -39,6 +39,8 @@ extension PlayerLinks {
     private func bansToCarry(of login: [UInt8], _ account: AccountState) async throws -> Set<String?>? {
         // A guest who was never erased still has a device, and relies on the link.
         guard account.name == nil, account.user == login || account.generation > 0 else { return nil }
+        // The block on reset names outlasts a self-erasure, and wouldn't follow the login.
+        guard try await service.profile(of: account.user, in: project).resetCount == 0 else { return nil }
         let ids = account.user == login ? [login] : [login, account.user]
         var scopes: Set<String?> = []
         if try await !bans(among: ids, on: nil).banned.isEmpty {

@@ -229,9 +229,11 @@ class Board:
         if score.user not in self.all_time.entries:
             self.last_days[score.user] = now.date()
         for table in self.tables():
-            was_ranked = score.user in table.entries
+            old = table.entries.get(score.user)
             table.recompute(score.user)
-            if was_ranked and score.user not in table.entries:
+            if (new := table.entries.get(score.user)) and new.score != (old and old.score):
+                table.pass_erased(score.user)
+            elif old and not new:
                 table.struck_out.add(score.user)
         for season in self.snapshots.taken:
             self.seen["strike in a snapshot"] += score in season.table.scores.get(score.user, [])

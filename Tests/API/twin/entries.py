@@ -37,6 +37,8 @@ class Entry:
     score: list[float]
     at: datetime
     metadata: Document
+    tie_name: str = ""
+    """Replaces a stand-in's name under the tie rule `member`, once another entry has passed it."""
 
 
 Entries = dict[str, Entry]
@@ -95,7 +97,8 @@ def ranked(entries: Entries, definition: Document) -> list[Document]:
 
     def order(user: str) -> tuple[list[float], Any]:
         entry = entries[user]
-        return badness(entry.score, columns), user if tie == "member" else entry.at.timestamp() * (-1 if tie == "last" else 1)
+        name = entry.tie_name or user
+        return badness(entry.score, columns), name if tie == "member" else entry.at.timestamp() * (-1 if tie == "last" else 1)
 
     users = sorted(entries, key=order)
     rows, rank, above = [], 0, None

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from stage import Document
 
@@ -56,6 +56,15 @@ class Table:
             entries.pop(user, None)
             if entry := self.fold(score for score in self.counted(user) if car in (None, score.car)):
                 entries[user] = entry
+
+    def pass_erased(self, user: str) -> None:
+        """Erased rows have no IDs to break ties with, so a changed entry directly follows the last equal one with a lower ID."""
+        score = self.entries[user].score
+        previous = max((other for other, entry in self.entries.items() if entry.score == score and other < user), default="")
+        equals = sorted((entry.tie_name or stand_in, stand_in) for stand_in, entry in self.erased.items() if entry.score == score)
+        for index, (name, stand_in) in enumerate(equals):
+            if previous < name and name.partition("+")[0] <= user:
+                self.erased[stand_in] = replace(self.erased[stand_in], tie_name=f"{user}+{index:03}")
 
     def remove(self, user: str) -> None:
         self.scores.pop(user, None)

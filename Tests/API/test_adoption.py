@@ -236,6 +236,36 @@ class Adoption(unittest.TestCase):
         self.ask("DELETE /v1/leaderboards/lb/hidden/banned")
         self.assertEqual(self.top("total"), ["banned", "ann"])
 
+    def test_inherited_hiding_comes_back_with_a_partially_restored_set(self) -> None:
+        self.adopt(rules=[HIDE])
+        self.redis.zadd("lb", {"ann": 1, "banned": 2, "erased": 3, "flagged": 500})
+        for user in ("banned", "erased"):
+            self.ask(f"PUT /v1/leaderboards/lb/hidden/{user}")
+        self.redis.zunionstore("total", ["lb"])
+        for key in ("copy", "lb:copy"):
+            self.redis.copy("lb", key)
+        backup = self.server.folder / "heirs"
+        operator = ["--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{self.server.data(0)}/operator.key"]
+        run(PROGRAMS / "laurel", "backup", backup, *operator)
+        self.ask("DELETE /v1/users/erased")
+
+        def expect(visible: list[str], hidden: list[str]) -> None:
+            self.assertEqual([self.top("total"), self.top("lb:copy")], [visible, visible])
+            for key in ("total", "copy", "lb:copy"):
+                self.assertEqual(self.ask(f"GET /v1/leaderboards/{key}/hidden")["users"], hidden, key)
+
+        # The second restore brings back a ban that has been lifted.
+        for command in ("DEL total copy", "FLUSHALL"):
+            self.redis.rename("lb:copy", "lb:renamed")
+            self.redis.execute_command(*command.split())
+            run(PROGRAMS / "laurel", "restore-part", backup, "--project", self.project, "--skip-existing", *operator)
+            expect(["ann"], ["banned", "flagged"])
+            self.ask("DELETE /v1/leaderboards/lb/hidden/banned")
+            expect(["banned", "ann"], ["flagged"])
+        (review,) = self.ask("GET /v1/reviews")["reviews"]
+        self.ask(f"POST /v1/reviews/{review['id']}", {"decision": "keep"})
+        expect(["flagged", "banned", "ann"], [])
+
     def test_a_script_that_hits_a_bound_leaves_no_review_or_event(self) -> None:
         self.adopt(rules=[HIDE])
         self.redis.zadd("lb", {"ann": 1})

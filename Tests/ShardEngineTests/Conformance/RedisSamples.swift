@@ -30,7 +30,7 @@ struct AdoptionSample: StateSample {
 
     var contract: Contract {
         Contract(
-            scope: .project, endedBy: [], isRestored: false, erasure: .removes,
+            scope: .project, endedBy: [], isRestored: isInherited, erasure: .removes,
             selfErasure: .keeps(because: "Players can't lift their own bans"), purge: .removes,
             export: .shows { $0.leaderboards.contains(where: \.isHidden) },
             payer: .nobody(because: "A project has a limited number"))
@@ -50,8 +50,9 @@ struct AdoptionSample: StateSample {
 
     func observe(_ user: [UInt8], in project: TestProject) throws -> String? {
         let shard = try project.shard(of: project.key("b"))
-        return shard.adoptions.hides(user, under: project.key("b"))
-            ? shard.adoptions.adoptions(of: project.name).map(\.pattern).joined() : nil
+        guard shard.adoptions.hides(user, under: project.key("b")) else { return nil }
+        if isInherited { return shard.adoptions.causes(of: user, under: project.key("b")).map(\.origin).joined() }
+        return shard.adoptions.adoptions(of: project.name).map(\.pattern).joined()
     }
 }
 

@@ -48,17 +48,23 @@ extension Adoptions {
             return !isKnown || hasOrigins && !isAdopted
         }
         if new.isEmpty { return [] }
-        try makeRoom(for: growth, in: \.inheritedCount, beside: key, &record) { other, players, isGone in
-            guard hasOrigins else { return Self.pruning(other, players, isGone: isGone) }
-            return players.contains { $0 != $0.disinherited(keepingHiding: !isGone) }
-                ? .disinherit(other, keepsHiding: !isGone) : nil
-        }
+        try makeRoom(for: growth, in: \.inheritedCount, beside: key, &record, by: freeing)
+        try requireRoom(toLog: [.inherit(key, new)], &record)
+        return new
+    }
+
+    private func freeing(_ key: LeaderboardKey, _ players: PlayerCases.Values, isGone: Bool) -> AdoptionOperation? {
+        guard shard.mayWrite(revision: 3) else { return Self.pruning(key, players, isGone: isGone) }
+        return players.contains { $0 != $0.disinherited(keepingHiding: !isGone) }
+            ? .disinherit(key, keepsHiding: !isGone) : nil
+    }
+
+    private func requireRoom(toLog operations: [AdoptionOperation], _ record: inout RecordBuilder) throws(Refusal) {
         // The command has reserved no room for them, and may still need all of its own.
         let room = shard.settings.records.byteCountMax - shard.settings.records.commandByteCountMax
-        guard record.measure(AdoptionOperation.inherit(key, new)) + record.byteCount < room else {
-            throw .limitReached(what: "bytes of hidden members at once", limit: room)
-        }
-        return new
+        var byteCount = record.byteCount
+        for operation in operations { byteCount += record.measure(operation) }
+        guard byteCount < room else { throw .limitReached(what: "bytes of hidden members at once", limit: room) }
     }
 
     /// Call it after the key has got its new set, with the result of `admit`.
@@ -72,6 +78,45 @@ extension Adoptions {
             shard.mayWrite(revision: 3), !record.isFull
         else { return }
         carryOut(.disinherit(key, keepsHiding: false), into: &record)
+    }
+
+    // MARK: Partial restores
+
+    /// What a set in a backup has inherited. It names only members, and so nobody whose erasure has been repeated.
+    func inheritance(of set: SortedSet) -> AdoptionOperation? {
+        var causes: [HidingCause] = []
+        for player in playerCases(under: set.leaderboard.key) {
+            if player.user.isPlayer, player.user.withUnsafeBytes({ set.score(of: $0) }) == nil { continue }
+            if player.ban == .inherited { causes.append(HidingCause(banOf: player.user)) }
+            causes += player.inherited
+        }
+        return causes.isEmpty ? nil : .inherit(set.leaderboard.key, causes)
+    }
+
+    /// Returns the operations that give `keys` the causes that they have lost. Call it before any key is replaced.
+    func admit(restored operations: [AdoptionOperation], under keys: [LeaderboardKey], _ record: inout RecordBuilder)
+        throws(Refusal) -> [AdoptionOperation]
+    {
+        let restored = Set(keys)
+        var (admitted, growth) = ([AdoptionOperation](), 0)
+        for case .inherit(let key, let causes) in operations {
+            // Replicas read the whole parcel.
+            if causes.hasOrigins, !shard.mayWrite(revision: 3) { throw .objection(.olderNodes) }
+            // A cause that the key still has is more recent than the backup's.
+            let lost = causes.filter { cause in
+                let player = playerCase(of: cause.user, in: key)
+                return !player.has(cause) && !player.inherited.contains(where: cause.isSame)
+            }
+            guard restored.contains(key), !lost.isEmpty else { continue }
+            admitted.append(.inherit(key, lost))
+            growth += lost.count
+        }
+        if admitted.isEmpty { return [] }
+        try makeRoom(for: growth, in: \.inheritedCount, beside: keys[0], &record) { key, players, isGone in
+            restored.contains(key) ? nil : freeing(key, players, isGone: isGone)
+        }
+        try requireRoom(toLog: admitted, &record)
+        return admitted
     }
 
     // MARK: After a moderator's action

@@ -96,10 +96,13 @@ package struct PartialRestore {
         if batch.isDefined { try shard.reviews.reserveRoom(toTakeOver: batch.keys[0], &record) }
         var operation = RestoreOperation(label: commit.label)
         let sets = Set(parcel.boards.leaderboards.filter(\.isPlainSet).map(\.key))
-        for key in batch.keys where (commit.replaces && key.kind != .playerDirectory) || !present.existing.contains(key)
-        {
+        let keys = batch.keys.filter { key in
+            if present.existing.contains(key), !commit.replaces || key.kind == .playerDirectory { return false }
+            return batch.isDefined || shard.numbers[key].map(shard.residentLeaderboard)?.isPlainSet != false
+        }
+        let inherited = try shard.adoptions.admit(restored: parcel.boards.parcel.adoptions, under: keys, &record)
+        for key in keys {
             let old = shard.numbers[key].map(shard.residentLeaderboard)
-            if let old, !old.isPlainSet, !batch.isDefined { continue }
             if batch.isDefined { try requireFreeParts(of: parcel, replacing: old) }
             if let old, !old.isPlainSet {
                 try shard.delete(key, into: &record)
@@ -120,6 +123,7 @@ package struct PartialRestore {
             if batch.isDefined { operation.announced = shard.nextNumber }
         }
         log(operation, parcel, into: &record)
+        for hiding in inherited { shard.adoptions.carryOut(hiding, into: &record) }
         if operation.announced != 0 {
             shard.reviews.takeOverCases(under: batch.keys[0], &record)
             shard.tombstones.markReplacedCopies(of: batch.keys[0], into: &record)

@@ -166,6 +166,12 @@ package struct RestoreSource {
         var pieces: [StoredPiece: ArraySlice<UInt8>] = [:]
         for leaderboard in try leaderboards(of: batch) {
             try loader.readAttachments(of: leaderboard, keeping: true)
+            // Another project doesn't get the bans and reviews that these causes refer to.
+            if !batch.isDefined, destination == project,
+                let inherited = shard.adoptions.inheritance(of: SortedSet(leaderboard: leaderboard))
+            {
+                parcel.adoptions.append(inherited)
+            }
             leaderboard.move(toProject: destination)
             parcel.leaderboards.append(store(leaderboard, in: &pieces))
             leaderboard.move(toProject: project)

@@ -69,6 +69,15 @@ class LinkedAccounts(PlayerTest):
     def do(self, method, path):
         self.assertNotIn("code", self.node.ask(method, path))
 
+    def redis(self, command):
+        with socket.create_connection(("127.0.0.1", self.node.laureld.port("redis")), PATIENCE) as redis, redis.makefile() as replies:
+            redis.sendall(f"AUTH {self.node.key}\r\n{command}\r\nQUIT\r\n".encode())
+            self.assertNotIn("-", replies.read())
+
+    def adopt(self, pattern):
+        self.assertNotIn("code", self.node.ask("PUT", f"/v1/adoptions/{pattern}", {}))
+        self.addCleanup(self.do, "DELETE", f"/v1/adoptions/{pattern}")
+
     def send(self, request, body=None, **values):
         """Returns the status and the documents of the response, or of a stream up to the player's entry."""
         text = json.dumps([request, body])
@@ -215,7 +224,7 @@ class LinkedAccounts(PlayerTest):
             self.assertEqual(len(self.scores("again")), count, (method, path))
 
     def test_a_link_carries_the_bans_of_an_adopted_set_that_does_not_exist(self):
-        self.assertNotIn("code", self.node.ask("PUT", "/v1/adoptions/absent", {}))
+        self.adopt("absent")
         hidden, old = "/v1/leaderboards/absent/hidden", self.linked("absent-erased")
         for user in (old["user"], "_club:absent-new"):
             self.do("PUT", f"{hidden}/{user}")
@@ -225,6 +234,47 @@ class LinkedAccounts(PlayerTest):
             self.assertIn(guest, json.dumps(self.node.ask("GET", hidden)))
             self.do("DELETE", f"{hidden}/_club:{subject}")
             self.assertNotIn(guest, json.dumps(self.node.ask("GET", hidden)))
+
+    def test_a_copy_of_an_adopted_set_knows_the_cause_of_its_ban(self):
+        self.adopt("copy*")
+        guest, login = self.linked("copied", "bystander")["user"], "_club:copied"
+        for index, (member, cause) in enumerate(itertools.product([guest, login], repeat=2)):
+            with self.subTest(member=member, cause=cause):
+                source, lifted, kept, banned = (f"copy{index}{letter}" for letter in "abcd")
+                self.redis(f"ZADD {source} 5 {member}")
+                self.do("PUT", f"/v1/leaderboards/{source}/hidden/{cause}")
+                for copy in (lifted, kept, banned):
+                    self.redis(f"COPY {source} {copy}")
+                for method, key, user, showing in [
+                        ("DELETE", kept, "_club:bystander", []), ("PUT", banned, cause, []), ("DELETE", lifted, cause, [lifted]),
+                        ("DELETE", source, cause, [lifted, kept]), ("DELETE", banned, cause, [lifted, kept, banned])]:
+                    self.do(method, f"/v1/leaderboards/{key}/hidden/{user}")
+                    self.assertEqual([copy for copy in (lifted, kept, banned) if self.scores(copy)], showing, (method, key))
+
+    def test_a_leaderboard_takes_over_the_causes_of_an_adopted_set(self):
+        self.adopt("taken")
+        guest, hidden = self.linked("taken", "taken2"), "/v1/leaderboards/taken/hidden"
+        for login in ("_club:taken", "_club:taken2"):
+            self.do("PUT", f"{hidden}/{login}")
+        self.create("taken")
+        self.play(guest, "taken")
+        for login, count in [("_club:taken", 0), ("_club:taken2", 1)]:
+            self.do("DELETE", f"{hidden}/{login}")
+            self.assertEqual(len(self.scores("taken")), count)
+        self.node.on("taken", "DELETE")
+        self.do("DELETE", f"{hidden}/{guest['user']}")
+        self.assertNotIn(guest["user"], self.node.ask("GET", hidden)["users"])
+
+    def test_a_guests_ban_covers_a_later_entry_of_their_login_in_an_adopted_set(self):
+        self.adopt("later*")
+        for key, scope in [("later1", "/v1"), ("later2", "/v1/leaderboards/later2")]:
+            with self.subTest(scope):
+                ban = f"{scope}/hidden/{self.linked(key)['user']}"
+                self.do("PUT", ban)
+                self.redis(f"ZADD {key} 5 _club:{key}")
+                self.assertEqual(self.scores(key), {})
+                self.do("DELETE", ban)
+                self.assertEqual(self.scores(key), {f"_club:{key}": 5})
 
     def test_an_erased_or_empty_account_is_linked_with_its_bans(self):
         self.create("return")
@@ -286,9 +336,7 @@ class LinkedAccounts(PlayerTest):
         self.create("old", columns=SUM)
         guest = self.linked("old")
         self.play(guest, "old")
-        with socket.create_connection(("127.0.0.1", self.node.laureld.port("redis")), PATIENCE) as redis, redis.makefile() as replies:
-            redis.sendall(f"AUTH {self.node.key}\r\nZINCRBY old 7 _club:old\r\nQUIT\r\n".encode())
-            self.assertNotIn("-", replies.read())
+        self.redis("ZINCRBY old 7 _club:old")
         self.assertEqual(self.submit("old", "_club:old", 1)["score"], 8)
         self.assertEqual(self.node.ask("GET", "/v1/users/_club:old/export")["user"], "_club:old")
         for scope, user in itertools.product(["/v1", "/v1/leaderboards/old"], [guest["user"], "_club:old"]):

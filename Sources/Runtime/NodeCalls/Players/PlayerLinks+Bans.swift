@@ -53,8 +53,17 @@ extension PlayerLinks {
         var ids = [account.user] + account.links.map { Array($0.utf8) }
         if !ids.contains(id) { ids.append(id) }
         let before = try await bans(among: ids, on: leaderboard)
-        // With the time, a new leaderboard of the same id starts without causes.
-        let scope = leaderboard.map { Array("\(before.createdAt?.milliseconds ?? 0) \($0)".utf8) } ?? []
+        let scope = try await scopeOfCauses(of: account.user, on: leaderboard, before)
+        var presumed = presumed
+        var named: [UInt8]? = id
+        if presumed == nil, let leaderboard, let inherited = try await inheritedCauses(on: leaderboard, before) {
+            if change == .remove {
+                // An inherited ban is lifted whole or not at all, so that it still ends with its origin.
+                guard id == account.user || inherited == [id] else { return false }
+                named = nil
+            }
+            presumed = change == .remove ? [id] : Array(inherited)
+        }
         func note(_ change: BanCauses.Change, presuming causes: [[UInt8]] = []) async throws -> BanCauses {
             let request = BanCausesRequest(
                 project: project, change: change, id: id, scope: scope, presumed: UserNames(causes))
@@ -64,9 +73,10 @@ extension PlayerLinks {
         let passedOn = leaderboard == nil ? before.banned.filter(\.mayBeLogin) : []
         var causes = try await note(change, presuming: presumed ?? (passedOn.isEmpty ? before.banned : passedOn))
         var isChange = causes.isChanged
-        for round in 0..<Self.roundCountMax {
+        for _ in 0..<Self.roundCountMax {
             do {
-                if try await enforce(causes.ids, ids, named: round == 0 ? id : nil, on: leaderboard) { isChange = true }
+                if try await enforce(causes.ids, ids, named: named, on: leaderboard) { isChange = true }
+                named = nil
                 // Another request may have changed the causes, and its bans may have been overwritten.
                 let present = try await note(.settle)
                 if present.ids == causes.ids { return isChange }
@@ -82,7 +92,48 @@ extension PlayerLinks {
         throw Self.interrupted
     }
 
-    /// While there are causes, bans the guest, the causes, and the logins with scores of their own.
+    /// With the time, a new leaderboard of the same id starts without causes. A sorted set has no time.
+    private static func scope(_ id: String, createdAt: Timestamp? = nil) -> [UInt8] {
+        Array("\(createdAt?.milliseconds ?? 0) \(id)".utf8)
+    }
+
+    /// A ban that a leaderboard has taken over from a sorted set still belongs to the key, and so do its causes.
+    private func scopeOfCauses(of guest: [UInt8], on leaderboard: String?, _ present: PlayerPresence) async throws
+        -> [UInt8]
+    {
+        guard let leaderboard else { return [] }
+        let own = Self.scope(leaderboard, createdAt: present.createdAt)
+        guard present.createdAt != nil, present.banned.contains(guest),
+            try await banOrigins(of: guest, under: leaderboard).contains(leaderboard),
+            try await storedCauses(of: guest, in: own).isEmpty
+        else { return own }
+        return Self.scope(leaderboard)
+    }
+
+    /// The causes that a set's bans have at their origins. Nil unless it has bans, and all of them are inherited.
+    private func inheritedCauses(on set: String, _ present: PlayerPresence) async throws -> Set<[UInt8]>? {
+        guard present.createdAt == nil else { return nil }
+        var causes: Set<[UInt8]> = []
+        for id in present.banned {
+            for origin in try await banOrigins(of: id, under: set) {
+                if origin == set { return nil }
+                let stored = try await storedCauses(of: id, in: Self.scope(origin))
+                causes.formUnion(stored.isEmpty ? [id] : stored)
+            }
+        }
+        return causes.isEmpty ? nil : causes
+    }
+
+    private func banOrigins(of id: [UInt8], under set: String) async throws -> [String] {
+        try await service.answer(HidingOriginQuestion(key: key(set), user: id)).value.first?.banOrigins() ?? []
+    }
+
+    private func storedCauses(of id: [UInt8], in scope: [UInt8]) async throws -> [[UInt8]] {
+        let request = BanCausesRequest(project: project, change: .settle, id: id, scope: scope, presumed: UserNames([]))
+        return try await service.apply(request).value.ids
+    }
+
+    /// While there are causes, bans the guest, the causes, and the logins that have or may get scores of their own.
     ///
     /// - Parameter ids: the guest first
     private func enforce(_ causes: [[UInt8]], _ ids: [[UInt8]], named: [UInt8]?, on leaderboard: String?) async throws
@@ -98,8 +149,13 @@ extension PlayerLinks {
             }
         }
         var present = try await bans(among: others, on: leaderboard)
-        if leaderboard == nil, !causes.isEmpty, !others.isEmpty {
-            present.scored = try await presenceEverywhere(of: others).values.flatMap(\.scored)
+        if present.createdAt == nil, !causes.isEmpty, !others.isEmpty {
+            if leaderboard == nil, try await service.adoptions(of: project).isEmpty {
+                present.scored = try await presenceEverywhere(of: others).values.flatMap(\.scored)
+            } else {
+                // Redis takes ids literally, so any login may get an entry in an adopted set.
+                present.scored = others
+            }
         }
         // The guest comes last: a login that is banned without them would keep its scores.
         for id in others.reversed() {

@@ -126,8 +126,9 @@ extension Adoptions {
     /// - Parameter reviews: the player's under this key
     package func origin(_ key: LeaderboardKey, of user: [UInt8], reviews: [ScoreReview]) -> HidingOrigin? {
         if shard.inMemory(key)?.isPlainSet == false, shard.usage[key.project]?.adoptions.isEmpty != false { return nil }
-        let player = PlayerCase(user: user, ban: playerCase(of: user, in: key).ban, reviews: reviews)
-        return HidingOrigin(id: key.id, user: user, causes: player.ownCauses(under: key))
+        var player = playerCase(of: user, in: key)
+        player.reviews = reviews
+        return HidingOrigin(id: key.id, user: user, causes: player.ownCauses(under: key) + player.inherited)
     }
 
     /// The keys in this shard that `update` would change, in no order.
@@ -149,6 +150,9 @@ package struct HidingOrigin: Hashable, FieldCoded {
     let id: String
     let user: [UInt8]
     let causes: [HidingCause]
+
+    /// The `origin` of each ban under the key, whether its own or inherited.
+    package func banOrigins() -> [String] { causes.filter(\.isBan).map(\.origin) }
 
     fileprivate func updating(_ heir: PlayerCase) -> PlayerCase {
         var heir = heir

@@ -77,8 +77,10 @@ class Winners(DisplayTest):
         self.do("PUT", f"{BOARD}/rules", {"rules": [{"rule": "beyond", "score": 5000}]})
         self.do("POST", "/v1/scores/update", {"leaderboard": "harbour", "user": "p0", "score": 9999})
         season = self.end_season()
+        self.assertIn("Strike the score", self.words(f"{HOME}/review"))
         self.do("DELETE", "/v1/users/p0")
         self.assertRegex(self.words(f"{HOME}/review"), "erased-[0-9a-f]{16}")
+        self.assertNotIn("Strike the score", self.words(f"{HOME}/review"))
         for action, rank in (("free-place", 1), ("keep-place", 2)):
             self.assertEqual(self.post(f"{PAGE}/result?{season}", {"do": action}), 303)
             self.assertEqual(self.do("GET", f"{BOARD}/result?{season}")["places"][0]["rank"], rank)

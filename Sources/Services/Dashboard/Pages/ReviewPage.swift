@@ -125,7 +125,7 @@ struct ReviewPage: SimplePage {
             <form class="acts even" method="post" action="\(home)/review">\(fields(of: review))
               <button class="button" name="do" value="keep" aria-keyshortcuts="k">\(keep) <kbd>K</kbd></button>
               <button class="button" name="do" value="hide" aria-keyshortcuts="h">\(hide) <kbd>H</kbd></button></form>
-            \(strikable.contains(review.key.id) && !review.isStruck ? strikeButton(review) : nil)
+            \(canStrike(review) ? strikeButton(review) : nil)
             """
     }
 
@@ -134,6 +134,14 @@ struct ReviewPage: SimplePage {
         <input type="hidden" name="case" value="\(review.id)">\
         <input type="hidden" name="breaches" value="\(String(review.breachCount))">
         """
+    }
+
+    /// An erased player's review has a pseudonym, and no score in the history.
+    private func canStrike(_ review: Review) -> Bool {
+        let (user, prefix) = (review.finding.user, "erased-")
+        let digits = user.dropFirst(prefix.count)
+        let isPseudonym = user.starts(with: prefix) && digits.count == 16 && digits.allSatisfy(\.isHexDigit)
+        return strikable.contains(review.key.id) && !review.isStruck && !isPseudonym
     }
 
     private func strikeButton(_ review: Review) -> HTML {

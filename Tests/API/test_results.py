@@ -119,6 +119,21 @@ class Results(BoardTest):
         self.erase("eve")
         self.assertEqual(self.node.ask("GET", "/v1/reviews?leaderboard=drafted")["reviews"], [])
 
+    def test_a_backfill_remembers_which_reviews_came_before_its_closing(self) -> None:
+        def total() -> float:
+            return float(self.do("GET /groups/owls", window="day", season="2031-03-01")["score"])
+
+        self.start("imported", dimensions=["clan"], groups=[{"dimension": "clan"}])
+        self.hide_beyond(500)
+        for user, score in {"eve": 999, "ann": 5, "bob": 2}.items():
+            self.submit("imported", user, score, at="2031-03-01T12:00:00Z", dimensions={"clan": "owls"})
+        self.assertEqual(total(), 7)
+        self.do("POST /clock", seconds=2 * 86400)
+        self.play(bob=999)
+        self.assertEqual(total(), 7)
+        self.erase("eve")
+        self.assertEqual(total(), 7)
+
     def test_a_strike_and_a_replay_keep_the_order_of_names_around_an_erased_one(self) -> None:
         self.start("names", tie="member")
         self.play(eve=9, bob=5, dan=5, cid=5, ann=5)

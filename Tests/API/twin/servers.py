@@ -8,6 +8,8 @@ import re
 import secrets
 import signal
 import subprocess
+import threading
+from functools import partial
 from pathlib import Path
 
 from laureld import Laureld
@@ -34,6 +36,7 @@ class Standalone:
         self.environment = os.environ | {"LAUREL_PEPPER": secrets.token_hex(32)}
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.extra_settings: list[Document] = [{} for _ in range(self.size)]
+        self.moving = threading.Lock()
         self.generation = 0
         """The number of restores."""
 
@@ -102,10 +105,13 @@ class Standalone:
         assert "code" not in response, (request, response)
         return response
 
+    def operate(self, *words: str | Path) -> None:
+        run(PROGRAMS / "laurel", *words, "--admin", f"127.0.0.1:{self.admin}", "--token", f"@{self.data(0)}/operator.key")
+
     def move(self, tenants: list[str], pool: str) -> None:
         for tenant in tenants:
-            run(PROGRAMS / "laurel", "tenants", "move", tenant, "--pool", pool, "--admin", f"127.0.0.1:{self.admin}",
-                "--token", f"@{self.data(0)}/operator.key")
+            with self.moving:
+                self.operate("tenants", "move", tenant, "--pool", pool)
 
     # Interruptions
 
@@ -122,7 +128,7 @@ class Standalone:
     def restore(self) -> None:
         """Continues from a backup."""
         backup = self.folder / f"backup-{self.generation}"
-        run(PROGRAMS / "laurel", "backup", backup, "--admin", f"127.0.0.1:{self.admin}", "--token", f"@{self.data(0)}/operator.key")
+        self.operate("backup", backup)
         contents = [file.read_bytes() for file in backup.rglob("*") if file.is_file()]
         self.backed_up_runs = {name.decode() for content in contents for name in re.findall(rb'"run":"(#[0-9.]+)"', content)}
         self.stop(signal.SIGKILL)
@@ -132,8 +138,16 @@ class Standalone:
         self.start()
 
     def restore_part(self, project: str, leaderboard: str) -> None:
-        run(PROGRAMS / "laurel", "restore-part", self.folder / f"backup-{self.generation - 1}", "--project", project, "--replace",
-            "--leaderboard", leaderboard, "--admin", f"127.0.0.1:{self.admin}", "--token", f"@{self.data(0)}/operator.key")
+        """A tenant's move may refuse it, but only while that runs."""
+        restore = partial(self.operate, "restore-part", self.folder / f"backup-{self.generation - 1}", "--project", project, "--replace",
+                          "--leaderboard", leaderboard)
+        try:
+            restore()
+        except AssertionError as error:
+            if "The shards are being divided" not in str(error):
+                raise
+            with self.moving:
+                restore()
 
     def prepare_restore(self) -> list[str]:
         return ["--set", f"log-segment-bytes={16 << 20}", *["--set", "limits=small"] * self.has_small_limits]

@@ -18,11 +18,12 @@ class FinalGroups(NodeTest):
         season: Document = {"window": "day", "season": "2031-03-03"} if ended else {}
         return [(group["group"], group["score"]) for group in self.node.on(board, "GET /groups", **season)["groups"]]
 
-    def replay(self, board: str, patch: Document) -> None:
+    def replay(self, board: str, patch: Document) -> str:
         path = "/replays/" + self.node.on(board, "POST /replays", patch)["id"]
         eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "ready")
         self.assertNotIn("code", self.node.on(board, f"POST {path}/adopt"))
         eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "adopted")
+        return str(path)
 
     def test_a_closed_season_keeps_its_rule(self) -> None:
         self.play("rule")
@@ -42,6 +43,16 @@ class FinalGroups(NodeTest):
         self.replay("late", {"tie": "last"})
         self.node.restart(orderly=False)
         self.assertEqual((self.clans("late"), self.clans("late", ended=False)), expected)
+
+    def test_a_backdated_score_does_not_move_the_entry_that_an_undo_brings_back(self) -> None:
+        self.play("out", grace=7200)
+        path = self.replay("out", {"without_users": ["out-ann"]})
+        self.submit("out", "out-ann", 1, at="2031-03-03T23:00:00Z", dimensions={"clan": "bees"})
+        self.assertEqual(self.clans("out"), [("bees", 61), ("owls", 25)])
+        self.assertNotIn("code", self.node.on("out", f"POST {path}/undo"))
+        eventually(lambda: self.node.on("out", f"GET {path}")["state"] == "ready")
+        self.assertEqual(self.clans("out", ended=False), [("bees", 111), ("owls", 25)])
+        self.assertEqual(self.clans("out"), [("owls", 76), ("bees", 60)])
 
     def test_an_erased_member_still_counts_but_a_banned_one_does_not(self) -> None:
         for board, top, total, without_bob in (("all", None, 75, 55), ("two", 2, 70, 55)):

@@ -102,7 +102,7 @@ package struct Groups {
         if changes.isEmpty { return }
         let now = leaderboard.time(at: record.time)
         let ends = leaderboard.openSlots(withEntryOf: member).map { leaderboard.original(of: $0) }
-            .filter { !$0.isClosed && $0.board?.slot(of: member) != nil && !leaderboard.isBackfill($0) }
+            .filter { !$0.isClosed && !leaderboard.isBackfill($0) }
             .compactMap(\.season.end)
         guard let end = ends.filter({ $0 <= now }).max() else { return }
         do { guard try leaderboard.accepts(operation, of: member) else { return } } catch { throw .score(error) }

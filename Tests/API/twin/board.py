@@ -78,6 +78,10 @@ class Board:
         has_prizes = bool(self.rewards(season) or has_leagues or self.rules(season).get("hold_claims"))
         return season.is_sealed and not season.is_backfill and has_prizes
 
+    def settles(self, season: Season) -> bool:
+        """A tournament that closes after its duration does so even without prizes."""
+        return self.has_result(season) or (season.is_sealed and not season.is_backfill and bool(self.windows[season.window].duration))
+
     def has_played(self, user: str, now: datetime) -> bool:
         return (any(user in table.entries for table in self.tables()) or any(user in season.claims for season in self.seasons())
                 or bool(self.tournament and self.tournament.seat(user, now)))

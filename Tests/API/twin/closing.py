@@ -27,7 +27,7 @@ def pass_time(board: Board, now: datetime) -> None:
 def close(board: Board, season: Season, now: datetime) -> None:
     season.definition, season.review_count = dict(board.definition), board.moderation.count
     board.journal.add_closing(season.query, board.rows(season.table), is_backfill=season.is_backfill)
-    if board.has_result(season) or (board.windows[season.window].duration and not season.is_backfill):
+    if board.settles(season):
         season.hold = board.definition.get("hold_claims")
         if not (payout := Payout(board, season, now)).must_wait():
             payout.settle("closing")

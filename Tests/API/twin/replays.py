@@ -36,7 +36,7 @@ class Replay:
         return "undo" if self.is_adopted else "adopt"
 
     def protected(self) -> set[Table]:
-        return {season.table for season in self.board.seasons() if self.board.has_result(season) and "closed_results" not in self.body}
+        return {season.table for season in self.board.seasons() if self.board.settles(season) and "closed_results" not in self.body}
 
     def refuses(self, score: Score) -> bool:
         """During the adoption. A bound that the leaderboard already had isn't applied again."""

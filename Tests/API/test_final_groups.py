@@ -25,6 +25,10 @@ class FinalGroups(NodeTest):
         eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "adopted")
         return str(path)
 
+    def undo(self, board: str, path: str) -> None:
+        self.assertNotIn("code", self.node.on(board, f"POST {path}/undo"))
+        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "ready")
+
     def test_a_closed_season_keeps_its_rule(self) -> None:
         self.play("rule")
         self.node.on("rule", "PATCH", {"groups": [{"dimension": "clan", "top": 1}]})
@@ -49,10 +53,21 @@ class FinalGroups(NodeTest):
         path = self.replay("out", {"without_users": ["out-ann"]})
         self.submit("out", "out-ann", 1, at="2031-03-03T23:00:00Z", dimensions={"clan": "bees"})
         self.assertEqual(self.clans("out"), [("bees", 61), ("owls", 25)])
-        self.assertNotIn("code", self.node.on("out", f"POST {path}/undo"))
-        eventually(lambda: self.node.on("out", f"GET {path}")["state"] == "ready")
+        self.undo("out", path)
         self.assertEqual(self.clans("out", ended=False), [("bees", 111), ("owls", 25)])
         self.assertEqual(self.clans("out"), [("owls", 76), ("bees", 60)])
+
+    def test_a_strike_keeps_the_group_of_the_entry_that_an_undo_brings_back(self) -> None:
+        self.play("struck", grace=7200)
+        self.submit("struck", "struck-ann", 1, at="2031-03-03T23:00:00Z", dimensions={"clan": "bees"})
+        self.submit("struck", "struck-ann", 9)
+        self.node.on("struck", "POST /clock", seconds=7200)
+        (cheat,) = eventually(lambda: [each for each in self.node.on("struck", "GET /scores/struck-ann")["scores"] if each["score"] == 9])
+        path = self.replay("struck", {"without_users": ["struck-ann"]})
+        self.assertNotIn("code", self.node.on("struck", f"PUT /strikes/{cheat['id']}"))
+        self.undo("struck", path)
+        self.assertEqual(self.clans("struck", ended=False), [("bees", 111), ("owls", 25)])
+        self.assertEqual(self.clans("struck"), [("owls", 76), ("bees", 60)])
 
     def test_an_erased_member_still_counts_but_a_banned_one_does_not(self) -> None:
         for board, top, total, without_bob in (("all", None, 75, 55), ("two", 2, 70, 55)):

@@ -88,7 +88,12 @@ struct Recount {
         for pair in pairs(of: member, tally) {
             var row = row(of: member, in: pair, tally, carriedCount: &verdict.carriedCount)
             if pair.ranking == nil { isRanked = row.entry != nil } else if !isRanked, !pair.isClosed { row.entry = nil }
-            if row.entry != nil || pair.new.board.slot(of: member) != nil { verdict.rows.append(row) }
+            let isDrafted = pair.new.board.slot(of: member) != nil
+            // An entry that the real side left out keeps its groups, which may differ from those of its last score.
+            if isDrafted, draft.state.isFilled, tally.regainsScores || pair.real.board.slot(of: member) == nil {
+                row.entry?.values = []
+            }
+            if row.entry != nil || isDrafted { verdict.rows.append(row) }
         }
         if !draft.ownWindows.isEmpty { addOwnRows(of: member, tally, isRanked: isRanked, to: &verdict) }
         return verdict

@@ -8,7 +8,7 @@ package enum DefaultRecords {
     package static func create(in store: any ControlStore) async throws {
         let now = AccessClock.system.now()
         let tenant = Tenant(id: Self.tenant, name: "Default", plan: Plan.unlimited.id, createdAt: now)
-        let project = Project(id: Self.project, tenant: tenant.id, name: "Default", createdAt: now)
+        let project = Project(id: Self.project, tenant: tenant.id, name: "Default", settings: .initial, createdAt: now)
         for var plan in [Plan.free, .studio, .unlimited] where try await store.plan(plan.id) == nil {
             plan.quota.isSoft = true
             try await insert(.plan(plan), plan.id.text, in: store, now)

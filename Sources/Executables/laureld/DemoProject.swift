@@ -32,7 +32,7 @@ extension OpenNode {
 extension OpenControlPlane {
     /// A project in which every visitor may send scores of their own, and only a few at a time.
     fileprivate func addDemoProject(secret: [UInt8]) async throws {
-        var settings = ProjectSettings()
+        var settings = ProjectSettings.initial
         var tokens = PlayerTokenSettings()
         tokens.keys = [.init(id: nil, algorithm: .hs256, material: Data(secret).base64EncodedString())]
         settings.playerTokens = tokens

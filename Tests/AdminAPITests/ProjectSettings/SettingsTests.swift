@@ -72,7 +72,7 @@ import Testing
         #expect(settings.filter.threshold == FilterSettings().threshold)
         #expect(settings.submitSecret == nil)
         let bare = try await office.configure(["cors_origins": .null, "filter": .null]).settings
-        #expect(bare == ProjectSettings())
+        #expect(bare == .initial)
         #expect(try await office.lastNote()?.detail.contains("cors_origins: [\"*\"] → []") == true)
     }
 
@@ -98,7 +98,7 @@ import Testing
         ]
         #expect(found == expected)
         let project = try await office.administration.project(ProjectID("game")!, Office.chief)
-        #expect(project.settings == ProjectSettings())
+        #expect(project.settings == .initial)
         // Values are not repeated: one of them may be a secret.
         #expect(problem?.detail.contains("c2hvcnQ=") == false)
     }

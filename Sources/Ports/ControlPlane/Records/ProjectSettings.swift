@@ -10,6 +10,8 @@ package struct ProjectSettings: Hashable, Sendable {
     package var userRate: Rate?
     /// For each address (with IPv6, each /64).
     package var addressRate: Rate?
+    /// True: each player and address gets only a share of the project's limits, and secret keys keep a reserve.
+    package var fairShares: Bool?
     /// Origins from which browsers may call. `*` allows all; empty, none.
     package var corsOrigins: [String] = []
     /// If not empty, only these may call. Addresses, or ranges such as `10.0.0.0/8`.
@@ -40,6 +42,15 @@ package struct ProjectSettings: Hashable, Sendable {
     package var endpoints: [WebhookEndpoint] = []
 
     package init() {}
+
+    /// The settings of a new project. One that an earlier release created keeps the defaults.
+    package static var initial: ProjectSettings {
+        var settings = ProjectSettings()
+        settings.fairShares = true
+        return settings
+    }
+
+    package var hasFairShares: Bool { fairShares == true }
 
     package var pausesForHistory: Bool { hasHistoryBackpressure == true && history != .nothing }
 
@@ -112,6 +123,7 @@ extension ProjectSettings: Codable {
         case keyRate = "key_rate"
         case userRate = "user_rate"
         case addressRate = "address_rate"
+        case fairShares = "fair_shares"
         case corsOrigins = "cors_origins"
         case allowedAddresses = "allowed_addresses"
         case deniedAddresses = "denied_addresses"
@@ -131,6 +143,7 @@ extension ProjectSettings: Codable {
         keyRate = try members.decodeIfPresent(Rate.self, forKey: .keyRate)
         userRate = try members.decodeIfPresent(Rate.self, forKey: .userRate)
         addressRate = try members.decodeIfPresent(Rate.self, forKey: .addressRate)
+        fairShares = try members.decodeIfPresent(Bool.self, forKey: .fairShares)
         corsOrigins = try members.decodeIfPresent([String].self, forKey: .corsOrigins) ?? []
         allowedAddresses = try members.decodeIfPresent([String].self, forKey: .allowedAddresses) ?? []
         deniedAddresses = try members.decodeIfPresent([String].self, forKey: .deniedAddresses) ?? []

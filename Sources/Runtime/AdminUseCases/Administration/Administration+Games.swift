@@ -12,7 +12,7 @@ extension Administration {
         let id: ProjectID = newID()
         return try await carryOut(call) { now in
             let owner = try await existingTenant(tenant, call)
-            var settings = ProjectSettings()
+            var settings = ProjectSettings.initial
             settings.corsOrigins = ["http://localhost:*", "http://127.0.0.1:*"]
             let live = Project(id: id, tenant: tenant, name: name, settings: settings, createdAt: now)
             var twin = live

@@ -16,7 +16,9 @@ extension Administration {
             let owner = try await existingTenant(tenant, call)
             let quota = try await existingPlan(owner.plan).quota
             let change = try Project.create(
-                Project(id: id, tenant: tenant, name: name, environment: environment, createdAt: now), in: owner,
+                Project(
+                    id: id, tenant: tenant, name: name, environment: environment, settings: .initial, createdAt: now),
+                in: owner,
                 existing: quota.projects == nil ? [] : try await allProjects(of: tenant), quota: quota)
             if chosen != nil, call.administrator != .operator { try await checkNoDataRemains(under: id) }
             return change

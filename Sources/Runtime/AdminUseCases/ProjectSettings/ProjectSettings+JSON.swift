@@ -22,7 +22,8 @@ extension ProjectSettings {
     private func document(withSecrets: Bool) -> JSONValue {
         settingsObject([
             "rate": rate?.json, "key_rate": keyRate?.json, "user_rate": userRate?.json,
-            "address_rate": addressRate?.json, "cors_origins": .strings(corsOrigins),
+            "address_rate": addressRate?.json, "fair_shares": fairShares.map(JSONValue.boolean),
+            "cors_origins": .strings(corsOrigins),
             "allowed_addresses": .strings(allowedAddresses), "denied_addresses": .strings(deniedAddresses),
             "filter": [
                 "mode": .string(filter.mode.rawValue), "threshold": .integer(filter.threshold),

@@ -33,6 +33,7 @@ struct ProjectSettingsReader {
         settings.keyRate = Rate.read(reader, "key_rate")
         settings.userRate = Rate.read(reader, "user_rate")
         settings.addressRate = Rate.read(reader, "address_rate")
+        settings.fairShares = reader.flag("fair_shares") ? true : nil
         settings.corsOrigins =
             reader.texts("cors_origins", countMax: Self.originCountMax, Origin.problem) ?? []
         if settings.corsOrigins.contains("*"), settings.corsOrigins.count > 1 {

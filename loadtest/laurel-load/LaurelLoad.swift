@@ -9,10 +9,10 @@ struct LaurelLoad: ParsableCommand {
         abstract: "Load for Laurel, Redis and Valkey: scenarios as data, honest latencies, fair comparisons.",
         discussion: """
             Exit codes: 0 if every request was answered well (run), the answers agree (compare), nothing is lost \
-            (verify), every check passes (launch-day); 1 if not; 2 if it could not be found out; \
+            (verify), every check passes (launch-day, spoilsports); 1 if not; 2 if it could not be found out; \
             64 for a mistake in the command or in a file.
             """,
-        subcommands: [Run.self, Compare.self, Verify.self, Launch.self, Scenarios.self])
+        subcommands: [Run.self, Compare.self, Verify.self, Launch.self, Spoilsports.self, Scenarios.self])
 
     static func main() {
         do {

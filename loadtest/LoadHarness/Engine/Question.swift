@@ -9,9 +9,9 @@ package final class Question {
     private(set) var retryAfterSeconds: Double?
 
     /// - Parameter seconds: the timeout of a reply.
-    package init(_ target: Target, seconds: Int = 600) throws(HarnessError) {
+    package init(_ target: Target, from source: String? = nil, seconds: Int = 600) throws(HarnessError) {
         self.target = target
-        socket = try Socket.connect(target)
+        socket = try Socket.connect(target, from: source)
         Socket.setTimeout(socket, seconds: seconds)
         if target.wire == .resp, let key = target.keys.first { try Self.authenticate(socket, key: key) }
     }

@@ -3,8 +3,8 @@ internal import Glibc
 
 /// TCP connections as file descriptors.
 enum Socket {
-    /// Connects and waits for the result.
-    static func connect(_ target: Target) throws(HarnessError) -> Int32 {
+    /// Connects and waits for the result. `source` is one of this machine's IPv4 addresses.
+    static func connect(_ target: Target, from source: String? = nil) throws(HarnessError) -> Int32 {
         var hints = addrinfo()
         hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
         var list: UnsafeMutablePointer<addrinfo>?
@@ -16,7 +16,8 @@ enum Socket {
         var problem = ""
         while let address = candidate {
             let type = Int32(SOCK_STREAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue)
-            let socket = Glibc.socket(address.pointee.ai_family, type, 0)
+            let socket =
+                if let source { try bound(to: source).socket } else { Glibc.socket(address.pointee.ai_family, type, 0) }
             if socket >= 0 {
                 if Glibc.connect(socket, address.pointee.ai_addr, address.pointee.ai_addrlen) == 0 {
                     var one: Int32 = 1

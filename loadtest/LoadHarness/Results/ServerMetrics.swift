@@ -19,6 +19,8 @@ package struct ServerMetrics: Sendable {
         self.init(text)
     }
 
+    var residentBytes: Double? { values["process_memory_usage_bytes"] }
+
     /// What a counter or a histogram has grown by.
     package struct Growth: Codable, Hashable, Sendable {
         package var series: String

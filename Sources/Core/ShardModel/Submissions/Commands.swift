@@ -9,6 +9,8 @@ package import Leaderboards
     package var offlineSecondsMax: Int?
     /// The `AccountState.generation` of the guest or login who sent them, as the gateway knew it.
     package var accountGeneration: Int?
+    /// See `Sender.network`. Nil for a key, and if the project has no fair shares.
+    package var network: UInt64?
 
     package init(bytes: [UInt8] = [], submissions: [Submission] = []) {
         self.bytes = bytes
@@ -23,6 +25,7 @@ package import Leaderboards
         submissions.removeAll(keepingCapacity: true)
         offlineSecondsMax = nil
         accountGeneration = nil
+        network = nil
     }
 
     @inlinable package mutating func append(_ text: some Collection<UInt8>) -> Submission.Slice {

@@ -88,6 +88,7 @@ extension SubmissionBatch {
         var part = SubmissionBatch()
         part.offlineSecondsMax = offlineSecondsMax
         part.accountGeneration = accountGeneration
+        part.network = network
         part.submissions.reserveCapacity(indices.count)
         for index in indices {
             var submission = submissions[index]

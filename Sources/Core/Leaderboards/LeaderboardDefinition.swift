@@ -66,6 +66,10 @@ package struct LeaderboardDefinition: Hashable, Sendable {
     package var dimensions: [String]
     /// The dimensions that describe the run, such as `car`: each value has entries of its own.
     package var runDimensions: Set<String>
+    /// The values that new scores and memberships may have, for the dimensions that list them.
+    package var allowedValues: [String: [String]] = [:]
+    /// Nil for `attachmentByteCountLimit`.
+    package var attachmentByteCountMax: Int?
     package var expiry: Expiry
     package var contest = Contest()
     /// The name that people see in place of the id.
@@ -99,6 +103,14 @@ package struct LeaderboardDefinition: Hashable, Sendable {
     /// Maximum length of a dimension's value in UTF-8.
     package static let dimensionValueByteCountMax = 64
     package static let metadataByteCountMax = 1024
+    package static let attachmentByteCountLimit = 1 << 20
+    /// Maximum number of values that one dimension lists.
+    package static let allowedValueCountMax = 1000
+    /// Maximum length of all listed values together. A definition must fit into a log record several times.
+    package static let allowedValuesByteCountMax = 16 << 10
+
+    /// Whether it lists values or limits attachments, which needs log revision 3.
+    package var restrictsScores: Bool { !allowedValues.isEmpty || attachmentByteCountMax != nil }
 
     /// The time of the leaderboard's clock at a real time. Scores and seasons go by it.
     package func time(at now: Timestamp) -> Timestamp {
@@ -156,7 +168,9 @@ extension LeaderboardDefinition {
             if dimensions[..<index].contains(dimension) {
                 check.fail("dimensions[\(index)]", "duplicate", "Another dimension has the same name.")
             }
+            check.expectValues(of: dimension, at: "dimensions[\(index)].values")
         }
+        check.expect(attachmentByteCountMax, in: 0...Self.attachmentByteCountLimit, at: "max_attachment_bytes")
         return check.problems + expiry.problems() + contest.problems(in: self) + displayProblems()
     }
 

@@ -27,6 +27,26 @@ struct RuleCheck {
         if Set(names).count < names.count { fail(field, "duplicate", "A name occurs twice.") }
     }
 
+    mutating func expectValues(of dimension: String, at field: String) {
+        guard let values = definition.allowedValues[dimension]?.map({ Array($0.utf8) }) else { return }
+        let countMax = LeaderboardDefinition.allowedValueCountMax
+        let lengthMax = LeaderboardDefinition.dimensionValueByteCountMax
+        let totalMax = LeaderboardDefinition.allowedValuesByteCountMax
+        if definition.isCohort(dimension) {
+            fail(field, "invalid_value", "The tournament assigns the values of this dimension.")
+        } else if values.isEmpty || values.count > countMax {
+            fail(field, "range", "List 1 to \(countMax) values, or leave the list out to allow any.")
+        } else if values.contains(where: { $0.isEmpty || $0.count > lengthMax }) {
+            fail(field, "range", "A value must have 1 to \(lengthMax) bytes.")
+        } else if values.joined().contains(where: { $0 < 0x20 }) {
+            fail(field, "invalid_value", "A listed value can't have control characters.")
+        } else if Set(values).count < values.count {
+            fail(field, "duplicate", "A value occurs twice.")
+        } else if definition.allowedValues.values.joined().reduce(0, { $0 + $1.utf8.count }) > totalMax {
+            fail(field, "too_long", "The values of all dimensions can have at most \(totalMax) bytes together.")
+        }
+    }
+
     mutating func expectWindow(_ name: String, at field: String) {
         if definition.windows.contains(where: { $0.name == name && $0.snapshotsKept == nil && $0.schedule != .allTime })
         {

@@ -19,6 +19,8 @@ extension LeaderboardDefinition {
             draft.contest.builds.refused, since: base.contest.builds.refused, by: \.self)
         take(\.title)
         take(\.notations)
+        for dimension in dimensions { take(\.allowedValues[dimension]) }
+        take(\.attachmentByteCountMax)
         take(\.expiry.idleDays)
         take(\.expiry.seasonsKept)
         take(\.contest.builds.isRequired)
@@ -37,6 +39,8 @@ extension LeaderboardDefinition {
             ("title", title == new.title),
             ("format", notations.compactMapValues(\.format) == new.notations.compactMapValues(\.format)),
             ("unit", notations.compactMapValues(\.unit) == new.notations.compactMapValues(\.unit)),
+            ("dimensions", allowedValues == new.allowedValues),
+            ("max_attachment_bytes", attachmentByteCountMax == new.attachmentByteCountMax),
             ("rewards", contest.rewards == new.contest.rewards),
             ("hold_claims", contest.claimHold == new.contest.claimHold),
             ("tournament", contest.tournament == new.contest.tournament),

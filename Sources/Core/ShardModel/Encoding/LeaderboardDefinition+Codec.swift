@@ -2,7 +2,7 @@ import Leaderboards
 
 // A definition, in operations and manifests:
 //
-//   u8      layout version (1, or 2 to 4 if the last parts are needed)
+//   u8      layout version (1, or 2 to 5 if the last parts are needed)
 //   varint  definition version
 //   u8      tie rule
 //   u8      columns, then for each: run name, u8 type (or 128 plus its fixed decimals), u8 order, u8 operator,
@@ -17,15 +17,18 @@ import Leaderboards
 //   from version 2 on: varint days after which idle members expire, varint the day since when that holds, varint seasons kept;
 //           0 for none
 //   from version 3 on: the contest (Contest+Codec), i64 milliseconds that the test clock is ahead
-//   in version 4: the title, then each column's format and unit; each u8 1 and a run, or 0
+//   from version 4 on: the title, then each column's format and unit; each u8 1 and a run, or 0
+//   in version 5: for each dimension varint listed values and a run for each; varint the largest attachment plus 1, or 0
 extension LeaderboardDefinition: ByteCoded {
     private static let plainVersion: UInt8 = 1
-    private static let layoutVersion: UInt8 = 4
+    private static let layoutVersion: UInt8 = 5
 
     package func write(to writer: inout ByteWriter) {
-        let hasDisplay = title != nil || !notations.isEmpty
+        let hasDisplay = restrictsScores || title != nil || !notations.isEmpty
         let hasContest = hasDisplay || !contest.isEmpty || clockOffsetMilliseconds != 0
-        let layout: UInt8 = hasDisplay ? Self.layoutVersion : hasContest ? 3 : expiry.isEmpty ? Self.plainVersion : 2
+        let layout: UInt8 =
+            restrictsScores
+            ? Self.layoutVersion : hasDisplay ? 4 : hasContest ? 3 : expiry.isEmpty ? Self.plainVersion : 2
         writer.write(layout)
         writer.writeVarint(UInt64(version))
         writer.write(tie.rawValue)
@@ -42,6 +45,9 @@ extension LeaderboardDefinition: ByteCoded {
         contest.write(to: &writer)
         writer.write(clockOffsetMilliseconds)
         if hasDisplay { writeDisplay(to: &writer) }
+        guard restrictsScores else { return }
+        for dimension in dimensions { writer.writeRuns(allowedValues[dimension] ?? []) }
+        writer.writeOptional(count: attachmentByteCountMax)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -57,7 +63,14 @@ extension LeaderboardDefinition: ByteCoded {
         if layout >= 3 {
             (contest, clockOffsetMilliseconds) = (try reader.readValue(), try reader.read())
         }
-        if layout == Self.layoutVersion { try readDisplay(from: &reader) }
+        if layout >= 4 { try readDisplay(from: &reader) }
+        if layout >= 5 {
+            for dimension in dimensions {
+                let values = try reader.readStrings()
+                if !values.isEmpty { allowedValues[dimension] = values }
+            }
+            attachmentByteCountMax = try reader.readOptionalCount()
+        }
         // Other checks may depend on the version of the time zone data; these never do.
         guard 1...Score.columnCountMax ~= columns.count, windows.count <= Self.windowCountMax,
             dimensions.count <= Self.dimensionCountMax

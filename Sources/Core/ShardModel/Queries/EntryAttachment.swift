@@ -1,6 +1,8 @@
+import Leaderboards
+
 /// Opaque bytes that came with the score that set an entry, such as a ghost or a proof.
 package struct EntryAttachment: Hashable, FieldCoded {
-    package static let byteCountMax = 1 << 20
+    package static let byteCountMax = LeaderboardDefinition.attachmentByteCountLimit
 
     /// The first 16 bytes of its SHA-256. Empty if the entry has no attachment.
     package var digest: [UInt8] = []

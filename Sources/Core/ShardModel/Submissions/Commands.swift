@@ -184,6 +184,8 @@ package enum Objection: UInt8, ByteCodedCase {
     case scoreStruck = 34
     /// A deleted leaderboard lacks bans, strikes or claims of the copy that a partial restore put in its place.
     case copyOutdated = 45
+    /// The definition lists the dimension's values, and this isn't one.
+    case unlistedValue = 50
 }
 
 extension Submission {

@@ -117,6 +117,9 @@ extension Problem {
                 .unavailable, "An erasure or atomic submission is in the way, or took too long. Nothing was changed.",
                 retryAfter: 1)
         case .copyOutdated: self.init(.versionConflict, DeletedLeaderboard.outdatedAdvice)
+        case .unlistedValue:
+            self.init(
+                .invalidValue, at: "dimensions", "The leaderboard's definition lists the values that are allowed.")
         case .mustDecide: self.init(.tooMany, "An atomic submission may be for one tournament at most.")
         case .plainSet: self.init(.invalidValue, "This needs a leaderboard with a definition, not a plain sorted set.")
         case .olderNodes: self.init(.invalidValue, "This is possible after all nodes have been upgraded.")

@@ -17,6 +17,14 @@ package struct ErasedPlaces: Hashable, FieldCoded {
             .optionalCount(\.cohort), .optionalCount(\.rank), .flag(\.isHidden))
     }
 
+    /// A pseudonym continues with 16 hexadecimal digits.
+    package static let pseudonymPrefix = "erased-"
+
+    package static func isPseudonym(_ user: String) -> Bool {
+        let digits = user.dropFirst(pseudonymPrefix.count)
+        return user.starts(with: pseudonymPrefix) && digits.count == 16 && digits.allSatisfy(\.isHexDigit)
+    }
+
     package var season: String?
     package var places: [Place] = []
     /// The offset of the next page.

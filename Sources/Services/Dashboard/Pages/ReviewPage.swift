@@ -138,10 +138,7 @@ struct ReviewPage: SimplePage {
 
     /// An erased player's review has a pseudonym, and no score in the history.
     private func canStrike(_ review: Review) -> Bool {
-        let (user, prefix) = (review.finding.user, "erased-")
-        let digits = user.dropFirst(prefix.count)
-        let isPseudonym = user.starts(with: prefix) && digits.count == 16 && digits.allSatisfy(\.isHexDigit)
-        return strikable.contains(review.key.id) && !review.isStruck && !isPseudonym
+        strikable.contains(review.key.id) && !review.isStruck && !ErasedPlaces.isPseudonym(review.finding.user)
     }
 
     private func strikeButton(_ review: Review) -> HTML {

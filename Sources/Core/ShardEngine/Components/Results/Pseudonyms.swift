@@ -8,7 +8,7 @@ import ShardModel
 /// To the rest of the shard, it is a player without entries. It follows from the seeded hash of the former name, which
 /// the leaderboard keeps anyway, so an erasure that a partial restore repeats leads to the same one.
 struct Pseudonym {
-    static let prefix = Array("erased-".utf8)
+    static let prefix = Array(ErasedPlaces.pseudonymPrefix.utf8)
     /// A player's further erasures share the last pseudonym.
     static let generationMax = 63
 

@@ -34,9 +34,11 @@ extension Shard {
 
     /// Finds the Redis keys among the stored keys that are named like parts, which takes their definitions. Call this
     /// before serving a restored shard. An unreadable key is identified when it's loaded.
-    package func identifyParts(definition: (StoredLeaderboard) -> LeaderboardDefinition?) {
+    package func identifyParts<Failure>(definition: (StoredLeaderboard) throws(Failure) -> LeaderboardDefinition?)
+        throws(Failure)
+    {
         for case .stored(let stored) in leaderboards.values where stored.kind.isPart && stored.kind.mayBeClientKey {
-            if let definition = definition(stored) { identify(stored, as: KeyKind(stored.key, definition)) }
+            if let definition = try definition(stored) { identify(stored, as: KeyKind(stored.key, definition)) }
         }
     }
 

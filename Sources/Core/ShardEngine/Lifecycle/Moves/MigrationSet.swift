@@ -35,7 +35,7 @@ package struct MigrationSet: Sendable {
         }
         (recordNumber, time) = (manifest.number, manifest.time)
         self.division = division?.step
-        shard.identifyParts { try? division?.loader.description(of: $0).definition }
+        try shard.identifyParts { stored throws(LoadError) in try division?.loader.description(of: stored).definition }
         let goes: (String) -> Bool = { projects?.contains($0) ?? true }
         // Parts are adjacent, so that `ArrivedBoards` has their definition once.
         for stored in manifest.leaderboards.sorted(by: { $0.key < $1.key }) {

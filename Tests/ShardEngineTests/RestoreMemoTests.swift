@@ -35,6 +35,22 @@ struct RestoreMemoTests {
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 
+    @Test("A full list of erasures drops its oldest, and says up to when")
+    func fullList() throws {
+        var log = Shard(id: ShardID(0)).erasureLog
+        log.entryCountMax = 4
+        let times = (0..<10).map { Examples.start.advanced(by: .seconds($0)) }
+        for (number, time) in times.enumerated() {
+            var record = log.shard.makeRecord(at: time)
+            try log.listErasure(of: [UInt8(number)], .complete, in: "p", into: &record)
+        }
+        var list = ErasureList()
+        let page = log.erasures(of: "p", from: 0)
+        list.add(page)
+        #expect(page.entries.map(\.at) == Array(times[6...]))
+        #expect(list.hasGap(from: times[6]) && !list.hasGap(from: times[7]))
+    }
+
     @Test("Beyond the limit of tombstones, commitments are unknown rather than absent")
     func overflow() throws {
         let shard = Shard(id: ShardID(0))

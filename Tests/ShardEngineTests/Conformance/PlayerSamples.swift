@@ -222,7 +222,8 @@ struct ErasureLogSample: StateSample {
     var contract: Contract {
         Contract(
             scope: .project, endedBy: [], isRestored: false, erasure: .keepsAnonymously, selfErasure: .keepsAnonymously,
-            purge: .removes, export: .omits(because: "It has only hashes"), payer: .nobody(because: "Entries expire"))
+            purge: .removes, export: .omits(because: "It has only hashes"),
+            payer: .nobody(because: "A project has a limited number"))
     }
 
     func fill(_ project: TestProject) throws {

@@ -236,6 +236,8 @@ extension RestoreUpload.Obstacle {
         switch self {
         case .unknownCommitments(let id):
             Failure(.refused, "\(id) can't be restored: the node couldn't keep all its later bans and claims.")
+        case .unknownErasures:
+            Failure(.refused, "The project has erased more players since then than it remembers. Use a later backup.")
         case .keepsChanging(let id):
             Failure(
                 .unavailable,

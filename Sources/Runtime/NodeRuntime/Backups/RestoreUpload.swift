@@ -27,6 +27,7 @@ package struct RestoreUpload {
 
     package enum Obstacle: Error {
         case unknownCommitments(id: String)
+        case unknownErasures
         case keepsChanging(id: String)
         case trashIsFull(id: String)
         case unreadableResponse
@@ -92,6 +93,7 @@ package struct RestoreUpload {
         let batches = try source.batches(only: key, among: shardCount, at: SystemClock().now())
         if batches.isEmpty { return }
         let erased = try await readNewErasures()
+        guard source.isCovered(by: erasures) else { throw Obstacle.unknownErasures }
         try await begin()
         if origin != project, !isDry, !hasSentBans {
             for (index, user) in source.bans(without: erased).enumerated() {

@@ -80,6 +80,9 @@ package struct ErasureList: Sendable {
         add(Entry(player: try IDHash.decode(Array(sha256.prefix(8))), at: time))
     }
 
+    /// Whether the list was too long to keep all erasures since then.
+    func hasGap(from start: Timestamp) -> Bool { times[Self.gap].map { $0 >= start } ?? false }
+
     func hasAny(from start: Timestamp) -> Bool { latest >= start }
 
     func contains(_ name: UnsafeRawBufferPointer, from start: Timestamp) -> Bool {
@@ -105,6 +108,8 @@ package struct ErasureList: Sendable {
         latest = max(latest, entry.at)
     }
 
+    /// Takes the place of the entries that a full list has dropped, with the time of the last.
+    static let gap = IDHash(of: [UInt8](repeating: 0, count: 256))
     static let entryPrefix = [UInt8(ascii: "1")]
     static let headNote = [UInt8(ascii: "2")]
     static let pageCountMax = 8192

@@ -4,6 +4,10 @@ import ShardModel
 /// Keeps a project's `ErasureList`. Precondition: `missingErasures` returns nothing.
 struct ErasureLog {
     let shard: Shard
+    /// The most entries of a project. An erasure adds two to eight.
+    var entryCountMax = 1_000_000
+
+    init(shard: Shard) { self.shard = shard }
 
     func missingErasures(of project: String) -> [MissingPiece] {
         shard.missingWhole(ErasureList.tombstone(of: project).trashKey).map { [$0] } ?? []
@@ -38,7 +42,14 @@ struct ErasureLog {
             guard let key = tombstone.members.notes.firstKey(from: ErasureList.entryPrefix),
                 let oldest: ErasureList.Entry = tombstone.members.notes.decoded(key)
             else { return }
-            guard oldest.at.advanced(by: Tombstones.retention) < record.time else { return }
+            if oldest.at.advanced(by: Tombstones.retention) >= record.time {
+                let next = Int(clamping: ValueNote.number(in: key.dropFirst())) + 1
+                guard number + hashes.count - next >= entryCountMax, shard.mayWrite(revision: 3),
+                    let second: ErasureList.Entry = tombstone.members.notes.decoded(ErasureList.entryNote(next))
+                else { return }
+                let gap = ErasureList.Entry(player: ErasureList.gap, at: max(oldest.at, second.at))
+                shard.setNote(ErasureList.entryNote(next), gap.encoded, in: tombstone, &record)
+            }
             shard.setNote(key, nil, in: tombstone, &record)
         }
     }
@@ -83,7 +94,7 @@ extension ErasureLog: ShardComponent {
     static var storage: [ComponentStorage] {
         [.keys(.tombstone), .notes(["1": ErasureList.Entry.self, "2": ErasureList.Head.self])]
     }
-    static let payer = Payer.operator
+    static let payer = Payer.allowance
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {

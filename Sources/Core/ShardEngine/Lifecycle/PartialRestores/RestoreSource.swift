@@ -138,6 +138,11 @@ package struct RestoreSource {
         return reconciliation.run(repeating: erased(in: all, erasures), &record)
     }
 
+    /// Whether the list has all erasures since the backup.
+    package func isCovered(by erasures: ErasureList) -> Bool {
+        !erasures.hasGap(from: shard.time.advanced(by: .zero - Self.clockMargin))
+    }
+
     package func hasErasedPlayers(in batch: RestoreBatch, _ erasures: ErasureList) throws -> Bool {
         try !erased(in: leaderboards(of: batch), erasures).isEmpty
     }

@@ -5,6 +5,8 @@ import unittest
 from unittest import mock
 
 from described.description import OPERATIONS
+from sweep.admin_routes import API as ADMIN_API
+from twin import admin_routes
 from twin.batch import INTERRUPTIONS, Batch
 from twin.definitions import EXTRA_FEATURES
 from twin.events import Journal
@@ -61,6 +63,11 @@ class Twin(unittest.TestCase):
         batch = self.play(Batch(list(range(40)), 300))
         self.assertEqual(uncalled_routes(batch.writes), set(WITHOUT_STEP), "A route that changes state needs a step or a reason.")
         self.assertEqual([outcome for outcome in OUTCOMES if batch.seen[outcome] < 3], [])
+
+    def test_an_admin_route_that_changes_state_has_a_step_or_a_reason(self) -> None:
+        routes = {f"{method.upper()} {path.removeprefix('/admin/v1')}" for path, methods in ADMIN_API["paths"].items()
+                  for method in methods if method not in ("get", "parameters")}
+        self.assertEqual(routes, admin_routes.WITH_STEP.union(*admin_routes.WITHOUT_STEP.values()))
 
     def test_replays_carry_over_entries_from_before_the_history_was_kept(self) -> None:
         self.assertGreaterEqual(self.play(Batch([147, 306, 369], 300, set(EXTRA_FEATURES))).seen["entry carried over"], 3)

@@ -89,6 +89,15 @@ struct ErasureFenceTests {
         #expect(shard.fences.projectsWithPendingErasures == [])
     }
 
+    @Test("Players leave half of the pending erasures to moderators")
+    func reserve() throws {
+        for number in 0..<ErasureFences.pendingCountMax / 2 {
+            try project.step(.begin, of: Array("\(number)".utf8), attempt: 1, .keepingBans)
+        }
+        #expect(throws: busy) { try project.step(.begin, attempt: 1, .keepingBans) }
+        #expect(try project.step(.begin, attempt: 1) != nil)
+    }
+
     @Test("A project has a limited number of fences and pending erasures")
     func limits() throws {
         let (fences, now) = (shard.fences, project.now)

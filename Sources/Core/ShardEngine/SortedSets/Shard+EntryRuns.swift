@@ -62,7 +62,9 @@ extension Shard {
         run entries: UnsafeBufferPointer<SortedSet.Lookup>, of set: SortedSet, _ record: borrowing RecordBuilder
     ) -> Bool {
         let leaderboard = set.leaderboard
-        guard set.isPlain, !set.isAdopted, leaderboard.allTime.takesScoresOnly else { return false }
+        guard set.isPlain, !set.isAdopted, leaderboard.allTime.takesScoresOnly,
+            !fences.hasAny(in: leaderboard.key.project)
+        else { return false }
         var recordBytes = record.byteCount
         var storedBytes = entries.count * leaderboard.rules.entryBytes
         for entry in entries {

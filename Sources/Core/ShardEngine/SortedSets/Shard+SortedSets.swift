@@ -34,6 +34,7 @@ extension Shard {
         seed: UInt64, isExempt: Bool = false, into record: inout RecordBuilder
     ) throws(Refusal) -> SetChange {
         guard admits(memberOf: member.count) else { throw .unknownUser }
+        if !isExempt, fences.omits(member, in: key.project, at: record.time) { return .unchanged }
         let target: SortedSet
         if let set {
             target = set
@@ -70,6 +71,7 @@ extension Shard {
     ) -> Double? {
         let leaderboard = set.leaderboard
         guard set.isPlain, !set.isAdopted, amount.isFinite, admits(memberOf: member.count),
+            !fences.omits(member, in: leaderboard.key.project, at: record.time),
             (try? quotas.requireBudget(forEntryOf: member, known: known, in: leaderboard)) != nil
         else { return nil }
         let slot = known ?? leaderboard.members.member(named: member)
@@ -181,6 +183,7 @@ extension Shard {
         // A tournament may need sealed seasons, which nobody has loaded for this command.
         if set.leaderboard.form.isTournament { throw .leaderboardExists }
         if set.leaderboard.kind.isInTrash { throw .unknownLeaderboard }
+        if fences.omits(member, in: set.leaderboard.key.project, at: record.time) { return .unchanged }
         try submit(score, of: member, to: set.leaderboard, into: &record)
         guard spareOutcome.isAccepted else { return .unchanged }
         guard let previous = spareOutcome.previousScore else { return .added }

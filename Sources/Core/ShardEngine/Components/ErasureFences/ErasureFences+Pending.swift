@@ -4,7 +4,7 @@ package import ShardModel
 // A project's pending erasures are the notes of a tombstone, in the shard of its `ErasureList`. The tombstone exists
 // only while there are any, so the index of keys shows where work is left.
 extension ErasureFences {
-    /// For one project.
+    /// For one project. Players' own erasures leave half of them to moderators.
     static let pendingCountMax = 1000
     private static let pendingPrefix: [UInt8] = [0xA0]
 
@@ -39,7 +39,8 @@ extension ErasureFences {
         switch step {
         case .begin:
             guard shard.mayWrite(revision: 3) else { break }
-            guard stored != nil || all().count < Self.pendingCountMax else { throw .objection(.busy) }
+            let countMax = Self.pendingCountMax / (erasure.kind == .complete ? 1 : 2)
+            guard stored != nil || all().count < countMax else { throw .objection(.busy) }
             next = erasure
             if stored?.kind == .complete { next?.kind = .complete }
         case .resume:

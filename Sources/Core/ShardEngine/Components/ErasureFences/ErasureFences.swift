@@ -10,6 +10,8 @@ package struct ErasureFences {
         /// Once the fence is lifted, it refuses only tokens from before this generation of the account.
         var generation: Int
         var expiresAt: Timestamp
+        /// Keys with this number or a higher one were created, renamed or stored after the fence was raised.
+        var firstNumber = UInt32.max
     }
 
     struct State {
@@ -33,21 +35,43 @@ package struct ErasureFences {
 
     @inline(__always) var isEmpty: Bool { shard.states.fences.projects.isEmpty }
 
+    @inline(__always) func hasAny(in project: @autoclosure () -> String) -> Bool {
+        !isEmpty && state.projects[project()] != nil
+    }
+
     package func raise(for user: [UInt8], in project: String, at now: Timestamp) throws(Refusal) {
         prune(at: now)
         guard state.projects[project]?.count ?? 0 < Self.fenceCountMax else { throw .objection(.busy) }
         state.projects[project, default: [:]][IDHash(of: user)] = Fence(
-            isRaised: true, generation: 0, expiresAt: now.advanced(by: Self.raisedLifetime))
+            isRaised: true, generation: 0, expiresAt: now.advanced(by: Self.raisedLifetime),
+            firstNumber: shard.nextNumber)
     }
 
-    /// Returns false if the shard has no such fence, and so may have taken the player's writes.
+    /// Returns false if the player may have entries again: the fence was lost, or Redis has copied one past the sweep.
     package func lift(for user: [UInt8], in project: String, generation: Int, at now: Timestamp) -> Bool {
         let player = IDHash(of: user)
         guard let fence = state.projects[project]?[player] else { return false }
         state.projects[project]?[player] = Fence(
             isRaised: false, generation: max(generation, fence.generation),
             expiresAt: now.advanced(by: Self.liftedLifetime))
-        return true
+        return !stride(from: fence.firstNumber, to: shard.nextNumber, by: 1).contains { number in
+            guard case .resident(let set) = shard.leaderboards[number], set.kind == .sortedSet,
+                set.key.project == project, !set.isExpired(at: now), !shard.moves.isAway(set.key)
+            else { return false }
+            return user.withUnsafeBytes { SortedSet(leaderboard: set).score(of: $0) } != nil
+        }
+    }
+
+    /// Whether a Redis command must leave the member out. Refusing would let any guest fail a command for many players.
+    @inline(__always)
+    func omits(_ member: UnsafeRawBufferPointer, in project: @autoclosure () -> String, at now: Timestamp) -> Bool {
+        !isEmpty && isRaised(for: member, in: project(), at: now)
+    }
+
+    @inline(never)
+    private func isRaised(for user: UnsafeRawBufferPointer, in project: String, at now: Timestamp) -> Bool {
+        prune(at: now)
+        return state.projects[project]?[IDHash(of: user)]?.isRaised == true
     }
 
     /// - Parameter generation: of the account, as the gateway knew it. Nil unless the write is a guest's or a login's

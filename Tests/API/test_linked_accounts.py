@@ -276,6 +276,36 @@ class LinkedAccounts(PlayerTest):
                 self.do("DELETE", ban)
                 self.assertEqual(self.scores(key), {f"_club:{key}": 5})
 
+    def test_a_guests_ban_in_an_adopted_set_covers_a_login_that_they_link_later(self):
+        self.adopt("after*")
+        for key, scope in [("after1", "/v1"), ("after2", "/v1/leaderboards/after2")]:
+            with self.subTest(scope):
+                guest = self.sign_in()
+                self.do("PUT", ban := f"{scope}/hidden/{guest['user']}")
+                self.assertNotIn("code", self.link(guest, key))
+                self.redis(f"ZADD {key} 5 _club:{key}")
+                self.assertEqual(self.scores(key), {})
+                self.do("DELETE", ban)
+                self.assertEqual(self.scores(key), {f"_club:{key}": 5})
+
+    def test_redis_commands_do_not_carry_a_player_past_their_erasure(self):
+        fillers = [f"m{number}" for number in range(5000)]
+        self.addCleanup(self.redis, f"DEL {' '.join(fillers)}")
+        self.redis("\r\n".join(f"ZADD {key} 1 bob" for key in fillers))
+        self.adopt("a-adopted")
+        self.create("a-defined")
+        self.redis("ZADD z-source 1 bob 2 kim")
+        cursor = self.node.ask("DELETE", "/v1/users/kim")["next"]
+        for key in ("a-plain", "a-adopted", "a-defined"):
+            self.redis(f"ZADD {key} 2 kim 1 bob\r\nZADD {key} 3 kim\r\nZADD {key} 4 kim")
+            self.assertEqual(self.scores(key), {"bob": 1})
+        self.redis("ZINCRBY a-plain 1 kim\r\nZINCRBY a-new 1 kim\r\nZUNIONSTORE a-stored 1 z-source\r\nRENAME z-source a-renamed")
+        self.assertEqual(self.scores("a-plain"), {"bob": 1})
+        while cursor:
+            cursor = self.node.ask("DELETE", f"/v1/users/kim?cursor={cursor}")["next"]
+        self.redis("ZADD a-plain 5 kim")
+        self.assertEqual([self.scores(key) for key in ("a-stored", "a-renamed", "a-plain")], [{"bob": 1}, {"bob": 1}, {"bob": 1, "kim": 5}])
+
     def test_an_erased_or_empty_account_is_linked_with_its_bans(self):
         self.create("return")
         self.node.on("return", "PUT /rules", {"rules": [{"rule": "beyond", "score": 100, "then": "hide"}]})

@@ -227,7 +227,7 @@ struct MessageTests {
                 "strikes", "watch-scores", "strike",
                 "purge-project", "player-data", "account", "account-change", "signing-key", "adopt-signing-key",
                 "devices", "device-change", "device-key-change",
-                "links", "presence", "ban-causes", "relink",
+                "links", "presence", "moderated-keys", "ban-causes", "relink",
                 "listed-for-player", "adopt-sets", "adopted-sets", "hiding-causes", "hiding-heirs", "hiding-update",
                 "season-result",
                 "confirm-result", "upgrade-claim", "replay-players",

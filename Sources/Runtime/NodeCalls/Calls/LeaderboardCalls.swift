@@ -18,7 +18,7 @@ package enum LeaderboardCalls {
         StrikesQuestion.self, ScoreWatchRequest.self, StrikeRequest.self, PurgeRequest.self, PlayerDataRequest.self,
         AccountQuestion.self, AccountRequest.self, SigningKeyQuestion.self, SigningKeyRequest.self,
         DevicesQuestion.self, DeviceRequest.self, DeviceKeyRequest.self,
-        LinksQuestion.self, PresenceQuestion.self, BanCausesRequest.self, LinkRequest.self,
+        LinksQuestion.self, PresenceQuestion.self, ModeratedKeysQuestion.self, BanCausesRequest.self, LinkRequest.self,
         ListedForPlayerQuestion.self, AdoptionRequest.self, AdoptionsQuestion.self,
         HidingOriginQuestion.self, HidingHeirsQuestion.self, HidingUpdateRequest.self,
         ResultQuestion.self, ConfirmationRequest.self, ClaimUpgradeRequest.self, DraftPlayersQuestion.self,

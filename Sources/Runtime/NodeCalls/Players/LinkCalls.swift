@@ -36,6 +36,19 @@ struct PresenceQuestion: LeaderboardQuestion, FieldCoded {
     static let layout = Layout(Self.init, .value(\.key), .value(\.options), .value(\.ids))
 }
 
+/// Asks the shard of a key for `Adoptions.keysHidingAccounts`.
+struct ModeratedKeysQuestion: LeaderboardQuestion, FieldCoded {
+    static let operation: PeerOperation = "moderated-keys"
+
+    let key: LeaderboardKey
+
+    func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [LeaderboardKey] {
+        shard.adoptions.keysHidingAccounts(in: key.project)
+    }
+
+    static let layout = Layout(Self.init, .value(\.key))
+}
+
 struct BanCausesRequest: LeaderboardChange, FieldCoded {
     static let operation: PeerOperation = "ban-causes"
 

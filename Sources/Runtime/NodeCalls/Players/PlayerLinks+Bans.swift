@@ -93,7 +93,7 @@ extension PlayerLinks {
     }
 
     /// With the time, a new leaderboard of the same id starts without causes. A sorted set has no time.
-    private static func scope(_ id: String, createdAt: Timestamp? = nil) -> [UInt8] {
+    static func scope(_ id: String, createdAt: Timestamp? = nil) -> [UInt8] {
         Array("\(createdAt?.milliseconds ?? 0) \(id)".utf8)
     }
 
@@ -124,11 +124,11 @@ extension PlayerLinks {
         return causes.isEmpty ? nil : causes
     }
 
-    private func banOrigins(of id: [UInt8], under set: String) async throws -> [String] {
+    func banOrigins(of id: [UInt8], under set: String) async throws -> [String] {
         try await service.answer(HidingOriginQuestion(key: key(set), user: id)).value.first?.banOrigins() ?? []
     }
 
-    private func storedCauses(of id: [UInt8], in scope: [UInt8]) async throws -> [[UInt8]] {
+    func storedCauses(of id: [UInt8], in scope: [UInt8]) async throws -> [[UInt8]] {
         let request = BanCausesRequest(project: project, change: .settle, id: id, scope: scope, presumed: UserNames([]))
         return try await service.apply(request).value.ids
     }

@@ -32,7 +32,31 @@ extension PlayerLinks {
             for (id, found) in try await presenceEverywhere(of: [login]) where !found.banned.isEmpty { all.insert(id) }
         }
         for scope in all { try await change(.add, login, linked, on: scope, presumed: presumed[scope]) }
+        try await extendBans(of: linked)
         return linked
+    }
+
+    /// Makes a guest's bans cover a new login where Redis could give it entries of its own.
+    private func extendBans(of account: AccountState) async throws {
+        if try await service.adoptions(of: project).isEmpty { return }
+        let guest = account.user
+        var scopes: [String?] = []
+        if try await service.isBanned(guest, in: project), try await hasRoomForBans() { scopes.append(nil) }
+        for key in try await moderatedKeys() {
+            let present = try await presence(of: [guest], on: key.id)
+            guard present.createdAt == nil, !present.banned.isEmpty else { continue }
+            if try await banOrigins(of: guest, under: key.id).contains(key.id) { scopes.append(key.id) }
+        }
+        for scope in scopes {
+            let causes = try await storedCauses(of: guest, in: scope.map { Self.scope($0) } ?? [])
+            try await change(.add, causes.first ?? guest, account, on: scope)
+        }
+    }
+
+    /// Each link can ban another ID, so one player could otherwise fill the project's list, which moderators need.
+    private func hasRoomForBans() async throws -> Bool {
+        let limit = Bans.bannedCountMax / 2
+        return try await service.banned(project: project, after: nil, limit: limit).count < limit
     }
 
     /// The leaderboards that hide a login's player, with nil for the project. Nil if the login is in use.
@@ -44,10 +68,7 @@ extension PlayerLinks {
         let ids = account.user == login ? [login] : [login, account.user]
         var scopes: Set<String?> = []
         if try await !bans(among: ids, on: nil).banned.isEmpty {
-            guard account.hasLogin else { return nil }
-            // Each link bans another guest, so one account could otherwise fill the list that moderators need.
-            let limit = Bans.bannedCountMax / 2
-            guard try await service.banned(project: project, after: nil, limit: limit).count < limit else { return nil }
+            guard account.hasLogin, try await hasRoomForBans() else { return nil }
             scopes.insert(nil)
         }
         let found = try await presenceEverywhere(of: ids)

@@ -98,11 +98,7 @@ package struct PlayerLinks: Sendable {
     /// Asks every leaderboard and sorted set of the project, and returns those that may have something, by id.
     func presenceEverywhere(of ids: [[UInt8]]) async throws(ServiceError) -> [String: PlayerPresence] {
         var found: [String: PlayerPresence] = [:]
-        // The bans of an adopted set outlast it.
-        let moderated = try await service.keysOfShards(of: project).concurrentMap { key throws(ServiceError) in
-            try await service.answer(ReviewedBoardsQuestion(key: key, scope: .reviews)).value.map(\.key)
-        }
-        var unlisted = Set(moderated.joined())
+        var unlisted = Set(try await moderatedKeys())
         var last: String?
         repeat {
             let keys = try await service.keys(ofProject: project, after: last, countMax: 1000)
@@ -116,6 +112,14 @@ package struct PlayerLinks: Sendable {
             last = keys.last?.id
         } while last != nil
         return found
+    }
+
+    /// The keys of sorted sets that hide guests or logins. Such a ban outlasts its set.
+    func moderatedKeys() async throws(ServiceError) -> [LeaderboardKey] {
+        let found = try await service.keysOfShards(of: project).concurrentMap { key throws(ServiceError) in
+            try await service.run(ModeratedKeysQuestion(key: key)) { $0 == .unknownOperation } ?? []
+        }
+        return found.joined().sorted()
     }
 
     func key(_ leaderboard: String) -> LeaderboardKey { LeaderboardKey(project: project, id: leaderboard) }

@@ -1,4 +1,4 @@
-import Leaderboards
+package import Leaderboards
 import RankTrees
 import ShardModel
 
@@ -75,12 +75,14 @@ extension Adoptions {
         return accounts.flatMap(\.adoptions.cases.keys).map { key in
             let reviews = reviews(ofSet: key)
             let openCount = reviews.count { $0.state == .open }
-            // A link finds the bans that it must carry by this list, because their set may not exist.
-            let hasLinkableBan = shard.usage[key.project]?.adoptions.cases[key]?.values.contains { player in
-                player.isBanned && player.user.withUnsafeBytes { $0.isGuest || $0.mayBeLogin }
-            }
-            let isListed = !reviews.isEmpty || hasLinkableBan == true
-            return (key, ReviewSummary(hasRules: false, hasReviews: isListed, openCount: openCount))
+            return (key, ReviewSummary(hasRules: false, hasReviews: !reviews.isEmpty, openCount: openCount))
+        }
+    }
+
+    /// The keys under which a guest or a login is hidden, in no order.
+    package func keysHidingAccounts(in project: String) -> [LeaderboardKey] {
+        (shard.usage[project]?.adoptions.cases ?? [:]).compactMap { key, players in
+            players.values.contains { $0.hides && $0.user.withUnsafeBytes { $0.isGuest || $0.mayBeLogin } } ? key : nil
         }
     }
 

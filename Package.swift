@@ -91,8 +91,8 @@ let modules: [Target] = [
         "EventHistories", "Events", "Formats", "Leaderboards", "Logging", "NameRules", "NodeCalls", "ShardModel",
         "StoragePorts", "Tenancy", "UseCases"),
     target(
-        "Sources/Runtime/HTTPServing", "Formats", "HTTPTypes", "HummingbirdCore", "Logging", "NIOCore", "NIOHTTP1",
-        "NIOHTTPTypes", "NIOHTTPTypesHTTP1", "NIOPosix", "NIOSSL", "NIOTLS", "NodeCalls", "ServiceLifecycle"),
+        "Sources/Runtime/HTTPServing", "Formats", "HTTPTypes", "HummingbirdCore", "Leaderboards", "Logging", "NIOCore",
+        "NIOHTTP1", "NIOHTTPTypes", "NIOHTTPTypesHTTP1", "NIOPosix", "NIOSSL", "NIOTLS", "NodeCalls", "ServiceLifecycle"),
     target(
         "Sources/Runtime/IdentityProviders", "Admission", "AsyncIO", "Cryptography", "Leaderboards", "PageParts",
         "Tenancy"),

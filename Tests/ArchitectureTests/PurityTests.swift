@@ -10,6 +10,8 @@ enum Purity {
         ("DequeModule", "Sources/Core/"),
         // The names of time zones, and the rules that a program installs at its start; see docs/decisions/0003.
         ("Synchronization", "Sources/Core/Leaderboards/Time/TimeZoneRules.swift"),
+        // Gates and budgets are shared by all threads.
+        ("Synchronization", "Sources/Core/Leaderboards/Sharing/"),
         ("Foundation", "Sources/Core/Leaderboards/Time/TimeZoneRules.swift"),
         // Unicode tables that are part of the program.
         ("_FoundationICU", "Sources/Core/NameRules/ICU.swift"),

@@ -124,8 +124,7 @@ struct FairnessTests {
     @Test("a project that has too much waiting is told so, and another is not")
     func overload() async throws {
         let place = makePlace()
-        place.configuration.queuedOfProjectMax = 3
-        place.configuration.queuedMax = 5
+        place.configuration.queuedMax = 6
         try await place.run { node async throws in
             let journal = Journal()
             let works = (0..<6).map { _ in work(heavy, cost: 60, journal) }

@@ -28,7 +28,7 @@ struct WriteBacklogTests {
     @Test("wait for later records, up to a limit")
     func waiting() async throws {
         try await withFullRecord { place, node in
-            let pipelines = (0...WriteBacklog.bounds.countOfProjectMax).map {
+            let pipelines = (0...WriteBacklog.bounds.countMax / 2).map {
                 node.start(TestWork(.enter("player \($0)"), pipelinedCount: 1))
             }
             #expect(await pipelines.last?.end() == .overloaded(retryAfter: 1))

@@ -107,7 +107,7 @@ struct ScriptRollbackTests {
 
     @Test("A project waits for other projects until it has paid for a long script")
     func fairness() {
-        var queue = FairQueue(FairQueue.Bounds(quantum: 10, countOfProjectMax: 10, countMax: 10))
+        var queue = FairQueue(FairQueue.Bounds(quantum: 10, countMax: 10))
         queue.charge("scripts", cost: 100)
         queue.beginTurn()
         let isAdmitted = queue.admits("scripts", cost: 1)

@@ -15,9 +15,7 @@ package struct NodeConfiguration: Sendable {
     package var waitersMax = 20_000
     /// How many commands of a project a shard runs before other projects have their turn…
     package var turnQuantum = 2048
-    /// …and how many further runs and requests may wait: of one project…
-    package var queuedOfProjectMax = 10_000
-    /// …and of all; further ones get 503.
+    /// …and how many further runs and requests may wait, half of them of one project; further ones get 503.
     package var queuedMax = 20_000
     package var durability = Durability.durable
     /// With relaxed durability: how long a record gathers commands before it is appended…

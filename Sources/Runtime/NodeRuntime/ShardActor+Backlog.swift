@@ -7,7 +7,7 @@ internal import ShardEngine
 struct WriteBacklog {
     /// Cheaper work passes the backlog for as long as the record admits writes.
     static let costMin = 16
-    static let bounds = FairQueue.Bounds(quantum: 512, countOfProjectMax: 1024, countMax: 4096)
+    static let bounds = FairQueue.Bounds(quantum: 512, countMax: 4096)
 
     private var turns = FairQueue(bounds)
     private var waiting: [FairQueue.Ticket: (work: any ShardWork, place: ShardPlace)] = [:]

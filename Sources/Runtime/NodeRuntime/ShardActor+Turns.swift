@@ -105,6 +105,6 @@ struct LoopPause {
 
 extension NodeConfiguration {
     var turns: FairQueue.Bounds {
-        FairQueue.Bounds(quantum: turnQuantum, countOfProjectMax: queuedOfProjectMax, countMax: queuedMax)
+        FairQueue.Bounds(quantum: turnQuantum, countMax: queuedMax)
     }
 }

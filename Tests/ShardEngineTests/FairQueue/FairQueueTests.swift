@@ -5,7 +5,7 @@ import Testing
 /// No project waits for all the work of another.
 @Suite("Fair queue")
 struct FairQueueTests {
-    private let bounds = FairQueue.Bounds(quantum: 10, countOfProjectMax: 20, countMax: 50)
+    private let bounds = FairQueue.Bounds(quantum: 10, countMax: 50)
 
     /// A whole turn.
     private func takeTurn(_ queue: inout FairQueue) -> [UInt64] {
@@ -60,21 +60,19 @@ struct FairQueueTests {
         #expect(takeTurn(&queue) == [2, 5])
     }
 
-    @Test("Both limits can be reached, but not exceeded")
+    @Test("Each project gets half of the places that the others leave")
     func bounded() {
         var queue = FairQueue(bounds)
         for project in ["a", "b", "c"] { #expect(arrive(project, 10, &queue) == .now) }
-        for project in ["a", "b"] {
-            for _ in 0..<20 { #expect(arrive(project, 1, &queue) != .never) }
+        for (project, count) in [("a", 25), ("b", 13), ("c", 6)] {
+            for _ in 0..<count { #expect(arrive(project, 1, &queue) != .never) }
             #expect(arrive(project, 1, &queue) == .never)
         }
-        for _ in 0..<10 { #expect(arrive("c", 1, &queue) != .never) }
-        #expect(arrive("c", 1, &queue) == .never)
-        #expect(queue.count == 50)
+        #expect(queue.count == 44)
         let all = queue.removeAll()
-        #expect(all == Array(1...50) && queue.isEmpty)
+        #expect(all == Array(1...44) && queue.isEmpty)
         #expect(takeTurn(&queue) == [])
-        #expect(arrive("c", 11, &queue) == .later(51))
+        #expect(arrive("c", 11, &queue) == .later(45))
     }
 
     @Test("Idle projects are forgotten, and waiting ones aren't")
@@ -90,7 +88,7 @@ struct FairQueueTests {
     func twin(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         let bounds = FairQueue.Bounds(
-            quantum: 1 + random.below(12), countOfProjectMax: 1 + random.below(10), countMax: 1 + random.below(30))
+            quantum: 1 + random.below(12), countMax: 1 + random.below(30))
         var (queue, twin) = (FairQueue(bounds), FairQueueTwin(bounds))
         for step in 0..<600 {
             if random.chance(6) {
@@ -112,7 +110,7 @@ struct FairQueueTests {
         var random = SplitMix64(seed: seed)
         let quantum = 5 + random.below(20)
         let costMax = 1 + random.below(quantum)
-        var queue = FairQueue(FairQueue.Bounds(quantum: quantum, countOfProjectMax: 10_000, countMax: 100_000))
+        var queue = FairQueue(FairQueue.Bounds(quantum: quantum, countMax: 100_000))
         let projects = (0..<5).map { "project-\($0)" }
         var (owners, costs) = ([UInt64: String](), [UInt64: Int]())
         for project in projects {

@@ -26,7 +26,7 @@ struct FairQueueTwin {
             credits[project, default: bounds.quantum] -= cost
             return .now
         }
-        if waiting.count >= bounds.countMax || own.count >= bounds.countOfProjectMax { return .never }
+        if own.count >= bounds.countMax - waiting.count { return .never }
         if own.isEmpty { order.append(project) }
         lastTicket += 1
         waiting.append(Waiting(ticket: lastTicket, project: project, cost: cost))

@@ -35,8 +35,13 @@ extension FairShare {
             guard let owner = turns.firstKey(of: true, where: isReady), let oldest = elements.oldestKey(of: owner),
                 let element = elements.remove(oldest)
             else { return nil }
-            if share[owner] == 0 { turns.remove(owner) } else { turns.set(owner, for: owner, owner: true) }
+            endTurn(of: owner)
             return (owner, element)
+        }
+
+        /// Lets all others go before the owner.
+        package mutating func endTurn(of owner: Owner) {
+            if share[owner] == 0 { turns.remove(owner) } else { turns.set(owner, for: owner, owner: true) }
         }
 
         /// Returns the removed elements.

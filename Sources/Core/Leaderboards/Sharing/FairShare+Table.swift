@@ -26,6 +26,12 @@ extension FairShare {
         package func oldestKey(of owner: Owner) -> Key? { oldest[owner] }
         package func newestKey(of owner: Owner) -> Key? { oldest[owner].flatMap { entries[$0]?.older } }
 
+        /// Removes the oldest entry of the owner's victim, if there is one.
+        package mutating func evict(for owner: Owner) -> Value? {
+            guard let victim = share.victim(of: owner), let key = oldest[victim] else { return nil }
+            return remove(key)
+        }
+
         /// Searches from the owner's oldest entry.
         package func firstKey(of owner: Owner, where isWanted: (Key) -> Bool) -> Key? {
             let first = oldest[owner]

@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// Schedules projects at a shard, so that one with many requests doesn't delay the others.
 ///
 /// Deficit round robin by Shreedhar and Varghese, with a shortcut. In each turn, a project can spend a *quantum*. Until
@@ -15,15 +17,12 @@ package struct FairQueue: Sendable {
     package struct Bounds: Sendable, Hashable {
         /// The cost that a project can spend in a turn.
         package var quantum: Int
-        /// Maximum number of waiting pieces of work per project.
-        package var countOfProjectMax: Int
-        /// Maximum number of waiting pieces of work in total.
+        /// Maximum number of waiting pieces of work. A project gets a `FairShare` of it.
         package var countMax: Int
 
-        package init(quantum: Int, countOfProjectMax: Int, countMax: Int) {
+        package init(quantum: Int, countMax: Int) {
             precondition(quantum > 0)
             self.quantum = quantum
-            self.countOfProjectMax = countOfProjectMax
             self.countMax = countMax
         }
     }
@@ -89,7 +88,9 @@ package struct FairQueue: Sendable {
     /// Queues work that wasn't admitted. Nil if too much is waiting.
     package mutating func enter(_ project: String, cost: Int) -> Ticket? {
         let place = place(of: project)
-        guard count < bounds.countMax, flows[place].waiting.count < bounds.countOfProjectMax else { return nil }
+        guard FairShare<String>.admits(held: flows[place].waiting.count, free: bounds.countMax - count) else {
+            return nil
+        }
         if flows[place].waiting.isEmpty, served != place { ring.append(place) }
         lastTicket += 1
         flows[place].waiting.append((lastTicket, cost))

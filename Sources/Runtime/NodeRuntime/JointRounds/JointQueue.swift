@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import NIOCore
 internal import NIOPosix
 import NodeCalls
@@ -85,7 +86,10 @@ final class JointQueue: Sendable {
             var (total, weights) = (0, [String: Int]())
             for entry in state.entries {
                 let project = entry.parts[0].project
-                guard state.isDue(entry), total < Self.weightMax, weights[project] ?? 0 < Self.projectWeightMax else {
+                let held = weights[project] ?? 0
+                guard state.isDue(entry), held < Self.projectWeightMax,
+                    FairShare<String>.admits(held: held, free: Self.weightMax - total)
+                else {
                     rest.append(entry)
                     continue
                 }

@@ -17,11 +17,11 @@ SIGN_IN: Document = {
     "sessions": {"guests": True, "token_seconds": 3600, "guest_rate": GENEROUS, "account_rate": GENEROUS}}
 
 
-def id_token(subject: str, project: str) -> str:
+def id_token(subject: str, project: str, now: int | None = None) -> str:
     """Of the account `_club:SUBJECT`. It names its project, so it also works as a bearer."""
     def part(data: bytes) -> bytes:
         return base64.urlsafe_b64encode(data).rstrip(b"=")
 
-    claims = {"sub": subject, "iss": "club", "aud": "game", "prj": project, "exp": int(time.time()) + 3600}
+    claims = {"sub": subject, "iss": "club", "aud": "game", "prj": project, "exp": int(now or time.time()) + 3600}
     signed = part(b'{"alg":"HS256"}') + b"." + part(json.dumps(claims).encode())
     return (signed + b"." + part(hmac.digest(ISSUER_SECRET, signed, "sha256"))).decode()

@@ -218,6 +218,7 @@ struct MessageTests {
         #expect(
             names == [
                 "erasure-fence", "erasure-progress", "session-set-names", "session-tournament", "session-set-group",
+                "session-account-change",
                 "set-names", "remove-name", "profile", "search-profiles", "names", "export-page",
                 "create", "update", "delete", "delete-version", "trash-list", "undelete", "trash-purge", "trash-erase",
                 "absences", "restore-step", "list-self-erasure", "erased-places",

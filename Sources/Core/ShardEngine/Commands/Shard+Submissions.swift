@@ -60,7 +60,7 @@ extension Shard {
         submission.user = Submission.Slice(count: user.count)
         submission.score.append(value)
         try submit(
-            submission, in: user, to: leaderboard, offlineSecondsMax: nil, known: known, .usual,
+            submission, in: user, to: leaderboard, offlineSecondsMax: nil, network: nil, known: known, .usual,
             outcome: &spareOutcome, into: &record)
     }
 
@@ -75,8 +75,8 @@ extension Shard {
             let leaderboard = try target(bytes[submission.leaderboard], project: project, at: record.time)
             let known = batch.count > 1 ? lookahead.slot(of: index, among: batch.submissions, in: leaderboard) : nil
             try submit(
-                submission, in: bytes, to: leaderboard, offlineSecondsMax: batch.offlineSecondsMax, known: known,
-                .usual, outcome: &outcome, into: &record)
+                submission, in: bytes, to: leaderboard, offlineSecondsMax: batch.offlineSecondsMax,
+                network: batch.network, known: known, .usual, outcome: &outcome, into: &record)
         } catch {
             outcome = SubmissionOutcome(status: .refused(error))
         }
@@ -97,19 +97,20 @@ extension Shard {
 
     func submit(
         _ submission: Submission, in bytes: UnsafeRawBufferPointer, project: String, offlineSecondsMax: Int?,
-        _ passage: Passage = .usual, into record: inout RecordBuilder
+        network: UInt64? = nil, _ passage: Passage = .usual, into record: inout RecordBuilder
     ) throws(Refusal) -> SubmissionOutcome {
         var outcome = SubmissionOutcome(status: .unchanged)
         try submit(
             submission, in: bytes, to: try target(bytes[submission.leaderboard], project: project, at: record.time),
-            offlineSecondsMax: offlineSecondsMax, known: nil, passage, outcome: &outcome, into: &record)
+            offlineSecondsMax: offlineSecondsMax, network: network, known: nil, passage, outcome: &outcome,
+            into: &record)
         return outcome
     }
 
     private func submit(
         _ submission: Submission, in bytes: UnsafeRawBufferPointer, to leaderboard: Leaderboard,
-        offlineSecondsMax: Int?, known: UInt32?, _ passage: Passage, outcome: inout SubmissionOutcome,
-        into record: inout RecordBuilder
+        offlineSecondsMax: Int?, network: UInt64?, known: UInt32?, _ passage: Passage,
+        outcome: inout SubmissionOutcome, into record: inout RecordBuilder
     ) throws(Refusal) {
         // No member can have such a name. Services check this first, with better error messages.
         guard 1...LeaderboardDefinition.userByteCountMax ~= Int(submission.user.count) else { throw .unknownUser }
@@ -143,6 +144,7 @@ extension Shard {
         operation.attributes = bytes[submission.attributes]
         operation.terms = bytes[submission.terms]
         operation.attachmentByteCount = Int(submission.attachment.count)
+        operation.network = network
         if !operation.attributes.isEmpty { try check(operation.attributes, leaderboard) }
         if let key {
             if key.use == .reuse { throw .requestKeyReused }
@@ -169,14 +171,21 @@ extension Shard {
         outcome: inout SubmissionOutcome, into record: inout RecordBuilder
     ) throws(Refusal) {
         if passage.isChecked { try requireLeave(for: operation, in: leaderboard, at: record.time) }
+        let share = quotas.share(of: operation.user, from: operation.network, in: leaderboard, at: record.time)
+        if passage.isChecked { try share?.require(operation, in: leaderboard) }
         if passage == .trial {
             outcome = try rehearse(operation, in: leaderboard, at: leaderboard.time(at: record.time))
-            return try atomicSubmissions.addToTrial(operation, in: leaderboard, at: record.time)
+            if operation.attachmentByteCount > 0 {
+                try attachments.requireRoom(forAttachmentOf: operation, in: leaderboard, within: share)
+            }
+            return try atomicSubmissions.addToTrial(operation, within: share, in: leaderboard, at: record.time)
         }
         operation.hasPassedTrial = !passage.isChecked
         if !operation.requestKey.isEmpty {
             idempotencyKeys.prepareArchive(for: operation.requestKey, in: leaderboard, into: &record)
         }
+        let start = share?.meter
+        defer { if let start { share?.charge(since: start, for: operation, in: leaderboard) } }
         if leaderboard.form.isTournament, !leaderboard.kind.isPart, passage != .promised {
             try tournaments.play(operation, in: leaderboard, outcome: &outcome, into: &record)
         } else {
@@ -214,9 +223,6 @@ extension Shard {
             try requireRoom(toOpen: season, of: window, in: leaderboard, now: now)
         }
         do { try leaderboard.check(operation) } catch { throw .score(error) }
-        if operation.attachmentByteCount > 0 {
-            try attachments.requireRoom(forAttachmentOf: operation, in: leaderboard)
-        }
         return SubmissionOutcome(status: .unchanged)
     }
 

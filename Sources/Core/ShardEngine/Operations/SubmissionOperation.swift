@@ -40,6 +40,8 @@ struct SubmissionOperation {
     var hasPassedTrial = false
     /// Only for the limits that a trial checks, and not logged.
     var attachmentByteCount = 0
+    /// See `SubmissionBatch.network`. Not logged.
+    var network: UInt64?
 
     var tag: OperationTag { !lateSeasons.isEmpty ? .submitLate : goesByTime ? .submitByTime : .submit }
 

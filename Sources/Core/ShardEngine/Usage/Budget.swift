@@ -24,6 +24,8 @@ struct Allowance {
     private(set) var excess: Refusal?
     /// Whether entries or stored bytes have a hard limit.
     private(set) var isCapped = false
+    /// The project's holdings in other shards, by the last count.
+    private(set) var elsewhere = Holdings()
     /// The ceiling by the running total when a step first needed it.
     private var live: (step: UInt64, ceiling: Holdings)?
 
@@ -32,14 +34,18 @@ struct Allowance {
     /// - Parameter own: the project's holdings in this shard
     init(_ budget: Budget, own: Holdings) {
         limits = budget.limits
+        elsewhere = budget.used.combined(with: own) { max(0, $0 - $1) }
         ceiling.leaderboards = Self.ceiling(own.leaderboards, limits.leaderboardsMax, used: budget.used.leaderboards)
         if limits.isSoft {
             excess = Self.excess(budget)
             return
         }
-        isCapped = limits.entriesMax != nil || limits.storedBytesMax != nil
+        isCapped = hasSizeLimit
         ceiling = makeCeiling(own: own, used: budget.used)
     }
+
+    /// Whether entries or stored bytes have a limit, hard or soft.
+    var hasSizeLimit: Bool { limits.entriesMax != nil || limits.storedBytesMax != nil }
 
     mutating func lift() { (ceiling, limits.leaderboardsMax, isCapped) = (Allowance().ceiling, nil, false) }
 
@@ -85,6 +91,13 @@ extension UsageAccount {
         return allowance.ceiling(inStep: residents.stepNumber, own: charged, tally)
     }
 
+    /// The project's holdings in all shards, as far as they are known.
+    var projectTotal: Holdings {
+        var total = charged.combined(with: allowance.elsewhere, +)
+        if let live = tally?.total() { (total.entries, total.storedBytes) = (live.entries, live.storedBytes) }
+        return total
+    }
+
     /// Whether the plan surely has room for this much more.
     @inline(__always)
     func admits(entries: Int, storedBytes: Int) -> Bool {
@@ -107,6 +120,7 @@ extension UsageAccount {
         if growth.storedBytes > 0, holdings.storedBytes > ceiling.storedBytes - growth.storedBytes {
             throw .planLimit(what: "stored bytes", limit: limits.storedBytesMax ?? .max)
         }
+        try currentShare?.require(growth)
         if growth.leaderboards > 0, let limit = limits.leaderboardsMax,
             leaderboardCounter?(project, holdings.leaderboards + growth.leaderboards, limit) == false
         {

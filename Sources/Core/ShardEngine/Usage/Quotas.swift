@@ -35,6 +35,7 @@ package struct Quotas {
 
     func set(_ budget: Budget?, of account: UsageAccount) {
         account.scratch.expire(at: shard.time)
+        if account.holdings == Holdings() { account.ledger = GrowthLedger() }
         account.allowance = budget.map { Allowance($0, own: account.charged) } ?? Allowance()
         account.tally = account.allowance.isCapped ? account.tally ?? shard.usage.tallies?(account.project) : nil
     }
@@ -83,12 +84,8 @@ package struct Quotas {
     /// Throws if the plan has no room for the new entries of a submission.
     func requireBudget(for operation: SubmissionOperation, in leaderboard: Leaderboard) throws(Refusal) {
         guard let account = leaderboard.account else { return }
-        let perRow = leaderboard.form.rules.entryBytes + operation.metadata.count
-        let perMember = StoredBytes.ofMember(nameByteCount: operation.user.count)
-        let rowsMax = 1 + leaderboard.form.definition.windows.count
-        let partsMax = operation.attributes.isEmpty ? 0 : leaderboard.form.definition.runDimensions.count
-        let bytesMax = (1 + partsMax) * (rowsMax * perRow + perMember) + partsMax * LeaderboardPart.storedBytesMax
-        if account.admits(entries: (1 + partsMax) * rowsMax, storedBytes: bytesMax) { return }
+        let most = leaderboard.growthMax(by: operation)
+        if account.admits(entries: most.entries, storedBytes: most.storedBytes) { return }
         try account.require(growth(by: operation, in: leaderboard))
     }
 
@@ -164,6 +161,17 @@ package struct Quotas {
 }
 
 extension Leaderboard {
+    /// An upper bound for what a submission adds, which needs no look-up.
+    @inline(__always)
+    func growthMax(by operation: SubmissionOperation) -> Holdings {
+        let perRow = form.rules.entryBytes + operation.metadata.count
+        let perMember = StoredBytes.ofMember(nameByteCount: operation.user.count)
+        let rowsMax = 1 + form.definition.windows.count
+        let partsMax = operation.attributes.isEmpty ? 0 : form.definition.runDimensions.count
+        let bytesMax = (1 + partsMax) * (rowsMax * perRow + perMember) + partsMax * LeaderboardPart.storedBytesMax
+        return Holdings(entries: (1 + partsMax) * rowsMax, storedBytes: bytesMax)
+    }
+
     /// The growth that a submission causes for a member; nil means a new member.
     fileprivate func growth(
         by operation: SubmissionOperation, _ member: UInt32?, entryBytes: Int? = nil

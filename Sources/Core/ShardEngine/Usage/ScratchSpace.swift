@@ -70,9 +70,12 @@ extension Quotas {
 }
 
 extension Holdings {
-    func subtracting(_ other: Holdings) -> Holdings {
+    package func subtracting(_ other: Holdings) -> Holdings { combined(with: other, -) }
+
+    @inline(__always)
+    package func combined(with other: Holdings, _ combine: (Int, Int) -> Int) -> Holdings {
         Holdings(
-            leaderboards: leaderboards - other.leaderboards, entries: entries - other.entries,
-            storedBytes: storedBytes - other.storedBytes)
+            leaderboards: combine(leaderboards, other.leaderboards), entries: combine(entries, other.entries),
+            storedBytes: combine(storedBytes, other.storedBytes))
     }
 }

@@ -23,6 +23,9 @@ final class UsageAccount {
     var allowance = Allowance()
     /// Nil unless the plan caps entries or stored bytes.
     var tally: ProjectTally?
+    var ledger = GrowthLedger()
+    /// Only during `Quotas.charging`.
+    var currentShare: StorageShare?
     /// The shard's list, where leaderboards report that they are in use.
     let residents: ResidencyList
     /// Users whom the project hides everywhere. Nil if it never has.

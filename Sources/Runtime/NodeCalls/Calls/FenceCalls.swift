@@ -44,12 +44,14 @@ struct ErasureProgressRequest: LeaderboardChange, FieldCoded {
     static let layout = Layout(Self.init, .text(\.project), .enumCase(\.step), .value(\.erasure))
 }
 
-/// A change by a guest or a login, which is refused if they were erased after the gateway checked their token.
+/// A change by a player. It is refused beyond their storage share, or if they were erased after the gateway checked
+/// their token.
 struct SessionChange<Change: LeaderboardChange>: LeaderboardChange {
     typealias Answer = Change.Answer
     static var operation: PeerOperation { PeerOperation(rawValue: "session-" + Change.operation.rawValue) }
 
-    let generation: Int
+    let generation: Int?
+    let sender: Sender?
     let change: Change
 
     var key: LeaderboardKey { change.key }
@@ -58,18 +60,23 @@ struct SessionChange<Change: LeaderboardChange>: LeaderboardChange {
 
     func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
         try change.checkFences(of: shard, generation: generation, at: record.time)
-        return try change.apply(to: shard, into: &record)
+        guard let sender else { return try change.apply(to: shard, into: &record) }
+        return try shard.quotas.charging(sender, in: key.project, at: record.time) { () throws(Refusal) in
+            try change.apply(to: shard, into: &record)
+        }
     }
 }
 
 extension SessionChange {
     func write(to writer: inout ByteWriter) {
-        writer.writeCount(generation)
+        writer.writeOptional(count: generation)
+        writer.writeOptional(value: sender)
         change.write(to: &writer)
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        generation = try reader.readCount()
+        generation = try reader.readOptionalCount()
+        sender = try reader.readOptionalValue()
         change = try Change(from: &reader)
     }
 }
@@ -84,12 +91,13 @@ extension LeaderboardChange {
 
 extension LeaderboardService {
     /// Applies a change that `LeaderboardCalls` also lists as a `SessionChange`.
-    package func apply<Change: LeaderboardChange>(_ change: Change, accountGeneration: Int?) async throws(ServiceError)
+    package func apply<Change: LeaderboardChange>(_ change: Change, accountGeneration: Int?, sender: Sender?)
+        async throws(ServiceError)
         -> Positioned<Change.Answer>
     {
-        if let accountGeneration, clusterSupports(revision: 3) {
+        if accountGeneration != nil || sender != nil, clusterSupports(revision: 3) {
             do throws(ServiceError) {
-                return try await apply(SessionChange(generation: accountGeneration, change: change))
+                return try await apply(SessionChange(generation: accountGeneration, sender: sender, change: change))
             } catch {
                 guard error == .unknownOperation else { throw error }
             }

@@ -6,6 +6,7 @@ package enum LeaderboardCalls {
     package static let all: [any LeaderboardCall.Type] = [
         FenceRequest.self, ErasureProgressRequest.self, SessionChange<NamingRequest>.self,
         SessionChange<TournamentRequest>.self, SessionChange<MembershipRequest>.self,
+        SessionChange<AccountRequest>.self,
         NamingRequest.self, NameRemovalRequest.self, ProfileQuestion.self, ProfileSearchQuestion.self,
         NamesQuestion.self, ExportQuestion.self,
         CreationRequest.self, UpdateRequest.self, DeletionRequest.self, VersionDeletionRequest.self,

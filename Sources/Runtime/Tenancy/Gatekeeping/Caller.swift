@@ -1,3 +1,4 @@
+package import Admission
 package import ControlPlane
 package import Leaderboards
 package import ShardModel
@@ -57,6 +58,16 @@ package final class Caller: Sendable {
         Caller(
             rights, user: Array(user.utf8), leaderboards: leaderboards, expiresAt: expiresAt,
             sessionGeneration: sessionGeneration, sessionDevice: sessionDevice, accountGeneration: generation)
+    }
+
+    /// See `Sender.network`. Nil unless the caller is a player with a storage share.
+    package func network(of address: IPAddress?) -> UInt64? {
+        guard userName != nil, rights.hasFairShares else { return nil }
+        return address.map { $0.limited.high ^ $0.limited.low } ?? 0
+    }
+
+    package func sender(at address: IPAddress?) -> Sender? {
+        network(of: address).map { Sender(user: userName ?? [], network: $0) }
     }
 
     /// Counts admitted requests that failed with an error.

@@ -8,6 +8,7 @@ final class Rights: Sendable {
     let keyTraffic: TrafficCounter?
     let scopes: Scopes
     let offlineSecondsMax: Int?
+    let hasFairShares: Bool
     let mustSign: Bool
     let isForTests: Bool
     let allowsScripts: Bool
@@ -27,6 +28,7 @@ final class Rights: Sendable {
         self.project = project.id
         self.filter = filter
         self.state = state
+        hasFairShares = project.settings.hasFairShares
         mustSign = project.settings.submitSecret != nil
         switch holder {
         case .key(let record, let traffic, let allowsScripts):

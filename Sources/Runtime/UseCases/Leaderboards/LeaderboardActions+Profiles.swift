@@ -74,7 +74,8 @@ extension LeaderboardActions {
         let adopt: @Sendable () async -> [NameFailure?]? = { [changes] in
             do throws(ServiceError) {
                 return try await setNames(
-                    changes, in: project, from: .metadata, accountGeneration: batch.accountGeneration
+                    changes, in: project, from: .metadata, accountGeneration: batch.accountGeneration,
+                    sender: batch.sender
                 ).map(\.failure)
             } catch {
                 guard case .refused(.planLimit) = error else { return nil }
@@ -109,7 +110,8 @@ extension LeaderboardActions {
 
     /// Sets names in order, by the project's rules. After an error, some may be set. The caller checks permissions.
     package func setNames(
-        _ changes: [NameChange], in project: String, from source: NameSource, accountGeneration: Int? = nil
+        _ changes: [NameChange], in project: String, from source: NameSource, accountGeneration: Int? = nil,
+        sender: Sender? = nil
     )
         async throws(ServiceError) -> [NamingOutcome]
     {
@@ -121,7 +123,7 @@ extension LeaderboardActions {
         for indices in allowed.chunks(of: NamingRequest.countMax) {
             let batch = indices.map { changes[$0] }
             let request = NamingRequest(batch, in: project, from: source, areUnique: policy.isUnique)
-            let results = try await service.apply(request, accountGeneration: accountGeneration).value
+            let results = try await service.apply(request, accountGeneration: accountGeneration, sender: sender).value
             for (index, outcome) in zip(indices, results) { outcomes[index] = outcome }
             names.invalidate(indices.filter { outcomes[$0] == .done }.map { changes[$0].user }, in: project)
         }

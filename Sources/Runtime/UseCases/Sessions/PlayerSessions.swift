@@ -89,7 +89,8 @@ package struct PlayerSessions: Sendable {
             let request = AccountRequest(
                 .offerTransfer, code.digest(by: gatekeeper), in: caller.project.text, guest: guest,
                 generation: generation)
-            return try await roster.service.apply(request).value
+            let sender = caller.sender(at: address)
+            return try await roster.service.apply(request, accountGeneration: nil, sender: sender).value
         }
         // A sign-out that came just before the code hasn't ended it.
         if state.signedOut.contains(caller.sessionDevice) { throw Denial.invalidCredential }

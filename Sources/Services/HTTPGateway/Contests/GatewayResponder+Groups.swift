@@ -49,7 +49,8 @@ extension GatewayResponder {
     func setGroup(_ group: [UInt8], _ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let membership = GroupMembership(user: try player(inquiry, match), dimension: query[.by], group: group)
         _ = try await service.apply(
-            MembershipRequest(inquiry.key(match), membership), accountGeneration: inquiry.caller.accountGeneration)
+            MembershipRequest(inquiry.key(match), membership), accountGeneration: inquiry.caller.accountGeneration,
+            sender: inquiry.caller.sender(at: inquiry.context.client))
         return Response(status: .noContent)
     }
 

@@ -31,7 +31,9 @@ extension GatewayResponder {
         var request = try TournamentRequest(inquiry.key(match), user: player(inquiry, match))
         request.joins = true
         if query[.match] != nil { request.match = try query.attribute(.match) }
-        let found = try await service.apply(request, accountGeneration: inquiry.caller.accountGeneration)
+        let found = try await service.apply(
+            request, accountGeneration: inquiry.caller.accountGeneration,
+            sender: inquiry.caller.sender(at: inquiry.context.client))
         return response(found.value, at: found.position, hasUser: true)
     }
 

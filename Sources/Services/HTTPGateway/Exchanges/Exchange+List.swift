@@ -29,6 +29,7 @@ extension Exchange {
 
     private func submit(_ list: consuming Updates, for caller: Caller) throws {
         var list = list
+        list.batch.network = caller.network(of: client)
         try list.restrict(to: caller, CallerFilter(gateway.gatekeeper, caller))
         let batch = list.batch
         (score.list, score.batch) = (list, batch)

@@ -70,6 +70,7 @@ extension Exchange {
         if !score.isList, score.batch.mayNameLogin(besides: caller.userName) { return handOverLogin() }
         score.batch.offlineSecondsMax = caller.offlineSecondsMax
         score.batch.accountGeneration = caller.accountGeneration
+        score.batch.network = caller.network(of: client)
         try check(for: caller)
         if score.isList { return try submitList(for: caller) }
         score.withLeaderboard { setKey(id: $0, of: caller) }

@@ -64,7 +64,8 @@ extension GatewayResponder {
             try query.flag(.force)
             ? await actions.forceName(change, by: inquiry.principal)
             : await actions.setNames(
-                [change], in: inquiry.project, from: .profile, accountGeneration: caller.accountGeneration)[0]
+                [change], in: inquiry.project, from: .profile, accountGeneration: caller.accountGeneration,
+                sender: inquiry.caller.sender(at: inquiry.context.client))[0]
         if let problem = outcome.problem { throw problem }
         return answer { $0.profile(user, change.name?.text) }
     }

@@ -54,6 +54,7 @@ extension GatewayResponder {
         }
         updates.areKnownBySignature = signature != nil
         try await resolveUsers(of: &updates.batch, for: inquiry.caller)
+        updates.batch.network = inquiry.caller.network(of: inquiry.context.client)
         try updates.restrict(to: inquiry.caller, CallerFilter(gatekeeper, inquiry.caller))
         return updates
     }

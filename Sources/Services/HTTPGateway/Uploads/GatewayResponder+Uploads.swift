@@ -113,6 +113,7 @@ private struct Upload: Sendable {
             part.refuseForeign(to: caller)
             part.batch.offlineSecondsMax = caller.offlineSecondsMax
             part.batch.accountGeneration = inquiry.caller.accountGeneration
+            part.batch.network = caller.network(of: inquiry.context.client)
             if let filter { part.remove { filter.problem(with: $0, in: $1) } }
             let current = part
             let isAdmitted = tally.lineCount == 0

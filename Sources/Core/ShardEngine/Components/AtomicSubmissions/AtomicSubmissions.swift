@@ -29,8 +29,10 @@ package struct AtomicSubmissions {
         let dueAt = record.time.advanced(by: Transaction.patience)
         // As a fence, a start in the future would stop the transactions of nodes with right clocks.
         if transaction.startedAt > dueAt { throw .objection(.busy) }
-        let outcomes = pass(.trial, batch, in: leaderboard, &record)
+        let outcomes = pass(.trial, batch, in: leaderboard, isForPromise: true, &record)
         guard outcomes.allSatisfy(\.isFresh) else { return outcomes }
+        var batch = batch
+        batch.network = nil
         let count = shard.byteCount(toEnter: batch, in: leaderboard, &record)
         try record.requireCapacity(count)
         let promise = Promise(transaction: transaction, partners: [decider], batch: batch, dueAt: dueAt)
@@ -115,16 +117,18 @@ package struct AtomicSubmissions {
     }
 
     private func pass(
-        _ passage: Shard.Passage, _ batch: SubmissionBatch, in leaderboard: Leaderboard, _ record: inout RecordBuilder
+        _ passage: Shard.Passage, _ batch: SubmissionBatch, in leaderboard: Leaderboard, isForPromise: Bool = false,
+        _ record: inout RecordBuilder
     ) -> [SubmissionOutcome] {
         if passage == .trial { shard.states.atomicSubmissions.demand = JointDemand() }
+        shard.states.atomicSubmissions.demand?.isForPromise = isForPromise
         defer { shard.states.atomicSubmissions.demand = nil }
         return batch.bytes.withUnsafeBytes { bytes in
             batch.submissions.map { submission in
                 do throws(Refusal) {
                     return try shard.submit(
                         submission, in: bytes, project: leaderboard.key.project,
-                        offlineSecondsMax: batch.offlineSecondsMax, passage, into: &record)
+                        offlineSecondsMax: batch.offlineSecondsMax, network: batch.network, passage, into: &record)
                 } catch {
                     return SubmissionOutcome(status: .refused(error))
                 }

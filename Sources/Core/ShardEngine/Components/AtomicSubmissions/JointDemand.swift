@@ -8,12 +8,16 @@ struct JointDemand {
     fileprivate var parts: [LeaderboardPart] = []
     fileprivate var growth = Holdings()
     fileprivate var hiddenCount = 0
+    /// A promise is logged without its sender's network, so its trial charges their share.
+    var isForPromise = false
 }
 
 extension AtomicSubmissions {
     /// Throws if a score that fits alone doesn't fit after the earlier ones of its batch.
     @inline(never)
-    func addToTrial(_ operation: SubmissionOperation, in whole: Leaderboard, at time: Timestamp) throws(Refusal) {
+    func addToTrial(
+        _ operation: SubmissionOperation, within share: StorageShare?, in whole: Leaderboard, at time: Timestamp
+    ) throws(Refusal) {
         guard var demand = shard.states.atomicSubmissions.demand else { return }
         let now = whole.time(at: time)
         for window in whole.definition.windows where operation.lateSeason(of: window.name) == nil {
@@ -37,6 +41,7 @@ extension AtomicSubmissions {
             demand.hiddenCount += 1
             try shard.requireRoom(toHide: demand.hiddenCount, in: whole, byRule: true)
         }
+        if demand.isForPromise, let share { share.charge(try share.growth(by: operation, in: whole), in: whole) }
         shard.states.atomicSubmissions.demand = demand
     }
 }

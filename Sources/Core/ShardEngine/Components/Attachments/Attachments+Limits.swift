@@ -18,7 +18,9 @@ extension Attachments {
     }
 
     /// Throws unless the leaderboard and the plan have room for what a score's attachment adds.
-    func requireRoom(forAttachmentOf operation: SubmissionOperation, in whole: Leaderboard) throws(Refusal) {
+    func requireRoom(forAttachmentOf operation: SubmissionOperation, in whole: Leaderboard, within share: StorageShare?)
+        throws(Refusal)
+    {
         let windows = whole.form.definition.windows
         var growth = try whole.attachmentGrowth(by: operation, windows: windows)
         for part in whole.parts(of: operation.attributes) {
@@ -26,10 +28,12 @@ extension Attachments {
             growth += try existing?.attachmentGrowth(by: operation, windows: windows) ?? operation.attachmentByteCount
         }
         guard growth > 0 else { return }
-        guard attachmentBytes(of: whole) + growth <= shard.settings.attachmentByteCountMax else {
+        let used = attachmentBytes(of: whole)
+        guard used + growth <= shard.settings.attachmentByteCountMax else {
             throw .limitReached(
                 what: "bytes of attachments in a leaderboard", limit: shard.settings.attachmentByteCountMax)
         }
+        try share?.require(attachmentBytes: growth, in: whole, used: used)
         // Staged parts already count as stored bytes.
         whole.members.notes.forEachNote(withPrefix: AttachmentNote.uploads(of: Array(operation.user))) { _, value in
             growth -= value.count

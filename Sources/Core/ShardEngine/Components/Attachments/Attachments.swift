@@ -90,7 +90,11 @@ package struct Attachments {
                 if members.attachments?.tags.isEmpty == true { members.attachments = nil }
             }
         }
+        let account = shard.account(of: whole.key.project)
+        var chargedBytes = account.holdings.storedBytes
         let outcome = try submitOnlyScore(of: batch, project: whole.key.project, .usual, &record)
+        // The score has paid for its own growth, or has freed the attachments that this one replaces.
+        chargedBytes = max(chargedBytes, account.holdings.storedBytes)
         let targets = existingLeaderboards(whole, parts).map { $0.attachmentTarget(for: user) }
             .filter { !$0.rankings.isEmpty }
         if targets.isEmpty { return outcome }
@@ -99,6 +103,9 @@ package struct Attachments {
         guard apply(shard.log(operation, into: &record)) else {
             preconditionFailure("the attachment's entries were just written")
         }
+        let share = user.withUnsafeBytes { shard.quotas.share(of: $0, from: batch.network, in: whole, at: record.time) }
+        share?.charge(
+            attachmentBytes: account.holdings.storedBytes - chargedBytes, in: whole, used: attachmentBytes(of: whole))
         return outcome
     }
 
@@ -120,7 +127,7 @@ package struct Attachments {
         try batch.bytes.withBytes { bytes throws(Refusal) in
             try shard.submit(
                 batch.submissions[0], in: bytes, project: project, offlineSecondsMax: batch.offlineSecondsMax,
-                passage, into: &record)
+                network: batch.network, passage, into: &record)
         }
     }
 

@@ -18,7 +18,7 @@ struct Laurel: AsyncParsableCommand {
         subcommands: [
             Tenants.self, Projects.self, Members.self, Invitations.self,
             Keys.self, Plans.self, Limits.self, Settings.self, Filter.self,
-            Refusals.self, Offers.self, Subscriptions.self,
+            Refusals.self, Protection.self, Offers.self, Subscriptions.self,
             Analytics.self, Usage.self, Prices.self, Statements.self, Budgets.self, Audit.self, Anomalies.self,
             Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
             Checkpoint.self, Feed.self, Boards.self, Replays.self, Seasons.self, Tournament.self, Rewards.self,

@@ -68,7 +68,8 @@ extension OpenNode {
             }
             return makeAdminServer(
                 configuration: configuration, administration: administration, token: token,
-                pages: { try await dashboard.answer($0, from: $1) }, onRunning: announce, logger: context.logger)
+                pages: { try await dashboard.answer($0, from: $1, meter: $2) }, onRunning: announce,
+                logger: context.logger)
         }
         let admin = try settings.admin.map { try server(at: $0, isPublic: false) }
         return (admin, try settings.dashboard.map { try server(at: $0, isPublic: true) })
@@ -148,6 +149,11 @@ extension OpenNode {
             await RefusalExchange(gatekeeper: control.gatekeeper).report(
                 of: project, asking: otherNodes?() ?? [], through: links)
         }
+        hooks.traffic = { [links = peers?.links, otherNodes = peers?.otherNodes] project in
+            await TrafficExchange(gatekeeper: control.gatekeeper).report(
+                of: project, asking: otherNodes?() ?? [], through: links, service)
+        }
+        (hooks.gatekeeper, hooks.directory) = (control.gatekeeper, control.directory)
         hooks.loginRanges = context.settings.loginRanges
         hooks.filtered = { control.gatekeeper.filterCounts(of: $0) }
         hooks.use = { project in try await service.usage(of: project.text).value.metrics }

@@ -49,12 +49,12 @@ package struct DashboardResponder: Sendable {
     }
 
     /// Throws only if the request's body is malformed or too slow.
-    package func answer(_ request: Request, from address: IPAddress?) async throws -> Response {
+    package func answer(_ request: Request, from address: IPAddress?, meter: RequestMeter) async throws -> Response {
         let target = (request.head.path ?? "/").split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
         let query = Form(target.count > 1 ? target[1] : "")
         let visit = Visit(dashboard: self, request: request, address: address, query: query)
         do {
-            return try await route(visit, to: target[0].split(separator: "/").map { Form.decoded($0) })
+            return try await route(visit, to: target[0].split(separator: "/").map { Form.decoded($0) }, meter)
         } catch let error where !HTTP1Pipeline.isBodyError(error) {
             let problem = AdminProblem(explaining: error)
             log(problem, of: error)
@@ -62,7 +62,7 @@ package struct DashboardResponder: Sendable {
         }
     }
 
-    private func route(_ visit: Visit, to path: [String]) async throws -> Response {
+    private func route(_ visit: Visit, to path: [String], _ meter: RequestMeter) async throws -> Response {
         let (request, isChange) = (visit.request, visit.isChange)
         guard isChange || request.method == .get || request.method == .head else {
             throw AdminProblem(.methodNotAllowed, "Pages are read and forms are sent. Nothing else works here.")
@@ -75,6 +75,7 @@ package struct DashboardResponder: Sendable {
             let next = (isChange ? request.previousPath : request.head.path) ?? "/"
             return .redirect(to: "/sign-in?next=\(Form.encoded(next))\(isChange ? "&form=lost" : "")")
         }
+        try await meter.begin(visit.isUpload ? .upload : isChange ? .change : .page, by: call.administrator)
         let state = PageState(
             administrator: call.administrator, query: visit.query, form: visit.form, now: settings.now(),
             publicURL: settings.address(), session: session)

@@ -8,6 +8,7 @@ import NodeCalls
 import PageParts
 import ShardModel
 import Telemetry
+import Tenancy
 import UseCases
 
 /// A page that needs a session, and the path to which its forms are posted. `*` matches any one segment.
@@ -75,6 +76,7 @@ struct Route: Sendable {
         Route(get: "/review/rules/*", page: ReviewRulesPage.self, post: "/review/rules/*"),
         Route(get: "/connections", page: ConnectionsPage.self, post: "/connections"),
         Route(get: "/connections/*", page: EndpointPage.self, post: "/connections/*"),
+        Route(get: "/protection", page: ProtectionPage.self, post: "/protection"),
         Route(get: "/device-keys", page: DeviceKeysPage.self, post: "/device-keys"),
         Route(get: "/history", page: HistoryPage.self, post: "/history"),
         Route(get: "/plan", page: PlanPage.self, post: "/plan"),
@@ -125,7 +127,7 @@ extension RequestContext {
         if case .member(let id, _, _) = state.administrator {
             state.email = try await admin.member(id, call).email
         }
-        state.menu = try await projects(of: nil, limit: Self.menuCount)
+        state.menu = try await menu(mayLag: path.count > 1)
         if path.isEmpty {
             if let first = state.menu.items.first { return .redirect(to: "/p/\(first.id.text)") }
             let deleted = try await DeletedProjectsPage(self).listing
@@ -145,6 +147,15 @@ extension RequestContext {
             inFlight?.set(route: "dashboard \(isChange ? "POST" : "GET") \(parent)\(match.pattern)")
         }
         return try await isChange ? submit(match) : show(match)
+    }
+
+    /// The node's copy needs no decoding, but may lack a project that another node has just created.
+    private func menu(mayLag: Bool) async throws -> AdminPage<Project> {
+        guard mayLag, let directory = admin.hooks.directory else {
+            return try await projects(of: nil, limit: Self.menuCount)
+        }
+        let first = directory.firstProjects(of: try state.administrator.scope(nil), count: Self.menuCount + 1)
+        return AdminPage(first, limit: Self.menuCount) { $0.id.text }
     }
 
     /// Nil if the project is deleted, or doesn't exist for the caller.

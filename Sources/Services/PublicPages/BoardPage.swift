@@ -9,7 +9,7 @@ import ShardModel
 /// Who wins, and where am I?
 extension BoardPages {
     /// Nil if the leaderboard is gone.
-    func boardPage(_ board: PublicBoard, of project: Project, _ query: Form) async throws(ServiceError) -> HTML? {
+    func boardPage(_ board: PublicBoard, of project: Project, _ request: PageKey) async throws(ServiceError) -> HTML? {
         let key = LeaderboardKey(project: project.id.text, id: board.leaderboard)
         let description: LeaderboardDescription
         do throws(ServiceError) { description = try await service.describe(key).value } catch {
@@ -17,18 +17,18 @@ extension BoardPages {
             return nil
         }
         let selector = board.selector(description.definition)
-        let rows = query.integer("rows", in: 1...Self.rowCountMax) ?? board.rows
+        let rows = request.rows
         guard let found = try await page(of: description, selector, .from(offset: 0, limit: max(rows, 10))) else {
             return nil
         }
         var shown = found
         shown.entries = Array(found.entries.prefix(rows))
         let definition = description.definition
-        if query.has("overlay") { return overlay(board, shown, rows, definition) }
+        if request.isOverlay { return overlay(board, shown, rows, definition) }
         var first = found
         first.entries = Array(found.entries.prefix(10))
         let summary = BoardSummary(description: description, page: first)
-        let wanted = query["user"]
+        let wanted = request.user.map { String(decoding: $0, as: UTF8.self) }
         var own: Entry?
         if let wanted, let id = UserName.decoded(Array(wanted.utf8)),
             case let name = try await PlayerLinks(service, project: key.project)
@@ -38,7 +38,8 @@ extension BoardPages {
             own = try await page(of: description, selector, .around(user: name, radius: 0))?.entries.first
         }
         var search = NameSearch()
-        if own == nil, let typed = query.trimmed("user") {
+        if own == nil, let wanted, let last = wanted.lastIndex(where: { !$0.isWhitespace }) {
+            let typed = String(wanted[...last].drop(while: \.isWhitespace))
             search = await NameSearch(for: typed, on: description, selector, in: service)
             own = search.only
         }

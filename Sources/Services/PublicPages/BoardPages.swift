@@ -18,11 +18,10 @@ package final class BoardPages: Site {
     let lookup: Lookup
     let clock: any NodeClock
     private let demonstration: Demonstration?
-    /// Pages of the last second, by their address.
-    private let recent = Mutex<[String: (answer: SitePage, time: Duration)]>([:])
+    /// Charged in bytes to their projects.
+    private let recent = Mutex(FairShare<ProjectID>.Table<PageKey, (page: SitePage, time: Duration)>(capacity: 4 << 20))
 
     private static let recentMax = Duration.seconds(1)
-    private static let recentCountMax = 1000
     static let rowCountMax = 100
 
     /// - Parameter demonstration: at `/demo`, if there is one
@@ -38,28 +37,48 @@ package final class BoardPages: Site {
         self.lookup = lookup
     }
 
-    package func page(at path: Substring, query: Substring) async throws -> SitePage? {
+    package func page(at path: Substring, query: Substring, for visitor: SiteVisitor) async throws -> SitePage? {
         let parts = path.split(separator: "/").map(String.init)
-        if parts.first == "demo" { return try await demonstrate(parts) }
+        if parts.first == "demo" { return try await demonstrate(parts, visitor) }
         switch parts.count {
         case 3 where parts[0] == "assets": return file(parts[2], isCurrent: "/assets/\(parts[1])" == PageFile.path)
         case 2 where parts == ["b", "embed.js"]: return file("embed.js", isCurrent: false)
         case 2 where parts[0] == "b": break
-        case 3 where parts[0] == "b" && parts[2] == "colours.css": return colours(parts[1])
+        case 3 where parts[0] == "b" && parts[2] == "colours.css": return try colours(parts[1], visitor)
         default: return nil
         }
         guard let (project, board) = lookup(parts[1]) else { return Self.missing }
-        let address = "\(path)?\(query)"
-        let now = clock.uptime()
-        if let (known, time) = recent.withLock({ $0[address] }), now - time < Self.recentMax { return known }
-        guard let page = try await boardPage(board, of: project, Form(query)) else { return Self.missing }
-        let answer = SitePage(page.text, securityPolicy: Self.policy)
-        recent.withLock { recent in
-            if recent.count >= Self.recentCountMax { recent = recent.filter { now - $0.value.time < Self.recentMax } }
-            if recent.count < Self.recentCountMax { recent[address] = (answer, now) }
+        let key = PageKey(board, of: project.id, Form(query))
+        return try await cached(key, for: visitor) {
+            try await self.boardPage(board, of: project, key).map { SitePage($0.text, securityPolicy: Self.policy) }
+                ?? Self.missing
         }
-        return answer
     }
+
+    /// - Parameter render: leaves the event loop, where it would delay other projects' scores
+    private func cached(
+        _ key: PageKey, for visitor: SiteVisitor, render: @Sendable @concurrent () async throws -> SitePage
+    ) async throws -> SitePage {
+        func known() -> SitePage? {
+            recent.withLock { $0[key] }.flatMap { clock.uptime() - $0.time < Self.recentMax ? $0.page : nil }
+        }
+        try visitor.visit(key.project)
+        if let page = known() { return page }
+        return try await visitor.inTurn(of: key.project) {
+            if let page = known() { return page }
+            try visitor.charge(units: key.units, to: key.project)
+            let now = clock.uptime()
+            let page = try await render()
+            let byteCount = page.byteCount + (key.user?.count ?? 0)
+            recent.withLock { recent in
+                recent.removeAll { now - $1.time >= Self.recentMax }
+                if page.status == 200 { recent.set((page, now), for: key, owner: key.project, cost: byteCount) }
+            }
+            return page
+        }
+    }
+
+    package func project(of slug: String) -> ProjectID? { lookup(slug)?.project.id }
 
     package func ranking(of slug: String) async throws -> Ranking? {
         guard let (project, board) = lookup(slug) else { return nil }
@@ -69,16 +88,20 @@ package final class BoardPages: Site {
         return (project.id, key, board.selector(description.definition).window, board.dimension, isReversed)
     }
 
-    private func demonstrate(_ parts: [String]) async throws -> SitePage? {
+    private func demonstrate(_ parts: [String], _ visitor: SiteVisitor) async throws -> SitePage? {
         guard let demonstration else { return nil }
+        let key = PageKey(project: ProjectID(unchecked: Demonstration.project))
         if parts == ["demo", "player"] {
+            try visitor.visit(key.project)
             var answer = SitePage(demonstration.newPlayer(), type: "application/json")
             answer.cacheControl = "no-store"
             return answer
         }
         guard parts.count == 1 else { return nil }
         let policy = Self.policy.replacing("frame-ancestors *", with: "frame-ancestors 'none'")
-        return SitePage(try await demonstration.page().text, securityPolicy: policy)
+        return try await cached(key, for: visitor) {
+            SitePage(try await demonstration.page().text, securityPolicy: policy)
+        }
     }
 
     /// Other sites may frame these pages, and only these.
@@ -114,8 +137,10 @@ package final class BoardPages: Site {
         return answer
     }
 
-    private func colours(_ slug: String) -> SitePage? {
-        guard let board = lookup(slug)?.board, let palette = Palette(board) else { return nil }
+    private func colours(_ slug: String, _ visitor: SiteVisitor) throws -> SitePage? {
+        guard let (project, board) = lookup(slug) else { return nil }
+        try visitor.visit(project.id)
+        guard let palette = Palette(board) else { return nil }
         var answer = SitePage(palette.styleSheet, type: "text/css; charset=utf-8")
         answer.cacheControl = "public, max-age=60"
         return answer
@@ -129,6 +154,27 @@ package final class BoardPages: Site {
         guard var page = try await service.shownPage(of: description, board, request, options) else { return nil }
         page.entries = await names.named(page.entries, in: description.key.project)
         return page
+    }
+}
+
+/// Everything in a request that its page depends on.
+struct PageKey: Hashable, Sendable {
+    let project: ProjectID
+    /// Nil for the demonstration.
+    var board: PublicBoard?
+    var rows = 10
+    var isOverlay = false
+    /// In bytes, because different IDs can be equal as strings.
+    var user: [UInt8]?
+
+    var units: Int { 3 + rows / 10 + (user == nil ? 0 : 4) }
+}
+
+extension PageKey {
+    fileprivate init(_ board: PublicBoard, of project: ProjectID, _ query: Form) {
+        self.init(project: project, board: board, isOverlay: query.has("overlay"))
+        rows = query.integer("rows", in: 1...BoardPages.rowCountMax) ?? board.rows
+        if !isOverlay { user = query["user"].map { Array($0.utf8) } }
     }
 }
 

@@ -105,7 +105,7 @@ for (const table of document.querySelectorAll('[data-board]')) {
   }
 
   // Nothing runs away from under somebody's hands, and a page that nobody sees asks for nothing.
-  let source, latest
+  let source, latest, timer
   const isBusy = () => table.matches(':hover, :focus-within')
   const show = () => { if (latest && !isBusy()) { draw(latest); latest = undefined } }
   const begin = () => {
@@ -115,8 +115,31 @@ for (const table of document.querySelectorAll('[data-board]')) {
       own = JSON.parse(event.data).me
       fillAll()
     })
+    // Without a stream, the page polls. A browser gives up on a refused stream, so that is retried every 30 s.
+    let polls = 0
+    timer = setInterval(() => {
+      if (source.readyState === EventSource.OPEN) return
+      poll().catch(() => {})
+      if (++polls >= 6) { end(); begin() }
+    }, 5000)
   }
-  const end = () => { source?.close(); source = undefined }
+  const poll = async () => {
+    const response = await fetch(location.href)
+    const page = new DOMParser().parseFromString(response.ok ? await response.text() : '', 'text/html')
+    const index = [...document.querySelectorAll('[data-board]')].indexOf(table)
+    const fresh = page.querySelectorAll('[data-board]')[index]
+    if (!fresh || !source || source.readyState === EventSource.OPEN || isBusy()) return
+    shown = []
+    latest = own = undefined
+    body.replaceChildren(...fresh.tBodies[0].rows)
+    table.tBodies[1]?.remove()
+    if (fresh.tBodies[1]) table.append(fresh.tBodies[1])
+    for (const selector of ['[data-total]', `#${table.dataset.chart}`]) {
+      const part = page.querySelector(selector)
+      if (part) document.querySelector(selector)?.replaceChildren(...part.childNodes)
+    }
+  }
+  const end = () => { clearInterval(timer); source?.close(); source = undefined }
   const button = Object.assign(make('button', 'quiet live', 'Live'), { type: 'button' })
   let isOn = true
   const set = () => {

@@ -31,6 +31,7 @@ struct ServiceChecks {
                 check(try await client.send(.get, "cluster", expecting: "healthy", "problems", "nodes"))
             } catch let failure as Failure where failure.problemCode == "not_clustered" {}
             findings.append(Self.check(try await client.send(.get, "backup/status", expecting: "state")))
+            try await checkProtection(client)
         } catch {
             findings.append(
                 .problem(
@@ -60,6 +61,26 @@ struct ServiceChecks {
             versions.count > 1
                 ? .warning(.versions, message, "Finish the upgrade: new features stay off until all nodes have it.")
                 : .ok(.versions, message))
+    }
+
+    private mutating func checkProtection(_ client: AdminClient) async throws {
+        let found: JSONValue
+        do {
+            found = try await allPages(of: "items") {
+                try await client.send(
+                    .get, "unprotected-projects", query: [("cursor", $0), ("limit", $1)], expecting: "items")
+            }
+        } catch let failure as Failure where failure.problemCode == "not_found" {
+            // An older node has no fair shares.
+            return
+        }
+        let ids = found[list: "items"].map { $0[cell: "id"] }
+        if ids.isEmpty { return }
+        let names = ids.prefix(10).joined(separator: ", ") + (ids.count > 10 ? " and \(ids.count - 10) more" : "")
+        findings.append(
+            .warning(
+                .protection, "Without fair shares, one player can use up the plan of \(names).",
+                "Run laurel settings set PROJECT fair_shares=true."))
     }
 
     private var firewallAdvice: String {

@@ -55,7 +55,7 @@ struct PeerTransport {
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.
         let handlers: [(any PeerHandler)?] = [
             PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
-            RefusalExchange(gatekeeper: gatekeeper), limits, holdings,
+            RefusalExchange(gatekeeper: gatekeeper), TrafficExchange(gatekeeper: gatekeeper), limits, holdings,
         ]
         let server = PeerServer(
             configuration: configuration, handlers: handlers.compactMap { $0 }, eventLoops: loops,

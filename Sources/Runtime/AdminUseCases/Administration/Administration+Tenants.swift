@@ -1,4 +1,5 @@
 package import ControlPlane
+import Tenancy
 package import UseCases
 
 extension Administration {
@@ -74,6 +75,11 @@ extension Administration {
 
     /// - Parameter tenant: nil for those of all
     func allProjects(of tenant: TenantID?) async throws -> [Project] {
-        try await all(\.id) { try await store.projects(of: tenant, after: $0, limit: $1) }
+        // The node's copy saves decoding every project's settings.
+        if tenant == nil, let directory = hooks.directory {
+            try await directory.refresh()
+            return directory.customers.map(\.project).sorted { $0.id < $1.id }
+        }
+        return try await all(\.id) { try await store.projects(of: tenant, after: $0, limit: $1) }
     }
 }

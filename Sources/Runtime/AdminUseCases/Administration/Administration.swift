@@ -39,6 +39,12 @@ package struct Administration: Sendable {
 
         /// The refused origins and tokens of all nodes, not yet merged.
         package var refusals: @Sendable (ProjectID) async -> RefusalReport = { _ in RefusalReport() }
+        /// The recent traffic of all nodes, without erased players.
+        package var traffic: @Sendable (ProjectID) async -> TrafficReport = { _ in TrafficReport(merging: []) }
+        /// Limits members' requests.
+        package var gatekeeper: Gatekeeper?
+        /// The node's copy of the records.
+        package var directory: AccessDirectory?
         /// The private addresses at which identity providers may be.
         package var loginRanges: [AddressRange] = []
 

@@ -82,6 +82,12 @@ package final class AccessDirectory: Service {
 
     func key(_ digest: KeyDigest) -> KeyAccess? { tables.withLock { $0.keys[digest] } }
     func project(_ id: ProjectID) -> ProjectAccess? { tables.withLock { $0.projects[id] } }
+    func quota(ofTenant id: TenantID) -> Quota { tables.withLock { $0.quota(ofTenant: id) } }
+
+    /// Of a tenant or of all, in the order of their IDs and without deleted ones.
+    package func firstProjects(of tenant: TenantID?, count: Int) -> [Project] {
+        tables.withLock { $0.firstProjects(of: tenant, count: count) }
+    }
 
     /// Differs after each change.
     var generation: UInt64 { changeCount.load(ordering: .acquiring) }

@@ -22,11 +22,19 @@ struct AccessTables: Sendable {
     private var orphans: [ProjectID: [KeyID: KeyRecord]] = [:]
     private var tenantsOfPlan: [PlanID: Set<TenantID>] = [:]
     private var projectsOfTenant: [TenantID: Set<ProjectID>] = [:]
+    private var sortedProjects: [ProjectID] = []
     private var keysOfProject: [ProjectID: Set<KeyID>] = [:]
 
     /// Identifies the installation, since tenants are never removed and its first start creates this one.
     var firstTenant: Tenant? {
         tenants[TenantID(unchecked: "default")] ?? tenants.values.min { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) }
+    }
+
+    func quota(ofTenant id: TenantID) -> Quota { (tenants[id].flatMap { plans[$0.plan] } ?? .free).quota }
+
+    func firstProjects(of tenant: TenantID?, count: Int) -> [Project] {
+        let ids = tenant.map { (projectsOfTenant[$0] ?? []).sorted() } ?? sortedProjects
+        return Array(ids.lazy.compactMap { projects[$0]?.project }.filter { !$0.isDeleted }.prefix(count))
     }
 
     /// The valid keys, and those that ended in the last day.
@@ -53,6 +61,8 @@ struct AccessTables: Sendable {
             resolveProjects(of: tenant.id, now)
         case .project(let project):
             projectsOfTenant[project.tenant, default: []].insert(project.id)
+            let index = sortedProjects.partitioningIndex { $0 >= project.id }
+            if sortedProjects[index...].first != project.id { sortedProjects.insert(project.id, at: index) }
             resolve(project, now)
         case .key(let key):
             endedKeys[key.id] = key.isValid(at: now) || key.recentEnd(at: now) == nil ? nil : key

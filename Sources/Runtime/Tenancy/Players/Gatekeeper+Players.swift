@@ -20,7 +20,7 @@ extension Gatekeeper {
     }
 
     /// The player of a valid HS256 token in the usual encoding. `verify` decides about all others, and gives the reasons.
-    private func verifyInPlace(_ bytes: AccessBytes, _ known: KnownKey?, _ now: Timestamp) -> (Caller, ProjectAccess)? {
+    func verifyInPlace(_ bytes: AccessBytes, _ known: KnownKey?, _ now: Timestamp) -> (Caller, ProjectAccess)? {
         BorrowedToken.read(bytes.credential) { token in
             guard let name = bytes.project ?? token.claims.project, token.claims.project?.equals(name) ?? true,
                 let project = known?.project(named: name, in: directory) ?? directory.project(named: name),

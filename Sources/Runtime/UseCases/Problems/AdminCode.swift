@@ -12,6 +12,7 @@ package enum AdminCode: String, CaseIterable, ErrorCode {
     case missingToken = "missing_token"
     case invalidToken = "invalid_token"
     case tooManyAttempts = "too_many_attempts"
+    case rateLimited = "rate_limited"
     case forbidden
     case tenantSuspended = "tenant_suspended"
     case notFound = "not_found"
@@ -72,6 +73,7 @@ extension AdminCode {
         case .missingToken: (401, "A token is required")
         case .invalidToken: (401, "The token is not valid")
         case .tooManyAttempts: (429, "Too many wrong tokens were sent")
+        case .rateLimited: (429, "Too many requests")
         case .forbidden: (403, "The role does not allow it")
         case .tenantSuspended: (403, "The tenant is suspended")
         case .notFound: (404, "There is nothing at this path")

@@ -1,3 +1,4 @@
+import AdminUseCases
 import Admission
 
 /// Facts about a request that aren't in the request itself.
@@ -6,6 +7,7 @@ struct AdminContext: Sendable {
     let client: IPAddress?
     /// Identifies the request in answers, logs and the audit log.
     let requestID: String
+    let meter: RequestMeter
 
     var address: String { client?.description ?? "unknown" }
 }

@@ -46,19 +46,27 @@ final class AdminResponder: Sendable {
     /// Lists the request for a crash report, until its response is written. Its route adds the details.
     func respond(to request: Request, from peer: IPAddress?) async throws -> Response {
         let context = AdminContext(
-            client: configuration.client(peer, request.headers), requestID: requestIDs.id(for: request.headers))
+            client: configuration.client(peer, request.headers), requestID: requestIDs.id(for: request.headers),
+            meter: RequestMeter(administration))
         let inFlight = RequestInFlight()
         inFlight.begin("admin API or dashboard")
         inFlight.adoptTask()
         var isStreamed = false
         // A task that the request has started may keep the object.
-        defer { if !isStreamed { inFlight.end() } }
+        @Sendable func end() {
+            inFlight.end()
+            context.meter.end()
+        }
+        defer { if !isStreamed { end() } }
         var response = try await RequestInFlight.$current.withValue(inFlight) { try await answer(request, context) }
         guard response.body.contentLength == nil else { return response }
         isStreamed = true
-        let body = response.body
+        let body = response.body.map { part in
+            try await context.meter.charge(byteCount: part.readableBytes)
+            return part
+        }
         response.body = ResponseBody { writer in
-            defer { inFlight.end() }
+            defer { end() }
             try await body.write(writer)
         }
         return response
@@ -68,6 +76,11 @@ final class AdminResponder: Sendable {
         var response: Response
         do {
             response = try await route(request, context)
+            if let length = response.body.contentLength {
+                try await context.meter.charge(byteCount: length)
+            } else {
+                try await context.meter.beginDownload()
+            }
         } catch let problem as AdminProblem {
             response = refusal(problem, context)
         } catch let error where !HTTP1Pipeline.isBodyError(error) {
@@ -114,12 +127,13 @@ final class AdminResponder: Sendable {
         let exchange = try await Exchange(
             request, route: route, path: path, call: call, administration: administration,
             bodyByteCountMax: configuration.bodyByteCountMax)
+        try await context.meter.begin(route.method == .get ? .call : .change, by: call.administrator)
         return try await route.answer(exchange).answer.response
     }
 
     private func page(for request: Request, _ context: AdminContext) async throws -> Response {
         guard let pages, request.method == .get || request.method == .post else { throw Self.notFound }
-        var response = try await pages(request, context.client)
+        var response = try await pages(request, context.client, context.meter)
         if !configuration.servesAPI, configuration.listener.certificate != nil {
             response.headers[.strictTransportSecurity] = "max-age=31536000"
         }

@@ -7,7 +7,7 @@ package import NIOCore
 import Tenancy
 
 /// Answers whatever isn't below `/admin` or `/docs`.
-package typealias PageResponder = @Sendable (Request, _ client: IPAddress?) async throws -> Response
+package typealias PageResponder = @Sendable (Request, _ client: IPAddress?, RequestMeter) async throws -> Response
 
 /// The admin API as a service, ready to run.
 package func makeAdminServer(

@@ -21,6 +21,7 @@ struct TodayPage: DashboardPage {
     let subscription: SubscriptionSummary
     let checksScores: Bool
     let history: HistoryPage
+    let isUnprotected: Bool
 
     fileprivate static let todayBoardCountMax = 100
 
@@ -46,7 +47,7 @@ struct TodayPage: DashboardPage {
         return Self(
             state: context.state, boards: boards, isPartial: isPartial, counts: counts, news: news,
             endpoints: endpoints, account: account, subscription: subscription, checksScores: checksScores,
-            history: history)
+            history: history, isUnprotected: context.admin.isUnprotected(context.project))
     }
 
     func render() -> HTML {
@@ -70,7 +71,7 @@ struct TodayPage: DashboardPage {
               \(landscape(counts))
             </header>
             <div class="wide page split">
-              <section aria-labelledby="waiting">\(todos())</section>
+              <section aria-labelledby="waiting">\(todos())\(isUnprotected ? suggestion : nil)</section>
               <div class="beside"><section aria-labelledby="happened"><h2 id="happened">What happened</h2>\(happened(news))</section></div>
               <section aria-labelledby="boards"><h2 id="boards">Leaderboards\(more)</h2>\(self.table(Array(played)))\(partial)</section>
             </div>
@@ -152,6 +153,10 @@ struct TodayPage: DashboardPage {
         }
         let title = items.count == 1 ? "One thing is" : "\(Words.first(items.count)) things are"
         return "<h2 id=\"waiting\">\(title) waiting for you</h2><ul class=\"todos\">\(items)</ul>"
+    }
+
+    private var suggestion: HTML {
+        "<p class=\"small soft\">One player can use up your plan. <a href=\"\(home)/protection\">Turn on fair shares</a>.</p>"
     }
 
     private func happened(_ news: [EventDocument]) -> HTML {

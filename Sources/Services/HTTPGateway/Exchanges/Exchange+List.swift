@@ -67,7 +67,9 @@ extension Exchange {
     }
 
     private func reply(with answers: [SubmissionAnswer]) {
-        json = score.list!.results(score.earlierAnswers + answers)
+        let answers = score.earlierAnswers + answers
+        gateway.track(answers, to: score.list!, of: caller, from: client)
+        json = score.list!.results(answers)
         reply(isReplay: false)
     }
 }

@@ -9,6 +9,7 @@ import Tenancy
 extension Exchange {
     /// Sends `json` as the body.
     func reply(isReplay: Bool) {
+        gateway.gatekeeper.track(requests: 1, scores: kind == .score && !score.isList ? 1 : 0, of: caller, from: client)
         let body = json.written
         let isLong = body.count >= gateway.configuration.packByteCountMin
         let mayBePacked = isLong ? request[.acceptEncoding] != nil : false

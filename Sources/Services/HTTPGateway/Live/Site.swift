@@ -13,8 +13,13 @@ extension GatewayResponder {
     ]
 
     /// Nil if there is no page at that path.
-    func page(at path: Substring, _ query: Substring, for request: Request) async throws -> Response? {
-        guard let page = try await configuration.site?.page(at: path, query: query) else { return nil }
+    func page(at path: Substring, _ query: Substring, for request: Request, from address: IPAddress?) async throws
+        -> Response?
+    {
+        let visitor = SiteVisitor(from: address, gatekeeper)
+        guard
+            let page = try await visiting({ try await configuration.site?.page(at: path, query: query, for: visitor) })
+        else { return nil }
         var headers: HTTPFields = [.xContentTypeOptions: "nosniff", .vary: "Accept-Encoding"]
         headers[.contentType] = page.type
         headers[.cacheControl] = page.cacheControl
@@ -28,6 +33,12 @@ extension GatewayResponder {
     /// What a public page follows. The slug is the right to read it.
     func publicLive(_ context: GatewayContext, _ match: Route.Match, _ query: Query) async throws -> Response {
         let slug = String(match[.slug])
+        if let project = configuration.site?.project(of: slug) {
+            try await visiting {
+                try gatekeeper.admitVisit(to: project, from: context.client)
+                try gatekeeper.admitRendering(units: 1, in: project, for: context.client)
+            }
+        }
         guard let site = configuration.site, let ranking = try await site.ranking(of: slug) else {
             throw Problem(.notFound, "There is no public leaderboard of this name.")
         }

@@ -28,6 +28,7 @@ extension GatewayResponder {
             throw Problem(Denial.replayedSignature)
         }
         sample(updates.batch, answers, inquiry.project)
+        track(answers, to: updates, of: inquiry.caller, from: inquiry.context.client)
         let named = await adoptNames(from: updates.batch, answers, by: inquiry.caller)
         return try answer(named, to: updates)
     }

@@ -18,7 +18,9 @@ extension GatewayResponder {
         var updates = try await admittedUpdates(in: body(of: inquiry, withAttachment: true), key, inquiry)
         if let age { try await refuseForgotten(&updates, age: age, project: inquiry.project) }
         let answers = updates.batch.count == 0 ? [] : try await submit(updates.batch, by: inquiry.caller)
-        return try answer(answers, to: updates)
+        let response = try answer(answers, to: updates)
+        track(answers, to: updates, of: inquiry.caller, from: inquiry.context.client)
+        return response
     }
 
     /// Throws while the project's scores are paused, unless the request is the retry of one that was accepted.

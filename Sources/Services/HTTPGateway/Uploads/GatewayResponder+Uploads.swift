@@ -176,8 +176,9 @@ private struct Upload: Sendable {
         }
         if part.batch.count == 0 { return .success([]) }
         do throws(ServiceError) {
-            return .success(
-                try await responder.submitWithoutNames(part.batch, project: inquiry.project, upload: name))
+            let answers = try await responder.submitWithoutNames(part.batch, project: inquiry.project, upload: name)
+            responder.track(answers, to: part.batch, of: inquiry.caller, from: inquiry.context.client)
+            return .success(answers)
         } catch {
             return .failure(Problem(error))
         }

@@ -53,6 +53,13 @@ package struct ErasureList: Sendable {
 
         package var isEmpty: Bool { entries.isEmpty }
 
+        /// Precondition: it is the list's last page.
+        package func mayHaveErased(_ user: [UInt8], since start: Timestamp) -> Bool {
+            if entries.count >= pageCountMax, entries[0].at >= start { return true }
+            let player = IDHash(of: user)
+            return entries.contains { $0.player == player && $0.at >= start }
+        }
+
         package static let layout = Layout(Self.init, .value(\.entries), .count(\.next))
     }
 
@@ -113,6 +120,8 @@ package struct ErasureList: Sendable {
     static let entryPrefix = [UInt8(ascii: "1")]
     static let headNote = [UInt8(ascii: "2")]
     static let pageCountMax = 8192
+    /// In place of the first number, asks for the newest entries.
+    package static let lastPage = 1 << 39
 
     static func entryNote(_ number: Int) -> [UInt8] {
         entryPrefix + withUnsafeBytes(of: UInt64(number).bigEndian) { Array($0) }

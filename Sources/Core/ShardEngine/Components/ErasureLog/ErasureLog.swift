@@ -14,6 +14,8 @@ struct ErasureLog {
     }
 
     func erasures(of project: String, from number: Int) -> ErasureList.Page {
+        let number =
+            number == ErasureList.lastPage ? max(0, erasureHead(of: project).count - ErasureList.pageCountMax) : number
         var page = ErasureList.Page(next: number)
         tombstone(of: project)?.members.notes.forEach(from: ErasureList.entryNote(number)) { key, value in
             guard key.starts(with: ErasureList.entryPrefix) else { return false }

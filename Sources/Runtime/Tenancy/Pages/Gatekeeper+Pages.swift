@@ -1,0 +1,69 @@
+package import Admission
+package import ControlPlane
+internal import Leaderboards
+
+/// Why a visitor doesn't get a public page.
+package struct VisitRefusal: Error {
+    package let project: ProjectID
+    /// Otherwise the project's pages are too busy.
+    package let isAddressDenied: Bool
+}
+
+// Pages are charged in units of about half a millisecond of CPU time (docs/run/protection.md). Each node counts alone,
+// since it is its own time that is shared out. A plan without a rate limits only the concurrency.
+extension Gatekeeper {
+    private static let memberLimit = Rate(requests: 200, seconds: 1, burst: 4000).limit!
+    /// How many addresses can flood a project's pages before other visitors notice.
+    private static let floodCount = 32
+
+    /// Nil if too many are waiting.
+    package func turn(of payer: PagePayer) async -> PageTurn? { await PageTurn(of: payer, at: pageGate) }
+
+    /// Waits until the allowance has room, since members would rather have a page late than not at all.
+    package func pace(_ turn: PageTurn, of tenant: TenantID, units: Int) async throws {
+        guard units > 0, directory.quota(ofTenant: tenant).rate != nil else { return }
+        let identity = hasher.identity(.project, tenant.text + (turn.payer == .members(tenant) ? " pages" : " files"))
+        let cost = min(units, Self.memberLimit.burst)
+        while let wait = rates.decide(identity, Self.memberLimit, cost: cost, now: clock.uptime()).retryAfter {
+            try await clock.sleep(wait)
+        }
+    }
+
+    /// Counts a request for a public page, whether that is cached or not.
+    package func admitVisit(to id: ProjectID, from address: IPAddress?) throws(VisitRefusal) {
+        guard let project = directory.project(id) else { return }
+        project.state.recent.add(TrafficReport.Counts(requests: 1), player: nil, address: address, at: clock.now())
+        if let address, project.addresses.deny(address) { throw refuseVisit(to: id, from: address, isDenied: true) }
+        try chargeVisit(1, "views", to: id, from: address) { min(max(10 * $0, 500), 50_000) }
+    }
+
+    /// Charges for a public page that isn't cached.
+    package func admitRendering(units: Int, in id: ProjectID, for address: IPAddress?) throws(VisitRefusal) {
+        try chargeVisit(units, "renderings", to: id, from: address) { min(max($0, 50), 500) }
+    }
+
+    package func refuseVisit(to id: ProjectID, from address: IPAddress?, isDenied: Bool = false) -> VisitRefusal {
+        directory.project(id)?.state.recent.add(
+            TrafficReport.Counts(refused: 1), player: nil, address: address, at: clock.now())
+        return VisitRefusal(project: id, isAddressDenied: isDenied)
+    }
+
+    /// Anybody may use the first half of the burst, so one address with many people behind it gets the whole rate. The
+    /// second half is kept for addresses within their share.
+    ///
+    /// - Parameter perSecond: makes the allowance from the plan's requests a second
+    private func chargeVisit(
+        _ cost: Int, _ kind: String, to id: ProjectID, from address: IPAddress?, perSecond: (Int) -> Int
+    ) throws(VisitRefusal) {
+        guard let plan = directory.quota(of: id)?.rate, plan.isValid else { return }
+        let (rate, name, now) = (perSecond(plan.requests / plan.seconds), "\(id.text) \(kind)", clock.uptime())
+        guard let whole = Rate(requests: rate, seconds: 1, burst: 2 * Self.floodCount * rate).limit,
+            let share = Rate(requests: rate, seconds: Self.floodCount, burst: rate).limit
+        else { return }
+        let identity = hasher.identity(.project, name)
+        let isWithinShare = rates.decide(hasher.identity(of: address, in: name), share, cost: cost, now: now).isAllowed
+        guard isWithinShare || rates.preview(identity, whole, cost: cost, now: now).remaining >= whole.burst / 2,
+            rates.decide(identity, whole, cost: cost, now: now).isAllowed
+        else { throw refuseVisit(to: id, from: address) }
+    }
+}

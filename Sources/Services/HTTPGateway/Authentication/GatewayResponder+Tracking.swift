@@ -1,0 +1,82 @@
+import Admission
+import ControlPlane
+import Formats
+import HTTPTypes
+import NodeCalls
+import ShardModel
+import Tenancy
+
+/// Feeds the project's `TrafficReport`.
+extension GatewayResponder {
+    /// The short path tracks only its successes.
+    func admitAndTrack(_ access: AccessRequest, after handover: Handover?) async throws(Problem) -> (
+        Caller, RateFigures?
+    ) {
+        do {
+            let (caller, figures) = try await admit(access, after: handover)
+            if case .handled(_, _, .success) = handover { return (caller, figures) }
+            gatekeeper.track(requests: 1, of: caller, from: access.address)
+            return (caller, figures)
+        } catch {
+            if error.isRefusal, let project = gatekeeper.track(denied: access, namesPlayer: error.code.status != 401) {
+                track(error, in: project)
+            }
+            throw error
+        }
+    }
+
+    func track(_ problem: Problem, of caller: Caller, from address: IPAddress?) {
+        guard problem.isRefusal else { return }
+        gatekeeper.track(refused: 1, of: caller, from: address)
+        track(problem, in: caller.project)
+    }
+
+    /// Tracks each score as counted or refused.
+    func track(_ answers: [SubmissionAnswer], to list: Updates, of caller: Caller, from address: IPAddress?) {
+        for (_, problem) in list.failures { track(problem, of: caller, from: address) }
+        track(answers, to: list.batch, of: caller, from: address)
+    }
+
+    func track(_ answers: [SubmissionAnswer], to batch: SubmissionBatch, of caller: Caller, from address: IPAddress?) {
+        var count = 0
+        for index in answers.indices {
+            guard case .success(let outcome) = answers[index].outcome else { continue }
+            if case .refused(let refusal) = outcome.status {
+                track(Problem(refusal, of: batch.submissions[index]), of: caller, from: address)
+            } else {
+                count += 1
+            }
+        }
+        gatekeeper.track(scores: count, of: caller, from: address)
+    }
+
+    /// Runs a request for a public page, and turns its refusal into a problem.
+    func visiting<Result>(_ body: () async throws -> Result) async throws -> Result {
+        do { return try await body() } catch let refusal as VisitRefusal {
+            var problem = Problem(Denial.addressDenied)
+            if !refusal.isAddressDenied {
+                problem = Problem(.rateLimited, "The project's public pages have too many visitors.", retryAfter: 5)
+                // Nobody is there to reload an overlay.
+                problem.headers[.refresh] = "5"
+            }
+            track(problem, in: refusal.project)
+            throw problem
+        }
+    }
+
+    /// Only the details of limits are kept, since others may quote the request.
+    private func track(_ problem: Problem, in project: ProjectID) {
+        let code = problem.code
+        let isLimit = code.status == 429 || code == .planLimit || code == .limitReached
+        gatekeeper.track(refusal: code.rawValue, isLimit ? problem.detail : code.title + ".", in: project)
+    }
+}
+
+extension Problem {
+    /// Games ask every day for the rank of a player who has none.
+    fileprivate var isRefusal: Bool { code.status < 500 && code.status != 404 }
+}
+
+extension HTTPField.Name {
+    fileprivate static let refresh = Self("Refresh")!
+}

@@ -12,6 +12,7 @@ extension ShardActor {
         let (upload, indices) = (nextSeed(), [0])
         try await turn(of: project, cost: 1 + batch.bytes.count / 4096)
         while true {
+            await outlastAnnouncement(of: project)
             try admitWrite()
             if commits.openByteCount > shard.settings.records.attachmentStartMax, !mayAnswer(after: commits.open) {
                 _ = try await durable(commits.open)

@@ -33,6 +33,7 @@ extension ShardActor {
     private func submitSome(
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace
     ) async throws(ServiceError) -> Positioned<[SubmissionOutcome]> {
+        await outlastAnnouncement(of: project)
         for index in indices where hasHeldKeys {
             await outlastHold(
                 on: LeaderboardKey(project: project, id: batch.string(batch.submissions[index].leaderboard)))

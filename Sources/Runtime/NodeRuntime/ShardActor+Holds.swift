@@ -80,6 +80,10 @@ extension ShardActor {
         } else {
             scheduleLook()
         }
+        retryParked()
+    }
+
+    func retryParked() {
         for arrival in exchange(&parking.arrivals, with: []) { take(arrival) }
     }
 }

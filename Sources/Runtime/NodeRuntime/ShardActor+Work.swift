@@ -46,6 +46,7 @@ extension ShardActor: @preconcurrency WorkReceiver {
         }
         if !parking.isEmpty, work.endsHoldersWait, let holder = work.holder { dropParked(of: holder) }
         if !shard.holds.isEmpty, isBarred(work) { return park(.work(work, place)) }
+        if isChanging, environment.quotas.isAnnouncing(work.project) { return park(.work(work, place)) }
         StepInFlight.begin(project: work.project)
         let missing = work.missing(in: shard)
         let number = missing.isEmpty ? work.looksAt.map { look(work, at: $0) } ?? carryOut(work) : nil

@@ -26,7 +26,7 @@ package struct KeyHolds {
     /// The logged holds. Any attempt at their crossing may use the keys.
     private var locks: [LeaderboardKey: (crossing: UInt64, end: Duration)] = [:]
 
-    /// The room in the plan that large ZADDs have yet to use. It is freed with their keys.
+    /// The room in the plan that large ZADDs and MSETs have yet to use. It is freed with their keys.
     var reservations: [LeaderboardKey: Holdings] = [:]
 
     /// Names an attempt at a crossing. All attempts share the crossing's upper half.

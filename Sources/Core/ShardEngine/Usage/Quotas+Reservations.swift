@@ -29,6 +29,27 @@ extension Quotas {
         shard.holds.reservations[key] = own
     }
 
+    /// Reserves room for the growth of values whose keys are held. Returns the plan's limit, and how much of it other
+    /// holders leave.
+    package func reserve(_ growth: [LeaderboardKey: Int], in project: String, for holder: UInt64) -> (
+        room: Int, limit: Int
+    ) {
+        let account = shard.account(of: project)
+        guard account.allowance.isCapped, let limit = account.allowance.limits.storedBytesMax else {
+            return (.max, .max)
+        }
+        let ceiling = account.tally?.isOutdated() == true ? account.allowance.ceiling : account.ceiling
+        var room = ceiling.storedBytes - account.charged.storedBytes
+        for (key, reserved) in shard.holds.reservations
+        where key.project == project && !shard.holds.has(key, for: holder) {
+            room -= reserved.storedBytes
+        }
+        for (key, count) in growth where shard.holds.has(key, for: holder) {
+            shard.holds.reservations[key, default: Holdings()].storedBytes += count
+        }
+        return (max(0, room), limit)
+    }
+
     /// Runs writes without the plan's limits. Their growth uses up the key's reservation, if it has one.
     package func withoutLimits<Failure>(on key: LeaderboardKey, _ body: () throws(Failure) -> Void) throws(Failure) {
         let account = shard.account(of: key.project)

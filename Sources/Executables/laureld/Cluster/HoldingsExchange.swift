@@ -9,6 +9,7 @@ import ServiceLifecycle
 import ShardModel
 
 /// Fetches what projects hold in other nodes' shards every second, so that quotas count the whole cluster.
+/// Fast growth is announced at once: see `Announcements`.
 struct HoldingsExchange: PeerHandler, Service {
     let node: Node
     let membership: GossipMembership
@@ -16,10 +17,14 @@ struct HoldingsExchange: PeerHandler, Service {
     let logger: Logger
 
     private static let operation: PeerOperation = "project-holdings"
+    private static let announcement: PeerOperation = "project-growth"
     /// A former owner's late response can overwrite its successor's, so everything is fetched again after this many rounds.
     private static let roundCount = 60
 
     func answer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
+        if operation == Self.announcement, let changes = try? HoldingsChanges.decode(request) {
+            return node.respond(toAnnouncement: changes).encoded
+        }
         guard operation == Self.operation, let cursor = try? HoldingsCursor.decode(request) else { return nil }
         return node.holdingsChanges(after: cursor).encoded
     }
@@ -28,9 +33,12 @@ struct HoldingsExchange: PeerHandler, Service {
         // Its clock stands still so that it skips no slow node: the calls are concurrent.
         let bulkhead = Bulkhead("fetching quota usage", logger: logger, uptime: { .zero })
         try? await cancelWhenGracefulShutdown {
+            async let _ = node.announceHoldings { await announce($0, bulkhead) }
+            defer { node.shareQuotas(withPeers: 0) }
             while true {
                 var cursors: [UInt64: HoldingsCursor] = [:]
                 for _ in 0..<Self.roundCount {
+                    node.shareQuotas(withPeers: node.clusterSupports(revision: 3) ? peers.count : 0)
                     try await Task.sleep(for: .seconds(1))
                     if await node.lacksHoldings() { cursors = await fetch(after: cursors, bulkhead) }
                 }
@@ -38,10 +46,24 @@ struct HoldingsExchange: PeerHandler, Service {
         }
     }
 
+    private var peers: [UInt64] { membership.shardNodes.map(\.id.number).filter { $0 != node.configuration.node } }
+
+    /// Writes are waiting, so a slow node is left to learn it from the counts.
+    private func announce(_ changes: HoldingsChanges, _ bulkhead: Bulkhead) async -> [HoldingsChanges] {
+        let request = changes.encoded
+        let responses = await peers.concurrentMap { peer -> HoldingsChanges? in
+            await bulkhead.run(for: "node \(peer)") {
+                try HoldingsChanges.decode(
+                    await links.call(Self.announcement, request, to: peer, within: .milliseconds(500)))
+            }
+        }
+        return responses.compactMap(\.self)
+    }
+
     /// The shards of a node that doesn't respond keep their last counts.
     private func fetch(after cursors: [UInt64: HoldingsCursor], _ bulkhead: Bulkhead) async -> [UInt64: HoldingsCursor]
     {
-        let peers = membership.shardNodes.map(\.id.number).filter { $0 != node.configuration.node }
+        let peers = peers
         let next = await peers.concurrentMap { peer -> HoldingsCursor in
             let cursor = cursors[peer] ?? .start
             let changes = await bulkhead.run(for: "node \(peer)") {

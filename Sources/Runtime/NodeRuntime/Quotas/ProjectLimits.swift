@@ -62,6 +62,11 @@ extension ShardActor {
         )
     }
 
+    /// Parks a task that is about to write, while other nodes are told of the project's growth.
+    func outlastAnnouncement(of project: String) async {
+        while environment.quotas.isAnnouncing(project) { await withCheckedContinuation { park(.task($0)) } }
+    }
+
     /// Returns the projects whose totals may have changed.
     fileprivate func countUsage() -> [String] {
         let (quotas, number) = (environment.quotas, Int(id.number))
@@ -90,4 +95,23 @@ extension Node {
     }
 
     package func apply(_ changes: HoldingsChanges) { environment.quotas.apply(changes) }
+
+    /// Sets how many other nodes hear announcements. With none, no write waits for one.
+    package func shareQuotas(withPeers count: Int) { environment.quotas.setPeerCount(count) }
+
+    /// Sends announcements as they become due, until it is cancelled. `send` returns the other nodes' responses.
+    package func announceHoldings(_ send: (HoldingsChanges) async -> [HoldingsChanges]) async {
+        let quotas = environment.quotas
+        for await _ in quotas.announcementsDue.stream {
+            for response in await send(quotas.beginAnnouncement()) { quotas.hear(response) }
+            quotas.endAnnouncement()
+            _ = await environment.table.all.inspect { $0.retryParked() }
+        }
+        quotas.stopAnnouncing()
+    }
+
+    package func respond(toAnnouncement changes: HoldingsChanges) -> HoldingsChanges {
+        environment.quotas.hear(changes)
+        return environment.quotas.ownHoldings(of: Set(changes.parts.flatMap(\.projects.keys)))
+    }
 }

@@ -134,6 +134,7 @@ private struct CrossingVisit {
         case .hold(let watched, let isCareful): hold(unlessChanged: watched, isCareful: isCareful)
         case .run(_, let numbers): try run(numbers, &record)
         case .runPart(_, let numbers): try run(numbers, mayStop: true, &record)
+        case .admit where commands.first?.name == .mset: try admitStrings()
         case .admit(_, let fate): try admit(after: fate)
         case .commit(_, let numbers):
             try shard.quotas.withoutLimits(on: key) { () throws(CommandError) in try run(numbers, &record) }
@@ -206,6 +207,16 @@ private struct CrossingVisit {
                 throw CommandError(error)
             }
         }
+    }
+
+    private mutating func admitStrings() throws(CommandError) {
+        var growth: [LeaderboardKey: Int] = [:]
+        for piece in commands where piece.arguments.count == 3 {
+            let name = piece.arguments[1]
+            growth[piece.keys[0]] = try runner.requireRoom(toSet: name, runner.item(name), to: piece.arguments[2])
+        }
+        let (room, limit) = shard.quotas.reserve(growth, in: key.project, for: step.holder)
+        answer.replies = CommandReplies([growth.values.reduce(0, +), room, limit].map(ByteBuffer.init(replying:)))
     }
 
     private mutating func hold(unlessChanged watched: [LeaderboardKey: SetFingerprint], isCareful: Bool) {

@@ -10,7 +10,8 @@ extension Crossing {
     /// The numbers of a piece's steps. Two steps with the same number are about different keys, or ask the same.
     private enum Phase: Int { case asking = 1, taking = 2, giving = 3 }
 
-    func runAcross(_ index: Int) async throws(ServiceError) -> ByteBuffer {
+    /// - Parameter done: what earlier attempts have done
+    func runAcross(_ index: Int, after done: Set<CrossingStep.Number>) async throws(ServiceError) -> ByteBuffer {
         let piece = plan.pieces[index]
         switch piece.command {
         case .keyspace(.rename(_, _, let onlyIfFree)): return try await rename(index, onlyIfFree: onlyIfFree)
@@ -27,7 +28,8 @@ extension Crossing {
         case .popFirst(let names, _, _), .blockingPop(let names, _, _), .blockingPopFirst(let names, _, _, _):
             return try await popFirst(index, of: names)
         case .value where piece.name == .smove: return try await moveMember(index)
-        case .value where piece.name == .mset || piece.name == .msetnx: return try await setAllIfFree(index)
+        case .value where piece.name == .mset || piece.name == .msetnx:
+            return try await setAllIfFree(index, hasBegun: done.contains(number(index, .giving)))
         default: return try await combine(piece, number(index, .giving))
         }
     }
@@ -80,16 +82,44 @@ extension Crossing {
     }
 
     /// MSETNX, and an MSET whose last key has no value.
-    private func setAllIfFree(_ index: Int) async throws(ServiceError) -> ByteBuffer {
+    private func setAllIfFree(_ index: Int, hasBegun: Bool) async throws(ServiceError) -> ByteBuffer {
         let piece = plan.pieces[index]
         guard piece.arguments.count % 2 == 1 else { return ByteBuffer(.wrongArgumentCount(piece.name.rawValue)) }
         if try await existence(index).contains(true) { return ByteBuffer(replying: 0) }
         var last: [Argument: PreparedCommand] = [:]
         for at in stride(from: 1, to: piece.arguments.count, by: 2) {
-            last[piece.arguments[at]] = piece.derived(.set, piece.arguments[at], piece.arguments[at + 1])
+            last[piece.arguments[at]] = piece.derived(.mset, piece.arguments[at], piece.arguments[at + 1])
         }
-        let replies = try await run(last.values.sorted { $0.keys[0] < $1.keys[0] }, number(index, .giving))
+        let pieces = last.values.sorted { $0.keys[0] < $1.keys[0] }
+        if !hasBegun, let failure = try await admit(strings: pieces) { return failure }
+        admittedStrings.insert(number(index, .giving))
+        let replies = try await run(pieces, number(index, .giving))
         return replies.first(where: \.isErrorReply) ?? ByteBuffer(replying: 1)
+    }
+
+    /// Reserves room for the pieces of an MSET. Returns the error if one of them, or their sum, would be refused.
+    func admit(strings pieces: [PreparedCommand]) async throws(ServiceError) -> ByteBuffer? {
+        let parts = Dictionary(grouping: pieces) { courier.place(of: $0.keys[0]) }.values.flatMap {
+            $0[...].chunks(weighing: courier.configuration.partByteCount, \.stepByteCount)
+        }
+        let steps = parts.map { holds.step(.admit(request(Array($0)), .kept), on: $0.flatMap(\.keys)) }
+        var growth = 0
+        for round in steps.chunks(of: isLong ? 4 : steps.count) {
+            for result in await courier.send(round) {
+                let replies = try result.get().replies.replies
+                if let failure = replies.first(where: \.isErrorReply) { return failure }
+                let figures = replies.compactMap(\.integerReply)
+                guard figures.count == 3 else {
+                    hasMetOlderNode = true
+                    continue
+                }
+                growth += figures[0]
+                if growth > figures[1] {
+                    return ByteBuffer(CommandError(Refusal.planLimit(what: "stored bytes", limit: figures[2])))
+                }
+            }
+        }
+        return nil
     }
 
     /// Whether each key of a piece exists.

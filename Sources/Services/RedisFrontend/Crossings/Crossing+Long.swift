@@ -96,7 +96,8 @@ extension Crossing {
             .prefix(weighing: courier.configuration.partByteCount) { $0.command.stepByteCount }
         let others = fitting.prefix { !isAdmitted($0) }
         let part = others.isEmpty ? fitting.prefix(1) : others
-        return step(running: part, others.isEmpty || terms.isScripted ? Action.commit : Action.runPart)
+        return step(
+            running: part, others.isEmpty || skipsLimits(part[part.startIndex]) ? Action.commit : Action.runPart)
     }
 }
 

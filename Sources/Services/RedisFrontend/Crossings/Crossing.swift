@@ -20,6 +20,10 @@ final class Crossing {
     var terms = CrossingTerms()
     var holds: CrossingHolds
     var allowance: ReplyAllowance
+    /// The steps of MSETs for which the plan has room.
+    var admittedStrings: Set<CrossingStep.Number> = []
+    /// An older node can't admit strings beforehand, so every shard checks its own.
+    var hasMetOlderNode = false
     private let earlier: CrossingHolds?
     private var markedKeys: Set<LeaderboardKey> = []
     private var hasMetAnother = false
@@ -169,7 +173,7 @@ final class Crossing {
     func runStages(unlessChanged watched: Watched = [:], without done: Set<CrossingStep.Number>? = nil)
         async throws(ServiceError) -> [ByteBuffer]?
     {
-        let (renewed, renews) = (holds, plan.hasPiecesAcross && !isLong)
+        let (renewed, renews) = (holds, (plan.hasPiecesAcross || plan.stages.count > 1) && !isLong)
         async let _ = renews ? renewed.renew() : ()
         var (replies, watched) = ([ByteBuffer](repeating: ByteBuffer(), count: plan.pieces.count), watched)
         for (index, stage) in plan.stages.enumerated() {
@@ -204,13 +208,28 @@ final class Crossing {
         switch stage {
         case .across(let index):
             guard isLeft(index) else { return }
-            replies[index] = try await runAcross(index)
+            replies[index] = try await runAcross(index, after: done ?? [])
             // It may have failed before it left a footprint, and would succeed on what later commands leave.
             let key = plan.pieces[index].keys[0]
             if replies[index].isErrorReply, let number = footprint(number(index), at: key) {
                 _ = try await ask(.skip(number), of: key)
             }
             replies[index] = allowance.admit(replies[index], to: plan.pieces[index])
+        case .strings(let all):
+            let (indices, first) = (all.flatMap(\.self), all[0][0])
+            let refused = Self.number(ofPiece: first, step: 1)
+            if done?.contains(refused) == true { return }
+            let pieces = indices.map { plan.pieces[$0] }
+            if indices.allSatisfy(isLeft), !admittedStrings.contains(Self.number(ofPiece: first)),
+                let failure = try await admit(strings: pieces)
+            {
+                for index in indices { replies[index] = failure }
+                let key = plan.pieces[first].keys[0]
+                if let number = footprint(refused, at: key) { _ = try await ask(.skip(number), of: key) }
+                return
+            }
+            admittedStrings.formUnion(indices.map { Self.number(ofPiece: $0) })
+            fallthrough
         case .together(let all):
             let batches = all.map { $0.filter(isLeft) }.filter { !$0.isEmpty }
             let numbered = batches.map { batch in batch.map { (plan.pieces[$0], number($0)) } }
@@ -236,7 +255,7 @@ final class Crossing {
 
     /// Runs each batch in its shard, and returns their replies.
     func run(_ batches: [[Numbered]], isLast: Bool = false) async throws(ServiceError) -> [[ByteBuffer]] {
-        let steps = batches.map { step(running: $0[...], terms.isScripted ? Action.commit : Action.run) }
+        let steps = batches.map { step(running: $0[...], skipsLimits($0[0]) ? Action.commit : Action.run) }
         var replies: [[ByteBuffer]] = []
         for (batch, result) in zip(batches, isLast ? await holds.release(with: steps) : await courier.send(steps)) {
             let answer = try checked(result.get())
@@ -244,6 +263,11 @@ final class Crossing {
             replies.append(answer.replies.replies)
         }
         return replies
+    }
+
+    /// The same for all commands of a batch.
+    func skipsLimits(_ first: Numbered) -> Bool {
+        terms.isScripted || (!hasMetOlderNode && first.number.map(admittedStrings.contains) == true)
     }
 
     func step(running batch: ArraySlice<Numbered>, _ action: (CommandsRequest, [CrossingStep.Number?]) -> Action)

@@ -13,6 +13,8 @@ struct CrossingPlan: Sendable {
         case together([[Int]])
         /// A piece whose keys lie in several shards.
         case across(Int)
+        /// Like `together`, for the pieces of one MSET. The plan admits all of them or none.
+        case strings([[Int]])
     }
 
     let commands: [PreparedCommand]
@@ -33,13 +35,21 @@ struct CrossingPlan: Sendable {
             if !batches.isEmpty { stages.append(.together(batches.values.sorted { $0[0] < $1[0] })) }
             batches = [:]
         }
-        for (index, piece) in pieces.enumerated() {
-            let first = place(piece.keys[0])
-            if piece.keys.dropFirst().allSatisfy({ place($0) == first }) {
-                batches[first, default: []].append(index)
-            } else {
+        for (command, range) in zip(commands, ranges) {
+            if command.name == .mset, range.count > 1 {
                 close()
-                stages.append(.across(index))
+                let groups = Dictionary(grouping: range) { place(pieces[$0].keys[0]) }
+                stages.append(.strings(groups.values.sorted { $0[0] < $1[0] }))
+                continue
+            }
+            for index in range {
+                let first = place(pieces[index].keys[0])
+                if pieces[index].keys.dropFirst().allSatisfy({ place($0) == first }) {
+                    batches[first, default: []].append(index)
+                } else {
+                    close()
+                    stages.append(.across(index))
+                }
             }
         }
         close()
@@ -52,7 +62,7 @@ struct CrossingPlan: Sendable {
 
     func changingStepCount(of stage: Stage) -> Int {
         switch stage {
-        case .together(let batches): batches.count { $0.contains { pieces[$0].isWrite } }
+        case .together(let batches), .strings(let batches): batches.count { $0.contains { pieces[$0].isWrite } }
         case .across(let index): pieces[index].changingStepCount
         }
     }
@@ -70,7 +80,7 @@ struct CrossingPlan: Sendable {
         }
         return stages.reduce(0) { most, stage in
             switch stage {
-            case .together(let batches): batches.reduce(most) { max($0, byteCount($1)) }
+            case .together(let batches), .strings(let batches): batches.reduce(most) { max($0, byteCount($1)) }
             case .across(let index): max(most, byteCount([index]))
             }
         }

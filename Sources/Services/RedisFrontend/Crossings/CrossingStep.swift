@@ -39,6 +39,7 @@ struct CrossingStep: Hashable, Sendable {
         /// Leaves a footprint, and does nothing else.
         case skip(Number)
         /// Fails if a long crossing isn't possible yet, or these parts of a ZADD would be refused. Reserves room for them.
+        /// For pieces of an MSET, the replies are their growth, the plan's room and its limit.
         case admit(CommandsRequest, SetFate)
         case intendPart([UInt8], index: Int, isLast: Bool)
         /// Like `run`, but may stop after any command.

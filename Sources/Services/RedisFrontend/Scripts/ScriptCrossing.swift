@@ -108,9 +108,11 @@ final class ScriptCrossing {
             throw .refused(.needsOneShard("runs \(command.name.rawValue.uppercased()) without a common {tag} in KEYS"))
         }
         var (parts, allowance) = ([ByteBuffer](), context.configuration.replyAllowance)
+        let earlierCount = writes.count
         for piece in plan.pieces {
             parts.append(allowance.admit(try await tryOut(piece: piece, version, holds), to: piece))
         }
+        if command.name == .mset, parts.contains(where: \.isErrorReply) { writes.removeSubrange(earlierCount...) }
         return plan.replies(of: parts, version: version, byteCountMax: context.configuration.replyByteCountMax)[0]
     }
 

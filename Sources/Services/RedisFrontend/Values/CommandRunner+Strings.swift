@@ -96,7 +96,7 @@ extension CommandRunner {
     ///
     /// - Parameter others: the growth of other keys in the same command
     @discardableResult
-    private func requireRoom(
+    func requireRoom(
         toSet key: Argument, _ old: KeyItem?, to bytes: Argument, beside others: Int = 0
     ) throws(CommandError) -> Int {
         try old?.requirePlain()

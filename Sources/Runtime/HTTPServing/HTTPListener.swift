@@ -46,7 +46,7 @@ package struct HTTPListener: Service {
             // After cancellation, the work only has to notice that its connection is closed.
             if case .terminated = queue.yield(work) { Task { await work() } }
         }
-        let connections = OpenConnections(countMax: configuration.connectionCountMax) { queue.finish() }
+        let connections = OpenConnections(configuration) { queue.finish() }
         let listener = try await listen(makeSetup(pipeline), connections)
         await withGracefulShutdownHandler {
             await onRunning(listener)

@@ -7,9 +7,10 @@ package struct ListenerConfiguration: Sendable {
     package var host = "127.0.0.1"
     /// The TCP port. Default 0, which lets the system choose.
     package var port = 0
-    /// How many connections may be open. Further ones wait in the kernel's queue. Each listener counts its own, so a
-    /// full one doesn't block another.
+    /// How many connections may be open. Each listener counts its own, so a full one doesn't block another.
     package var connectionCountMax: Int
+    /// Whose share a connection counts against. Nil for a proxy, each of whose connections is a client of its own.
+    package var client: @Sendable (_ peer: SocketAddress?) -> String? = { $0?.ipAddress }
     package var limits = ClientLimits()
     /// Returns the certificate for a new connection. Nil for cleartext.
     package var certificate: (@Sendable () -> NIOSSLContext)?

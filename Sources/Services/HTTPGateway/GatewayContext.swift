@@ -1,3 +1,4 @@
+import HTTPServing
 import Admission
 import NIOCore
 import Telemetry
@@ -33,4 +34,11 @@ struct GatewayContext: Sendable {
     }
 
     init(address: IPAddress?) { (peer, client) = (address, address) }
+}
+
+extension BodyCharge {
+    /// By address too, so that one device can't use up its game's share.
+    init(_ inquiry: Inquiry) {
+        self.init(to: "\(inquiry.project) \(inquiry.context.client?.limited.description ?? "")")
+    }
 }

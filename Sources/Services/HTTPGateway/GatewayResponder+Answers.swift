@@ -100,9 +100,12 @@ extension GatewayResponder {
         var iterator = request.body.makeAsyncIterator()
         // Small bodies arrive in one piece, which is used without a copy.
         guard var body = try await iterator.next() else { return ByteBuffer() }
+        let charge = body.readableBytes == declared ? nil : BodyCharge(inquiry)
+        try charge?.hold(body.capacity)
         while var next = try await iterator.next() {
             if body.readableBytes + next.readableBytes > countMax { throw bodyTooLarge(withAttachment) }
             body.writeBuffer(&next)
+            try charge?.hold(body.capacity)
         }
         if body.readableBytes > countMax { throw bodyTooLarge(withAttachment) }
         if inquiry.caller.accountGeneration != nil { try await confirmAccount(of: inquiry) }

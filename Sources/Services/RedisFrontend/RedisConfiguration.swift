@@ -1,3 +1,4 @@
+internal import Leaderboards
 package import NIOCore
 package import NIOSSL
 
@@ -5,7 +6,7 @@ package import NIOSSL
 package struct RedisConfiguration: Sendable {
     package var host = "127.0.0.1"
     package var port = 6380
-    /// Further connections get an error and are closed.
+    /// Shared as `ClientSeats` describes.
     package var connectionCountMax = 10_000
     /// Maximum size of one argument in bytes. Names have at most 255; everything else that commands take is short.
     package var argumentByteCountMax = defaultArgumentByteCountMax
@@ -29,7 +30,10 @@ package struct RedisConfiguration: Sendable {
 
     // Copies of a configuration share these, so they cover all listeners.
     package var buffers = BufferBudget(byteCountMax: 512 << 20)
+    /// `buffers` has pipelines and transactions, and this has incomplete commands and unread replies.
+    let transfers = BufferBudget(byteCountMax: 512 << 20)
     let clients = ClientCount()
+    let seats = ClientSeats()
     let scripts = NodeScripts()
 
     /// Maximum age of what a client reads after READONLY, in a cluster.

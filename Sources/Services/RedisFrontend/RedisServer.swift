@@ -86,10 +86,9 @@ final class ClientCount: Sendable {
     let polling = Atomic(0)
     let start = NIODeadline.now()
 
-    /// Counts one more client. False if that exceeds the limit.
-    func enter(atMost limit: Int) -> Bool {
+    func enter() {
         entered.add(1, ordering: .relaxed)
-        return count.add(1, ordering: .relaxed).newValue <= limit
+        count.add(1, ordering: .relaxed)
     }
 
     func noteCommands(_ count: Int) { commands.add(Int64(count), ordering: .relaxed) }

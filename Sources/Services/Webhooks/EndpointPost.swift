@@ -13,7 +13,7 @@ final class EndpointPost: Sendable {
 
     /// How many bulk events are in memory, and how many rare ones. Others wait in the history.
     static let waitingMax = 1000
-    private static let senderCountMax = 16
+    static let senderCountMax = 16
 
     struct State {
         var endpoint: WebhookEndpoint
@@ -95,7 +95,8 @@ final class EndpointPost: Sendable {
     }
 
     /// - Parameter standing: nil if its revisions haven't changed
-    func need(_ standing: EndpointStanding?, end: EventPlace, at now: Timestamp) -> Need {
+    /// - Parameter isCrowded: whether the project has used up its share of requests. An endpoint still gets one.
+    func need(_ standing: EndpointStanding?, end: EventPlace, at now: Timestamp, isCrowded: Bool = false) -> Need {
         state.withLock { state in
             state.end = end
             if let standing {
@@ -112,7 +113,8 @@ final class EndpointPost: Sendable {
                 (state.isFetching, need.fetches) = (true, true)
             }
             if state.maySend {
-                need.senderCount = state.queue.dueCount(at: now, upTo: Self.senderCountMax - state.senderCount)
+                let room = max(0, (isCrowded ? 1 : Self.senderCountMax) - state.senderCount)
+                need.senderCount = state.queue.dueCount(at: now, upTo: room)
                 state.senderCount += need.senderCount
             }
             need.hasNotes = !state.results.isEmpty || state.health != state.notedHealth || !state.isPauseNoted

@@ -10,6 +10,8 @@ extension WebhookSender {
         let wakeup: Wakeup
         let isNoting = Atomic(false)
         let isCleaning = Atomic(false)
+        /// The requests under way, by project. Each takes a socket.
+        let senders = Mutex(FairShare<String>(capacity: 512))
         private let woken = Mutex<Set<EndpointKey>>([])
 
         init(_ wakeup: Wakeup) { self.wakeup = wakeup }

@@ -141,7 +141,11 @@ package struct WebhookSender: Service {
         let overview = try await history.deliveryOverview(since: mark)
         let now = clock.now()
         for post in round.posts(concernedBy: overview, isComplete: mark == nil, wanted, at: now) {
-            let need = post.need(overview.endpoints[post.key], end: round.ends[post.key.project] ?? .start, at: now)
+            let (project, inbox) = (post.key.project, round.inbox)
+            let isCrowded = inbox.senders.withLock { !$0.admits(EndpointPost.senderCountMax, for: project) }
+            let need = post.need(
+                overview.endpoints[post.key], end: round.ends[project] ?? .start, at: now, isCrowded: isCrowded)
+            inbox.senders.withLock { $0.charge(need.senderCount, to: project) }
             round.alarms[post.key] = need.alarm
             if need.hasNotes { round.unnoted.insert(post.key) }
             if need.fetches {
@@ -154,6 +158,7 @@ package struct WebhookSender: Service {
                 begin {
                     await post.send(
                         with: messenger, from: history, names: names, clock: clock, within: bulkheads.sending)
+                    inbox.senders.withLock { $0.release(of: project) }
                     post.wake()
                 }
             }

@@ -1,5 +1,4 @@
 import ControlPlane
-import Dispatch
 import Leaderboards
 import Testing
 
@@ -16,20 +15,6 @@ struct CredentialHasherTests {
         #expect(try await hasher.verify("gravel\0tülip", against: hash))
         for wrong in ["", "gravel"] { #expect(try await hasher.verify(wrong, against: hash) == false) }
         await #expect(throws: ControlError.self) { try await hasher.verify("", against: "damaged") }
-    }
-
-    @Test func `A full queue refuses work without waiting`() async {
-        let queue = DispatchQueue(label: "suspended")
-        let hasher = Argon2Hasher(queue: queue)
-        queue.suspend()
-        await withTaskGroup(of: Bool.self) { group in
-            for _ in 0...Argon2Hasher.pendingCountMax {
-                group.addTask { (try? await hasher.entropyBits(of: "a")) != nil }
-            }
-            #expect(await group.next() == false)
-            queue.resume()
-            for await isDone in group { #expect(isDone) }
-        }
     }
 
     @Test(arguments: [(1_111_111_109, "081804"), (1_234_567_890, "005924"), (20_000_000_000, "353130")])

@@ -2,20 +2,14 @@ internal import CLibcrypto
 internal import CPasswords
 internal import ControlPlane
 internal import Dispatch
-internal import Synchronization
 
 /// Argon2id with OWASP's parameters: 19 MiB, two passes and one lane.
 ///
 /// Passwords are processed one at a time on a separate thread, so a flood of sign-ins takes at most one core.
 package final class Argon2Hasher: CredentialHasher {
-    private let queue: DispatchQueue
-    private let pendingCount = Atomic(0)
+    private let queue = DispatchQueue(label: "passwords")
 
-    static let pendingCountMax = 32
-
-    package convenience init() { self.init(queue: DispatchQueue(label: "passwords")) }
-
-    init(queue: DispatchQueue) { self.queue = queue }
+    package init() {}
 
     package func hash(_ password: String, salt: [UInt8]) async throws -> String {
         try await run {
@@ -53,11 +47,7 @@ package final class Argon2Hasher: CredentialHasher {
     }
 
     private func run<Value: Sendable>(_ work: @escaping @Sendable () throws -> Value) async throws -> Value {
-        defer { pendingCount.subtract(1, ordering: .relaxed) }
-        guard pendingCount.add(1, ordering: .relaxed).newValue <= Self.pendingCountMax else {
-            throw ControlError.unavailable("Too many people are signing in")
-        }
-        return try await withCheckedThrowingContinuation { continuation in
+        try await withCheckedThrowingContinuation { continuation in
             queue.async { continuation.resume(with: Result { try work() }) }
         }
     }

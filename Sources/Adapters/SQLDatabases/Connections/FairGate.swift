@@ -1,4 +1,4 @@
-import DequeModule
+import Leaderboards
 private import Synchronization
 
 /// Shares a database's connections among projects.
@@ -22,14 +22,11 @@ final class FairGate: Sendable {
     }
 
     private struct Class {
-        var runningCount = 0
-        /// Clients that wait and run nothing.
-        var ready: Deque<Client> = []
+        var running: Set<String> = []
+        var waiting = FairShare<String>.Queue<Waiter>(capacity: 16 * waiterCountMax)
     }
 
     private struct State {
-        /// Has a key for each client that runs or is ready.
-        var waiters: [Client: Deque<Waiter>] = [:]
         var urgent = Class()
         var ordinary = Class()
 
@@ -47,7 +44,7 @@ final class FairGate: Sendable {
         self.slotCount = slotCount
     }
 
-    var waiterCount: Int { state.withLock { $0.waiters.values.reduce(0) { $0 + $1.count } } }
+    var waiterCount: Int { state.withLock { $0.urgent.waiting.count + $0.ordinary.waiting.count } }
 
     func run<Value>(for client: Client, _ body: () async throws(SQLError) -> Value) async throws(SQLError) -> Value {
         let refusal: SQLError? = await withCheckedContinuation { enter(client, Waiter(continuation: $0)) }
@@ -67,32 +64,28 @@ final class FairGate: Sendable {
 
     private func enter(_ client: Client, _ waiter: Waiter) {
         state.withLock { state in
-            let count = state.waiters[client]?.count
-            if count == Self.waiterCountMax { return waiter.continuation.resume(returning: .overloaded) }
-            if count == nil { state[client.isUrgent].ready.append(client) }
-            state.waiters[client, default: []].append(waiter)
+            let isFull = state[client.isUrgent].waiting.share[client.project] == Self.waiterCountMax
+            let refused = isFull ? waiter : state[client.isUrgent].waiting.append(waiter, for: client.project)
+            refused?.continuation.resume(returning: .overloaded)
             admit(&state)
         }
     }
 
     private func leave(_ client: Client) {
         state.withLock { state in
-            state[client.isUrgent].runningCount -= 1
-            state[client.isUrgent].ready.append(client)
+            state[client.isUrgent].running.remove(client.project)
+            state[client.isUrgent].waiting.endTurn(of: client.project)
             admit(&state)
         }
     }
 
     private func admit(_ state: inout State) {
         for isUrgent in [true, false] {
-            while state.urgent.runningCount + state.ordinary.runningCount < slotCount,
-                state[isUrgent].runningCount < slotCount - 1, let client = state[isUrgent].ready.popFirst()
+            while state.urgent.running.count + state.ordinary.running.count < slotCount,
+                case let running = state[isUrgent].running, running.count < slotCount - 1,
+                let (project, waiter) = state[isUrgent].waiting.next(where: { !running.contains($0) })
             {
-                guard let waiter = state.waiters[client]?.popFirst() else {
-                    state.waiters[client] = nil
-                    continue
-                }
-                state[isUrgent].runningCount += 1
+                state[isUrgent].running.insert(project)
                 waiter.continuation.resume(returning: nil)
             }
         }
@@ -102,9 +95,8 @@ final class FairGate: Sendable {
     private func refuseOverdue(with error: SQLError) {
         let latest = ContinuousClock.now - Self.waitMax
         state.withLock { state in
-            for client in Array(state.waiters.keys) {
-                while let waiter = state.waiters[client]?.first, waiter.since <= latest {
-                    state.waiters[client]?.removeFirst()
+            for isUrgent in [true, false] {
+                for waiter in state[isUrgent].waiting.removeAll(where: { $0.since <= latest }) {
                     waiter.continuation.resume(returning: error)
                 }
             }

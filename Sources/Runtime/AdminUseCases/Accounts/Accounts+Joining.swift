@@ -35,7 +35,7 @@ extension Accounts {
         let existing = try await account(.email(ticket.email))
         var account = existing ?? UserAccount(id: administration.newID(), email: ticket.email, createdAt: now)
         if existing == nil {
-            account.passwordHash = try await hash(new: password, for: account.email)
+            account.passwordHash = try await hash(new: password, for: account.email, from: visitor)
         } else if try await !isPassword(password, of: account, email: account.email, from: visitor) {
             throw AdminProblem(.forbidden, "The password is incorrect.")
         }

@@ -14,7 +14,7 @@ extension Accounts {
         guard session.account.hasPassword else { throw AdminProblem(.notPossible, "This account uses single sign-on.") }
         try await reauthenticate(session, password: old)
         var account = session.account
-        account.passwordHash = try await hash(new: new, for: account.email)
+        account.passwordHash = try await hash(new: new, for: account.email, from: session.visitor)
         try await commit(
             [.save(account)] + account.revocations(except: session.id),
             note("account.change-password", by: session.member))
@@ -52,7 +52,7 @@ extension Accounts {
     /// Ends all sessions. It doesn't sign in, so a mailed link is no way around the second factor.
     package func resetPassword(_ code: String, to password: String, from visitor: Visitor) async throws {
         var (ticket, account) = try await pendingReset(code)
-        account.passwordHash = try await hash(new: password, for: account.email)
+        account.passwordHash = try await hash(new: password, for: account.email, from: visitor)
         account.isVerified = account.isVerified || ticket.isMailed
         if ticket.kind == .recovery {
             account.removeSecondFactor()
@@ -70,7 +70,7 @@ extension Accounts {
         return (ticket, account)
     }
 
-    func hash(new password: String, for email: String) async throws -> String {
+    func hash(new password: String, for email: String, from visitor: Visitor) async throws -> String {
         guard password.unicodeScalars.count >= Self.passwordLengthMin else {
             throw AdminProblem(invalid: "password", "Use at least \(Self.passwordLengthMin) characters.")
         }
@@ -80,11 +80,11 @@ extension Accounts {
         try await charge([limit("new password \(email)", to: 30, minutes: 15)])
         return try await administration.reading {
             guard password.lowercased() != email,
-                try await hooks.hasher.entropyBits(of: password) >= Self.entropyBitsMin
+                try await withHasher(for: visitor, { try await $0.entropyBits(of: password) }) >= Self.entropyBitsMin
             else {
                 throw AdminProblem(invalid: "password", "This password is easy to guess. Try several unrelated words.")
             }
-            return try await hooks.hasher.hash(password, salt: administration.random(16))
+            return try await withHasher(for: visitor) { try await $0.hash(password, salt: administration.random(16)) }
         }
     }
 
@@ -99,8 +99,10 @@ extension Accounts {
             limit("password from \(visitor.network)", to: 100, minutes: 15),
         ]
         return try await guess("password", of: account, from: visitor, within: limits) {
-            if let hash = account?.passwordHash { return try await hooks.hasher.verify(password, against: hash) }
-            _ = try await hooks.hasher.hash(password, salt: administration.random(16))
+            if let hash = account?.passwordHash {
+                return try await withHasher(for: visitor) { try await $0.verify(password, against: hash) }
+            }
+            _ = try await withHasher(for: visitor) { try await $0.hash(password, salt: administration.random(16)) }
             return false
         }
     }
@@ -112,7 +114,7 @@ extension Accounts {
             // A separate limit, which strangers can't exhaust.
             let limits = [limit("current password \(hash)", to: 10, minutes: 15)]
             let isCorrect = try await guess("password", of: account, from: session.visitor, within: limits) {
-                try await hooks.hasher.verify(password, against: hash)
+                try await withHasher(for: session.visitor) { try await $0.verify(password, against: hash) }
             }
             guard isCorrect else {
                 throw AdminProblem(.forbidden, "Your current password is incorrect.")

@@ -58,12 +58,25 @@ extension Accounts {
         try await ContinuousClock().sleep(until: deadline)
     }
 
+    /// Clients take turns at the hasher.
+    func withHasher<Value>(for visitor: Visitor, _ work: (any CredentialHasher) async throws -> Value) async throws
+        -> Value
+    {
+        let isAdmitted: Bool = await withCheckedContinuation { continuation in
+            hooks.hashTurns.enter(visitor.network) { continuation.resume(returning: $0) }
+        }
+        guard isAdmitted else { throw ControlError.unavailable("Too many people are signing in") }
+        defer { hooks.hashTurns.leave(visitor.network) }
+        return try await work(hooks.hasher)
+    }
+
     /// Checks a guess. It is charged first and refunded if correct, so parallel guesses can't exceed the limits.
     func guess(
         _ what: String, of account: UserAccount?, from visitor: Visitor, within limits: [AttemptLimit],
         isCorrect: () async throws -> Bool
     ) async throws -> Bool {
-        try await charge(limits)
+        // Never refunded, since a correct guess takes as much work.
+        try await charge(limits + [limit("guess from \(visitor.network)", to: 300, minutes: 5)])
         guard try await administration.reading(isCorrect) else {
             administration.hooks.logger.notice(
                 "wrong \(what)",

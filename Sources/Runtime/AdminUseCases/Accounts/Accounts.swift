@@ -21,6 +21,8 @@ package struct Accounts: Sendable {
 package struct AccountHooks: Sendable {
     let store: any AccountStore
     let hasher: any CredentialHasher
+    /// By the client's network.
+    let hashTurns = FairShare<String>.Gate(slotCount: 1, waiterCountMax: 64)
     let signUp: SignUpPolicy
     /// The base of all links, without a trailing slash. Never taken from a request.
     let dashboardURL: @Sendable () -> String

@@ -1,3 +1,4 @@
+internal import Leaderboards
 package import Admission
 package import ControlPlane
 package import Logging
@@ -13,7 +14,7 @@ package final class AnomalyWatch: Service {
         /// The length of an interval. The defaults of the settings assume a minute.
         package var interval = Duration.seconds(60)
         package var settings = AnomalySettings()
-        /// The maximum of remembered anomalies; older ones are dropped.
+        /// The maximum of remembered anomalies; the tenant with the most loses its oldest.
         package var foundCountMax = 1000
         /// The maximum of watched keys and projects, with about 300 bytes for each. Others have to wait for a place.
         package var identityCountMax = 100_000
@@ -44,6 +45,14 @@ package final class AnomalyWatch: Service {
         var unkeptCount = 0
         /// Whether the stored history was read.
         var isRecalled = false
+
+        mutating func add(_ new: [FoundAnomaly], countMax: Int) {
+            let (all, storedCount) = (found + new, found.count - unkeptCount)
+            var kept = FairShare<TenantID>.Table<Int, Int>(capacity: countMax)
+            for index in all.indices { kept.set(index, for: index, owner: all[index].tenant) }
+            found = kept.values.sorted().map { all[$0] }
+            unkeptCount = kept.values.count { $0 >= storedCount }
+        }
     }
 
     let directory: AccessDirectory
@@ -123,12 +132,15 @@ package final class AnomalyWatch: Service {
             // Rebuilt, which drops deleted keys and projects. Watched ones keep their places.
             memory.states = [:]
             var room = configuration.identityCountMax - known.count
+            var held: [TenantID: Int] = [:]
             var new: [FoundAnomaly] = []
             func observe(_ identity: Identity, _ traffic: TrafficCounter, _ project: Project, _ key: KeyID?) {
                 let counts = traffic.take()
                 if known[identity] == nil {
                     // It isn't watched if it never sent anything, or there is no place for it.
-                    guard counts.requests > 0, room > 0 else { return }
+                    guard counts.requests > 0,
+                        FairShare<TenantID>.admits(held: held[project.tenant] ?? 0, free: room, factor: 4)
+                    else { return }
                     room -= 1
                 }
                 var state = known[identity] ?? AnomalyState()
@@ -138,6 +150,7 @@ package final class AnomalyWatch: Service {
                             time: now, tenant: project.tenant, project: project.id, key: key, anomaly: anomaly))
                 }
                 memory.states[identity] = state
+                held[project.tenant, default: 0] += 1
             }
             for access in projects {
                 observe(.project(access.project.id), access.state.traffic, access.project, nil)
@@ -152,9 +165,7 @@ package final class AnomalyWatch: Service {
                         time: now, tenant: open[leaderboard.project]!.tenant, project: leaderboard.project,
                         leaderboard: leaderboard.id, anomaly: anomaly))
             }
-            memory.found += new
-            memory.found.removeFirst(max(0, memory.found.count - configuration.foundCountMax))
-            memory.unkeptCount = min(memory.unkeptCount + new.count, memory.found.count)
+            if !new.isEmpty { memory.add(new, countMax: configuration.foundCountMax) }
             return new
         }
         for anomaly in new { logger.notice("anomaly: \(anomaly)") }

@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import Admission
 package import ControlPlane
 internal import Synchronization
@@ -23,6 +24,18 @@ package final class ScoreSamples: Sendable {
     private final class Part: Sendable {
         /// By a secret 64-bit hash of project and id, so that a look-up needs no string.
         let samples = Mutex<[Int: (leaderboard: ScoredLeaderboard, sample: ScoreSample)]>([:])
+        /// Locked after `samples`.
+        let counts = Mutex<[ProjectID: Int]>([:])
+
+        func admits(_ project: ProjectID, free: Int) -> Bool {
+            counts.withLock { counts in
+                guard FairShare<ProjectID>.admits(held: counts[project] ?? 0, free: free, factor: 4) else {
+                    return false
+                }
+                counts[project, default: 0] += 1
+                return true
+            }
+        }
     }
 
     private static let partCount = 16
@@ -47,9 +60,10 @@ package final class ScoreSamples: Sendable {
         hasher.combine(project.text)
         hasher.combine(bytes: id)
         let hash = hasher.finalize()
-        parts[hash & (Self.partCount - 1)].samples.withLock { samples in
+        let part = parts[hash & (Self.partCount - 1)]
+        part.samples.withLock { samples in
             var index = samples.index(forKey: hash)
-            if index == nil, samples.count < countMax {
+            if index == nil, part.admits(project, free: countMax - samples.count) {
                 samples[hash] = (
                     ScoredLeaderboard(project: project, id: String(decoding: id, as: UTF8.self)), ScoreSample()
                 )
@@ -61,6 +75,7 @@ package final class ScoreSamples: Sendable {
     }
 
     func take() -> [ScoredLeaderboard: ScoreSample] {
+        for part in parts { part.counts.withLock { $0 = [:] } }
         let all = parts.flatMap { part in part.samples.withLock { exchange(&$0, with: [:]) }.values }
         return Dictionary(all.map { ($0.leaderboard, $0.sample) }) { $1 }
     }

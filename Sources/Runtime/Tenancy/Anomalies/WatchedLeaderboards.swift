@@ -1,3 +1,5 @@
+internal import ControlPlane
+internal import Leaderboards
 internal import Admission
 
 /// The scores of a leaderboard in an interval.
@@ -45,9 +47,21 @@ struct WatchedLeaderboards: Sendable {
         interval += 1
         let oldest = interval - configuration.quietIntervalsMax
         watched = watched.filter { $0.value.lastSeen >= oldest }
+        var places = FairShare<ProjectID>.Table<ScoredLeaderboard, ScoredLeaderboard>(capacity: .max)
+        if watched.count + scored.count > configuration.leaderboardCountMax {
+            for (key, _) in watched.sorted(by: { $0.value.lastSeen < $1.value.lastSeen }) {
+                places.set(key, for: key, owner: key.project)
+            }
+        }
         var found: [(ScoredLeaderboard, Anomaly)] = []
         for (leaderboard, scores) in scored.sorted(by: { ($0.key.project, $0.key.id) < ($1.key.project, $1.key.id) }) {
-            guard watched.count < configuration.leaderboardCountMax || watched[leaderboard] != nil else { continue }
+            if watched[leaderboard] == nil {
+                if watched.count >= configuration.leaderboardCountMax {
+                    guard let evicted = places.evict(for: leaderboard.project) else { continue }
+                    watched[evicted] = nil
+                }
+                places.set(leaderboard, for: leaderboard, owner: leaderboard.project)
+            }
             var entry = watched[leaderboard] ?? Watched(better: scores.better, lastSeen: interval - 1)
             detector.skip(&entry.state, intervals: interval - entry.lastSeen - 1)
             let tally = scores.sample.tally(for: entry.state, better: entry.better, detector.settings)

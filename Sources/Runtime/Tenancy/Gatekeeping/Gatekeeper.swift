@@ -49,11 +49,11 @@ package final class Gatekeeper: Service {
         rates = RateTable(capacity: configuration.rateCapacity)
         hasher = LimitHasher(secret: pepper.digest(of: "limits").bytes)
         cluster = configuration.sharesLimits ? ClusterLimits(rates: rates, clock: clock) : nil
-        players = PlayerTokens(configuration.players, fetcher: keySets, clock: directory.clock, logger: logger)
+        players = PlayerTokens(configuration.players, fetcher: keySets, directory: directory, logger: logger)
     }
 
     /// Refreshes the key sets of tenants until the service shuts down.
-    package func run() async { await players.keySets.run() }
+    package func run() async { await maintainCredentials() }
 
     package enum Verdict: Sendable {
         /// The request is allowed; with the state of its limits, if there are any.

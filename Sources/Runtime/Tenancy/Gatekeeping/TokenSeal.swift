@@ -7,8 +7,8 @@ internal import Synchronization
 package final class TokenSeal: Sendable {
     private let key: SealingKey
     private let random: @Sendable (Int) -> [UInt8]
-    /// Single-use texts that were used, with the time at which each expires.
-    private let used = Mutex<[String: Int64]>([:])
+    /// The nonces of single-use texts that were used, with the time at which each expires.
+    private let used = Mutex((ends: [String: Int64](), sweptAt: Int64(0)))
 
     /// - Parameters:
     ///   - secret: 32 bytes, the same on all nodes
@@ -35,8 +35,9 @@ package final class TokenSeal: Sendable {
     package func tokenOnce(in text: String, for purpose: String, at now: Int64) -> String? {
         guard let (token, end) = open(text, purpose, at: now) else { return nil }
         return used.withLock { used in
-            used = used.filter { $0.value > now }
-            return used.updateValue(end, forKey: text) == nil ? token : nil
+            if abs(now - used.sweptAt) >= 10_000 { used = (used.ends.filter { $0.value > now }, now) }
+            let nonce = String(text.prefix(SealingKey.nonceByteCount * 4 / 3))
+            return used.ends.updateValue(end, forKey: nonce) == nil ? token : nil
         }
     }
 

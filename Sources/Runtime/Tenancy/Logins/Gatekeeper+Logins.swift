@@ -24,7 +24,7 @@ extension Gatekeeper {
         if let denial = await loginDenial(project, address) { return .failure(.denied(denial)) }
         if let denial = await checkTickets(proof, id, address, fails: false) { return .failure(.denied(denial)) }
         do throws(LoginFailure) {
-            let user = try await self.user(provenBy: proof, in: project)
+            let user = try await self.user(provenBy: proof, in: project, from: address)
             return .success(user)
         } catch {
             if case .refused = error, project.project.settings.steam != nil {
@@ -39,9 +39,11 @@ extension Gatekeeper {
         directory.project(id)?.project.settings.isAccount(user) ?? false
     }
 
-    private func user(provenBy proof: LoginProof, in project: ProjectAccess) async throws(LoginFailure) -> String {
+    private func user(provenBy proof: LoginProof, in project: ProjectAccess, from address: IPAddress?)
+        async throws(LoginFailure) -> String
+    {
         switch proof {
-        case .steamTicket(let ticket): return try await players.steam.user(of: ticket, in: project)
+        case .steamTicket(let ticket): return try await players.steam.user(of: ticket, in: project, from: address)
         case .idToken(let text):
             let parsed = try PlayerTokens.ParsedToken(SignedToken(text), for: project.project.id)
             guard parsed.signed.claims.lb == nil else {

@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import Admission
 internal import ControlPlane
 internal import Foundation
@@ -11,27 +12,27 @@ struct SteamTickets: Sendable {
 
     /// Steamworks limits a ticket to 2560 bytes.
     private static let digitCountMax = 5120
-    /// Concurrent calls for one project.
-    private static let callCountMax = 32
     /// Steam throttles an address that keeps sending invalid keys, which would affect other projects.
     private static let pauseNanoseconds: UInt64 = 60_000_000_000
     private static let rejectedKey = "Steam rejects the project's Web API key. It must be a publisher key for this app."
 
     /// The state of one project.
     struct Calls: Sendable {
-        var count = 0
+        var running = FairShare<IPAddress?>(capacity: 64)
         var rejected: SteamSettings?
         var pausedUntil: UInt64 = 0
     }
 
-    func user(of ticket: String, in project: ProjectAccess) async throws(LoginFailure) -> String {
+    func user(of ticket: String, in project: ProjectAccess, from address: IPAddress?) async throws(LoginFailure)
+        -> String
+    {
         guard let settings = project.project.settings.steam else {
             throw .refused("The project doesn't accept Steam tickets.")
         }
         guard !ticket.isEmpty, ticket.utf8.count <= Self.digitCountMax, ticket.utf8.count.isMultiple(of: 2),
             ticket.allSatisfy({ $0.isASCII && $0.isHexDigit })
         else { throw .refused("A Steam ticket is at most 2560 bytes in hexadecimal.") }
-        let response = try await ask(ticket, settings, project.state)
+        let response = try await ask(ticket, settings, project.state, address?.limited)
         if let error = response.error {
             throw .refused("Steam refused the ticket: \(AccessRefusal.excerpt(error.errordesc)).")
         }
@@ -43,7 +44,7 @@ struct SteamTickets: Sendable {
     }
 
     private func ask(
-        _ ticket: String, _ settings: SteamSettings, _ state: ProjectState
+        _ ticket: String, _ settings: SteamSettings, _ state: ProjectState, _ address: IPAddress?
     ) async throws(LoginFailure) -> Answer.Response {
         guard var url = KeySetURL(settings.url ?? SteamSettings.defaultURL, privateRanges: privateRanges) else {
             throw unavailable("This server's login-allow setting doesn't include steam.url.", state)
@@ -53,12 +54,10 @@ struct SteamTickets: Sendable {
         let now = clock.uptime().nanoseconds
         let obstacle = state.steamCalls.withLock { calls -> String? in
             if calls.rejected == settings, now < calls.pausedUntil { return Self.rejectedKey }
-            guard calls.count < Self.callCountMax else { return "Too many Steam tickets await verification." }
-            calls.count += 1
-            return nil
+            return calls.running.take(for: address) ? nil : "Too many Steam tickets await verification."
         }
         if let obstacle { throw unavailable(obstacle, state) }
-        defer { state.steamCalls.withLock { $0.count -= 1 } }
+        defer { state.steamCalls.withLock { $0.running.release(of: address) } }
         do {
             let body = try await fetcher.fetch(url, byteCountMax: 4096)
             return try JSONDecoder().decode(Answer.self, from: Data(body)).response

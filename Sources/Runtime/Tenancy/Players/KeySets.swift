@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import Admission
 internal import Logging
 internal import Synchronization
@@ -19,12 +20,12 @@ package struct NoKeySets: KeySetFetcher {
 ///
 /// A set is fetched when it is first needed and then every few minutes, and once in between for an unknown `kid`, then
 /// not again for a while. After a failed fetch the old set stays. Requests that need a set wait while it is being
-/// fetched.
+/// fetched. A set that no project names is dropped.
 final class KeySets: Sendable {
     static let byteCountMax = 64 << 10
     static let keyCountMax = 64
-    /// The maximum of sets. The one with the oldest fetch is dropped for another one.
-    static let setCountMax = 10_000
+    /// A project names far fewer, so at this number most of its sets are obsolete.
+    static let projectCountMax = 24
     /// How many sets are refreshed at the same time.
     static let fetchCountMax = 16
 
@@ -37,18 +38,24 @@ final class KeySets: Sendable {
         var body: [UInt8] = []
         /// The time of the last attempt; nil if there was none.
         var triedAt: UInt64?
-        /// The project that first asked for it, for the log.
+        /// The project that pays for it.
         var project: String
     }
 
     private let sets = Mutex<[String: KeySet]>([:])
     private let versions = Atomic<UInt64>(0)
-    private let configuration: PlayerTokens.Configuration
+    let configuration: PlayerTokens.Configuration
     private let fetcher: any KeySetFetcher
     private let clock: AccessClock
     private let logger: Logger
+    /// The addresses that projects name, each with one of its projects.
+    private let named: @Sendable () -> [String: String]
 
-    init(_ configuration: PlayerTokens.Configuration, fetcher: any KeySetFetcher, clock: AccessClock, logger: Logger) {
+    init(
+        _ configuration: PlayerTokens.Configuration, fetcher: any KeySetFetcher, clock: AccessClock, logger: Logger,
+        named: @escaping @Sendable () -> [String: String]
+    ) {
+        self.named = named
         self.configuration = configuration
         self.fetcher = fetcher
         self.clock = clock
@@ -69,16 +76,23 @@ final class KeySets: Sendable {
     }
 
     private func turn(of url: String, for project: String) -> RefreshTurn {
-        sets.withLock { sets in
+        if sets.withLock({ $0[url] == nil && $0.values.count { $0.project == project } >= Self.projectCountMax }) {
+            dropUnnamed()
+        }
+        return sets.withLock { sets in
             if let set = sets[url] { return set.turn }
-            if sets.count >= Self.setCountMax,
-                let oldest = sets.min(by: { ($0.value.triedAt ?? 0) < ($1.value.triedAt ?? 0) })
-            {
-                sets[oldest.key] = nil
-            }
             let set = KeySet(project: project)
             sets[url] = set
             return set.turn
+        }
+    }
+
+    private func dropUnnamed() {
+        let named = named()
+        sets.withLock { sets in
+            for url in Array(sets.keys) {
+                if let project = named[url] { sets[url]?.project = project } else { sets[url] = nil }
+            }
         }
     }
 
@@ -113,7 +127,7 @@ final class KeySets: Sendable {
                 metadata: ["host": "\(url.host)", "kind": "\(type(of: error))"])
         }
         sets.withLock { sets in
-            var set = sets[url.text] ?? KeySet(project: project)
+            guard var set = sets[url.text] else { return }
             set.triedAt = tried
             if let keys, body != set.body {
                 set.keys = keys
@@ -130,15 +144,16 @@ final class KeySets: Sendable {
         return Dictionary(set.keys.compactMap { id, key in id.map { ($0, key) } }) { _, last in last }
     }
 
-    /// Refreshes all sets regularly until the service shuts down.
-    func run() async { await clock.every(configuration.keySetInterval) { await self.fetchAgain() } }
-
     /// Fetches all sets again, several at a time, so that a server that doesn't answer doesn't delay the others.
     func fetchAgain() async {
+        dropUnnamed()
+        var due = FairShare<String>.Queue<String>(capacity: .max)
         let projects = sets.withLock { $0.mapValues(\.project) }
+        for (url, project) in projects { _ = due.append(url, for: project) }
         await withTaskGroup(of: Void.self) { group in
-            for (index, (text, project)) in projects.enumerated() {
-                if index >= Self.fetchCountMax { await group.next() }
+            let count = due.count
+            while let (project, text) = due.next() {
+                if count - due.count > Self.fetchCountMax { await group.next() }
                 guard let url = KeySetURL(text, privateRanges: configuration.privateRanges) else { continue }
                 group.addTask { await self.fetch(url, for: project) }
             }

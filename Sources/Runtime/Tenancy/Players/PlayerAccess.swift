@@ -20,8 +20,7 @@ struct PlayerAccess: Sendable {
 
 /// The tokens that needed a task to be verified. A request with one of them takes at most one digest.
 ///
-/// There are two generations. When the newer one is full it becomes the older one, which drops the tokens that weren't
-/// used in the meantime.
+/// When it is full, the project with the most tokens loses one that it hasn't used for long.
 struct PlayerCache: Sendable {
     struct Key: Hashable, Sendable {
         let digest: KeyDigest
@@ -29,26 +28,28 @@ struct PlayerCache: Sendable {
         let project: String?
     }
 
-    private var current: [Key: PlayerAccess] = [:]
-    private var previous: [Key: PlayerAccess] = [:]
-    private let generationCountMax: Int
+    /// Apart from `ages`, so that a lookup runs no generic code. The number counts insertions.
+    private var players: [Key: (player: PlayerAccess, number: Int)] = [:]
+    private var ages: FairShare<ProjectID>.Table<Int, Key>
+    private var lastNumber = 0
+    /// A lookup inserts a token again after this many other insertions.
+    private let renewalAge: Int
 
-    /// - Parameter capacity: the maximum of tokens in both generations
-    init(capacity: Int) { generationCountMax = max(1, capacity / 2) }
+    init(capacity: Int) { (ages, renewalAge) = (.init(capacity: capacity), capacity / 2) }
 
     subscript(key: Key) -> PlayerAccess? {
         mutating get {
-            if let player = current[key] { return player }
-            guard let player = previous.removeValue(forKey: key) else { return nil }
-            insert(player, key)
+            guard let (player, number) = players[key] else { return nil }
+            if lastNumber - number > renewalAge { insert(player, key) }
             return player
         }
     }
 
     mutating func insert(_ player: PlayerAccess, _ key: Key) {
-        if current.count >= generationCountMax { previous = exchange(&current, with: [:]) }
-        current[key] = player
+        lastNumber += 1
+        if let old = players.updateValue((player, lastNumber), forKey: key) { ages.remove(old.number) }
+        for evicted in ages.set(key, for: lastNumber, owner: player.caller.project) { players[evicted] = nil }
     }
 
-    var count: Int { current.count + previous.count }
+    var count: Int { players.count }
 }

@@ -31,9 +31,16 @@ package final class PlayerTokens: Sendable {
     /// The accepted audiences for projects without their own.
     private let serverNames: [String]
 
-    init(_ configuration: Configuration, fetcher: any KeySetFetcher, clock: AccessClock, logger: Logger) {
+    init(_ configuration: Configuration, fetcher: any KeySetFetcher, directory: AccessDirectory, logger: Logger) {
+        let clock = directory.clock
         cache = Mutex(PlayerCache(capacity: configuration.cacheCapacity))
-        keySets = KeySets(configuration, fetcher: fetcher, clock: clock, logger: logger)
+        keySets = KeySets(configuration, fetcher: fetcher, clock: clock, logger: logger) {
+            var named: [String: String] = [:]
+            for access in directory.projects where access.standing != .closed {
+                for url in access.issuers.keySetURLs { named[url] = access.project.id.text }
+            }
+            return named
+        }
         steam = SteamTickets(fetcher: fetcher, privateRanges: configuration.privateRanges, clock: clock)
         serverNames = ["laurel"] + (configuration.publicURL.map { [$0, $0 + "/"] } ?? [])
     }

@@ -12,6 +12,8 @@ struct TokenIssuers: Sendable {
         own = project.settings.playerTokens.map { TokenRules($0, of: project.id) }
     }
 
+    var keySetURLs: [String] { (logins + [own]).compactMap { $0?.keySetURL } }
+
     func rules(for claims: some TokenClaims) throws(LoginFailure) -> TokenRules {
         var firstNamed: TokenRules?
         for rules in logins where rules.issuers.contains(where: { claims.isIssued(by: $0) }) {

@@ -1,3 +1,4 @@
+package import Admission
 internal import ControlPlane
 internal import Leaderboards
 internal import Synchronization
@@ -12,7 +13,8 @@ extension Gatekeeper {
     ///
     /// - Parameter hasKey: whether the submit has its own request key
     package func checkSignature(
-        _ header: String?, of body: UnsafeRawBufferPointer, from caller: Caller, hasKey: Bool = false
+        _ header: String?, of body: UnsafeRawBufferPointer, from caller: Caller, at address: IPAddress? = nil,
+        hasKey: Bool = false
     ) -> Denial? {
         guard caller.mustSign else { return nil }
         guard let project = directory.project(caller.project), let secret = project.project.settings.submitSecret else {
@@ -33,10 +35,19 @@ extension Gatekeeper {
         if hasKey, signature.seconds * 1000 < start.milliseconds {
             return .invalidSignature("It was created before the server started. Sign the request again.")
         }
-        switch project.state.nonces.withLock({ $0.enter(signature.mark, at: now) }) {
+        switch project.state.nonces.withLock({ $0.enter(signature.mark, from: address, at: now) }) {
         case .new: return nil
         case .seen: return .replayedSignature
         case .full: return .unavailable
+        }
+    }
+
+    /// Frees expired nonces and refreshes the key sets until the service shuts down.
+    func maintainCredentials() async {
+        await clock.every(players.keySets.configuration.keySetInterval) { [self] in
+            let now = clock.now()
+            for project in directory.projects { project.state.nonces.withLock { $0.expire(at: now) } }
+            await players.keySets.fetchAgain()
         }
     }
 

@@ -1,3 +1,4 @@
+internal import Admission
 internal import Leaderboards
 
 /// The recently used signatures, so that none is accepted twice.
@@ -12,10 +13,12 @@ struct NonceTable: Sendable {
 
     private var current: Set<SubmitSignature.Mark> = []
     private var previous: Set<SubmitSignature.Mark> = []
+    /// As much again, for when a generation is full. Each address gets little of it, so a flood leaves room for others.
+    private var reserve: FairShare<IPAddress?>
     private var period: Int64 = .min
     private let capacity: Int
 
-    init(capacity: Int = Self.capacity) { self.capacity = capacity }
+    init(capacity: Int = Self.capacity) { (self.capacity, reserve) = (capacity, FairShare(capacity: capacity)) }
 
     enum Entry: Sendable {
         case new
@@ -24,15 +27,21 @@ struct NonceTable: Sendable {
         case full
     }
 
-    mutating func enter(_ mark: SubmitSignature.Mark, at now: Timestamp) -> Entry {
+    mutating func expire(at now: Timestamp) {
         let period = now.milliseconds / Self.periodMilliseconds
         if period > self.period {
             previous = period == self.period &+ 1 ? current : []
-            current = []
+            (current, reserve) = ([], FairShare(capacity: capacity))
             self.period = period
         }
+    }
+
+    mutating func enter(_ mark: SubmitSignature.Mark, from address: IPAddress? = nil, at now: Timestamp) -> Entry {
+        expire(at: now)
         if current.contains(mark) || previous.contains(mark) { return .seen }
-        guard current.count < capacity else { return .full }
+        if current.count >= capacity {
+            guard reserve[address?.limited] < capacity / 64, reserve.take(for: address?.limited) else { return .full }
+        }
         current.insert(mark)
         return .new
     }

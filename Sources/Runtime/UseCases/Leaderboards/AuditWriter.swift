@@ -20,6 +20,8 @@ package final class AuditWriter: Service {
 
     private struct State {
         var entries: [Entry] = []
+        /// Counts the entries that this process has queued.
+        var tenants = FairShare<TenantID?>(capacity: .max)
         var redactions: [Redaction] = []
         var repeats: [(redaction: Redaction, due: ContinuousClock.Instant)] = []
         /// How many entries at the front are from the spool, and may have been stored before the restart.
@@ -101,7 +103,12 @@ package final class AuditWriter: Service {
     }
 
     func enqueue(_ entry: Entry) {
-        state.withLock { $0.entries.count < capacity ? $0.entries.append(entry) : log(.entry(entry)) }
+        state.withLock { state in
+            let (held, free) = (state.tenants[entry.note.tenant], capacity - state.entries.count)
+            guard FairShare<TenantID?>.admits(held: held, free: free, factor: 4) else { return log(.entry(entry)) }
+            state.tenants.charge(to: entry.note.tenant)
+            state.entries.append(entry)
+        }
         timerStarts.continuation.yield()
     }
 
@@ -169,6 +176,7 @@ package final class AuditWriter: Service {
                 try await store.append(batch)
                 state.withLock {
                     $0.entries.removeFirst(batch.count)
+                    for (note, _) in batch { $0.tenants.release(of: note.tenant) }
                     $0.written.entries += batch.count
                 }
             }

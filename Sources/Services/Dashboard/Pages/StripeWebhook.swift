@@ -1,3 +1,5 @@
+import Admission
+import HTTPServing
 import AdminUseCases
 import Formats
 import HTTPTypes
@@ -12,7 +14,10 @@ enum StripeWebhook {
 
     static func receive(_ visit: Visit) async throws -> Response {
         guard visit.admin.hooks.payments.provider != nil else { throw AdminProblem.notFound }
-        guard let body = try? await visit.request.body.collect(upTo: bodyByteCountMax) else {
+        guard
+            let body = try? await BodyCharge(to: visit.address?.limited.description ?? "").collect(
+                visit.request.body, upTo: bodyByteCountMax)
+        else {
             throw AdminProblem(.bodyTooLarge, "The event is incomplete or larger than 1 MiB.")
         }
         try await visit.admin.receivePaymentWebhook(

@@ -1,3 +1,5 @@
+import ControlPlane
+import HTTPServing
 import Cryptography
 import Formats
 import HTTPTypes
@@ -27,7 +29,10 @@ struct Upload {
             return
         }
         let body: ByteBuffer
-        do { body = try await request.body.collect(upTo: ScoreFile.byteCountMax * 3 / 2) } catch {
+        do {
+            body = try await BodyCharge(to: context.project.tenant.text).collect(
+                request.body, upTo: ScoreFile.byteCountMax * 3 / 2)
+        } catch {
             throw error is NIOTooManyBytesError ? Self.tooLarge : Self.malformed
         }
         guard let boundary = Self.parameter("boundary", in: request.headers[.contentType] ?? "") else {

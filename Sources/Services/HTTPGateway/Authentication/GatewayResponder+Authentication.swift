@@ -73,7 +73,7 @@ extension GatewayResponder {
         guard caller.mustSign else { return nil }
         let header = inquiry.request.headers.value(of: .laurelSignature)
         let denial = body.withUnsafeReadableBytes {
-            gatekeeper.checkSignature(header, of: $0, from: caller, hasKey: hasKey)
+            gatekeeper.checkSignature(header, of: $0, from: caller, at: inquiry.context.client, hasKey: hasKey)
         }
         if let denial { throw Problem(denial) }
         return hasKey ? nil : gatekeeper.requestKey(ofSignature: header, from: caller)

@@ -86,7 +86,7 @@ extension Exchange {
         if let key = request[.idempotencyKey] { try filter?.check(key, as: .idempotencyKey, at: "Idempotency-Key") }
         if caller.mustSign,
             let denial = gateway.gatekeeper.checkSignature(
-                request[.signature]?.text, of: request.body, from: caller, hasKey: true)
+                request[.signature]?.text, of: request.body, from: caller, at: client, hasKey: true)
         {
             throw Problem(denial)
         }

@@ -18,6 +18,8 @@ extension Problem {
         case let denial as Denial: self.init(denial)
         case let error as SlowBody:
             self.init(.slowBody, "A body must arrive with at least \(error.bytesPerSecondMin) bytes a second.")
+        case is BodyCharge.ShareExceeded:
+            self.init(.overloaded, "Too many large requests are arriving from your address at once.", retryAfter: 1)
         case is FeedError: self.init(.unavailable, "The history can't be read now.", retryAfter: 5)
         default: return nil
         }

@@ -1,47 +1,32 @@
-internal import ControlPlane
-internal import Synchronization
+package import ControlPlane
+package import Leaderboards
+internal import Logging
+internal import NIOCore
+import NodeCalls
+internal import Tenancy
 
-/// A node's memory for commands that wait to be run: those of long pipelines and of open transactions.
-///
-/// A tenant may grow only while it has less than what is still free. So it gets half at most, and leaves room for the next.
-package final class BufferBudget: Sendable {
-    private struct Usage {
-        var total = 0
-        var byTenant: [TenantID: Int] = [:]
+/// A node's memory for the buffers of Redis clients.
+package typealias BufferBudget = FairShare<TenantID>.Budget
+typealias BufferReservation = FairShare<TenantID>.Reservation
+
+extension RedisConnection {
+    /// Smaller buffers are bounded by the number of connections.
+    static let unchargedByteCount = 256 << 10
+
+    /// Charges an incomplete command or an unread reply. Closes the connection if its tenant has too many of them.
+    func reserve(_ byteCount: Int) -> BufferReservation? {
+        guard let tenant = session.caller?.tenant else { return nil }
+        let reservation = BufferReservation(of: tenant, in: shared.configuration.transfers)
+        if reservation.hold(byteCount) { return reservation }
+        shared.logger.notice("disconnected a Redis client of tenant \(tenant.text), whose buffers are full")
+        context?.channel.evict()
+        return nil
     }
 
-    private let byteCountMax: Int
-    private let usage = Mutex(Usage())
-
-    package init(byteCountMax: Int) { self.byteCountMax = byteCountMax }
-
-    private func add(_ byteCount: Int, to tenant: TenantID) {
-        usage.withLock { usage in
-            let own = usage.byTenant[tenant, default: 0] + byteCount
-            usage.byTenant[tenant] = own == 0 ? nil : own
-            usage.total += byteCount
-        }
-    }
-
-    private func hasRoom(for tenant: TenantID) -> Bool {
-        usage.withLock { $0.byTenant[tenant, default: 0] < byteCountMax - $0.total }
-    }
-
-    /// The memory of one buffer, which returns to the budget with the last reference.
-    final class Reservation: Sendable {
-        private let budget: BufferBudget
-        private let tenant: TenantID
-        private let byteCount = Atomic(0)
-
-        init(of tenant: TenantID, in budget: BufferBudget) {
-            self.budget = budget
-            self.tenant = tenant
-        }
-
-        deinit { resize(to: 0) }
-
-        var mayGrow: Bool { budget.hasRoom(for: tenant) }
-
-        func resize(to new: Int) { budget.add(new - byteCount.exchange(new, ordering: .relaxed), to: tenant) }
+    /// Returns the promise for the reply's write.
+    func reserve(untilSent reply: ByteBuffer) -> EventLoopPromise<Void> {
+        let (written, reservation) = (eventLoop.makePromise(of: Void.self), reserve(reply.readableBytes))
+        written.futureResult.whenComplete { _ in reservation?.resize(to: 0) }
+        return written
     }
 }

@@ -1,3 +1,5 @@
+internal import ControlPlane
+internal import Leaderboards
 internal import NIOCore
 internal import Tenancy
 
@@ -14,7 +16,7 @@ final class ReadAhead: ChannelDuplexHandler, @unchecked Sendable {
 
     private static let chunkByteCount = 1 << 16
 
-    private let reservation: BufferBudget.Reservation
+    private let reservation: BufferReservation
     private let onProgress: () -> Void
     private var context: ChannelHandlerContext?
     private var chunks = CircularBuffer<ByteBuffer>()
@@ -23,7 +25,7 @@ final class ReadAhead: ChannelDuplexHandler, @unchecked Sendable {
     private var isDeliveryScheduled = false
     private var isRetryScheduled = false
 
-    init(_ reservation: BufferBudget.Reservation, onProgress: @escaping () -> Void) {
+    init(_ reservation: BufferReservation, onProgress: @escaping () -> Void) {
         self.reservation = reservation
         self.onProgress = onProgress
     }

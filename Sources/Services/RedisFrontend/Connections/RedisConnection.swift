@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import Admission
 internal import AsyncIO
 internal import ControlPlane
@@ -50,6 +51,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     var listening: Listening?
     /// `work` is on the stack.
     private var isWorking = false
+    private var incompleteCommand: BufferReservation?
     var progressTimeout = ProgressTimeout()
 
     init(_ shared: SessionContext, on eventLoop: any EventLoop) {
@@ -72,11 +74,10 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         self.context = context
         session.address = IPAddress(context.channel.remoteAddress)
         session.localHost = context.channel.localAddress?.ipAddress
+        shared.clients.enter()
         do throws(CommandError) {
-            guard shared.clients.enter(atMost: shared.configuration.connectionCountMax) else {
-                throw CommandError("ERR max number of clients reached")
-            }
             try session.useImplicitKey()
+            guard takeSeat() else { throw Self.tooManyClients }
             parser.limits.isAuthenticated = session.isAuthenticated
             requestSocket(context)
             watch()
@@ -93,6 +94,8 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         blockedPop?.cancel()
         if state.activity != .task { updateListening() }
         shared.clients.leave()
+        leaveSeat()
+        incompleteCommand = nil
         progressTimeout.end()
         context.fireChannelInactive()
     }
@@ -194,7 +197,8 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         if output.withUnsafeReadableBytes({ socket?.send($0) }) != true {
             // A large write changes writability at once, and that handler must not send the same bytes again.
             let sent = exchange(&output, with: ByteBuffer())
-            context.writeAndFlush(Self.wrapOutboundOut(sent), promise: nil)
+            let promise = sent.readableBytes > Self.unchargedByteCount ? reserve(untilSent: sent) : nil
+            context.writeAndFlush(Self.wrapOutboundOut(sent), promise: promise)
             guard output.readableBytes == 0 else { return }
             output = consume sent
         }
@@ -202,9 +206,11 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         if output.capacity <= Self.keptByteCount { output.clear() } else { output = ByteBuffer() }
     }
 
-    /// Starts the timeout if the client owes something.
+    /// Starts the timeout if the client owes something, and charges an incomplete command.
     private func watch() {
         guard context != nil else { return }
+        if incompleteCommand != nil { incompleteCommand = nil }
+        if parser.pendingByteCount > Self.unchargedByteCount { incompleteCommand = reserve(parser.pendingByteCount) }
         let owes =
             !isAuthenticated || !state.isWritable
             || (state.isIdle && (state.input == .ended || parser.pendingByteCount > 0))
@@ -461,12 +467,13 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         (self.session, state.activity) = (session, .replying)
         updateListening()
         note()
-        output.writeImmutableBuffer(replies)
+        let isRefused = isOther && context != nil && !takeSeat()
+        output.writeImmutableBuffer(isRefused ? ByteBuffer(Self.tooManyClients) : replies)
         parser.limits.isAuthenticated = session.isAuthenticated
         if session.isAuthenticated { progressTimeout.noteProgress() }
         // Commands after AUTH in the same batch count towards the limits of the new API key.
         if isOther { state.allowedEnd = nil }
-        if session.isClosing { state.input = .ended }
+        if session.isClosing || isRefused { state.input = .ended }
         resume()
     }
 

@@ -1,3 +1,4 @@
+internal import ControlPlane
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
@@ -11,7 +12,7 @@ struct Transaction: Sendable {
     private(set) var commands: [QueuedCommand] = []
     /// Estimate of the commands' memory.
     private var byteCount = 0
-    private var reservation: BufferBudget.Reservation?
+    private var reservation: BufferReservation?
     /// A command was unknown or had too few arguments: EXEC will run none.
     private(set) var isFailed = false
     /// Fingerprints of the watched keys.

@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import NIOCore
 internal import RedisProtocol
 internal import Synchronization
@@ -17,6 +18,9 @@ final class Broker: Sendable {
 
     private let projects = Mutex<[String: Project]>([:])
 
+    private let subscriptions = Mutex(FairShare<String>(capacity: 5 * subscriptionCountMax))
+    private let backlogs = FairShare<String>.Budget(byteCountMax: 256 << 20)
+
     /// For each project.
     private static let subscriptionCountMax = 100_000
     /// Distinct patterns of a project. Each of its messages is compared with all of them.
@@ -28,6 +32,9 @@ final class Broker: Sendable {
             guard project.subscriptionCount + topics.count <= Self.subscriptionCountMax else { return false }
             let newPatterns = topics.filter { $0.isPattern && project.patterns[$0] == nil }
             guard project.patterns.count + newPatterns.count <= Self.patternCountMax else { return false }
+            guard topics.isEmpty || subscriptions.withLock({ $0.take(topics.count, for: subscriber.project) }) else {
+                return false
+            }
             for topic in newPatterns { project.patterns[topic] = GlobPattern(topic.name[...]) }
             for topic in topics { project.audiences[topic, default: [:]][ObjectIdentifier(subscriber)] = subscriber }
             project.subscriptionCount += topics.count
@@ -44,6 +51,7 @@ final class Broker: Sendable {
         change(subscriber.project) { project in
             guard project.audiences[topic]?.removeValue(forKey: ObjectIdentifier(subscriber)) != nil else { return }
             project.subscriptionCount -= 1
+            subscriptions.withLock { $0.release(of: subscriber.project) }
             if project.audiences[topic]?.isEmpty == true {
                 (project.audiences[topic], project.patterns[topic]) = (nil, nil)
             }
@@ -59,8 +67,15 @@ final class Broker: Sendable {
 
     /// Returns the number of subscriptions that got the message.
     func deliver(_ publication: Publication) -> Int {
-        audiences(of: publication).reduce(0) { count, found in
-            let message = Subscriber.Message(publication, through: found.topic)
+        let audiences = audiences(of: publication)
+        if audiences.isEmpty { return 0 }
+        let memory = FairShare.Reservation(of: publication.project, in: backlogs)
+        let envelopes = audiences.reduce(0) {
+            $0 + $1.topic.name.count + publication.channel.count + 256 + 8 * $1.audience.count
+        }
+        let isPaid = memory.hold(publication.payload.count + envelopes)
+        return audiences.reduce(0) { count, found in
+            let message = Subscriber.Message(publication, through: found.topic, memory: isPaid ? memory : nil)
             return count + found.audience.values.count { $0.receive(message, through: found.topic) }
         }
     }

@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import NIOCore
 internal import RedisProtocol
 internal import Synchronization
@@ -11,8 +12,11 @@ final class Subscriber: Sendable {
         /// All but the payload, which the messages of all topics share.
         fileprivate let elements: ByteBuffer
         fileprivate let payload: [UInt8]
+        /// Nil if the project's messages have used up its share. Subscribers that are behind overflow then.
+        fileprivate let memory: FairShare<String>.Reservation?
 
-        init(_ publication: Publication, through topic: Topic) {
+        init(_ publication: Publication, through topic: Topic, memory: FairShare<String>.Reservation?) {
+            self.memory = memory
             var writer = ReplyWriter()
             writer.bulk(topic.isPattern ? "pmessage" : "message")
             if topic.isPattern { writer.bulk(topic.name) }
@@ -78,7 +82,7 @@ final class Subscriber: Sendable {
         let (isQueued, wake) = state.withLock { state -> (Bool, (@Sendable () -> Void)?) in
             guard !state.hasOverflowed, state.topics.contains(topic) else { return (false, nil) }
             state.byteCount += message.byteCount
-            guard state.byteCount <= Self.backlogByteCountMax else {
+            guard state.byteCount <= Self.backlogByteCountMax, message.memory != nil || state.backlog.isEmpty else {
                 (state.hasOverflowed, state.backlog) = (true, CircularBuffer())
                 return (false, state.wake)
             }

@@ -1,4 +1,5 @@
 import Leaderboards
+import ShardModel
 
 /// Limited room that a game's players share, such as the plan's entries.
 struct StoragePool {

@@ -1,4 +1,4 @@
-internal import Leaderboards
+package import Leaderboards
 internal import RankTrees
 package import ShardModel
 

@@ -96,6 +96,7 @@ final class GatewayResponder: Sendable {
                 response = try await handle(inquiry, match, query)
             } catch {
                 if Problem(answering: error) != nil { caller.note(errors: 1) }
+                if Problem(answering: error)?.code.status == 429 { gatekeeper.refund(scope, to: caller) }
                 throw error
             }
             if let figures { response.headers.append(figures) }

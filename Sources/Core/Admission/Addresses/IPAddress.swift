@@ -45,6 +45,9 @@ package struct IPAddress: Hashable, Sendable, Comparable {
     /// and can use all its 2⁶⁴ addresses.
     package var limited: IPAddress { isV4 ? self : IPAddress(high: high, low: 0) }
 
+    /// Identifies what gets one fair share: the address, or in version 6 its /48, the most that a subscriber gets.
+    package var site: UInt64 { isV4 ? low : high | 0xFFFF }
+
     package static func < (left: IPAddress, right: IPAddress) -> Bool {
         (left.high, left.low) < (right.high, right.low)
     }

@@ -10,7 +10,7 @@ package struct RateLimit: Hashable, Sendable {
     package let burst: Int
     /// Nanoseconds between two units of cost at full rate. Rounded up, so the limit is never exceeded, and less than
     /// 0.1 % below it.
-    let interval: UInt64
+    package let interval: UInt64
     /// How far ahead of now the arrival time may be, in nanoseconds: `burst` intervals.
     let tolerance: UInt64
 
@@ -73,6 +73,15 @@ extension RateLimit {
         let left = debt < tolerance ? tolerance - debt : 0
         return RateDecision(
             verdict: verdict, burst: burst, remaining: Int(left / interval), untilFullNanoseconds: debt)
+    }
+
+    /// Decides as if the burst were only `depth`.
+    func evaluate(arrival: UInt64, cost: Int, depth: Int, now: MonotonicTime) -> RateDecision {
+        let debt = now.nanoseconds(until: arrival)
+        let next = debt + UInt64(min(cost, burst)) * interval
+        let allowed = UInt64(min(depth, burst)) * interval
+        return next <= allowed
+            ? decision(.allowed, debt: next) : decision(.denied(retryAfterNanoseconds: next - allowed), debt: debt)
     }
 
     /// Gives back the cost of an allowed request.

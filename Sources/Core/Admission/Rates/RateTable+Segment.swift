@@ -14,7 +14,7 @@ extension RateTable {
     }
 
     struct Place {
-        var identity = RateIdentity(high: 0, low: 0)
+        var identity: (high: UInt64, low: UInt64) = (0, 0)
         /// 0 in a place that was never used, which makes it free.
         var arrival: UInt64 = 0
     }
@@ -24,7 +24,13 @@ extension RateTable {
         var all: [Place]
         var displacedCount: UInt64 = 0
 
-        init(capacity: Int) { all = [Place](repeating: Place(), count: capacity) }
+        /// Beside the places, which they would pad to 32 bytes.
+        private var owners: [UInt16]
+
+        init(capacity: Int) {
+            all = [Place](repeating: Place(), count: capacity)
+            owners = [UInt16](repeating: 0, count: capacity)
+        }
 
         /// The place of the identity, and the one that it would get: the place that has been free for the longest time,
         /// or else the one that will be free first.
@@ -33,7 +39,7 @@ extension RateTable {
             let start = (Int(truncatingIfNeeded: identity.low >> 16) & (buckets - 1)) * Segment.bucketSize
             var soonest = start
             for index in start..<start + Segment.bucketSize {
-                if all[index].identity == identity { return (index, index) }
+                if all[index].identity == (identity.high, identity.low) { return (index, index) }
                 if all[index].arrival < all[soonest].arrival { soonest = index }
             }
             return (nil, soonest)
@@ -44,8 +50,24 @@ extension RateTable {
         mutating func set(
             _ identity: RateIdentity, arrival: UInt64, at index: (own: Int?, soonest: Int), now: MonotonicTime
         ) {
-            if index.own == nil, all[index.soonest].arrival > now.nanoseconds { displacedCount += 1 }
-            all[index.soonest] = Place(identity: identity, arrival: arrival)
+            var place = index.soonest
+            if index.own == nil, all[place].arrival > now.nanoseconds {
+                displacedCount += 1
+                place = victim(from: place - place % Segment.bucketSize, of: identity.owner)
+            }
+            all[place] = Place(identity: (identity.high, identity.low), arrival: arrival)
+            owners[place] = identity.owner
+        }
+
+        /// `FairShare`'s rule of eviction within one bucket, which needs no counts across segments.
+        private func victim(from start: Int, of newcomer: UInt16) -> Int {
+            let bucket = start..<start + Segment.bucketSize
+            var victim = (place: start, held: 0)
+            for place in bucket {
+                let held = bucket.count { owners[$0] == owners[place] } + (owners[place] == newcomer ? 1 : 0)
+                if (held, all[victim.place].arrival) > (victim.held, all[place].arrival) { victim = (place, held) }
+            }
+            return victim.place
         }
     }
 }

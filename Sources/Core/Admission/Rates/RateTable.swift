@@ -5,6 +5,8 @@ internal import Synchronization
 package struct RateIdentity: Hashable, Sendable {
     package let high: UInt64
     package let low: UInt64
+    /// A hash of the project that pays for the place, or 0. Equality ignores it, since older nodes don't send it.
+    package var owner: UInt16 = 0
 
     package init(high: UInt64, low: UInt64) {
         self.high = high
@@ -17,17 +19,21 @@ package struct RateIdentity: Hashable, Sendable {
         // Segment and bucket come from different words.
         self.init(high: hash, low: hash &* 0x9E37_79B9_7F4A_7C15)
     }
+
+    package static func == (left: Self, right: Self) -> Bool { left.high == right.high && left.low == right.low }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(high ^ low) }
 }
 
-/// The rates of many identities in a fixed amount of memory: 24 bytes for each of `capacity`, without later allocations
+/// The rates of many identities in a fixed amount of memory: 26 bytes for each of `capacity`, without later allocations
 /// or cleaning.
 ///
 /// An identity gets one of 16 places, its *bucket*. Once the arrival time in a place has passed, the identity has its
 /// full burst again, as if it were new, so the place is free. Each segment of buckets has its own lock; a decision
 /// holds one of them while it examines 16 places.
 ///
-/// **When a bucket is full** of identities in debt, a new one takes the place of the one with the smallest debt, which
-/// would have been forgotten first anyway. No request is refused for lack of room. The displaced identity gets its full
+/// **When a bucket is full** of identities in debt, the owner with the most places gives up the one with the smallest
+/// debt, which would have been forgotten first. No request is refused for lack of room. The displaced identity gets its full
 /// burst too early; those with the largest debts, which limits are meant for, stay. `displacedCount` counts these
 /// cases: a table with twice as many places as there are identities in debt displaces about 1 in 1000, one with four
 /// times as many practically none.
@@ -67,6 +73,15 @@ package final class RateTable: Sendable {
     ) -> RateDecision {
         let arrival = segment(of: identity).places.withLock { $0.arrival(at: $0.index(of: identity).own) }
         return limit.evaluate(arrival: arrival, cost: cost, now: now).decision
+    }
+
+    /// Decides about a claim that may use only `depth` of its burst.
+    package func draw(_ claim: RateClaim, depth: Int, charges: Bool = true, now: MonotonicTime) -> RateDecision {
+        withArrival(of: claim.identity, now: now) { arrival in
+            let decision = claim.limit.evaluate(arrival: arrival, cost: claim.cost, depth: depth, now: now)
+            if charges, decision.isAllowed { arrival = now.nanoseconds + decision.untilFullNanoseconds }
+            return decision
+        }
     }
 
     /// Gives back the cost of an allowed request that was not executed after all.

@@ -1,3 +1,5 @@
+internal import Leaderboards
+
 /// How many of several equal requests their limits admit.
 package struct RateAllowance: Hashable, Sendable {
     package private(set) var count: Int
@@ -25,10 +27,11 @@ package struct LimitShares: Sendable {
     /// The shares to report at the next tick.
     private var charged: [RateIdentity] = []
     private var nextSweep = MonotonicTime(nanoseconds: 0)
-    private let capacity: Int
+    private var owners: FairShare<UInt16>
 
-    /// - Parameter capacity: beyond this number, a share is kept only while it has waiters, slots or unreported requests
-    package init(capacity: Int) { self.capacity = capacity }
+    /// - Parameter capacity: beyond its owner's part of this number, a share is kept only while it has waiters, slots or
+    ///   unreported requests
+    package init(capacity: Int) { owners = FairShare(capacity: capacity, factor: 8) }
 
     package var count: Int { shares.count }
     package var hasReports: Bool { !due.isEmpty }
@@ -69,6 +72,17 @@ package struct LimitShares: Sendable {
         return (decision, rate.available(1, now: now) != nil)
     }
 
+    /// Decides about a claim that may use only `depth` of its burst, by this node's copy. It needs no credit, since
+    /// the coordinator would grant requests in their order, whatever their depths.
+    package mutating func draw(_ claim: RateClaim, depth: Int, charges: Bool = true, now: MonotonicTime) -> RateDecision
+    {
+        let rate = replica(for: claim)
+        let depth = max(0, depth - rate.unseen(now: now))
+        let decision = claim.limit.evaluate(arrival: rate.arrival, cost: claim.cost, depth: depth, now: now)
+        if charges, decision.isAllowed, claim.cost > 0 { charge(claim.cost, to: claim, now: now) }
+        return decision
+    }
+
     package mutating func refund(_ count: Int, to claim: RateClaim, now: MonotonicTime) {
         charge(-count, to: claim, now: now)
     }
@@ -105,7 +119,7 @@ package struct LimitShares: Sendable {
     package mutating func apply(_ grant: LimitGrant, to identity: RateIdentity, now: MonotonicTime) -> [LimitOutcome] {
         let outcomes = change(identity) { $0.apply(grant, now: now) }
         if shares[identity]?.rate?.unreported ?? 0 != 0 { charged.append(identity) }
-        if shares.count > capacity, shares[identity]?.isSettled == true { shares[identity] = nil }
+        if !owners.admits(0, for: identity.owner), shares[identity]?.isSettled == true { remove(identity) }
         return outcomes
     }
 
@@ -120,18 +134,22 @@ package struct LimitShares: Sendable {
         guard nextSweep <= now else { return }
         nextSweep = now.advanced(by: LimitTerms.sweep)
         // A debt is kept as the coordinator's backup, while there is room.
-        let keepsDebts = shares.count < capacity / 2
+        let keepsDebts = shares.count < owners.capacity / 2
         let expired = identities { share in
             guard share.isSettled, let rate = share.rate else { return share.isSettled }
             return rate.creditEnd <= now && !(keepsDebts && rate.arrival > now.nanoseconds)
         }
-        for identity in expired { shares[identity] = nil }
+        for identity in expired { remove(identity) }
         report { $0.slots.held > 0 }
     }
 
     /// Reports all debts and slots, so that new coordinators learn them.
     package mutating func coordinatorsChanged(now: MonotonicTime) {
         report { $0.slots.held > 0 || $0.rate?.arrival ?? 0 > now.nanoseconds }
+    }
+
+    private mutating func remove(_ identity: RateIdentity) {
+        if let index = shares.index(forKey: identity) { owners.release(of: shares.remove(at: index).key.owner) }
     }
 
     private mutating func report(where isIncluded: (LimitShare) -> Bool) {
@@ -170,7 +188,9 @@ package struct LimitShares: Sendable {
             let result = body(&share)
             return (result, !wasListed && share.isDue && !share.isInFlight)
         }
+        let count = shares.count
         let (result, isReady) = run(on: &shares[identity, default: LimitShare()])
+        if shares.count > count { owners.charge(to: identity.owner) }
         if isReady { due.append(identity) }
         return result
     }

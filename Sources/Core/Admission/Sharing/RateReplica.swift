@@ -31,6 +31,12 @@ struct RateReplica: Sendable {
         return count == 0 || (now < creditEnd && unreported + max(0, unconfirmed) + count <= credit) ? count : nil
     }
 
+    /// A guess at what the copy lacks: if this node has a surge that isn't confirmed yet, so have two others.
+    func unseen(now: MonotonicTime) -> Int {
+        let surge = min(unreported + unconfirmed, Int(now.nanoseconds(until: arrival) / limit.interval))
+        return 2 * max(0, surge - limit.creditMax / 4)
+    }
+
     /// A negative count is a refund.
     mutating func charge(_ count: Int, now: MonotonicTime) {
         arrival = limit.charging(count, arrival: arrival, now: now)

@@ -49,7 +49,7 @@ struct PeerTransport {
         let limits = gatekeeper.cluster.map {
             LimitExchange(
                 limits: $0, node: me, membership: directory, links: links,
-                timeout: .milliseconds(cluster.leaseMilliseconds))
+                timeout: .milliseconds(cluster.leaseMilliseconds), supports: { node.clusterSupports(revision: $0) })
         }
         let holdings = HoldingsExchange(node: node, membership: directory, links: links, logger: context.logger)
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.

@@ -57,6 +57,11 @@ package struct ProjectSettings: Hashable, Sendable {
     package var zone: TimeZoneRules { timeZone.flatMap { TimeZoneRules(id: $0) } ?? .utc }
 }
 
+extension Quota {
+    /// Where a hard plan stops the devices of a project with fair shares. The rest is reserved for secret keys.
+    package var deviceRequestsPerMonth: Int64? { requestsPerMonth.map { $0 - $0 / 20 } }
+}
+
 /// Settings of the request filter, which looks for attacks in text.
 package struct FilterSettings: Hashable, Sendable {
     package var mode = Mode.detect

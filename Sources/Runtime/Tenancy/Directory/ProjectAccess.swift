@@ -10,6 +10,10 @@ final class ProjectAccess: Sendable {
     let standing: Standing
     let addresses: AddressRules
     let projectLimit: RateLimit?
+    /// Set if the project has fair shares and a rate. `projectLimit` then applies to secret keys only.
+    let pool: DevicePool?
+    /// Whether it has fair shares, and a rate or a monthly limit to share.
+    let sharesRequests: Bool
     let keyLimit: RateLimit?
     let userLimit: RateLimit?
     let addressLimit: RateLimit?
@@ -53,6 +57,8 @@ final class ProjectAccess: Sendable {
         letsPlay = plan.quota.letsPlay(project)
         zone = settings.zone
         projectLimit = (settings.rate?.lowered(to: quota.rate) ?? quota.rate)?.limit
+        pool = settings.hasFairShares ? projectLimit.flatMap { DevicePool($0, of: project.id) } : nil
+        sharesRequests = pool != nil || (settings.hasFairShares && plan.quota.requestsPerMonth != nil)
         keyLimit = settings.keyRate?.limit
         userLimit = settings.userRate?.limit
         addressLimit = settings.addressRate?.limit

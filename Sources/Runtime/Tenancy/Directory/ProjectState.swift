@@ -8,6 +8,7 @@ internal import Synchronization
 final class ProjectState: Sendable {
     let identity: RateIdentity
     let month = MonthCounter()
+    let devices = Mutex(DeviceUse())
     let nonces = Mutex(NonceTable())
     let traffic = TrafficCounter()
     let served: ServedCounter

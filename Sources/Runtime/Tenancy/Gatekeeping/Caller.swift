@@ -45,6 +45,8 @@ package final class Caller: Sendable {
     package var scopes: Scopes { rights.scopes }
     /// Whether scores need a signature.
     package var mustSign: Bool { rights.mustSign }
+    /// Whether it is a player or a publishable key in a project with fair shares.
+    package var hasShares: Bool { rights.hasShares }
     /// Whether it is a key of a test project.
     package var isForTests: Bool { rights.isForTests }
     /// Whether it is a key of a tenant that may run Lua scripts.
@@ -62,8 +64,8 @@ package final class Caller: Sendable {
 
     /// See `Sender.network`. Nil unless the caller is a player with a storage share.
     package func network(of address: IPAddress?) -> UInt64? {
-        guard userName != nil, rights.hasFairShares else { return nil }
-        return address.map { $0.limited.high ^ $0.limited.low } ?? 0
+        guard userName != nil, hasShares else { return nil }
+        return address?.site ?? 0
     }
 
     package func sender(at address: IPAddress?) -> Sender? {

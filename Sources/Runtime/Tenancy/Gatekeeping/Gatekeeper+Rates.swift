@@ -10,6 +10,10 @@ struct Subjects {
     var address: IPAddress?
 
     var isLimited: Bool { project.isLimited || key?.limit != nil }
+    /// Whether a limit applies besides the project's.
+    var hasOwnLimits: Bool { user != nil || project.addressLimit != nil || key?.limit != nil }
+    /// Whether the request gets a share of the project's limits, rather than all of them.
+    var isSharing: Bool { project.sharesRequests && key?.caller.hasShares != false }
 
     /// Counts admitted requests.
     func serve(_ count: Int) {
@@ -78,14 +82,14 @@ extension Gatekeeper {
 
     private func result(_ allowance: RateAllowance, _ list: SubjectClaims) -> RateCharge {
         guard let decision = allowance.decision, let claims = list.claims else { return .success(nil) }
-        let figures = figures(decision, list.subjects[allowance.claim], claims[allowance.claim].limit)
+        let figures = RateFigures(decision, list.subjects[allowance.claim], claims[allowance.claim].limit)
         return decision.isAllowed ? .success(figures) : .failure(.rateLimited(figures))
     }
 
     private func chargeAlone(_ list: SubjectClaims) -> RateCharge {
         guard let claims = list.claims else { return .success(nil) }
         let decision = rates.decide(claims.span.extracting(first: list.count), now: clock.uptime())
-        let figures = figures(decision.decision, list.subjects[decision.claim], claims[decision.claim].limit)
+        let figures = RateFigures(decision.decision, list.subjects[decision.claim], claims[decision.claim].limit)
         return decision.isAllowed ? .success(figures) : .failure(.rateLimited(figures))
     }
 
@@ -110,7 +114,7 @@ extension Gatekeeper {
     func claims(of subjects: Subjects, cost: Int) -> SubjectClaims {
         let project = subjects.project
         var claims = SubjectClaims()
-        if let limit = project.projectLimit {
+        if let limit = project.projectLimit, !subjects.isSharing {
             claims.add(.project, RateClaim(project.state.identity, limit, cost: cost))
         }
         if let key = subjects.key, let limit = key.limit {
@@ -129,18 +133,6 @@ extension Gatekeeper {
         hasher.identity(of: address, in: project.project.id.text)
     }
 
-    private func figures(
-        _ decision: RateDecision, _ subject: RateFigures.Subject, _ limit: RateLimit
-    ) -> RateFigures {
-        var retryAfter: UInt64?
-        if case .denied(let nanoseconds) = decision.verdict { retryAfter = nanoseconds }
-        let rate = Rate(
-            requests: limit.requests, seconds: Int(limit.period.components.seconds), burst: limit.burst)
-        return RateFigures(
-            subject: subject, limit: rate, remaining: decision.remaining,
-            untilFullNanoseconds: decision.untilFullNanoseconds, retryAfterNanoseconds: retryAfter)
-    }
-
     /// Returns whether an address has to wait after too many invalid tokens. With `fails`, counts another one.
     func checkAddress(_ address: IPAddress?, of project: ProjectAccess, fails: Bool) async -> Denial? {
         guard let address, let limit = project.addressLimit else { return nil }
@@ -157,6 +149,16 @@ extension Gatekeeper {
             decision = fails ? rates.decide(identity, limit, now: now) : rates.preview(identity, limit, now: now)
         }
         guard let decision, !decision.isAllowed else { return nil }
-        return .rateLimited(figures(decision, .address, limit))
+        return .rateLimited(RateFigures(decision, .address, limit))
+    }
+}
+
+extension RateFigures {
+    init(_ decision: RateDecision, _ subject: Subject, _ limit: RateLimit) {
+        let rate = Rate(requests: limit.requests, seconds: Int(limit.period.components.seconds), burst: limit.burst)
+        self.init(
+            subject: subject, limit: rate, remaining: decision.remaining,
+            untilFullNanoseconds: decision.untilFullNanoseconds)
+        if case .denied(let nanoseconds) = decision.verdict { retryAfterNanoseconds = nanoseconds }
     }
 }

@@ -28,7 +28,7 @@ package final class Gatekeeper: Service {
     let start: Timestamp
 
     package struct Configuration: Sendable {
-        /// The maximum of users, addresses, keys and projects with a rate, with 24 bytes for each.
+        /// The maximum of users, addresses, keys and projects with a rate, with 26 bytes for each.
         package var rateCapacity = 1 << 18
         /// Whether limits are counted together with other nodes.
         package var sharesLimits = false
@@ -124,8 +124,13 @@ package final class Gatekeeper: Service {
         let mayUse = bytes.leaderboard.map { caller.mayUse(leaderboard: $0) } ?? true
         // The limits come first, so that they also count requests without permission.
         let charged: RateCharge? =
-            subjects.project.addresses.admit(request.address)
-            ? charge(subjects, cost: request.cost) : .failure(.addressDenied)
+            if !subjects.project.addresses.admit(request.address) {
+                .failure(.addressDenied)
+            } else if subjects.isSharing {
+                charge(subjects, ofDevice: caller, request)
+            } else {
+                charge(subjects, cost: request.cost)
+            }
         guard let charged else { return deferring(caller, subjects, request, mayUse: mayUse) }
         return conclude(charged, caller, subjects, request, mayUse: mayUse, now)
     }
@@ -133,7 +138,10 @@ package final class Gatekeeper: Service {
     @inline(never)
     private func deferring(_ caller: Caller, _ subjects: Subjects, _ request: AccessRequest, mayUse: Bool) -> Verdict {
         .deferred { [self] in
-            let charged = await acquire(claims(of: subjects, cost: request.cost))
+            var charged = await acquire(claims(of: subjects, cost: request.cost))
+            if subjects.isSharing {
+                charged = settle(meter(caller, request, in: subjects.project), after: charged, in: subjects.project)
+            }
             return conclude(charged, caller, subjects, request, mayUse: mayUse, clock.now())
         }
     }
@@ -151,6 +159,7 @@ package final class Gatekeeper: Service {
         } else {
             subjects.count(request.cost, refused: 0)
             subjects.serve(request.cost)
+            if !caller.hasShares { drainPool(of: subjects.project, by: request.cost) }
             if request.scope == .read { subjects.project.state.served.count(reads: request.cost) }
         }
         return verdict
@@ -167,13 +176,14 @@ package final class Gatekeeper: Service {
         }
         guard caller.hasScope(for: request) else { return .denied(.missingScope(request.scope)) }
         guard mayUse else { return .denied(.foreignLeaderboard) }
-        if let denial = countInMonth(project, request.cost, now) { return .denied(denial) }
+        if let denial = countInMonth(project, request.cost, now, isDevice: caller.hasShares) { return .denied(denial) }
         return .admitted(caller, figures)
     }
 
-    func countInMonth(_ project: ProjectAccess, _ cost: Int, _ now: Timestamp) -> Denial? {
+    func countInMonth(_ project: ProjectAccess, _ cost: Int, _ now: Timestamp, isDevice: Bool = false) -> Denial? {
         guard let limit = project.requestsPerMonth else { return nil }
-        let isCounted = project.state.month.add(cost, atMost: project.letsPlay ? .max : limit, at: now) { total in
+        let end = isDevice ? project.quota.deviceRequestsPerMonth ?? limit : limit
+        let isCounted = project.state.month.add(cost, atMost: project.letsPlay ? .max : end, at: now) { total in
             if total >= limit, total - Int64(cost) < limit { directory.noteUsedUpMonth() }
         }
         return isCounted ? nil : .monthIsUsedUp(limit: limit)

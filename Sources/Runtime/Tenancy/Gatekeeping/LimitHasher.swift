@@ -10,11 +10,23 @@ struct LimitHasher: Sendable {
     }
 
     private var begun = SHA256()
+    private let ownerSeed: UInt64
 
     /// - Parameter secret: 32 bytes; none for names that clients can't choose
     init(secret: [UInt8] = []) {
         // A whole block, which is then hashed only once.
         begun.update(secret + secret)
+        ownerSeed = secret.reduce(1) { $0 &* 257 &+ UInt64($1) }
+    }
+
+    /// The `RateIdentity.owner` for a name. That of a player's or address's limit has the project as its first word.
+    func owner(of name: String) -> UInt16 {
+        var hash = ownerSeed
+        for byte in name.utf8 {
+            if byte == UInt8(ascii: " ") { break }
+            hash = (hash ^ (hash >> 32) ^ UInt64(byte)) &* 0x9E37_79B9_7F4A_7C15
+        }
+        return UInt16(hash >> 48)
     }
 
     func identity(_ kind: Kind, _ name: String, user: [UInt8] = []) -> RateIdentity {
@@ -35,7 +47,9 @@ struct LimitHasher: Sendable {
         hash.update(suffix)
         return hash.digest.withUnsafeBytes {
             let (high, low) = $0.loadUnaligned(as: (UInt64, UInt64).self)
-            return RateIdentity(high: high.littleEndian, low: low.littleEndian)
+            var identity = RateIdentity(high: high.littleEndian, low: low.littleEndian)
+            identity.owner = owner(of: name)
+            return identity
         }
     }
 }

@@ -87,7 +87,10 @@ extension Gatekeeper {
         // Only one of the refused commands is counted: the client gets the error and sends the others again.
         let refused = outcome.denial == nil ? 0 : 1
         subjects.count(outcome.count + refused, refused: refused)
-        if outcome.count > 0 { subjects.serve(outcome.count) }
+        if outcome.count > 0 {
+            subjects.serve(outcome.count)
+            drainPool(of: subjects.project, by: outcome.count)
+        }
         return outcome
     }
 }

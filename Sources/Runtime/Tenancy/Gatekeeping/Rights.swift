@@ -8,8 +8,8 @@ final class Rights: Sendable {
     let keyTraffic: TrafficCounter?
     let scopes: Scopes
     let offlineSecondsMax: Int?
-    let hasFairShares: Bool
     let mustSign: Bool
+    let hasShares: Bool
     let isForTests: Bool
     let allowsScripts: Bool
     let filter: ProjectFilter?
@@ -28,13 +28,13 @@ final class Rights: Sendable {
         self.project = project.id
         self.filter = filter
         self.state = state
-        hasFairShares = project.settings.hasFairShares
         mustSign = project.settings.submitSecret != nil
         switch holder {
         case .key(let record, let traffic, let allowsScripts):
             key = record.id
             keyTraffic = traffic
             scopes = record.grant.scopes
+            hasShares = project.settings.hasFairShares && record.grant.scopes.contains(.publishable)
             offlineSecondsMax = nil
             isForTests = project.environment == .test
             self.allowsScripts = allowsScripts
@@ -43,6 +43,7 @@ final class Rights: Sendable {
             key = nil
             keyTraffic = nil
             scopes = [.read, .write]
+            hasShares = project.settings.hasFairShares
             offlineSecondsMax = seconds ?? PlayerTokenSettings.offlineSecondsDefault
             isForTests = false
             allowsScripts = false

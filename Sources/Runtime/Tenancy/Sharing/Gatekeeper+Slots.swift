@@ -28,9 +28,11 @@ extension Gatekeeper {
     }
 
     /// False if another node has accepted this single-use text. `TokenSeal` remembers the uses on this one.
-    package func isFirstUse(ofTicket ticket: String, lifetime: Duration) async -> Bool {
+    package func isFirstUse(ofTicket ticket: String, in project: String = "", lifetime: Duration) async -> Bool {
         // A minute longer, for clocks that differ.
         guard let cluster, let once = try? RateLimit(requests: 1, per: lifetime + .seconds(60)) else { return true }
-        return await cluster.redeem(hasher.identity(.ticket, ticket), once)
+        var identity = hasher.identity(.ticket, ticket)
+        identity.owner = hasher.owner(of: project)
+        return await cluster.redeem(identity, once)
     }
 }

@@ -9,11 +9,13 @@ internal import ShardModel
 ///     varint    wanted
 ///     u8 0      a rate: varint requests, seconds and burst, i32 used, varint debt in nanoseconds, u64 its ledger
 ///     u8 1      slots: varint maximum and held
+///   u16     for each, its owner; only from log revision 3
 struct LimitReports: ByteCoded, Hashable {
     static let countMax = 1024
 
     var node: UInt64
     var reports: [LimitReport]
+    var hasOwners = false
 
     func write(to writer: inout ByteWriter) {
         writer.write(node)
@@ -36,6 +38,7 @@ struct LimitReports: ByteCoded, Hashable {
                 writer.write(amount: held)
             }
         }
+        for report in reports where hasOwners { writer.write(report.identity.owner) }
     }
 }
 
@@ -47,6 +50,8 @@ extension LimitReports {
             let wanted = try reader.readAmount()
             reports.append(LimitReport(identity, try reader.readUsage(), wanted: wanted))
         }
+        hasOwners = !reader.isAtEnd
+        for index in reports.indices where hasOwners { reports[index].identity.owner = try reader.read(UInt16.self) }
     }
 }
 

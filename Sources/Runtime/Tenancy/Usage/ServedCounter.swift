@@ -3,10 +3,11 @@ internal import Synchronization
 
 /// Counts the admitted requests of a project that the log doesn't have yet.
 ///
-/// A request, or a whole batch of commands, takes two relaxed additions.
+/// A request, or a whole batch of commands, takes two relaxed additions. A negative count is a refund, which may have
+/// to wait for later requests.
 final class ServedCounter: Sendable {
-    private let requests = Atomic<UInt64>(0)
-    private let reads = Atomic<UInt64>(0)
+    private let requests = Atomic<Int>(0)
+    private let reads = Atomic<Int>(0)
     private let project: ProjectID
     private let list: ServedProjects
 
@@ -15,21 +16,23 @@ final class ServedCounter: Sendable {
     /// Another counter of the same project.
     func makeSibling() -> ServedCounter { ServedCounter(of: project, in: list) }
 
-    func count(requests: Int) { add(UInt64(requests), to: self.requests) }
-    func count(reads: Int) { add(UInt64(reads), to: self.reads) }
+    func count(requests: Int) { add(requests, to: self.requests) }
+    func count(reads: Int) { add(reads, to: self.reads) }
 
-    private func add(_ count: UInt64, to counter: borrowing Atomic<UInt64>) {
-        if count > 0, counter.add(count, ordering: .relaxed).oldValue == 0 { list.insert(project) }
+    private func add(_ count: Int, to counter: borrowing Atomic<Int>) {
+        let (old, new) = counter.add(count, ordering: .relaxed)
+        if old <= 0, new > 0 { list.insert(project) }
     }
 
     /// Returns the counts and resets them.
     func take() -> (requests: UInt64, reads: UInt64) {
-        (requests.exchange(0, ordering: .relaxed), reads.exchange(0, ordering: .relaxed))
+        let (requests, reads) = (requests.min(0, ordering: .relaxed), reads.min(0, ordering: .relaxed))
+        return (UInt64(clamping: requests.oldValue), UInt64(clamping: reads.oldValue))
     }
 
     func putBack(requests: UInt64, reads: UInt64) {
-        add(requests, to: self.requests)
-        add(reads, to: self.reads)
+        add(Int(requests), to: self.requests)
+        add(Int(reads), to: self.reads)
     }
 }
 

@@ -48,6 +48,11 @@ extension GatewayResponder {
         }
     }
 
+    /// Throws if a player's batch exceeds their share.
+    func charge(scores count: Int, by caller: Caller, from address: IPAddress?) throws(Problem) {
+        if let denial = gatekeeper.charge(scores: count, by: caller, from: address) { throw Problem(denial) }
+    }
+
     func credential(_ headers: HTTPFields) throws(Problem) -> String? {
         if let key = headers.value(of: .apiKey) { return key }
         guard let authorization = headers.value(of: .authorization) else { return nil }

@@ -22,7 +22,7 @@ extension Problem {
         case .rateLimited(let figures): self.init(figures)
         case .monthIsUsedUp(let limit):
             self.init(
-                .planLimit, "The plan allows \(limit) requests a month for each project, and all of them are used.")
+                .planLimit, "The plan allows \(limit) requests a month for each project, and none is left for you.")
         case .invalidSignature(let reason): self.init(.signatureInvalid, reason)
         case .replayedSignature:
             self.init(

@@ -16,6 +16,7 @@ extension Exchange {
     func submitList(for caller: Caller) throws {
         let countMax = gateway.configuration.updateCountMax
         let list = try Updates(request.body, requestKey: request[.idempotencyKey]?.text, countMax: countMax)
+        try gateway.charge(scores: list.count, by: caller, from: client)
         guard list.batch.mayNameLogin(besides: caller.userName) else { return try submit(list, for: caller) }
         // The general path would take the signature, which is checked by now, for a replay.
         actor.run {

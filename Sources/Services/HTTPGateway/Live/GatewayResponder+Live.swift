@@ -46,7 +46,8 @@ extension GatewayResponder {
         let caller = inquiry.caller
         let headers = inquiry.request.headers
         if let ticket = query[.ticket], try credential(headers) == nil {
-            guard await gatekeeper.isFirstUse(ofTicket: ticket, lifetime: LiveTickets.lifetime) else {
+            guard await gatekeeper.isFirstUse(ofTicket: ticket, in: inquiry.project, lifetime: LiveTickets.lifetime)
+            else {
                 throw Problem.usedTicket
             }
         }

@@ -54,6 +54,7 @@ extension GatewayResponder {
         var updates = try utf8(body).withUnsafeReadableBytes { bytes throws(JSONError) in
             try Updates(bytes, requestKey: key ?? signature, countMax: configuration.updateCountMax)
         }
+        try charge(scores: updates.count, by: inquiry.caller, from: inquiry.access.address)
         updates.areKnownBySignature = signature != nil
         try await resolveUsers(of: &updates.batch, for: inquiry.caller)
         updates.batch.network = inquiry.caller.network(of: inquiry.context.client)
@@ -153,6 +154,8 @@ struct Updates {
     var areKnownBySignature = false
     /// The elements that aren't in the batch, in the order of the list.
     private(set) var failures: [(index: Int, problem: Problem)] = []
+
+    var count: Int { batch.count + failures.count }
 
     init(_ bytes: UnsafeRawBufferPointer, requestKey: String?, countMax: Int) throws(JSONError) {
         var scanner = JSONScanner(bytes)

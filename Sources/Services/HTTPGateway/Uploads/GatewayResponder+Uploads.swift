@@ -170,6 +170,7 @@ private struct Upload: Sendable {
         guard inquiry.caller.admitScores(byteCount: part.batch.loggedByteCount) else { return .failure(.scoresPaused) }
         do throws(Problem) {
             if !isAdmitted { _ = try await responder.admit(inquiry.access) }
+            try responder.charge(scores: part.lineCount, by: inquiry.caller, from: inquiry.access.address)
             try await responder.confirmAccount(of: inquiry)
         } catch {
             return .failure(error)

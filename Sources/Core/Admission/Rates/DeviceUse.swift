@@ -1,0 +1,108 @@
+/// A request with a player's token or a publishable key.
+package struct DeviceRequest: Sendable {
+    package enum Kind: Sendable {
+        case write, signIn, read
+    }
+
+    let kind: Kind
+    package let cost: Int
+    let address: Int
+    let player: Int?
+
+    /// - Parameters:
+    ///   - address: a hash that clients can't predict
+    ///   - player: likewise; nil for a publishable key
+    package init(_ kind: Kind, cost: Int, address: Int, player: Int?) {
+        (self.kind, self.cost) = (kind, cost)
+        // Reads are metered separately, so that polling never costs a score.
+        let mask = kind == .read ? -1 : 0
+        self.address = address ^ mask
+        self.player = player.map { $0 ^ mask }
+    }
+}
+
+/// Divides a project's rate and month among its players and addresses (docs/internals/control-plane.md).
+///
+/// All devices draw on one pool that refills at the project's rate. The less a caller has asked for lately, the deeper
+/// they may draw. So heavy callers are refused first, but get whatever the others leave.
+package struct DeviceUse: Sendable {
+    /// The deepest draw, in bursts.
+    package static let poolBursts = 24
+    /// How deep the requests of secret keys drain the pool: below all reads of devices, but above most scores.
+    package static let keyBursts = 5
+    package static let monthMemorySeconds = 14 * 86_400
+
+    private var attempts = (addresses: UseMeter(inherits: false), players: UseMeter(inherits: false))
+    private var admitted = (addresses: UseMeter(inherits: true), players: UseMeter(inherits: true))
+
+    package init() {}
+
+    /// Counts an attempt. Returns how many requests the pool may lack after it.
+    package mutating func depth(for request: DeviceRequest, under limit: RateLimit, now: MonotonicTime) -> Int {
+        // With a shorter memory, the decay would run for nearly every request.
+        let memory = max(5 * limit.tolerance, 1_000_000_000)
+        attempts.addresses.decay(memory: memory, now: now)
+        attempts.players.decay(memory: memory, now: now)
+        let burst = Double(limit.burst)
+        let address = attempts.addresses.add(request.cost, to: request.address) / burst
+        let player = request.player.map { attempts.players.add(request.cost, to: $0) / burst } ?? address
+        // The first part ranks the players of a heavy address, such as a proxy.
+        let (anywhere, atLightAddress): (Double, Double) =
+            switch request.kind {
+            case .write: (1, Double(Self.poolBursts - 2))
+            case .signIn: (1, 14)
+            case .read: (0.5, 2.5)
+            }
+        let overdraft = anywhere + atLightAddress / (1 + 16 * address * address)
+        return limit.burst + Int(burst * max(0, 1 - player) * overdraft)
+    }
+
+    /// Counts a request as admitted. Returns the use of about the last two weeks.
+    package mutating func count(_ request: DeviceRequest, now: MonotonicTime) -> MonthShare {
+        let memory = UInt64(Self.monthMemorySeconds) * 1_000_000_000
+        admitted.addresses.decay(memory: memory, now: now)
+        admitted.players.decay(memory: memory, now: now)
+        return add(request.cost, for: request)
+    }
+
+    /// Reverses `count` for a request that was refused.
+    package mutating func discount(_ request: DeviceRequest) { _ = add(-request.cost, for: request) }
+
+    /// Reverses `depth` and `count` for a request that will be metered again.
+    package mutating func withdraw(_ request: DeviceRequest) {
+        discount(request)
+        attempts.addresses.add(-request.cost, to: request.address)
+        if let player = request.player { attempts.players.add(-request.cost, to: player) }
+    }
+
+    private mutating func add(_ cost: Int, for request: DeviceRequest) -> MonthShare {
+        MonthShare(
+            address: admitted.addresses.add(cost, to: request.address),
+            player: request.player.map { admitted.players.add(cost, to: $0) } ?? 0)
+    }
+}
+
+/// A part of the month's requests, for one address and one player.
+package struct MonthShare: Sendable {
+    package let address: Double
+    package let player: Double
+
+    /// What they may use in any state of the month.
+    package static func assured(of limit: Int64) -> MonthShare {
+        MonthShare(address: max(100, Double(limit) / 500), player: max(100, Double(limit) / 50))
+    }
+
+    /// An address is unlimited while the project keeps an even pace. The further it is ahead, the less each gets.
+    ///
+    /// - Parameters:
+    ///   - used: exceeds the limit only on a soft plan, whose shares then grow with it
+    ///   - elapsed: the part of the month that has passed
+    package static func allowed(of limit: Int64, used: Int64, elapsed: Double) -> MonthShare {
+        let whole = max(limit, used)
+        let least = assured(of: whole)
+        let lead = Double(used) - Double(limit) * (0.05 + 0.8 * elapsed)
+        return MonthShare(address: lead > 0 ? least.address * Double(whole) / lead : .infinity, player: least.player)
+    }
+
+    package func fits(_ share: MonthShare) -> Bool { address <= share.address && player <= share.player }
+}

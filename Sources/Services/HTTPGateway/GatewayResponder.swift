@@ -87,7 +87,7 @@ final class GatewayResponder: Sendable {
         var response: Response
         if let scope = match.route.scope {
             let access = try accessRequest(request, match, scope, query, from: context)
-            let (caller, figures) = try await admit(access, after: context.handover)
+            let (caller, figures) = try await admitAndTrack(access, after: context.handover)
             context.inFlight?.identify(caller)
             context.exchange?.note { ($0.project, $0.keyID) = (caller.project.text, caller.key?.text) }
             let inquiry = Inquiry(
@@ -95,7 +95,10 @@ final class GatewayResponder: Sendable {
             do {
                 response = try await handle(inquiry, match, query)
             } catch {
-                if Problem(answering: error) != nil { caller.note(errors: 1) }
+                if let problem = Problem(answering: error) {
+                    caller.note(errors: 1)
+                    track(problem, of: caller, from: context.client)
+                }
                 if Problem(answering: error)?.code.status == 429 { gatekeeper.refund(scope, to: caller) }
                 throw error
             }
@@ -115,7 +118,7 @@ final class GatewayResponder: Sendable {
         if let document = try documents.answer(to: request, at: path, context.exchange) { return document }
         if let results = await documents.search(at: path, query) { return results }
         let isReading = request.method == .get || request.method == .head
-        if isReading, let page = try await page(at: path, query, for: request) { return page }
+        if isReading, let page = try await page(at: path, query, for: request, from: context.client) { return page }
         throw Problem(.notFound, "Paths of the API begin with /v1, and those of the documentation with /docs.")
     }
 

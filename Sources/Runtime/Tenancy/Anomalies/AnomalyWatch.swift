@@ -120,6 +120,7 @@ package final class AnomalyWatch: Service {
             if let better { scored[leaderboard] = ScoredInterval(sample: sample, better: better) }
         }
         look(scored)
+        for project in directory.projects { project.state.recent.expire(at: directory.clock.now()) }
     }
 
     /// Checks the counters of an interval and begins the next one.

@@ -111,6 +111,8 @@ struct AddressRules: Sendable {
         self.problems = problems
     }
 
+    func deny(_ address: IPAddress) -> Bool { list?.verdict(for: address) == .denied }
+
     /// A client without an address, such as one on a Unix socket, has access only if every address has.
     func admit(_ address: IPAddress?) -> Bool {
         if isOpen { return true }

@@ -24,6 +24,7 @@ package final class Gatekeeper: Service {
     let unattributedRefusals = RefusalLog()
     /// Gateways add the submitted scores here.
     package let scores = ScoreSamples()
+    let pageGate = PageTurn.makeGate()
     let clock: AccessClock
     let start: Timestamp
 

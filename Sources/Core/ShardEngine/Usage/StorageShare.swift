@@ -31,8 +31,9 @@ struct StorageShare {
         }
         guard whole.form.hasParts else { return }
         for (index, dimension) in whole.form.definition.dimensions.enumerated() {
-            let pool = values(of: whole, used: whole.members.valueCount(dimension: index))
+            let pool = values(of: whole, used: whole.members.usedValueCount(dimension: index))
             guard let bound = account.ledger.bound(on: 1, in: pool, for: sender),
+                whole.form.definition.allowedValues[dimension] == nil,
                 newParts(of: operation, in: whole).contains(where: { $0.dimension == dimension })
             else { continue }
             throw bound.refusal(Refusal.limitReached, "values of dimension \(dimension)")

@@ -2,6 +2,7 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RedisProtocol
+internal import ShardEngine
 internal import ShardModel
 
 // Commands whose own keys lie in several shards, as steps in each. A question that decides what follows leaves a footprint like a

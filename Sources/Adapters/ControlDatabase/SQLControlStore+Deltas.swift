@@ -1,7 +1,7 @@
 package import ControlPlane
 import SQLDatabases
 
-// Deletions aren't reported. Only old anomalies and budget warnings are ever deleted, and that is repeated after a restore.
+// Deletions aren't reported. Only rows that ended long ago are deleted, and that is repeated after a restore.
 extension SQLControlStore: ControlDeltaSource {
     package func creationTime() async throws(ControlError) -> Int64 {
         try await read { (connection) throws(SQLError) in

@@ -21,6 +21,7 @@ extension SQLControlStore {
             guard revision == 0, tenants.isEmpty else {
                 throw .refused(.exists("the control database isn't empty; a dump doesn't overwrite it"))
             }
+            try connection.run("DELETE FROM grace_period")
             try dump.insert(into: connection)
         }
     }

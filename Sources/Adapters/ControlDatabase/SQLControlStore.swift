@@ -40,6 +40,8 @@ package final class SQLControlStore: ControlStore {
         try await SubscriptionSchema.migrator.migrate(database)
         try await TenantSchema.migrator.migrate(database)
         try await SponsorSchema.migrator.migrate(database)
+        try await MailSchema.turnMigrator.migrate(database)
+        try await Self.graceMigrator.migrate(database)
     }
 
     package func close() async { await database.close() }

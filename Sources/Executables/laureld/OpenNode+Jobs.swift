@@ -147,7 +147,9 @@ extension OpenNode {
     }
 
     /// Nil without a mail server.
-    var warnings: WarningMailer? { mailer.map { WarningMailer($0, store: control.store, dashboardURL: dashboardURL) } }
+    var warnings: WarningMailer? {
+        mailer.map { WarningMailer($0, store: control.store, logger: context.logger, dashboardURL: dashboardURL) }
+    }
 
     func job<State: Sendable>(
         _ name: String, every interval: Duration, state: State, isSpread: Bool = true,

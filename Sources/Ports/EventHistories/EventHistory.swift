@@ -3,7 +3,7 @@ package import Leaderboards
 package import ShardModel
 
 /// What was kept of the feed, to be asked for.
-package protocol EventHistory: BacklogStore {
+package protocol EventHistory: BacklogStore, TrimmedHistory {
     /// A project's events in the order in which they were taken, which is that of the log for each leaderboard.
     /// Only the score events of a `FeedBacklog` come after later events of other types.
     func events(_ query: EventQuery) async throws(FeedError) -> EventPage

@@ -3,7 +3,7 @@ package import Leaderboards
 package import ShardModel
 
 /// The scores of single players, as strikes need them. They include the reserve scores of `FeedPart`.
-package protocol PlayerScoreStore: BacklogStore {
+package protocol PlayerScoreStore: BacklogStore, TrimmedHistory {
     func places() async throws(FeedError) -> FeedPlaces
     func gaps() async throws(FeedError) -> [ShardGap]
 

@@ -1,7 +1,14 @@
 package import Leaderboards
 
-/// The history's part in erasing players and purging deleted projects.
+/// The history's part in erasing players, purging deleted projects and keeping projects within their plans.
 package protocol PurgeableHistory: Sendable {
+    /// The bytes of each part. A large history that was never measured takes several calls to be counted in full.
+    func sizes(of project: String) async throws(FeedError) -> [HistoryPart: Int]
+
+    /// Drops the oldest data of a part in short transactions, and notes that for `TrimmedHistory`.
+    /// One call may free less than `byteCount`.
+    func trim(_ part: HistoryPart, of project: String, by byteCount: Int, at now: Timestamp) async throws(FeedError)
+
     /// The place of each project's last event.
     func lastEventPlaces() async throws(FeedError) -> [String: EventPlace]
 

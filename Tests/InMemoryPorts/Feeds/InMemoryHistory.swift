@@ -193,6 +193,8 @@ package final class InMemoryHistory: FeedReader, EventHistory, GapFilling {
         }
     }
 
+    package func trims(of project: String) async throws(FeedError) -> [HistoryPart: Timestamp] { [:] }
+
     package func gaps() async throws(FeedError) -> [ShardGap] {
         try state.withLock { state throws(FeedError) in
             if let failure = state.failure { throw failure }

@@ -47,14 +47,18 @@ extension SQLConnection {
         try run(
             "UPDATE account_members SET account = '', revision = $1 WHERE id IN (SELECT id FROM members WHERE tenant = $2)",
             .integer(revision), id)
+        try eraseUnlinkedAccounts(where: "email IN (SELECT email_key FROM members WHERE tenant = $2)", [id], revision)
+        try run("DELETE FROM account_tickets WHERE tenant = $1", id)
+    }
+
+    /// - Parameter condition: its values begin at `$2`
+    func eraseUnlinkedAccounts(where condition: String, _ values: [SQLValue], _ revision: Int64) throws(SQLError) {
         try run(
             """
             UPDATE accounts SET email = id, password_hash = NULL, second_factor = NULL, recovery_codes = '', issuer = NULL,
                 subject = NULL, revision = $1
-            WHERE email IN (SELECT email_key FROM members WHERE tenant = $2)
-                AND NOT EXISTS (SELECT 1 FROM account_members WHERE account = accounts.id)
-            """, .integer(revision), id)
-        try run("DELETE FROM account_tickets WHERE tenant = $1", id)
+            WHERE \(condition) AND NOT EXISTS (SELECT 1 FROM account_members WHERE account = accounts.id)
+            """, [.integer(revision)] + values)
     }
 
     private func save(_ account: UserAccount, _ revision: Int64) throws(SQLError) {

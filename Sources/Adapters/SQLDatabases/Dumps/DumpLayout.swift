@@ -61,6 +61,7 @@ struct DumpTable: Sendable {
         DumpTable("revision_counter", "#id #value"),
         DumpTable("audit_log", "#revision #at actor action target tenant request_id detail", by: "revision"),
         DumpTable("peppers", "id #since"),
+        DumpTable("grace_period", "#id #since"),
         DumpTable("key_uses", "id #at"),
         DumpTable("usage_counters", "project #day metric source #value", by: "project, day, metric, source"),
         DumpTable("anomaly_states", "source identity #written_at state", by: "source, identity"),

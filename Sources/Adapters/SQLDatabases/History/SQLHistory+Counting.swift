@@ -3,7 +3,8 @@ internal import Leaderboards
 
 extension MergedTable {
     static let players = MergedTable(
-        "history_players", key: ["player"], ["first_day": .replaced, "last_day": .replaced, "days": .replaced])
+        "history_players", key: ["player"],
+        ["first_day": .replaced, "last_day": .replaced, "days": .replaced, "owner": .replaced])
     fileprivate static let days = MergedTable(
         "history_days", key: ["project", "day"],
         [
@@ -44,7 +45,8 @@ extension SQLConnection {
     func count(_ visits: Visits) throws(SQLError) {
         let players = visits.players
         let changes = visits.changes(to: try days(of: players))
-        try store(players.compactMap { player in changes.players[player].map { (player, $0) } })
+        let owner = visits.makeOwnerLookup()
+        try store(players.compactMap { player in changes.players[player].map { (player, $0, owner(player)) } })
         try MergedTable.days.merge(
             changes.days.flatMap { project, days in days.map { $1.row(of: project, on: $0) } }, self)
     }
@@ -53,15 +55,16 @@ extension SQLConnection {
     func uncount(_ players: [PlayerDigest], of project: String, on day: Int) throws(SQLError) {
         let known = try days(of: players)
         var sums: [Int: DaySums] = [:]
-        let rows: [[SQLValue]] = players.compactMap { known[$0]?.removing(day, counting: &sums)?.row(of: $0) }
+        let owner = ProjectLock.id(of: project)
+        let rows: [[SQLValue]] = players.compactMap { known[$0]?.removing(day, counting: &sums)?.row(of: $0, owner) }
         try remove(players)
         try MergedTable.players.merge(rows, self)
         try MergedTable.days.merge(sums.map { $1.row(of: project, on: $0, sign: -1) }, self)
     }
 
-    private func store(_ players: [(PlayerDigest, PlayerDays)]) throws(SQLError) {
+    private func store(_ players: [(PlayerDigest, PlayerDays, owner: Int)]) throws(SQLError) {
         if let sqlite = self as? SQLiteConnection { return try sqlite.write(players) }
-        try MergedTable.players.merge(players.map { $1.row(of: $0) }, self)
+        try MergedTable.players.merge(players.map { $1.row(of: $0, $2) }, self)
     }
 
     func days(of players: [PlayerDigest]) throws(SQLError) -> [PlayerDigest: PlayerDays] {
@@ -88,9 +91,22 @@ extension SQLConnection {
     }
 }
 
+extension Visits {
+    /// Finds the `ProjectLock.id` of a player's project. The largest group needs no table.
+    fileprivate func makeOwnerLookup() -> (PlayerDigest) -> Int {
+        guard let largest = groups.max(by: { $0.value.count < $1.value.count })?.key.project else { return { _ in 0 } }
+        var others: [PlayerDigest: Int] = [:]
+        for (group, players) in groups where group.project != largest {
+            let owner = ProjectLock.id(of: group.project)
+            for player in players { others[player] = owner }
+        }
+        return { [others, usual = ProjectLock.id(of: largest)] in others[$0] ?? usual }
+    }
+}
+
 extension PlayerDays {
-    fileprivate func row(of player: PlayerDigest) -> [SQLValue] {
-        [.text(player.text), .number(first), .number(last), .integer(Int64(bitPattern: bits))]
+    fileprivate func row(of player: PlayerDigest, _ owner: Int) -> [SQLValue] {
+        [.text(player.text), .number(first), .number(last), .integer(Int64(bitPattern: bits)), .number(owner)]
     }
 }
 

@@ -276,7 +276,7 @@ extension Delivery {
     fileprivate static let columns =
         "project, endpoint, event, type, leaderboard, member, turn, number, details, queued_at, state, attempts,"
         + " first_attempt, next_attempt, last_status, last_milliseconds, last_problem"
-    fileprivate static let bulkCondition = "type IN ('\(bulkTypes.joined(separator: "', '"))')"
+    static let bulkCondition = "type IN ('\(bulkTypes.joined(separator: "', '"))')"
 
     fileprivate var values: [SQLValue] {
         endpoint.values + [

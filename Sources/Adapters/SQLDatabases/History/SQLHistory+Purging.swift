@@ -7,7 +7,7 @@ extension SQLHistory: PurgeableHistory {
     /// The tables besides volumes. The feed itself removes the rows of `history_boards`.
     private static let purgedTables = [
         "visits", "replays", "rules", "review_places", "reviews", "endpoints", "deliveries", "attempts", "days",
-        "spans", "score_gaps", "counted", "spreads",
+        "spans", "score_gaps", "counted", "spreads", "sizes", "trims",
     ].map { HistoryTable(named: "history_\($0)")! }
     private static let purgedRowCountMax = 2000
 
@@ -53,6 +53,8 @@ extension SQLHistory: PurgeableHistory {
                 try await removeBlocks(of: owner, in: volume, activityIn: project)
             }
         }
+        try await removePlayers(of: project, freeing: .max, notingAt: nil)
+        try await removeRows(of: EventQuery.reserve(of: project), from: .sizes)
         for table in Self.purgedTables { try await removeRows(of: project, from: table) }
         // If the feed has added events meanwhile, the project stays listed.
         _ = try await write { (connection) throws(SQLError) in

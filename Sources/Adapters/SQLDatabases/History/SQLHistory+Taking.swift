@@ -131,10 +131,11 @@ extension SQLConnection {
         for var row in try run("SELECT number FROM history_volumes") {
             let volume = try row.integer()
             for user in users {
-                try run(
-                    "DELETE FROM history_events_\(volume) WHERE project IN ($1, $2) AND member = $3 AND at <= $4",
-                    .text(user.project), .text(EventQuery.reserve(of: user.project)),
-                    .text(EventDocument.text(of: user.name)), user.timeLimit)
+                for owner in [user.project, EventQuery.reserve(of: user.project)] {
+                    try removeEvents(
+                        of: owner, in: volume, where: "member = $2 AND at <= $3",
+                        [.text(EventDocument.text(of: user.name)), user.timeLimit])
+                }
                 try forget(user, in: volume)
             }
             try removeScores(of: users, in: volume, turn, sparing: &later, &budget)

@@ -108,6 +108,7 @@ extension SQLConnection {
         }
         // Another node may have been faster.
         for (name, _) in tables { try define("DROP TABLE IF EXISTS history_\(name)_\(volume)") }
+        try run("DELETE FROM history_sizes WHERE volume BETWEEN 1 AND $1", .integer(volume))
         try run("DELETE FROM history_packed_volumes WHERE number = $1", .integer(volume))
         try run("DELETE FROM history_volumes WHERE number = $1", .integer(volume))
         return true

@@ -41,6 +41,7 @@ package final class SQLHistory: FeedReader {
         try await HistorySchema.visitMigrator.migrate(database)
         try await BacklogSchema.migrator.migrate(database)
         try await OutletSchema.migrator.migrate(database)
+        try await SizeSchema.migrator.migrate(database)
         if database is PostgresDatabase { try await TurnSchema.migrator.migrate(database) }
         isMigrated.store(true, ordering: .releasing)
         return database

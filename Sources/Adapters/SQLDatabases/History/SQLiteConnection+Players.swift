@@ -18,13 +18,14 @@ extension SQLiteConnection {
         return found
     }
 
-    func write(_ players: [(PlayerDigest, PlayerDays)]) throws(SQLError) {
-        let statement = try unsafe preparedStatement(MergedTable.players.statement(for: "($1, $2, $3, $4)"))
-        for (player, days) in players {
+    func write(_ players: [(PlayerDigest, PlayerDays, owner: Int)]) throws(SQLError) {
+        let statement = try unsafe preparedStatement(MergedTable.players.statement(for: "($1, $2, $3, $4, $5)"))
+        for (player, days, owner) in players {
             defer { unsafe sqlite3_reset(statement) }
             guard unsafe sqlite3_bind_int64(statement, 2, Int64(days.first)) == SQLITE_OK,
                 unsafe sqlite3_bind_int64(statement, 3, Int64(days.last)) == SQLITE_OK,
-                unsafe sqlite3_bind_int64(statement, 4, Int64(bitPattern: days.bits)) == SQLITE_OK
+                unsafe sqlite3_bind_int64(statement, 4, Int64(bitPattern: days.bits)) == SQLITE_OK,
+                unsafe sqlite3_bind_int64(statement, 5, Int64(owner)) == SQLITE_OK
             else { throw error() }
             _ = try unsafe step(statement, for: player)
         }

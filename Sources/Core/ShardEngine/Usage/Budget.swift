@@ -8,6 +8,9 @@ package struct Budget: Hashable, Sendable {
     package init(_ limits: PlanLimits, used: Holdings = Holdings()) {
         self.limits = limits
         self.used = used
+        guard limits.isInGrace, !limits.isSoft else { return }
+        if used.entries > limits.entriesMax ?? .max { self.limits.entriesMax = nil }
+        if used.storedBytes > limits.storedBytesMax ?? .max { self.limits.storedBytesMax = nil }
     }
 }
 

@@ -69,12 +69,18 @@ extension ControlStore {
 }
 
 extension Quota {
-    /// How far a project is with the limits that playing uses up. It is warned at 80 %.
+    /// Until when a project that exceeds this hard limit keeps working.
+    package func graceEnd(for part: Consumption) -> Timestamp? {
+        part.meter != .requests && part.used > part.limit ? graceEnd : nil
+    }
+
+    /// How far a project is with the limits that playing uses up. It is warned at 80 %, and when devices stop.
     package func consumptions(by usage: MonthUsage) -> [Consumption] {
         let used = usage.current
         return [(Meter.requests, requestsPerMonth), (.entries, entries), (.storedBytes, storedBytes)].compactMap {
             meter, limit in
-            limit.map { Consumption(meter, used: used[meter], of: $0, percents: [80, 100]) }
+            let percents = meter == .requests && isSoft != true ? [80, 95, 100] : [80, 100]
+            return limit.map { Consumption(meter, used: used[meter], of: $0, percents: percents) }
         }
     }
 }

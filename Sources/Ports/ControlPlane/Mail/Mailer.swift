@@ -5,6 +5,10 @@ package struct Mail: Hashable, Sendable {
     package var text: String
     /// Messages with the same key reach a recipient once, whichever nodes send them.
     package var idempotencyKey: String?
+    /// Whose share of the outbox it uses. Nil for the recipient's.
+    package var payer: String?
+    /// Somebody is waiting for a link, so it goes before other mail.
+    package var isLink = false
 
     package init(to recipient: String, subject: String, text: String, idempotencyKey: String? = nil) {
         self.recipient = recipient

@@ -1,3 +1,5 @@
+package import Leaderboards
+
 /// What a tenant may use. Nil means unlimited.
 package struct Plan: Hashable, Sendable {
     package var id: PlanID
@@ -41,12 +43,17 @@ package struct Quota: Hashable, Sendable, Codable {
     /// True: beyond the limits of requests, entries and stored bytes the game goes on, and only new leaderboards and keys
     /// are refused.
     package var isSoft: Bool?
+    /// Overrides the default of `historyLimit`.
+    package var historyBytes: Int64?
+    /// Set by `GracePeriod` for one project, and never stored.
+    package var graceEnd: Timestamp?
 
     private enum CodingKeys: String, CodingKey {
         case leaderboards, entries, streams, projects, keys, rate
         case requestsPerMonth = "requests_per_month"
         case storedBytes = "stored_bytes"
         case isSoft = "soft"
+        case historyBytes = "history_bytes"
     }
 
     package init(
@@ -65,6 +72,14 @@ package struct Quota: Hashable, Sendable, Codable {
 }
 
 extension Quota {
+    /// The bytes beyond which a project's oldest history is dropped.
+    package var historyLimit: Int64? {
+        historyBytes ?? (isSoft == true ? nil : storedBytes.map { max($0, 4 << 20) })
+    }
+
+    /// For the whole tenant.
+    package var auditEntryLimit: Int64? { historyLimit.map { max($0 / 4096, 1000) } }
+
     /// Whether it has a limit that playing uses up.
     package var limitsPlaying: Bool { requestsPerMonth != nil || entries != nil || storedBytes != nil }
 

@@ -28,9 +28,12 @@ extension Account {
                 return notice(.budgetReached, "budget_\(tenant)", part, ["currency": .optional(currency)])
             }
             let ofLimits = quota.consumptions(by: usage.of(project: id)).compactMap { part in
-                notice(
-                    .limitReached, "limit_\(id)", part,
-                    ["project": .string(id), "stops": .boolean(!quota.letsPlay(project))])
+                let end = quota.letsPlay(project) ? nil : quota.graceEnd(for: part)
+                let more: JSONValue = [
+                    "project": .string(id), "stops": .boolean(!quota.letsPlay(project) && end == nil),
+                    "grace_until": .optional(end?.description),
+                ]
+                return notice(.limitReached, "\(end == nil ? "limit" : "grace")_\(id)", part, more)
             }
             return ofBudgets + ofLimits
         }

@@ -11,7 +11,10 @@ package import ServiceLifecycle
 /// Every node delivers, and a lease keeps two from taking the same message. Messages are sealed, because their links
 /// give access to accounts: a nonce, then the encrypted recipient, a line feed and the message.
 package struct MailOutbox: Mailer {
+    /// For links, and again for other mail.
     private static let waitingMax = 10_000
+    /// What each payer may have waiting even if the outbox is full.
+    private static let reservedCount = 10
     private static let attemptTimeout = Duration.seconds(30)
     private static let lease = Duration.seconds(180)
     private static let lifetime = Duration.seconds(86_400)
@@ -48,14 +51,15 @@ package struct MailOutbox: Mailer {
         }
         let (now, nonce) = (clock.now(), (0..<SealingKey.nonceByteCount).map { _ in UInt8.random(in: 0...255) })
         let identity = "\(mail.recipient.lowercased())\n\(mail.idempotencyKey ?? base64(nonce))"
-        let id = Array(HMAC.code(of: identity.utf8, key: idKey).bytes.prefix(16)).hexadecimal
+        let id = digest(of: identity)
         let content = "\(mail.recipient)\n\(mail.message(from: sender, id: id, at: now))"
         let sealed = nonce + sealingKey.seal(Array(content.utf8), nonce: nonce, label: Array(id.utf8))
-        // Mail with a key comes from jobs, which a flood of sign-ups must not block.
-        let waitingMax = mail.idempotencyKey == nil ? Self.waitingMax : 10 * Self.waitingMax
-        guard try await queue.addMail(QueuedMail(id: id, sealed: sealed, queuedAt: now), waitingMax: waitingMax) else {
-            throw ControlError.unavailable("\(waitingMax) messages are waiting for the mail server")
+        var queued = QueuedMail(id: id, sealed: sealed, queuedAt: now)
+        (queued.payer, queued.isLink) = (mail.payer ?? digest(of: mail.recipient.lowercased()), mail.isLink)
+        let isQueued = try await queue.addMail(queued) { own, all in
+            own < Self.reservedCount || FairShare<String>.admits(held: own, free: Self.waitingMax - all)
         }
+        guard isQueued else { throw ControlError.unavailable("too many messages are waiting for the mail server") }
         wakeup.signal()
     }
 
@@ -66,12 +70,19 @@ package struct MailOutbox: Mailer {
         }
     }
 
+    private func digest(of text: String) -> String {
+        Array(HMAC.code(of: text.utf8, key: idKey).bytes.prefix(16)).hexadecimal
+    }
+
     /// Returns how long to wait before looking again.
     private func deliverDue() async throws -> Duration {
+        var payer = ""
         while !Task.isCancelled, let due = try await queue.nextMailDue() {
             let now = clock.now()
             if due > now { return min(Self.pollInterval, .milliseconds(due.milliseconds - now.milliseconds)) }
-            guard let mail = try await queue.leaseMail(at: now, until: now.advanced(by: Self.lease)) else { continue }
+            guard let mail = try await queue.leaseMail(after: payer, at: now, until: now.advanced(by: Self.lease))
+            else { continue }
+            payer = mail.payer
             if let delay = await attempt(mail) {
                 try await queue.postponeMail(mail.id, until: clock.now().advanced(by: delay))
             } else {

@@ -18,10 +18,20 @@ struct Warning {
             text = "\(tenant) has used \(notice.usage). A budget only warns: it doesn't stop your games."
             page = "plan"
         case .limitReached:
+            let stops = notice.data["stops"] == .boolean(true)
             let consequence =
-                notice.data["stops"] == .boolean(true)
-                ? "Requests that exceed the limit are refused. Change your plan to raise it."
-                : "Your game keeps running beyond the limit."
+                switch (notice.string("meter") == "history_bytes", notice.text("grace_until")) {
+                case (true, let end?): "From \(end) on, its oldest history is dropped. Rankings aren't affected."
+                case (true, nil): "At the limit, its oldest history is dropped. Rankings aren't affected."
+                case (false, let end?):
+                    "More of its data counts since an upgrade. Your game keeps running until \(end). "
+                        + "Free some space or change your plan by then."
+                case (false, nil) where percent == 95:
+                    "With fair shares, the rest is for secret keys, and players' requests are refused. Change your plan."
+                case (false, nil) where stops:
+                    "Requests that exceed the limit are refused. Change your plan to raise it."
+                case (false, nil): "Your game keeps running beyond the limit."
+                }
             subject = "\(project) has reached \(percent)% of a plan limit"
             text = "\(project) has used \(notice.usage). \(consequence)"
             page = "plan"

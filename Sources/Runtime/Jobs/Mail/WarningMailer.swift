@@ -1,16 +1,26 @@
 package import ControlPlane
 package import EventHistories
+package import Logging
+import NodeCalls
 
 /// Mails warnings about budgets, plan limits and paused webhooks to a tenant's owners and admins.
 package struct WarningMailer: Sendable {
+    package typealias Store = AccountStore & ControlStore & MailQueue
+
+    /// For each tenant and topic, so that paused webhooks can't silence a failed payment.
+    private static let dailyCountMax = 50
+
     private let mailer: any Mailer
-    private let store: any ControlStore
+    private let store: any Store
+    private let logger: Logger
     private let dashboardURL: @Sendable () -> String
 
     /// - Parameter dashboardURL: returns an empty text if there is no dashboard
-    package init(_ mailer: any Mailer, store: any ControlStore, dashboardURL: @escaping @Sendable () -> String) {
+    package init(_ mailer: any Mailer, store: any Store, logger: Logger, dashboardURL: @escaping @Sendable () -> String)
+    {
         self.mailer = mailer
         self.store = store
+        self.logger = logger
         self.dashboardURL = dashboardURL
     }
 
@@ -28,22 +38,30 @@ package struct WarningMailer: Sendable {
             let base = dashboardURL()
             let link = base.isEmpty ? "" : "\(base)/p/\(notice.project)/\(warning.page)\n\n"
             let text = "\(warning.text)\n\n\(link)You get this message as an owner or admin of \(tenant.name)."
-            try await send(id: notice.id, to: tenant.id, subject: warning.subject, text: text)
+            try await send(id: notice.id, on: notice.kind.rawValue, to: tenant.id, subject: warning.subject, text: text)
         }
     }
 
     /// Sending the same `id` again has no effect.
-    package func send(id: String, to tenant: TenantID, subject: String, text: String) async throws {
-        for recipient in try await recipients(in: tenant) {
-            try await mailer.send(Mail(to: recipient, subject: subject, text: text, idempotencyKey: id))
+    package func send(id: String, on topic: String = "plan", to tenant: TenantID, subject: String, text: String)
+        async throws
+    {
+        let recipients = try await store.warningRecipients(in: tenant)
+        if recipients.isEmpty { return logger.info("warning \(id) isn't mailed: \(tenant) has no verified address") }
+        let limits = [AttemptLimit(key: "mail \(tenant) \(topic)", count: Self.dailyCountMax, window: .seconds(86_400))]
+        guard try await store.charge(limits, at: SystemClock().now()) == nil else {
+            return logger.notice("warning \(id) isn't mailed: \(tenant) has had \(Self.dailyCountMax) like it today")
         }
-    }
-
-    private func recipients(in tenant: TenantID) async throws -> [String] {
-        var members: [Member] = []
-        while case let page = try await store.members(of: tenant, after: members.last?.id, limit: 500), !page.isEmpty {
-            members += page
+        do {
+            for recipient in recipients {
+                var mail = Mail(to: recipient, subject: subject, text: text, idempotencyKey: id)
+                mail.payer = "tenant \(tenant)"
+                try await mailer.send(mail)
+            }
+        } catch {
+            // The caller retries.
+            try await store.refund(limits)
+            throw error
         }
-        return members.filter { !$0.isRemoved && [.owner, .admin].contains($0.role) }.map(\.email)
     }
 }

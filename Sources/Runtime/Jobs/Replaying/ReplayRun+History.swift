@@ -82,6 +82,9 @@ extension ReplayRun {
         let wasEmpty = replay.progress.markSearch == nil && counts == DraftCounts()
         replay.progress.hasBeginning = wasEmpty || page.events.contains { $0.at <= createdAt }
         let project = replay.key.project
+        if !wasEmpty, let trimmed = try await replayer.history.trims(of: project)[.scores], trimmed >= createdAt {
+            replay.progress.hasBeginning = false
+        }
         replay.progress.keepsAllScores =
             replayer.choice(project) == .all && replayer.choiceChangedAt(project) ?? createdAt <= createdAt
         let gaps = try await replayer.history.gaps()

@@ -5,7 +5,7 @@
 /// slots. The low bits of a key choose its slot in the run, and in the entry they are replaced by the block's offset.
 /// So an entry is written four times however large the history is, and a lookup reads one row of each run.
 ///
-/// Invariant: slots are numbered from 0 without holes, so their count determines the runs.
+/// Invariant: slots are numbered from 0, and the last one determines the runs. Only runs without blocks are missing.
 struct PlayerIndex {
     private let connection: any SQLConnection
     private let table: String
@@ -86,6 +86,13 @@ struct PlayerIndex {
         try connection.run(
             "DELETE FROM \(table) WHERE project = $1 AND slot >= $2", project,
             .number((block + length - 1) / length * length))
+    }
+
+    /// Precondition: all earlier blocks are gone.
+    func removeRuns(before block: Int) throws(SQLError) {
+        try connection.run(
+            "DELETE FROM \(table) WHERE project = $1 AND slot < $2", project,
+            .number(min(run(of: block).lowerBound, count - 1)))
     }
 
     private func run(of slot: Int) -> Range<Int> {

@@ -1,4 +1,5 @@
 internal import EventHistories
+internal import Leaderboards
 
 // Precondition of everything here: the transaction has the project's lock.
 extension ProjectScores {
@@ -86,6 +87,27 @@ extension ProjectScores {
         return members.map(\.text)
     }
 
+    /// Removes the scores up to a place. Returns the latest time among those that shared a block with later ones.
+    func removeFirst(through end: EventPlace) throws(SQLError) -> Int64 {
+        let statement = "SELECT block FROM \(sealedTable) WHERE project = $1 AND (last_turn, last_number) <= ($2, $3)"
+        let blocks = try connection.run(statement, [.text(project)] + end.values).decode { row throws(SQLError) in
+            try row.number()
+        }
+        for number in blocks { try delete(block: number, from: sealedTable) }
+        var latest = Int64.min
+        try remove(ScoreRange(before: EventPlace(turn: end.turn, number: end.number + 1))) { score in
+            latest = max(latest, score.at.milliseconds)
+            return true
+        }
+        if let last = blocks.max() { try index().removeRuns(before: last + 1) }
+        return latest
+    }
+
+    private func delete(block number: Int, from table: String) throws(SQLError) {
+        try count(block: number, of: table, sign: -1)
+        try connection.run("DELETE FROM \(table) WHERE project = $1 AND block = $2", .text(project), .number(number))
+    }
+
     private func seal(_ blocks: [NewBlock]) throws(SQLError) {
         var (index, rows) = (try index(), [[SQLValue]]())
         let statement = "SELECT latest_at FROM \(sealedTable) WHERE project = $1 ORDER BY block DESC LIMIT 1"
@@ -110,11 +132,12 @@ extension ProjectScores {
 
     private func replace(_ row: Row, with scores: [PackedScore]) throws(SQLError) {
         let key: [SQLValue] = [.text(project), .number(row.number)]
-        try connection.run("DELETE FROM \(row.table) WHERE project = $1 AND block = $2", key)
+        try delete(block: row.number, from: row.table)
         if scores.isEmpty { return }
         var block = ScoreBlock(scores[...], compresses: !connection.isPostgres)
         block.latest = row.block.latest
         try connection.insertBlocks([key + block.values], into: row.table)
+        try count(block: row.number, of: row.table, sign: 1)
     }
 }
 

@@ -90,15 +90,15 @@ extension HistoryTable {
     /// Without the tables of volumes.
     static let all: [HistoryTable] = [
         turn, volumes, packedVolumes, hours, projects, places, backlogs, gaps, scoreGaps,
-        endpoints, endpointChanges, deliveries, attempts, delivered, replays, spreads,
+        endpoints, endpointChanges, deliveries, attempts, delivered, replays, spreads, sizes, trims,
         Self("boards", .derived, key: "#shard #number", "project leaderboard definition", page: 500),
         Self("backlog_notes", .derived, key: "#shard #record #number name", "project definition", page: 500),
         Self("erasures", .derived, key: "project #volume member", "#at #turn"),
-        Self("players", .derived, key: "player", "#first_day #last_day #days"),
+        Self("players", .derived, key: "player", "#first_day #last_day #days #owner"),
         Self(
             "days", .derived, key: "project #day",
             "#players #new_players #week_change #month_change #back_1 #back_7 #back_28"),
-        Self("spans", .derived, key: "#step #start project leaderboard", "#scores #changes #new_entries #peak"),
+        spans,
         Self("counted", .derived, key: "project", "#as_of #position"),
         Self("visits", .derived, key: "#bucket #number", "project #day players", page: 500),
         Self("visit_buckets", .derived, key: "#bucket", "#visits #first_day #since"),
@@ -143,6 +143,11 @@ extension HistoryTable {
     static let replays = Self(
         "replays", .state, key: "project leaderboard", "id #revision definition current progress", page: 50)
     static let spreads = Self("spreads", .state, key: "project leaderboard #day", "#entries scores", page: 500)
+    static let trims = Self("trims", .state, key: "project part", "#at")
+
+    static let spans = Self(
+        "spans", .derived, key: "#step #start project leaderboard", "#scores #changes #new_entries #peak")
+    static let sizes = Self("sizes", .derived, key: "project #volume", "#turn #number #block #row_bytes #block_bytes")
 
     static let events = Self(
         "events", .feed, key: "project #turn #number", "id type #at leaderboard member details", page: 200)

@@ -104,6 +104,7 @@ struct ChangeScan {
         try addChanged(.projects, "WHERE turn > $1", .integer(turn - Self.publishingTurnCount))
         try addChanged(.endpointChanges)
         try addChanged(.delivered)
+        try addChanged(.trims)
         try mirror(.replays)
         guard cache.spreadsDueAt <= now else { return }
         try addChanged(.spreads, "WHERE day >= $1", .integer(now.hour / 24 - 2))

@@ -1,5 +1,6 @@
 """The public listener's limits and timeouts hold on the admin, dashboard and metrics listeners too."""
 
+import contextlib
 import http.client
 import select
 import socket
@@ -30,13 +31,13 @@ class ListenerLimits(SecureTest):
         super().start(*settings, f"dashboard=127.0.0.1:{port}", **variables)
         self.ports["dashboard"] = port
 
-    def send(self, listener: str, text: str = "") -> socket.socket:
-        client = self.enterContext(socket.create_connection(("127.0.0.1", self.ports[listener]), PATIENCE))
+    def send(self, listener: str, text: str = "", source: str = "127.0.0.1") -> socket.socket:
+        client = self.enterContext(socket.create_connection(("127.0.0.1", self.ports[listener]), PATIENCE, (source, 0)))
         client.sendall(text.encode())
         return client
 
-    def get(self, listener: str, lines: str = "") -> socket.socket:
-        return self.send(listener, f"GET {PAGES[listener]} HTTP/1.1\r\nHost: localhost\r\n{lines}\r\n")
+    def get(self, listener: str, lines: str = "", source: str = "127.0.0.1") -> socket.socket:
+        return self.send(listener, f"GET {PAGES[listener]} HTTP/1.1\r\nHost: localhost\r\n{lines}\r\n", source)
 
     def post(self, listener: str, path: str, length: int, lines: str = "") -> socket.socket:
         """Sends only the head."""
@@ -107,8 +108,7 @@ class ListenerLimits(SecureTest):
         self.start(NEVER_IDLE, "http-connections-max=5")
         for listener, limit in (("http", 5), ("admin", 100), ("telemetry", 64)):
             with self.subTest(listener):
-                # A listener accepts up to four connections at once.
-                held = [self.send(listener) for _ in range(limit + 4)]
+                held = [self.send(listener) for _ in range(limit)]
                 waiting = self.get(listener)
                 for other in sorted(PAGES.keys() - {listener}):
                     self.assertEqual(status(self.get(other)), 200)
@@ -116,6 +116,48 @@ class ListenerLimits(SecureTest):
                 for client in held:
                     client.close()
                 self.assertEqual(status(waiting), 200)
+
+    def test_a_full_listener_takes_a_connection_from_its_heaviest_client(self) -> None:
+        self.start(NEVER_IDLE, "http-connections-max=5", "trusted-proxies=127.0.0.4")
+        proxied = [self.send("http", source="127.0.0.4") for _ in range(3)]
+        for listener, limit in (("http", 5), ("admin", 100), ("telemetry", 64)):
+            with self.subTest(listener):
+                flood = [self.send(listener, source="127.0.0.2") for _ in range(limit + 40)]
+                self.assertEqual(flood[-1].recv(1), b"")
+                self.assertEqual(status(self.get(listener, source="127.0.0.3")), 200)
+                self.assertEqual(len(select.select(flood[:limit], [], [], PATIENCE)[0]), 1)
+        self.assertFalse(select.select(proxied, [], [], 0)[0])
+        self.node.process.terminate()
+        self.assertEqual(self.node.process.wait(PATIENCE), 0)
+
+    def test_a_tenant_gets_a_redis_connection_from_a_heavier_one_and_a_stranger_does_not(self) -> None:
+        self.start("redis-connections-max=4")
+        tenant = self.administer("POST", "/tenants", {"name": "Other"})["id"]
+        project = self.administer("POST", f"/tenants/{tenant}/projects", {"name": "Game"})["id"]
+        other = self.administer("POST", f"/projects/{project}/keys", {"name": "Server", "scopes": ["read"]})["key"]
+        held = [self.send("redis", f"AUTH {self.key}\r\n") for _ in range(4)]
+        self.assertEqual({client.recv(99) for client in held}, {b"+OK\r\n"})
+        for text in ("", f"AUTH {self.key}\r\nPING\r\n"):
+            client = self.send("redis", text, source="127.0.0.2")
+            self.assertEqual((client.recv(99), client.recv(1)), (b"-ERR max number of clients reached\r\n", b""))
+        self.assertFalse(select.select(held, [], [], 0)[0])
+        self.assertEqual(self.send("redis", f"AUTH {other}\r\n").recv(99), b"+OK\r\n")
+        self.assertEqual(len(select.select(held, [], [], PATIENCE)[0]), 1)
+
+    def test_incomplete_bodies_and_commands_are_limited_for_their_sender(self) -> None:
+        self.start(NEVER_IDLE, "http-body-rate-min=0", "redis-patience-seconds=3600")
+        body = '{"id":"large"}'.rjust(1_000_000)
+        request = (f"POST /v1/leaderboards HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer {self.key}\r\n"
+                   f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\n\r\n{body}")
+        flood = [self.send("http", request[:-1], source="127.0.0.2") for _ in range(80)]
+        self.assertEqual(status(select.select(flood, [], [], PATIENCE)[0][0]), 503)
+        self.assertEqual(status(self.send("http", request)), 201)
+        flood = [self.send("redis", f"AUTH {self.key}\r\n") for _ in range(300)]
+        for client in flood:
+            self.assertEqual(client.recv(99), b"+OK\r\n")
+            with contextlib.suppress(ConnectionError):
+                client.sendall(b"*2\r\n$4\r\nECHO\r\n$1000000\r\n" + bytes(999_999))
+        self.assertIn(len(select.select(flood, [], [], PATIENCE)[0]), range(1, 100))
 
     def test_a_stopping_node_closes_idle_connections_and_finishes_requests(self) -> None:
         self.start(NEVER_IDLE, "http-body-rate-min=0", "shutdown-seconds=300")

@@ -220,6 +220,16 @@ import Testing
         #expect(counts == [2, 1, 0])
     }
 
+    @Test func `A project with many leaderboards makes room for another`() async throws {
+        let (place, scores) = (AccessPlace(), ScoreSamples())
+        for project in ["games", "others"] { try await place.addProject(project) }
+        let watch = watch(place, scores) { $0.leaderboardCountMax = 2 }
+        for name in ["a", "b"] { await play(1, name, place, scores, watch) }
+        await play(1, "a", place, scores, watch, of: "others")
+        let other = ScoredLeaderboard(project: ProjectID("others")!, id: "a")
+        #expect(watch.memory.withLock { $0.leaderboards.better(of: other) != nil } && watch.leaderboardCount == 2)
+    }
+
     @Test("The number of samples is limited")
     func samples() {
         let scores = ScoreSamples(leaderboardCountMax: 32)

@@ -75,10 +75,23 @@ private final class StalledFetcher: KeySetFetcher {
         "A server that doesn't answer delays no other refresh, and the log names its project", .timeLimit(.minutes(20)))
     func stalled() async {
         let log = KeptLog(.notice)
-        let sets = KeySets(.init(), fetcher: StalledFetcher(), clock: ManualClock().access, logger: log.logger)
+        let sets = KeySets(.init(), fetcher: StalledFetcher(), clock: ManualClock().access, logger: log.logger) {
+            ["https://a.example/keys": "a", "https://b.example/keys": "b"]
+        }
         for project in ["a", "b"] { _ = await sets.load("k", from: "https://\(project).example/keys", for: project) }
         await sets.fetchAgain()
         #expect(log.lines.sorted() == ["a", "a", "b", "b"].map { "can't fetch the key set of project \($0)" })
+    }
+
+    @Test func `Sets that no project names are bounded, and aren't fetched again`() async throws {
+        let fetcher = HandFetcher()
+        let studio = try await Studio(AccessPlace(keySets: fetcher), keySetURL: Self.url)
+        let sets = studio.place.gatekeeper.players.keySets
+        let urls = [Self.url] + (1..<100).map { "https://studio.example/\($0)" }
+        for url in urls { _ = await sets.load("k", from: url, for: "games") }
+        #expect(urls.count { sets.version(of: $0) != nil } <= KeySets.projectCountMax)
+        await sets.fetchAgain()
+        #expect(urls.filter { sets.version(of: $0) != nil } == [Self.url] && fetcher.count == 101)
     }
 
     @Test("Many tokens with an unknown key cause a single fetch")

@@ -1,3 +1,4 @@
+import Admission
 import AccessSupport
 import ControlPlane
 import Cryptography
@@ -79,6 +80,16 @@ import Testing
                 continue
             }
         }
+    }
+
+    @Test func `An address that fills the table leaves room for others`() throws {
+        var table = NonceTable(capacity: 128)
+        let entries = try (1...200).map { number in
+            let signature = try #require(
+                SubmitSignature("t=\(number),n=12345678,v1=\(String(repeating: "0", count: 64))"))
+            return table.enter(signature.mark, from: IPAddress(v4: number < 200 ? 1 : 2), at: Timestamp(seconds: 1))
+        }
+        #expect(entries.firstIndex(of: .full) == 130 && entries.last == .new)
     }
 
     @Test("With a full table signatures are refused until the oldest ones expire")

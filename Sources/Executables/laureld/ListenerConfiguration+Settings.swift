@@ -10,7 +10,7 @@ extension ListenerConfiguration {
         (host, port) = address
         client = { [proxies = settings.trustedProxies] peer in
             IPAddress(peer).flatMap { address in
-                proxies.contains { $0.contains(address) } ? nil : address.limited.description
+                proxies.contains { $0.contains(address) } ? nil : address.site.description
             }
         }
         limits.idleTimeout = .seconds(Int64(settings.httpIdleSeconds))

@@ -39,6 +39,6 @@ struct GatewayContext: Sendable {
 extension BodyCharge {
     /// By address too, so that one device can't use up its game's share.
     init(_ inquiry: Inquiry) {
-        self.init(to: "\(inquiry.project) \(inquiry.context.client?.limited.description ?? "")")
+        self.init(to: "\(inquiry.project) \(inquiry.context.client?.site.description ?? "")")
     }
 }

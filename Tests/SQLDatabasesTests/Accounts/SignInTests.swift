@@ -46,6 +46,14 @@ struct SignInTests {
         }
     }
 
+    @Test func `Correct passwords are limited too, for each network`() async throws {
+        try await AccountFixture.with { acme in
+            for _ in 0..<300 { try await acme.signIn(from: "192.0.2.9") }
+            await acme.expect(.tooManyAttempts) { try await acme.signIn(from: "192.0.2.9") }
+            try await acme.signIn()
+        }
+    }
+
     @Test func `Distributed guessing and spraying are blocked, and a reset lifts the lockout`() async throws {
         try await AccountFixture.with { acme in
             for index in 1...101 {

@@ -62,11 +62,12 @@ extension Accounts {
     func withHasher<Value>(for visitor: Visitor, _ work: (any CredentialHasher) async throws -> Value) async throws
         -> Value
     {
+        let site = IPAddress(visitor.address)?.site.description ?? visitor.address
         let isAdmitted: Bool = await withCheckedContinuation { continuation in
-            hooks.hashTurns.enter(visitor.network) { continuation.resume(returning: $0) }
+            hooks.hashTurns.enter(site) { continuation.resume(returning: $0) }
         }
         guard isAdmitted else { throw ControlError.unavailable("Too many people are signing in") }
-        defer { hooks.hashTurns.leave(visitor.network) }
+        defer { hooks.hashTurns.leave(site) }
         return try await work(hooks.hasher)
     }
 

@@ -32,7 +32,7 @@ struct SteamTickets: Sendable {
         guard !ticket.isEmpty, ticket.utf8.count <= Self.digitCountMax, ticket.utf8.count.isMultiple(of: 2),
             ticket.allSatisfy({ $0.isASCII && $0.isHexDigit })
         else { throw .refused("A Steam ticket is at most 2560 bytes in hexadecimal.") }
-        let response = try await ask(ticket, settings, project.state, address?.limited)
+        let response = try await ask(ticket, settings, project.state, address?.site)
         if let error = response.error {
             throw .refused("Steam refused the ticket: \(AccessRefusal.excerpt(error.errordesc)).")
         }

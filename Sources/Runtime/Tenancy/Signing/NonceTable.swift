@@ -40,7 +40,7 @@ struct NonceTable: Sendable {
         expire(at: now)
         if current.contains(mark) || previous.contains(mark) { return .seen }
         if current.count >= capacity {
-            guard reserve[address?.limited] < capacity / 64, reserve.take(for: address?.limited) else { return .full }
+            guard reserve[address?.site] < capacity / 64, reserve.take(for: address?.site) else { return .full }
         }
         current.insert(mark)
         return .new

@@ -15,7 +15,7 @@ enum StripeWebhook {
     static func receive(_ visit: Visit) async throws -> Response {
         guard visit.admin.hooks.payments.provider != nil else { throw AdminProblem.notFound }
         guard
-            let body = try? await BodyCharge(to: visit.address?.limited.description ?? "").collect(
+            let body = try? await BodyCharge(to: visit.address?.site.description ?? "").collect(
                 visit.request.body, upTo: bodyByteCountMax)
         else {
             throw AdminProblem(.bodyTooLarge, "The event is incomplete or larger than 1 MiB.")

@@ -1,3 +1,4 @@
+import HTTPServing
 import ControlPlane
 import Formats
 import HTTPTypes
@@ -137,6 +138,8 @@ private struct Upload: Sendable {
         _ reader: inout UploadReader, _ table: inout Table?, _ iterator: inout RequestBody.AsyncIterator,
         _ isAtEnd: inout Bool
     ) async throws -> UploadPart {
+        let charge = BodyCharge(inquiry)
+        var byteCount = 0
         while !isAtEnd, table?.needsPart != false {
             var part = UploadPart()
             while !reader.read(into: &part) {
@@ -145,6 +148,8 @@ private struct Upload: Sendable {
                     isAtEnd = true
                     break
                 }
+                byteCount += chunk.readableBytes
+                try charge.hold(min(byteCount, responder.configuration.partByteCountMax))
                 reader.append(chunk)
             }
             if table == nil { return part }

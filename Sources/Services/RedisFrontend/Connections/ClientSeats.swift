@@ -29,7 +29,7 @@ extension RedisConnection {
             tables.waiting.remove(id)
             if tables.seated.count >= shared.configuration.connectionCountMax {
                 guard tenant != nil else {
-                    let address = session.address?.limited.description ?? ""
+                    let address = session.address?.site.description ?? ""
                     for other in tables.waiting.set(self, for: id, owner: address) { other.dismiss(in: .zero) }
                     dismiss(in: ClientSeats.patience)
                     return true

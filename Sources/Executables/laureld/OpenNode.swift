@@ -110,6 +110,11 @@ struct OpenNode {
         let lookups = NamedService(description: "name lookups") { [names] in
             await cancelWhenGracefulShutdown { await names.runLookups() }
         }
+        let revocations = NamedService(description: "revocations") { [service, gatekeeper = control.gatekeeper] in
+            await cancelWhenGracefulShutdown {
+                await gatekeeper.followRevocations { try await service.revocations(in: $0, known: $1) }
+            }
+        }
         var services = Self.named(telemetry.services(probing: probes, watchdog, context, deadline))
         services += Self.named(transport.services + engine.services)
         services += engine.mirrors?.services ?? []
@@ -123,7 +128,7 @@ struct OpenNode {
         // These stop after the servers and before the node, so their last writes are complete.
         services += Self.named([usage, bookkeeper])
         // The reporter stops before them, when the servers have ended and nothing more can be counted.
-        services += Self.named([control.usageReporter(to: service, context.logger), anomalies, lookups])
+        services += Self.named([control.usageReporter(to: service, context.logger), anomalies, lookups, revocations])
         services += Self.named(historyJobs + retentionJobs)
         services += Self.named([settler, crossingFinisher, history == nil ? nil : backpressure, try subscriptionJob()])
         let demonstration = try await demonstrationService(isResponsible: isResponsible)

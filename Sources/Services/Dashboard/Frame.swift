@@ -172,7 +172,9 @@ extension View {
         "<a href=\"\(home)/player?user=\(Form.encoded(player))\"><bdi>\(playerLabel(player))</bdi></a>"
     }
 
-    var hiddenLink: HTML { "<a href=\"\(home)/hidden\">Hidden and banned players</a>" }
+    var hiddenLink: HTML {
+        "<a href=\"\(home)/hidden\">Hidden and banned players</a> · <a href=\"\(home)/blocked\">Blocked players</a>"
+    }
 
     func link(toBoard id: String) -> HTML {
         "<a href=\"\(home)/leaderboards/\(Form.encoded(id))\">\(boardLabel(id))</a>"

@@ -66,6 +66,7 @@ struct Route: Sendable {
         Route(get: "/leaderboards/*", page: LeaderboardPage.self, post: "/leaderboards/*"),
         Route(get: "/player", page: PlayerPage.self, post: "/player"),
         Route(get: "/player/export", page: PlayerDownload.self),
+        Route(get: "/blocked", page: BlockedPage.self),
         Route(get: "/players", page: PlayersPage.self),
         Route(get: "/players/*", page: PlayersTable.self),
         Route(get: "/deleted", page: DeletedPage.self, post: "/deleted"),

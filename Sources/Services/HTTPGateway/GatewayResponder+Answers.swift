@@ -108,7 +108,7 @@ extension GatewayResponder {
             try charge?.hold(body.capacity)
         }
         if body.readableBytes > countMax { throw bodyTooLarge(withAttachment) }
-        if inquiry.caller.accountGeneration != nil { try await confirmAccount(of: inquiry) }
+        if inquiry.caller.userName != nil { try await confirmAccount(of: inquiry) }
         return body
     }
 

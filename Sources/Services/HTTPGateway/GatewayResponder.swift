@@ -63,7 +63,9 @@ final class GatewayResponder: Sendable {
             response = try await route(request, context, requestID)
         } catch {
             guard let problem = Problem(answering: error) else { throw error }
-            if problem.code == .rateLimited || problem.code == .historyBehind { await refusalDelay.wait() }
+            if problem.code == .rateLimited || problem.code == .historyBehind || problem.code == .playerBlocked {
+                await refusalDelay.wait()
+            }
             return answer(problem, requestID)
         }
         response.requestID = requestID
@@ -87,6 +89,7 @@ final class GatewayResponder: Sendable {
         var response: Response
         if let scope = match.route.scope {
             let access = try accessRequest(request, match, scope, query, from: context)
+            if scope == .publishable { try await screenRenewal(context.body, access) }
             let (caller, figures) = try await admitAndTrack(access, after: context.handover)
             context.inFlight?.identify(caller)
             context.exchange?.note { ($0.project, $0.keyID) = (caller.project.text, caller.key?.text) }

@@ -77,6 +77,7 @@ extension Shard {
             discard(leaderboard.number, into: &record)
             return 1
         }
+        if leaderboard.kind == .playerDirectory { return accounts.removeExpiredMarks(from: leaderboard, into: &record) }
         if leaderboard.draft?.state.expiresAt ?? .never <= record.time {
             let count = drafts.byteCount(toRemoveDraftOf: leaderboard, &record)
             if record.hasRoom(for: count) { drafts.removeDraft(of: leaderboard, into: &record) }

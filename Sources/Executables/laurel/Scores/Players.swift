@@ -6,10 +6,10 @@ import Foundation
 
 struct Players: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Players' names, devices and personal data.",
+        abstract: "Players' names, devices, blocks and personal data.",
         subcommands: [
             Search.self, Rename.self, ResetName.self, AdoptNames.self, Export.self, Erase.self, Devices.self,
-            SignOut.self, TransferCode.self,
+            SignOut.self, TransferCode.self, Block.self, Unblock.self, Blocked.self, Source.self,
         ])
 
     struct Export: AsyncParsableCommand {

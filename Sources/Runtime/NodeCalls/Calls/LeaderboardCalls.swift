@@ -19,6 +19,7 @@ package enum LeaderboardCalls {
         StrikesQuestion.self, ScoreWatchRequest.self, StrikeRequest.self, PurgeRequest.self, PlayerDataRequest.self,
         AccountQuestion.self, AccountRequest.self, SigningKeyQuestion.self, SigningKeyRequest.self,
         DevicesQuestion.self, DeviceRequest.self, DeviceKeyRequest.self,
+        MarksQuestion.self, BlockRequest.self, SourceRequest.self, RevocationsQuestion.self,
         LinksQuestion.self, PresenceQuestion.self, ModeratedKeysQuestion.self, BanCausesRequest.self, LinkRequest.self,
         ListedForPlayerQuestion.self, AdoptionRequest.self, AdoptionsQuestion.self,
         HidingOriginQuestion.self, HidingHeirsQuestion.self, HidingUpdateRequest.self,

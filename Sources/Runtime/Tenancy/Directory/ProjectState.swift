@@ -16,6 +16,7 @@ final class ProjectState: Sendable {
     let servedOfKeys = Mutex<[KeyID: ServedCounter]>([:])
     let filtered = FilterCounter()
     let refusals = RefusalLog()
+    let revocations = RevocationList()
     let recent = RecentTraffic()
     let steamCalls = Mutex(SteamTickets.Calls())
     let blockedWords = Mutex((source: [String](), compiled: BlockedWords([])))

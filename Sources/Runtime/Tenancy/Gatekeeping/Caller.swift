@@ -15,6 +15,8 @@ package final class Caller: Sendable {
     package let sessionGeneration: Int?
     /// The device that a session token belongs to.
     package let sessionDevice: DeviceID
+    /// The hash of the link through which a session token's login has reached its guest.
+    let sessionLink: UInt64?
     /// The same as `sessionGeneration`, or that of the guest for whom a linked login writes.
     package let accountGeneration: Int?
     /// When the key or token ends.
@@ -23,7 +25,8 @@ package final class Caller: Sendable {
 
     init(
         _ rights: Rights, user: [UInt8]?, leaderboards: LeaderboardFilter?, expiresAt: Timestamp?,
-        sessionGeneration: Int? = nil, sessionDevice: DeviceID = .first, accountGeneration: Int? = nil
+        sessionGeneration: Int? = nil, sessionDevice: DeviceID = .first, sessionLink: UInt64? = nil,
+        accountGeneration: Int? = nil
     ) {
         self.rights = rights
         userName = user
@@ -31,6 +34,7 @@ package final class Caller: Sendable {
         self.expiresAt = expiresAt
         self.sessionGeneration = sessionGeneration
         self.sessionDevice = sessionDevice
+        self.sessionLink = sessionLink
         self.accountGeneration = sessionGeneration ?? accountGeneration
     }
 
@@ -59,7 +63,8 @@ package final class Caller: Sendable {
     package func acting(as user: String, generation: Int? = nil) -> Caller {
         Caller(
             rights, user: Array(user.utf8), leaderboards: leaderboards, expiresAt: expiresAt,
-            sessionGeneration: sessionGeneration, sessionDevice: sessionDevice, accountGeneration: generation)
+            sessionGeneration: sessionGeneration, sessionDevice: sessionDevice, sessionLink: sessionLink,
+            accountGeneration: generation)
     }
 
     /// See `Sender.network`. Nil unless the caller is a player with a storage share.

@@ -1,4 +1,5 @@
 package import ControlPlane
+package import Leaderboards
 
 /// Why a request is denied.
 package enum Denial: Error, Hashable, Sendable {
@@ -10,6 +11,8 @@ package enum Denial: Error, Hashable, Sendable {
     case unnamedProject
     case tenantSuspended
     case addressDenied
+    /// With nil for a permanent block.
+    case playerBlocked(until: Timestamp?)
     case missingScope(Scopes)
     case foreignLeaderboard
     /// A player's token is for scores of its own user only.

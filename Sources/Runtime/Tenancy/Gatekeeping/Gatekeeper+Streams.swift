@@ -6,10 +6,18 @@ extension Gatekeeper {
     /// How many streams a project may have open; nil for any number.
     package func streamCountMax(of project: ProjectID) -> Int64? { directory.quota(of: project)?.streams }
 
+    package func sharesStreams(of project: ProjectID) -> Bool {
+        directory.project(project)?.project.settings.hasFairShares ?? false
+    }
+
     /// Whether a stream may go on sending these leaderboards. It may while its credential can't be checked.
-    package func stillAdmits(_ request: AccessRequest, to leaderboards: [String]) -> Bool {
+    ///
+    /// - Parameter player: whom the credential stood for when the stream began
+    package func stillAdmits(_ request: AccessRequest, as player: [UInt8]? = nil, to leaderboards: [String]) -> Bool {
         switch presentCaller(of: request) {
-        case .success(let caller): leaderboards.allSatisfy { caller.mayUse(leaderboard: $0.utf8) }
+        case .success(let caller):
+            leaderboards.allSatisfy { caller.mayUse(leaderboard: $0.utf8) }
+                && player.map { wasUnlinked(caller, from: $0) } != true
         case .failure(let denial): denial == .unavailable
         }
     }
@@ -27,6 +35,7 @@ extension Gatekeeper {
         }
         return found.flatMap { caller, project in
             guard project.addresses.admit(request.address) else { return .failure(.addressDenied) }
+            if let denial = knownRevocation(of: caller) { return .failure(denial) }
             return caller.hasScope(for: request)
                 ? .success(caller) : .failure(.missingScope(request.scope))
         }

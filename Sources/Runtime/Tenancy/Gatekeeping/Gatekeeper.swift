@@ -20,6 +20,8 @@ package final class Gatekeeper: Service {
     package let cluster: ClusterLimits?
     let sessionSigner: SessionSigner
     let accounts = Mutex(AccountCache())
+    /// Nil until `followRevocations` runs.
+    let revocationFeed = Mutex<RevocationFeed?>(nil)
     /// Of requests whose project is unknown.
     let unattributedRefusals = RefusalLog()
     /// Gateways add the submitted scores here.

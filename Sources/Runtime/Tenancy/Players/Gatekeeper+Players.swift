@@ -13,6 +13,9 @@ extension Gatekeeper {
     func judge(
         player: Caller, of project: ProjectAccess, _ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp
     ) -> Verdict {
+        if project.state.revocations.use() != .empty, let verdict = screen(player, of: project, request, now) {
+            return verdict
+        }
         let user =
             project.userLimit == nil ? nil : hasher.identity(.user, player.project.text, user: player.userName ?? [])
         return judge(

@@ -60,6 +60,7 @@ extension Gatekeeper {
         guard isSession || isAccount(String(decoding: id, as: UTF8.self), in: caller.project) else { return caller }
         if isReading, isSession { return caller }
         guard let known = knownAccount(id, in: caller.project) else { return nil }
+        if !isSession, wasUnlinked(caller, from: known.user) { return nil }
         let isFresh = clock.uptime().nanoseconds < known.checkedAt.nanoseconds + Self.accountNanosecondsMax
         let isSettled = isSession || known.isRegistered
         guard isReading ? isFresh || isSettled : isFresh && isSettled else { return nil }

@@ -11,11 +11,13 @@ extension Gatekeeper {
 
     /// The token is limited to the key's leaderboards, and ends with the key.
     package func sessionToken(
-        for user: String, generation: Int, device: DeviceID = .first, publishableKey: String, seconds: Int
+        for user: String, generation: Int, device: DeviceID = .first, link: UInt64? = nil, publishableKey: String,
+        seconds: Int
     ) -> String {
         sessionSigner.sign(
             .token, realm: pepper.digest(of: publishableKey).bytes, user: user, generation: generation,
-            expiresAt: clock.now().advanced(by: .seconds(seconds)), origin: device == .first ? nil : device.time)
+            expiresAt: clock.now().advanced(by: .seconds(seconds)), origin: device == .first ? nil : device.time,
+            link: link)
     }
 
     func judgeSession(_ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp) -> Verdict {
@@ -40,7 +42,7 @@ extension Gatekeeper {
                 }
                 let player = Caller(
                     key.project.accountRights, user: user, leaderboards: key.caller.leaderboards, expiresAt: end,
-                    sessionGeneration: pass.generation, sessionDevice: device)
+                    sessionGeneration: pass.generation, sessionDevice: device, sessionLink: pass.link)
                 return .success((player, key.project))
             }
         }

@@ -6,8 +6,8 @@ internal import ShardModel
 /// The content of a device secret or a session token. A MAC proves it, so Laurel stores neither.
 ///
 /// The text is the kind's prefix and, in base64url: run realm, run user, varint generation, optional i64 expiry, i64
-/// origin if there is one, and 32 bytes of HMAC-SHA256. Devices keep their secrets for ever, so this layout must
-/// stay readable.
+/// origin and then u64 link if there are any, and 32 bytes of HMAC-SHA256. Devices keep their secrets for ever, so this
+/// layout must stay readable.
 ///
 /// Unsafe: a pass must not outlive the bytes that it was read from.
 struct SessionPass {
@@ -29,6 +29,8 @@ struct SessionPass {
     let expiresAt: Timestamp?
     /// For a secret, when its key was created. For a token, when its device signed in. Nil for the first key or device.
     let origin: Timestamp?
+    /// See `Caller.sessionLink`.
+    let link: UInt64?
 
     fileprivate init(_ content: UnsafeRawBufferPointer) throws(ByteReader.Problem) {
         var reader = ByteReader(content)
@@ -37,6 +39,7 @@ struct SessionPass {
         generation = try reader.readCount()
         expiresAt = try reader.readOptionalTime()
         origin = reader.isAtEnd ? nil : try reader.readTime()
+        link = reader.isAtEnd ? nil : try reader.read(UInt64.self)
         guard reader.isAtEnd else { throw .invalid("bytes left over") }
     }
 }
@@ -51,7 +54,7 @@ struct SessionSigner: Sendable {
 
     func sign(
         _ kind: SessionPass.Kind, realm: [UInt8], user: String, generation: Int, expiresAt: Timestamp?,
-        origin: Timestamp?
+        origin: Timestamp?, link: UInt64? = nil
     ) -> String {
         var writer = ByteWriter(capacity: 128)
         writer.writeRun(realm)
@@ -59,6 +62,7 @@ struct SessionSigner: Sendable {
         writer.writeCount(generation)
         writer.writeOptional(expiresAt)
         if let origin { writer.write(origin.milliseconds) }
+        if origin != nil, let link { writer.write(link) }
         let content = writer.bytes
         return kind.rawValue + base64URL(content + content.withUnsafeBytes { code(of: $0, kind) }.bytes)
     }

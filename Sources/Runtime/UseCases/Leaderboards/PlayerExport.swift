@@ -19,6 +19,7 @@ package struct PlayerExport: Sendable {
     fileprivate var profile = ProfileData()
     fileprivate var accounts: [String] = []
     fileprivate var devices: [Device] = []
+    fileprivate var marks: [PlayerMark] = []
     fileprivate var linkedGuest: [UInt8]?
     /// Set if the player reads it, who must see no sign of moderation.
     fileprivate var reader: Caller?
@@ -44,7 +45,7 @@ package struct PlayerExport: Sendable {
 
     fileprivate var isEmpty: Bool {
         !isBanned && leaderboards.isEmpty && deleted.isEmpty && reviews.isEmpty && profile == ProfileData()
-            && accounts.isEmpty && devices.isEmpty && linkedGuest == nil
+            && accounts.isEmpty && devices.isEmpty && marks.isEmpty && linkedGuest == nil
             && lists.allSatisfy { $0.page?.events.isEmpty != false }
     }
 
@@ -113,6 +114,12 @@ package struct PlayerExport: Sendable {
             if let linkedGuest { $0.member("linked_to", EventDocument.text(of: linkedGuest)) }
             if !accounts.isEmpty { $0.member("accounts", json: .strings(accounts)) }
             if !devices.isEmpty { $0.devices(devices) }
+            for mark in marks {
+                $0.object(mark.kind == .block ? "block" : "source") { writer in
+                    if mark.kind == .source { writer.member("hash", mark.hashes.first.map { String($0, radix: 16) }) }
+                    writer.term(of: mark)
+                }
+            }
             $0.member("banned", isBanned)
             $0.objects("leaderboards", leaderboards) { $0.leaderboard($1.id, $1.data) }
             if !deleted.isEmpty {
@@ -166,6 +173,7 @@ extension LeaderboardActions {
         export.linkedGuest = try await accounts(of: principal).guest(linkedTo: user)
         export.accounts = try await accounts(of: principal).links(of: user)
         export.devices = try await accounts(of: principal).devices(of: user)
+        export.marks = try await service.marks(of: .player, user, in: project)
         if isForPlayer, let caller = principal.caller { export.restrict(to: caller) }
         export.attachments = AttachmentExport(of: export.leaderboards + export.deleted, in: project, from: service)
         try await export.addList("events", ofEventsIn: project)

@@ -1,6 +1,6 @@
 package import Leaderboards
 package import Logging
-internal import NIOCore
+package import NIOCore
 package import NodeCalls
 internal import ServiceLifecycle
 internal import ShardModel
@@ -32,18 +32,19 @@ package final class LiveBoards: Service {
     private static let returnMax = Duration.seconds(30)
     /// How many pages are asked for at once.
     private static let askedAtOnce = 16
+    /// A player's share of even the largest plan: enough for a few tabs and devices.
+    private static let playerCountMax = 8
 
     private struct State {
         var audiences = Audiences()
         var places: [ObjectIdentifier: Place] = [:]
-        var projectCounts: [String: Int] = [:]
-        var addressCounts: [String: Int] = [:]
+        /// Connections by `Limit.name`.
+        var counts: [String: Int] = [:]
     }
 
     /// Where a watcher counts, and what they watch.
     private struct Place {
-        let project: String
-        let address: String?
+        let limits: [Limit]
         var audiences: [Int]
     }
 
@@ -63,7 +64,6 @@ package final class LiveBoards: Service {
     }
 
     package var farewell: Duration { configuration.farewell }
-    package var addressCountMax: Int { configuration.addressCountMax }
     package var watcherCount: Int { state.withLock { $0.places.count } }
 
     // MARK: Joining
@@ -83,6 +83,14 @@ package final class LiveBoards: Service {
         package var expiresAt: Timestamp?
         /// Whether they may still watch: a key can be revoked, and a public page taken down.
         package var mayStay: @Sendable () async -> Bool
+        /// Whether they get only a share of `countMax`, as devices and the visitors of public pages may.
+        package var hasShare = false
+        /// The addresses that have one share together.
+        package var site: String?
+        /// The player of their token.
+        package var player: [UInt8]?
+        /// The data of `refused` events, for what they have asked for in vain.
+        package var refusals: [ByteBuffer] = []
 
         package init(
             project: String, address: String?, countMax: Int64?, user: [UInt8]?, lastEvent: String?,
@@ -101,20 +109,58 @@ package final class LiveBoards: Service {
     package enum Problem: Error, Hashable, Sendable {
         case tooManyOfProject(limit: Int)
         case tooManyOfAddress(limit: Int)
+        case tooManyOfPlayer(limit: Int)
+        /// The rest is reserved for secret keys, or for other addresses.
+        case reserved
+    }
+
+    /// The maximum for one kind of connection.
+    package struct Limit: Sendable {
+        /// Unique among projects, addresses and shares.
+        package let name: String
+        package let countMax: Int
+        package let problem: Problem
+        /// The limit of which this one is a fair share.
+        fileprivate var whole: (name: String, countMax: Int)?
+    }
+
+    /// The limits that a visitor's connection counts towards, the narrowest first.
+    package func limits(of visitor: Visitor) -> [Limit] {
+        let (project, countMax) = (visitor.project, Int(visitor.countMax ?? .max))
+        var limits: [Limit] = []
+        if visitor.hasShare, visitor.countMax != nil, countMax > 1 {
+            let whole = (name: "\(project) devices", countMax: countMax - max(1, countMax / 5))
+            let (half, quarter) = (max(1, whole.countMax / 2), max(1, min(whole.countMax / 4, Self.playerCountMax)))
+            if let player = visitor.player {
+                limits.append(
+                    Limit(
+                        name: "\(project) \(player)", countMax: quarter, problem: .tooManyOfPlayer(limit: quarter),
+                        whole: whole))
+            }
+            if let site = visitor.site {
+                limits.append(
+                    Limit(
+                        name: "\(project) \(site)", countMax: half, problem: .tooManyOfAddress(limit: half),
+                        whole: whole))
+            }
+            limits.append(Limit(name: whole.name, countMax: whole.countMax, problem: .reserved))
+        }
+        if let address = visitor.address {
+            let limit = configuration.addressCountMax
+            limits.append(Limit(name: address, countMax: limit, problem: .tooManyOfAddress(limit: limit)))
+        }
+        return limits + [Limit(name: project, countMax: countMax, problem: .tooManyOfProject(limit: countMax))]
     }
 
     /// Lets somebody watch boards, and offers them the pages as they are. Throws what the questions throw, or `Problem`.
     package func watch(_ sources: [LiveSource], _ visitor: Visitor) async throws -> Watcher {
         try state.withLock { try check(visitor, in: $0) }
-        var views: [View] = []
-        for var source in sources {
-            if let user = visitor.user, let other = source.whenHidden, try await !source.hidden([user]).isEmpty {
-                source = try other()
+        var (views, refusals) = ([View](), visitor.refusals)
+        for source in sources {
+            do { views.append(try await view(source, following: source.user ?? visitor.user)) } catch {
+                guard let refusal = source.writeRefusal(error) else { throw error }
+                refusals.append(refusal)
             }
-            let page = try await source.page()
-            var view: View = (source, page, nil)
-            if let user = visitor.user { view.own = try await source.entries([user])[0] }
-            views.append(view)
         }
         let now = NIODeadline.now()
         var lifetime = configuration.lifetime * Double.random(in: 0.8...1.2)
@@ -124,23 +170,38 @@ package final class LiveBoards: Service {
         // Told now, since there may be no time for it later.
         var greeting = LiveEvent.comment
         greeting.writeImmutableBuffer(LiveEvent.retry(after: Self.returnMax * Double.random(in: 0.03...1)))
+        for refusal in refusals { greeting.writeImmutableBuffer(LiveEvent.text("refused", refusal)) }
         let watcher = Watcher(
-            boardCount: sources.count, greeting: greeting, end: now + TimeAmount(lifetime),
+            boardCount: views.count, greeting: greeting, end: now + TimeAmount(lifetime),
             mayStay: visitor.mayStay, at: now)
         try state.withLock { [views] state in
             try check(visitor, in: state)
             enter(watcher, visitor, views, &state)
         }
+        if views.isEmpty { watcher.leave() }
         arrivals.continuation.yield()
         return watcher
     }
 
+    private func view(_ source: LiveSource, following user: [UInt8]?) async throws -> View {
+        var source = source
+        if let user, let other = source.whenHidden, try await !source.hidden([user]).isEmpty { source = try other() }
+        source.user = user
+        let page = try await source.page()
+        var view: View = (source, page, nil)
+        if let user { view.own = try await source.entries([user])[0] }
+        return view
+    }
+
     private func check(_ visitor: Visitor, in state: borrowing State) throws(Problem) {
-        if let limit = visitor.countMax, state.projectCounts[visitor.project] ?? 0 >= limit {
-            throw .tooManyOfProject(limit: Int(limit))
-        }
-        if let address = visitor.address, state.addressCounts[address] ?? 0 >= configuration.addressCountMax {
-            throw .tooManyOfAddress(limit: configuration.addressCountMax)
+        let counts = state.counts
+        for limit in limits(of: visitor) {
+            let held = counts[limit.name] ?? 0
+            if held >= limit.countMax { throw limit.problem }
+            guard let whole = limit.whole else { continue }
+            if !FairShare<String>.admits(held: held, free: whole.countMax - (counts[whole.name] ?? 0)) {
+                throw .reserved
+            }
         }
     }
 
@@ -148,7 +209,7 @@ package final class LiveBoards: Service {
         var audiences: [Int] = []
         for (index, (source, page, own)) in views.enumerated() {
             let seat = Audience.Seat(
-                watcher: watcher, board: index, user: visitor.user, own: own, whenHidden: source.whenHidden)
+                watcher: watcher, board: index, user: source.user, own: own, whenHidden: source.whenHidden)
             let number = state.audiences.add(seat, to: source, page)
             let audience = state.audiences[number]!
             // A rename doesn't change the position.
@@ -156,15 +217,15 @@ package final class LiveBoards: Service {
             if hasNames || visitor.lastEvent != "\(audience.latest.position)" {
                 watcher.offer(audience.event, .page, ofBoard: index)
             }
-            if visitor.user != nil {
+            if source.user != nil {
                 watcher.offer(LiveEvent.text("me", source.writeOwn(own)), .own, ofBoard: index)
             }
             audiences.append(number)
         }
         let id = ObjectIdentifier(watcher)
-        state.places[id] = Place(project: visitor.project, address: visitor.address, audiences: audiences)
-        state.projectCounts[visitor.project, default: 0] += 1
-        if let address = visitor.address { state.addressCounts[address, default: 0] += 1 }
+        let place = Place(limits: limits(of: visitor), audiences: audiences)
+        state.places[id] = place
+        for limit in place.limits { state.counts[limit.name, default: 0] += 1 }
     }
 
     /// Moves a hidden player to a page of their own, for the rest of the connection.
@@ -191,8 +252,7 @@ package final class LiveBoards: Service {
             let id = ObjectIdentifier(watcher)
             guard let place = state.places.removeValue(forKey: id) else { return }
             for number in place.audiences { state.audiences.remove(watcher, from: number) }
-            state.projectCounts.release(place.project)
-            if let address = place.address { state.addressCounts.release(address) }
+            for limit in place.limits { state.counts.release(limit.name) }
         }
     }
 

@@ -14,6 +14,10 @@ package struct LiveSource: Sendable {
     package var hidden: @Sendable (_ users: [[UInt8]]) async throws -> [[UInt8]]
     /// For a player: the source that replaces this one once they are hidden, and still shows them.
     package var whenHidden: (@Sendable () throws -> LiveSource)?
+    /// A user whose own entry is sent, in place of the visitor's.
+    package var user: [UInt8]?
+    /// Describes an error that ends only this source. Nil if the error ends the whole request.
+    package var writeRefusal: @Sendable (any Error) -> ByteBuffer? = { _ in nil }
     package var writeOwn: @Sendable (Entry?) -> ByteBuffer
     /// Somebody has passed a user, who was at another rank before.
     package var writePassed: @Sendable (Entry, _ before: Entry) -> ByteBuffer

@@ -44,9 +44,12 @@ struct AccountRoster: Sendable {
     }
 
     func erase(_ user: [UInt8], _ kind: ErasureKind) async throws(ServiceError) {
-        guard let id = String(validating: user, as: UTF8.self), Self.mayBeKnown(id) else { return }
+        guard let id = String(validating: user, as: UTF8.self), Self.mayBeKnown(id) else {
+            return await gatekeeper.refreshRevocations(of: project)
+        }
         let links = try await state(of: id).links
         _ = try await change(kind == .complete ? .erase : .eraseKeepingLogins, id)
+        await gatekeeper.refreshRevocations(of: project)
         for login in links { _ = try await state(of: login) }
     }
 

@@ -25,6 +25,7 @@ extension LeaderboardActions {
         let account = try await accounts(of: principal).state(
             of: String(decoding: user, as: UTF8.self), at: caller.sessionGeneration ?? 0, on: caller.sessionDevice)
         guard let account else { throw Denial.invalidCredential }
+        try await accounts(of: principal).requireUnblocked(user)
         let kind: ErasureKind = account.hasLogin ? .keepingBansAndSeats : .keepingBans
         var count = 0
         var last: String?

@@ -27,6 +27,7 @@ package enum SessionError: Error {
     case guestsDisabled, invalidDeviceSecret, invalidTransferCode, accountInUse, notAGuest, unknownDevice
     /// Neither a guest nor a login that has signed in, or erased.
     case unknownPlayer
+    case unknownSource
     /// With the reason.
     case loginRefused(String)
 }
@@ -53,6 +54,8 @@ package struct PlayerSessions: Sendable {
         let keys = try await service.deviceKeys(of: project.text, proposing: gatekeeper.deviceKey(of: project))
         guard let current = keys.last else { throw Denial.unavailable }
         let (state, proposed, key) = try await identify(proof, keys)
+        let hasSource = if case .newGuest = proof { false } else { try await roster.requireUnblocked(state.user) }
+        if !hasSource, LoginNamespace.guest.contains(proposed.user) { await roster.note(source: address, of: state) }
         var secret = proposed
         // Older nodes can't read a token that names its device. They have all left once a device was signed out.
         let knowsDevices =
@@ -61,9 +64,12 @@ package struct PlayerSessions: Sendable {
             secret.device = await roster.list(secret, isNew: key == nil)
         }
         let seconds = gatekeeper.sessionSettings(of: project).tokenSeconds
+        let link = secret.login.flatMap {
+            $0 == secret.user ? nil : PlayerMark.hash(ofLink: Array($0.utf8), to: state.user)
+        }
         let token = gatekeeper.sessionToken(
             for: secret.user, generation: state.generation, device: knowsDevices ? secret.device : .first,
-            publishableKey: publishableKey, seconds: seconds)
+            link: link, publishableKey: publishableKey, seconds: seconds)
         return PlayerSession(
             user: secret.user, name: state.name, token: token, tokenSeconds: seconds, device: secret.device.text,
             deviceSecret: key?.isOlder(than: current) == false ? nil : secret.text(signedWith: current))
@@ -79,6 +85,7 @@ package struct PlayerSessions: Sendable {
         }
         guard state.user == caller.userName else { throw SessionError.accountInUse }
         roster.remember(state, for: login)
+        await gatekeeper.refreshRevocations(of: caller.project)
         return login
     }
 
@@ -173,6 +180,7 @@ package struct PlayerSessions: Sendable {
         guard try await roster.state(of: user, at: generation, on: caller.sessionDevice) != nil else {
             throw Denial.invalidCredential
         }
+        try await roster.requireUnblocked(Array(user.utf8))
         do { return try await change(Array(user.utf8), generation) } catch ServiceError.refused(.unknownUser) {
             throw Denial.invalidCredential
         }

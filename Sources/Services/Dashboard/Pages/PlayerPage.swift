@@ -24,6 +24,8 @@ struct PlayerPage: DashboardPage {
     let scoreList: ScoreList?
     let linkedIDs: [[UInt8]]
     let devices: PlayerDevices?
+    let block: PlayerMark?
+    let guests: [SourceGuest]
 
     struct Standing: Sendable {
         var board: LeaderboardDescription
@@ -57,11 +59,16 @@ struct PlayerPage: DashboardPage {
         let scoreList = try await scoreList(context, of: bytes, on: played)
         let linkedIDs = try await context.actions.linkedIDs(of: bytes, by: context.principal)
         let devices = try await devices(context, of: bytes)
-        let hasDevices = devices?.devices.isEmpty == false || context.query["done"] == "sign-out"
+        let block = try await context.actions.block(of: bytes, by: context.principal)
+        let guests =
+            context.mayChange ? try await context.actions.guests(fromSourceOf: bytes, by: context.principal) : []
+        let hasAccount =
+            devices?.devices.isEmpty == false || block != nil
+            || ["sign-out", "unblock"].contains(context.query["done"])
         if bytes.mayBeLogin, let guest = linkedIDs.first, standings.isEmpty, scoreList?.scores.isEmpty ?? true {
             return try await load(guest, context)
         }
-        if standings.isEmpty, events.isEmpty, linkedIDs.isEmpty, !hasDevices, scoreList?.scores.isEmpty ?? true {
+        if standings.isEmpty, events.isEmpty, linkedIDs.isEmpty, !hasAccount, scoreList?.scores.isEmpty ?? true {
             // A player with a name has a page even without a score.
             let names = await context.actions.names.names(of: [bytes], in: context.project.id.text)
             if names.isEmpty, context.query["done"] != "reset-name" {
@@ -75,7 +82,7 @@ struct PlayerPage: DashboardPage {
         return Self(
             state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
             standings: standings, isBanned: isBanned, hiddenOn: hiddenOn, scoreList: scoreList, linkedIDs: linkedIDs,
-            devices: devices)
+            devices: devices, block: block, guests: guests)
     }
 
     func render() -> HTML {
@@ -101,11 +108,11 @@ struct PlayerPage: DashboardPage {
         return frame(
             playerLabel(name), in: nil,
             """
-            <header class="field"><div class="wide"><p class="when"><code>\(name)</code></p><h1 class="say">\(title)</h1>\(also)\(links)</div></header>
+            <header class="field"><div class="wide"><p class="when"><code>\(name)</code></p><h1 class="say">\(title)</h1>\(also)\(blockNotice)\(links)</div></header>
             <div class="wide page split">
               <section aria-labelledby="places"><h2 id="places">Where they stand</h2>\(table(standings))\(partial)</section>
               <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))\(events.count < Self.eventCountMax ? nil : earlierEvents)\(reviews)</section>
-              \(scoreList.map(section))\(devices.map(deviceSection))
+              \(scoreList.map(section))\(devices.map(deviceSection))\(sourceSection)
               <div class="beside">\(mayChange ? actions(name, isBanned, hiddenOn) : nil)</div>
             </div>
             \(done(name))
@@ -251,7 +258,7 @@ struct PlayerPage: DashboardPage {
             "<p>This erases their places, scores and every mention in past seasons. Nobody can bring them back.</p>\(mistake.confirmation("Type their name or id to be sure"))",
             "Forget them", cancel: "Keep them")
         return """
-            <section><h2>If something is wrong</h2><div class="stack">\(showing)\(hiding)</div>\(nameReset)
+            <section><h2>If something is wrong</h2><div class="stack">\(showing)\(hiding)</div>\(blocking)\(nameReset)
             <div class="stack"><a class="button" href="\(address)/export?user=\(Form.encoded(name))" download>Export their data</a><p class="small soft">Everything that is stored about them, as JSON.</p></div>
             <div class="stack"><a class="button danger" href="#forget">Forget this player…</a><p class="small soft">For when they ask you to. You can’t undo it.</p></div></section>
             \(forgetting)
@@ -268,6 +275,13 @@ struct PlayerPage: DashboardPage {
         switch action {
         case "hide", "show":
             try await context.actions.setBanned(action == "hide", user: name, by: context.principal)
+        case "block", "unblock":
+            try await context.actions.setBlocked(
+                action == "block", user: name, seconds: blockSeconds(in: context.form), by: context.principal)
+        case "source":
+            guard let all = context.form["all"].flatMap(SourceAction.init) else { throw AdminProblem.notFound }
+            _ = try await context.actions.apply(
+                all, toSourceOf: name, seconds: blockSeconds(in: context.form), by: context.principal)
         case "strike", "restore": return try await submitStrike(context, action: action)
         case "reset-name": try await context.actions.resetName(of: name, by: context.principal)
         case "sign-out":
@@ -298,6 +312,9 @@ struct PlayerPage: DashboardPage {
                 "<bdi>\(playerLabel(name))</bdi> is hidden on all boards. Only they can still see themselves.",
                 undo: button("Undo", to: address, [("user", name), ("do", "show")]))
         case "strike", "restore": return strikeToast(isStruck: query["done"] == "strike")
+        case "block": return toast("Blocked.", undo: button("Undo", to: address, [("user", name), ("do", "unblock")]))
+        case "unblock": return toast("Unblocked.")
+        case "source": return toast("Applied to all guests from this source.")
         case "sign-out": return toast("Signed out.")
         case "reset-name": return toast("Their name is reset.")
         case "show": return toast("<bdi>\(playerLabel(name))</bdi> is shown again on all boards.")

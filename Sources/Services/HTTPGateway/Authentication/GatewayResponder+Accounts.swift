@@ -4,9 +4,10 @@ import ShardModel
 import Tenancy
 
 extension GatewayResponder {
-    /// Throws if the guest or login who writes was erased while their body arrived, which can outlast the shards' fences.
+    /// Throws if the player was blocked or erased while their body arrived, which can outlast the shards' fences.
     func confirmAccount(of inquiry: Inquiry) async throws(Problem) {
         let caller = inquiry.caller
+        if let denial = await gatekeeper.revocation(of: caller) { throw Problem(denial) }
         guard inquiry.access.scope == .write, let generation = caller.accountGeneration, let user = caller.userName
         else { return }
         if caller.sessionGeneration != nil {

@@ -1,6 +1,7 @@
 import ControlPlane
 import Formats
 import HTTPTypes
+import Leaderboards
 import Tenancy
 
 /// The gatekeeper's denials, as clients see them.
@@ -13,6 +14,9 @@ extension Problem {
             self.init(.invalidAPIKey, "The token has no prj claim. Send the project's ID in the Laurel-Project header.")
         case .tenantSuspended: self.init(.tenantSuspended, "Its data is kept. The service's operator can tell you why.")
         case .addressDenied: self.init(.addressDenied, "The project's settings list the addresses that may use it.")
+        case .playerBlocked(let until):
+            self.init(
+                .playerBlocked, "A moderator has blocked the player \(until.map { "until \($0)" } ?? "permanently").")
         case .missingScope(let scope):
             self.init(.missingScope, "The request needs the scope \(scope.names.joined(separator: " and ")).")
         case .foreignLeaderboard: self.init(.foreignLeaderboard, "The key or token is for other leaderboards only.")

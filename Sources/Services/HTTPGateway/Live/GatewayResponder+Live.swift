@@ -1,5 +1,6 @@
 import Admission
 import ControlPlane
+import Events
 import Formats
 import HTTPTypes
 import Leaderboards
@@ -11,15 +12,18 @@ import UseCases
 
 /// Boards that move: pages of rankings as server-sent events.
 extension GatewayResponder {
+    private static let combinedLiveRoute = Route(
+        .get, "/v1/live", scope: .read,
+        query: Parameter.board + [.boardID, .subscription, .limit, .fromRank, .radius, .user, .ticket],
+        playerView: .chosenByHandler
+    ) { try await $3[.subscription] == nil ? $0.liveBoards($1, $3) : $0.subscribe($1, $2, $3) }
     static let liveRoutes = [
         Route(
             .get, "/v1/leaderboards/{id}/live", scope: .read,
-            query: Parameter.board + [.limit, .fromRank, .user, .ticket, .lastEvent], playerView: .chosenByHandler
-        ) { try await $0.live($1, $3, [$1.key($2)]) },
-        Route(
-            .get, "/v1/live", scope: .read, query: Parameter.board + [.boardID, .limit, .fromRank, .user, .ticket],
+            query: Parameter.board + [.limit, .fromRank, .radius, .user, .ticket, .lastEvent],
             playerView: .chosenByHandler
-        ) { try await $0.liveBoards($1, $3) },
+        ) { try await $0.live($1, $3, [$1.key($2)]) },
+        combinedLiveRoute,
         Route(.post, "/v1/live/tickets", scope: .read) { $0.makeTicket($1, $3) },
     ]
 
@@ -36,13 +40,27 @@ extension GatewayResponder {
             throw Problem(
                 invalid: .boardID, "Name 1 to \(Self.liveBoardCountMax) different leaderboards: board=race&board=cup.")
         }
-        for id in ids where !inquiry.caller.mayUse(leaderboard: id.utf8) {
-            throw Problem(Denial.foreignLeaderboard)
+        return try await live(inquiry, query, ids.map { try key(ofBoard: $0, inquiry) })
+    }
+
+    func key(ofBoard id: String, _ inquiry: Inquiry) throws(Problem) -> LeaderboardKey {
+        guard inquiry.caller.mayUse(leaderboard: id.utf8) else { throw Problem(Denial.foreignLeaderboard) }
+        // Only Laurel's own keys, such as those in the trash, are longer.
+        guard id.utf8.count <= Route.Match.keyByteCountMax else {
+            throw Problem(invalid: .boardID, "The id is too long.")
         }
-        return try await live(inquiry, query, ids.map { LeaderboardKey(project: inquiry.project, id: $0) })
+        return LeaderboardKey(project: inquiry.project, id: id)
     }
 
     private func live(_ inquiry: Inquiry, _ query: Query, _ keys: [LeaderboardKey]) async throws -> Response {
+        var visitor = try await visitor(inquiry, query, of: keys.map(\.id))
+        // Positions of several boards can't be compared.
+        if keys.count == 1 { visitor.lastEvent = inquiry.request.headers.value(of: .lastEventID) ?? query[.lastEvent] }
+        return try await watch(keys.map { try source($0, query, of: inquiry.caller.viewer) }, visitor)
+    }
+
+    /// Uses up the request's ticket.
+    func visitor(_ inquiry: Inquiry, _ query: Query, of ids: [String]) async throws -> LiveBoards.Visitor {
         let caller = inquiry.caller
         let headers = inquiry.request.headers
         if let ticket = query[.ticket], try credential(headers) == nil {
@@ -51,26 +69,30 @@ extension GatewayResponder {
                 throw Problem.usedTicket
             }
         }
-        // Positions of several boards can't be compared.
-        let lastEvent = keys.count == 1 ? headers.value(of: .lastEventID) ?? query[.lastEvent] : nil
-        let ids = keys.map(\.id)
-        let visitor = LiveBoards.Visitor(
+        var visitor = LiveBoards.Visitor(
             project: inquiry.project, address: inquiry.context.client?.limited.description,
             countMax: gatekeeper.streamCountMax(of: caller.project), user: try query.user() ?? caller.userName,
-            lastEvent: lastEvent, expiresAt: caller.expiresAt,
-            mayStay: { [gatekeeper, request = inquiry.access] in gatekeeper.stillAdmits(request, to: ids) })
-        return try await watch(keys.map { try source($0, query, of: caller.viewer) }, visitor)
+            lastEvent: nil, expiresAt: caller.expiresAt,
+            mayStay: { [gatekeeper, request = inquiry.access] in
+                gatekeeper.stillAdmits(request, as: caller.userName, to: ids)
+            })
+        visitor.hasShare = caller.hasShares
+        visitor.site = inquiry.context.client?.site.description
+        visitor.player = caller.userName
+        return visitor
     }
 
     /// Players share pages with everybody, unless they are hidden or follow another user, who might be.
-    private func source(_ key: LeaderboardKey, _ query: Query, of player: [UInt8]?) throws -> LiveSource {
+    func source(_ key: LeaderboardKey, _ query: Query, of player: [UInt8]?) throws -> LiveSource {
         guard let player else { return try source(key, query) }
+        let isAroundPlayer = query[.radius] != nil && query[.user] == nil && !player.isEmpty
+        let query = isAroundPlayer ? query.replacing(.user, by: [(.user, EventDocument.text(of: player))]) : query
         let own: @Sendable () throws -> LiveSource = {
             var source = try GatewayResponder(self, player: player).source(key, query)
             source.name += "\n\(player)"
             return source
         }
-        guard try query.user() ?? player == player else { return try own() }
+        guard try query.user() ?? player == player, query[.radius] == nil else { return try own() }
         var shared = try source(key, query)
         shared.whenHidden = own
         return shared
@@ -80,7 +102,7 @@ extension GatewayResponder {
         guard let boards = configuration.liveBoards else {
             throw Problem(.unavailable, "This server sends no live boards.", retryAfter: 60)
         }
-        let slots = try await slots(for: visitor, addressCountMax: boards.addressCountMax)
+        let slots = try await slots(for: visitor, boards.limits(of: visitor))
         let watcher = try await boards.watch(sources, visitor)
         return Response(
             status: .ok, headers: [.contentType: "text/event-stream", .accelBuffering: "no"],
@@ -88,22 +110,22 @@ extension GatewayResponder {
     }
 
     /// `LiveBoards` counts only this node's streams. The slots count those of the cluster.
-    private func slots(for visitor: LiveBoards.Visitor, addressCountMax: Int) async throws(Problem) -> [LimitSlot] {
+    private func slots(for visitor: LiveBoards.Visitor, _ limits: [LiveBoards.Limit]) async throws(Problem)
+        -> [LimitSlot]
+    {
         var slots: [LimitSlot] = []
-        if let address = visitor.address {
-            guard let slot = await gatekeeper.streamSlot(ofAddress: address, max: addressCountMax) else {
-                throw Problem(LiveBoards.Problem.tooManyOfAddress(limit: addressCountMax))
-            }
+        for limit in limits {
+            let slot =
+                await limit.name == visitor.address
+                ? gatekeeper.streamSlot(ofAddress: limit.name, max: limit.countMax)
+                : gatekeeper.streamSlot(ofProject: limit.name, max: limit.countMax)
+            guard let slot else { throw Problem(limit.problem) }
             slots.append(slot)
         }
-        let countMax = Int(visitor.countMax ?? .max)
-        guard let slot = await gatekeeper.streamSlot(ofProject: visitor.project, max: countMax) else {
-            throw Problem(LiveBoards.Problem.tooManyOfProject(limit: countMax))
-        }
-        return slots + [slot]
+        return slots
     }
 
-    /// What a query for `top` shows, to be watched.
+    /// What a query for `top` or `around` shows, to be watched.
     ///
     /// - Parameter findsHidden: whether a hidden user who is followed has an entry
     func source(_ key: LeaderboardKey, _ query: Query, findsHidden: Bool = true) throws(Problem) -> LiveSource {
@@ -113,12 +135,14 @@ extension GatewayResponder {
         let limit = try query.integer(.limit, in: 1...Self.liveRowCountMax) ?? Self.limitDefault
         let offset = try query.rowOffset() ?? 0
         let rows = offset..<offset + limit
+        let around = try query.liveNeighbourhood()
         let list = listName(key, board, query)
         let (reader, service) = (options, service)
         return LiveSource(
             name:
-                "\(list)\n\(rows)\n\(options.metadata)\(options.relaxed)\(String(describing: options.ageMax))\(findsHidden)",
+                "\(list)\n\(around.map { "\($0.radius)\($0.user)" } ?? "\(rows)")\n\(options.metadata)\(options.relaxed)\(String(describing: options.ageMax))\(findsHidden)",
             page: {
+                if let around { return try await self.page(around: around, key, board, reader, query) }
                 let page =
                     try await self.isReversed(key, query)
                     ? try await service.reversedPage(key, board, rows, reader)
@@ -154,6 +178,21 @@ extension GatewayResponder {
             })
     }
 
+    /// It has no entries while the user has none.
+    private func page(
+        around: (user: [UInt8], radius: Int), _ key: LeaderboardKey, _ board: BoardSelector, _ options: ReadOptions,
+        _ query: Query
+    ) async throws -> Positioned<Page> {
+        let isReversed = try await isReversed(key, query)
+        do throws(ServiceError) {
+            let page = try await service.page(key, board, .around(user: around.user, radius: around.radius), options)
+            return await nameDirectory.named(isReversed ? page.map { $0.reversed() } : page, in: key.project)
+        } catch {
+            guard error == .refused(.unknownUser) else { throw error }
+            return try await service.page(key, board, .from(offset: 0, limit: 0), options)
+        }
+    }
+
     private func entries(
         of users: [[UInt8]], _ key: LeaderboardKey, _ board: BoardSelector, _ options: ReadOptions, _ query: Query,
         findsHidden: Bool
@@ -184,6 +223,16 @@ extension GatewayResponder {
     }
 }
 
+extension Query {
+    fileprivate func liveNeighbourhood() throws(Problem) -> (user: [UInt8], radius: Int)? {
+        guard let radius = try integer(.radius, in: 0...GatewayResponder.liveRowCountMax / 2) else { return nil }
+        guard let user = try user(), self[.limit] == nil, self[.fromRank] == nil else {
+            throw Problem(invalid: .radius, "It needs a user or a player's token, and excludes limit and from_rank.")
+        }
+        return (user, radius)
+    }
+}
+
 extension Problem {
     static var usedTicket: Problem {
         Problem(invalidCredential: "The ticket was used before or is too old. Get another from /v1/live/tickets.")
@@ -194,6 +243,10 @@ extension Problem {
         case .tooManyOfProject(let limit):
             self.init(
                 .tooManyStreams, "The plan allows \(limit) open streams for each project.", retryAfter: 30)
+        case .tooManyOfPlayer(let limit):
+            self.init(.tooManyStreams, "One player may have \(limit) open streams.", retryAfter: 30)
+        case .reserved:
+            self.init(.tooManyStreams, "The plan's other streams are in use or reserved for others.", retryAfter: 30)
         case .tooManyOfAddress(let limit):
             self.init(.tooManyStreams, "One address may have \(limit) open streams.", retryAfter: 30)
         }

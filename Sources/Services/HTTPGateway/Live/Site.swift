@@ -47,7 +47,7 @@ extension GatewayResponder {
             user = try await PlayerLinks(service, project: ranking.key.project)
                 .player(id, on: ranking.key.id, reading: ReadOptions(ageMax: .seconds(1)))
         }
-        let visitor = LiveBoards.Visitor(
+        var visitor = LiveBoards.Visitor(
             project: ranking.key.project, address: context.client?.limited.description,
             countMax: gatekeeper.streamCountMax(of: ranking.project), user: user, lastEvent: nil,
             mayStay: {
@@ -62,6 +62,8 @@ extension GatewayResponder {
                     return true
                 }
             })
+        visitor.hasShare = gatekeeper.sharesStreams(of: ranking.project)
+        visitor.site = context.client?.site.description
         let wanted = query.replacing(.window, by: ranking.window.map { [(.window, $0)] } ?? [])
             .replacing(.dimension, by: ranking.dimension.map { [(.dimension, $0)] } ?? [])
             .replacing(.order, by: ranking.isReversed ? [(.order, "desc")] : [])

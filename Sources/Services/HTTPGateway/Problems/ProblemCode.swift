@@ -31,6 +31,7 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case foreignUser = "foreign_user"
     case tenantSuspended = "tenant_suspended"
     case addressDenied = "address_denied"
+    case playerBlocked = "player_blocked"
     case planLimit = "plan_limit"
     case requestBlocked = "request_blocked"
     case rateLimited = "rate_limited"
@@ -148,6 +149,7 @@ extension ProblemCode {
         case .foreignLeaderboard: (403, "The key is not for this leaderboard")
         case .foreignUser: (403, "The token is not for this user")
         case .tenantSuspended: (403, "The tenant is suspended")
+        case .playerBlocked: (403, "The player is blocked")
         case .addressDenied: (403, "The address is not allowed")
         case .planLimit: (403, "The plan's limit is reached")
         case .requestBlocked: (403, "The text looks like an attack")

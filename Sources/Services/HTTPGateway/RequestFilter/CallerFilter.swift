@@ -52,6 +52,8 @@ struct CallerFilter: Sendable {
         var verdict = FilterVerdict()
         for (index, (parameter, value)) in query.values.enumerated() where parameter != .cursor {
             if sparingUser, parameter == .user { continue }
+            // Its own values are checked once it is parsed.
+            if parameter == .subscription { continue }
             filter.filter.inspect(value, as: .query, item: index, into: &verdict)
         }
         guard verdict.score > 0, gatekeeper.refuses(verdict, by: filter) else { return }

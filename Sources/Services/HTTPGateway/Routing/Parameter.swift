@@ -17,6 +17,8 @@ enum Parameter: String, CaseIterable {
     case deletedAt = "deleted_at"
     /// May be given several times.
     case boardID = "board"
+    /// Likewise. Its value is itself a query.
+    case subscription
     case lastEvent = "last_event_id"
     case ageMax = "max_age_ms"
     case ageMaxOnError = "stale_if_error_ms"
@@ -76,7 +78,7 @@ struct Query {
                 .unknownParameter, at: name,
                 known.isEmpty ? "This path has no parameters." : "This path has the parameters \(known).")
         }
-        guard self[parameter] == nil || parameter == .boardID else {
+        guard self[parameter] == nil || parameter == .boardID || parameter == .subscription else {
             throw Problem(.invalidParameter, at: name, "The parameter is given twice.")
         }
         let encoded = pair.part(from: min(sign + 1, pair.count))

@@ -28,6 +28,14 @@ extension GatewayResponder {
         }
     }
 
+    /// Throws if a sign-in has the secret of a blocked player. The handler reports whatever is invalid.
+    func screenRenewal(_ body: ByteBuffer?, _ access: AccessRequest) async throws(Problem) {
+        guard let body, body.readableBytes <= proofByteCountMax,
+            case .deviceSecret(let secret)? = try? utf8(body).withUnsafeReadableBytes({ try readSignInProof($0) })
+        else { return }
+        if let denial = await gatekeeper.denial(ofDeviceSecret: secret, access) { throw Problem(denial) }
+    }
+
     func linkLogin(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         try requireOwnSession(inquiry, match)
         guard case .login(let proof) = try await signInProof(in: inquiry) else {
@@ -149,7 +157,7 @@ extension Problem {
                 "A publishable key only reads rankings. Sign in with POST /v1/sessions, and send the player's token."
         } else if denial == .invalidCredential, request.hasSessionToken {
             detail =
-                "The token has expired, its key was revoked, or its player was signed out or erased. Sign in again."
+                "The token has expired, its key was revoked, or its player was signed out, unlinked or erased. Sign in again."
         }
     }
 
@@ -168,6 +176,8 @@ extension Problem {
         case .notAGuest:
             self.init(.notAGuest, "This isn't a guest's ID. Other players use their login on every device.")
         case .unknownDevice: self.init(.unknownDevice, at: "device", "The player's list of devices doesn't have it.")
+        case .unknownSource:
+            self.init(.unknownUser, "The player has no source. Only guests who have signed in recently have one.")
         case .unknownPlayer: self.init(.unknownUser, "The player has never signed in, or was erased.")
         }
         if code.status == 401 { headers[.wwwAuthenticate] = "Bearer" }

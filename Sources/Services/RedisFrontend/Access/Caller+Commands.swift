@@ -73,7 +73,7 @@ extension CommandError {
     /// Error for a key that doesn't open a connection, or no longer does.
     init(_ denial: Denial) {
         switch denial {
-        case .missingCredential, .invalidCredential, .unnamedProject:
+        case .missingCredential, .invalidCredential, .unnamedProject, .playerBlocked:
             self.init("WRONGPASS invalid username-password pair or user is disabled.")
         case .tenantSuspended: self.init("NOPERM the tenant is suspended")
         case .addressDenied: self.init("NOPERM the project doesn't accept requests from this address")

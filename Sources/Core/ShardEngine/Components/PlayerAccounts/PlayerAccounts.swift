@@ -69,6 +69,9 @@ package struct PlayerAccounts {
         login: [UInt8], to guest: [UInt8], isVacant: Bool = false, in project: String, into record: inout RecordBuilder
     ) throws(Refusal) {
         let key = AccountNote.login.key(login)
+        // A link would take the login out of its block, or add one that the guest's block doesn't list.
+        for id in [login, guest] where mark(.block, of: id, in: project, at: record.time) != nil { return }
+        let formerGuest = self.guest(linkedTo: login, in: project)
         let isBanned = shard.bans.hasBan(on: login, in: project)
         guard isVacant || (shard.directory.note(key, of: project) == nil && !isBanned) else { return }
         var account = playerAccount(of: guest, in: project)
@@ -84,6 +87,8 @@ package struct PlayerAccounts {
         }
         try shard.directory.write(
             former + [DirectoryNote(key, guest), account.note(of: guest)], of: project, into: &record)
+        if let formerGuest { try revokeLink(of: login, to: formerGuest, in: project, into: &record) }
+        reinstateLink(of: login, to: guest, in: project, into: &record)
         // Causes aren't kept current while a guest has no links.
         if account.links.count == 1, let directory = shard.directory.leaderboard(of: project) {
             shard.removeNotes(AccountNote.banCauses.key(guest), of: directory, &record)
@@ -138,6 +143,9 @@ package struct PlayerAccounts {
         } else {
             notes = old.links.map { DirectoryNote($0.key, nil) }
             notes += removal(ofLogin: user, in: project)
+            if let guest = guest(linkedTo: user, in: project) {
+                try revokeLink(of: user, to: guest, in: project, into: &record)
+            }
         }
         notes.append(DirectoryNote(AccountNote.devices.key(user), nil))
         try shard.directory.write(notes + [account.note(of: user)], of: project, ignoresPlan: true, into: &record)
@@ -175,7 +183,7 @@ extension PlayerAccounts: ShardComponent {
             .notes([
                 "\u{90}": PlayerAccount.self, "\u{91}": nil, "\u{92}": PendingTransfer.self, "\u{93}": nil,
                 "\u{9C}": StoredBanCauses.self,
-                "\u{9E}": DeviceList.self, "\u{9F}": [DeviceKey].self,
+                "\u{9E}": DeviceList.self, "\u{9F}": [DeviceKey].self, "\u{A5}": PlayerMark.self, "\u{A6}": nil,
             ])
         ]
     }
@@ -184,8 +192,10 @@ extension PlayerAccounts: ShardComponent {
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         // `eraseAccount` is a step of its own, since it also revokes the player's tokens.
-        case .selfErasure: break
-        case .erasure(let erasure): erasure.removeNotes(AccountNote.banCauses.key(erasure.user))
+        case .selfErasure(let erasure): eraseMarks([.source], erasure)
+        case .erasure(let erasure):
+            erasure.removeNotes(AccountNote.banCauses.key(erasure.user))
+            eraseMarks([.source, .block], erasure)
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
             break
         }

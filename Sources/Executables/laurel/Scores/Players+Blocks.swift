@@ -1,0 +1,73 @@
+import ArgumentParser
+import Formats
+
+extension Players {
+    struct Block: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Refuse a player's requests and sign-ins.")
+        @Argument(help: "The player's id.") var user: String
+        @Option(help: "How long the block lasts. Without it, the block is permanent.") var seconds: Int?
+        @OptionGroup var project: ProjectOptions
+
+        func run() async throws {
+            try await project.client().send(
+                .put, "blocked/\(escaped(user))", query: [("seconds", seconds.map { String($0) })])
+            Output.say("Blocked the player \(seconds.map { "for \($0) s" } ?? "permanently").")
+        }
+    }
+
+    struct Unblock: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "End a player's block.")
+        @Argument(help: "The player's id.") var user: String
+        @OptionGroup var project: ProjectOptions
+
+        func run() async throws {
+            try await project.client().send(.delete, "blocked/\(escaped(user))")
+            Output.say("The player isn't blocked any more.")
+        }
+    }
+
+    struct Blocked: AsyncParsableCommand, OutputOptions {
+        static let configuration = CommandConfiguration(abstract: "List the blocked players.")
+        @Flag(help: "Print JSON instead of tables.") var json = false
+        @OptionGroup var project: ProjectOptions
+
+        func run() async throws {
+            let client = try project.client()
+            var (blocks, cursor) = ([JSONValue](), String?.none)
+            repeat {
+                let page = try await client.send(
+                    .get, "blocked", query: [("limit", "1000"), ("cursor", cursor)], expecting: "blocks")
+                blocks += page[list: "blocks"]
+                cursor = page[text: "next"]
+            } while cursor != nil
+            try show(["blocks": .array(blocks)], text: Table(Column.all("user since until"), blocks).text)
+        }
+    }
+
+    struct Source: AsyncParsableCommand, OutputOptions {
+        static let configuration = CommandConfiguration(
+            abstract: "List the guests who signed in from the same address as a guest, or act on all of them.")
+        @Argument(help: "The guest's id.") var user: String
+        @Argument(help: "hide, show, block or unblock.") var action: String?
+        @Option(help: "How long a block lasts. Without it, the block is permanent.") var seconds: Int64?
+        @Flag(help: "Print JSON instead of tables.") var json = false
+        @OptionGroup var project: ProjectOptions
+
+        func validate() throws {
+            if seconds != nil, action != "block" { throw ValidationError("--seconds needs the action block.") }
+        }
+
+        func run() async throws {
+            let (client, path) = (try project.client(), "players/\(escaped(user))/source")
+            guard let action else {
+                let found = try await client.send(.get, path, expecting: "guests")
+                return try show(found, text: Table(Column.all("user signed_in_at blocked"), found[list: "guests"]).text)
+            }
+            let term: JSONValue = seconds.map { .integer($0) } ?? .null
+            let done = try await client.send(
+                .post, path, body: ["action": .string(action), "seconds": term], within: 300, expecting: "users")
+            let count = done[list: "users"].count
+            try show(done, text: "Applied \(action) to \(count) \(count == 1 ? "guest" : "guests").")
+        }
+    }
+}

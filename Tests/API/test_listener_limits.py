@@ -6,6 +6,7 @@ import select
 import socket
 import time
 
+from laureld import on_free_ports
 from ports import free_port
 from secure import SecureTest
 from stage import PATIENCE
@@ -28,8 +29,8 @@ def status(client: socket.socket) -> int:
 class ListenerLimits(SecureTest):
     def start(self, *settings: str, **variables: str) -> None:
         port = free_port()
-        super().start(*settings, f"dashboard=127.0.0.1:{port}", **variables)
-        self.ports["dashboard"] = port
+        super().start(*settings, f"dashboard=127.0.0.1:{port}", *on_free_ports("redis"), **variables)
+        self.ports |= {"dashboard": port, "redis": self.node.port("redis")}
 
     def send(self, listener: str, text: str = "", source: str = "127.0.0.1") -> socket.socket:
         client = self.enterContext(socket.create_connection(("127.0.0.1", self.ports[listener]), PATIENCE, (source, 0)))
@@ -132,9 +133,9 @@ class ListenerLimits(SecureTest):
 
     def test_a_tenant_gets_a_redis_connection_from_a_heavier_one_and_a_stranger_does_not(self) -> None:
         self.start("redis-connections-max=4")
-        tenant = self.administer("POST", "/tenants", {"name": "Other"})["id"]
-        project = self.administer("POST", f"/tenants/{tenant}/projects", {"name": "Game"})["id"]
-        other = self.administer("POST", f"/projects/{project}/keys", {"name": "Server", "scopes": ["read"]})["key"]
+        tenant = self.ask("POST", "/admin/v1/tenants", {"name": "Other"})["id"]
+        project = self.ask("POST", f"/admin/v1/tenants/{tenant}/projects", {"name": "Game"})["id"]
+        other = self.ask("POST", f"/admin/v1/projects/{project}/keys", {"name": "Server", "scopes": ["read"]})["key"]
         held = [self.send("redis", f"AUTH {self.key}\r\n") for _ in range(4)]
         self.assertEqual({client.recv(99) for client in held}, {b"+OK\r\n"})
         for text in ("", f"AUTH {self.key}\r\nPING\r\n"):

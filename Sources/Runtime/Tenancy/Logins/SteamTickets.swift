@@ -18,7 +18,7 @@ struct SteamTickets: Sendable {
 
     /// The state of one project.
     struct Calls: Sendable {
-        var running = FairShare<IPAddress?>(capacity: 64)
+        var running = FairShare<UInt64?>(capacity: 64)
         var rejected: SteamSettings?
         var pausedUntil: UInt64 = 0
     }
@@ -44,7 +44,7 @@ struct SteamTickets: Sendable {
     }
 
     private func ask(
-        _ ticket: String, _ settings: SteamSettings, _ state: ProjectState, _ address: IPAddress?
+        _ ticket: String, _ settings: SteamSettings, _ state: ProjectState, _ site: UInt64?
     ) async throws(LoginFailure) -> Answer.Response {
         guard var url = KeySetURL(settings.url ?? SteamSettings.defaultURL, privateRanges: privateRanges) else {
             throw unavailable("This server's login-allow setting doesn't include steam.url.", state)
@@ -54,10 +54,10 @@ struct SteamTickets: Sendable {
         let now = clock.uptime().nanoseconds
         let obstacle = state.steamCalls.withLock { calls -> String? in
             if calls.rejected == settings, now < calls.pausedUntil { return Self.rejectedKey }
-            return calls.running.take(for: address) ? nil : "Too many Steam tickets await verification."
+            return calls.running.take(for: site) ? nil : "Too many Steam tickets await verification."
         }
         if let obstacle { throw unavailable(obstacle, state) }
-        defer { state.steamCalls.withLock { $0.running.release(of: address) } }
+        defer { state.steamCalls.withLock { $0.running.release(of: site) } }
         do {
             let body = try await fetcher.fetch(url, byteCountMax: 4096)
             return try JSONDecoder().decode(Answer.self, from: Data(body)).response

@@ -14,7 +14,7 @@ struct NonceTable: Sendable {
     private var current: Set<SubmitSignature.Mark> = []
     private var previous: Set<SubmitSignature.Mark> = []
     /// As much again, for when a generation is full. Each address gets little of it, so a flood leaves room for others.
-    private var reserve: FairShare<IPAddress?>
+    private var reserve: FairShare<UInt64?>
     private var period: Int64 = .min
     private let capacity: Int
 

@@ -25,6 +25,7 @@ struct Housekeeping: Sendable {
                     await attempt("delete expired sets", in: due) { try await $0.deleteExpiredSets() }
                     let deadline = environment.clock.uptime() + .milliseconds(250)
                     for shard in due { await shard.searchLeaders(until: deadline) }
+                    for shard in due { await shard.sweepValues(until: deadline) }
                 }
             }
             group.addTask {
@@ -138,13 +139,14 @@ extension ShardActor {
             flushableBytes: flushableRequestBytes)
     }
 
-    /// Whether `doDueWork`, `deleteExpiredSets` or `searchLeaders` would do anything.
+    /// Whether `doDueWork`, `deleteExpiredSets`, `sweepValues` or `searchLeaders` would do anything.
     fileprivate func hasDueWork() -> Bool {
         resumeWrites()
         if role != .owner { leaderSearches = [:] }
         guard mayDoOwnWork else { return false }
         if !leaderSearches.isEmpty { return true }
         let now = environment.clock.now()
+        if !shard.dimensionValues.due(at: now).isEmpty { return true }
         return shard.hasDueWork(at: now) || hasExpiredRequests || shard.keyspace.nextExpiry.map { $0 <= now } ?? false
     }
 

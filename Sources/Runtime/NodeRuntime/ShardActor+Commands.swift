@@ -39,15 +39,18 @@ extension ShardActor {
                 on: LeaderboardKey(project: project, id: batch.string(batch.submissions[index].leaderboard)))
         }
         try admitWrite()
+        var prepared = batch
         while true {
-            let missing = shard.missing(for: batch, at: indices, project: project)
+            if upload != nil { followRevision() }
+            prepared = shard.uploads.prepare(batch, at: indices, upload: upload, project: project)
+            let missing = shard.missing(for: prepared, at: indices, project: project)
             if missing.isEmpty { break }
             try await load(missing)
             try admitWrite()
         }
         try expect(place, of: project) { batch.names(in: project, at: indices, $0) }
         return try await write { shard, record in
-            shard.submit(batch, at: indices, project: project, upload: upload, into: &record)
+            shard.submit(prepared, at: indices, project: project, upload: upload, into: &record)
         }
     }
 
@@ -73,6 +76,29 @@ extension ShardActor {
             environment.overdueCrossings.add(done.value.crossings)
             if done.value.count == 0 { return }
             if shard.isDueWorkLeft { await rest(after: environment.clock.uptime() - begun) }
+        }
+    }
+
+    /// Frees unused values of dimensions. It takes at least one step, and doesn't wait for the log.
+    func sweepValues(until deadline: Duration) async {
+        guard mayDoOwnWork else { return }
+        var begun = environment.clock.uptime()
+        for number in shard.dimensionValues.due(at: environment.clock.now()) {
+            var hasMore = true
+            while hasMore, mayDoOwnWork {
+                for piece in shard.dimensionValues.missing(toSweep: number) where mayDoOwnWork {
+                    // Values stay if what may refer to them can't be read.
+                    do throws(ServiceError) { try await load([piece]) } catch { break }
+                }
+                guard mayDoOwnWork else { return }
+                do throws(ServiceError) { try admitWrite() } catch { return }
+                _ = step { hasMore = shard.dimensionValues.sweep(number, into: &$0) }
+                let now = environment.clock.uptime()
+                if now >= deadline { return }
+                guard now - begun > .milliseconds(1) else { continue }
+                await rest(after: now - begun)
+                begun = environment.clock.uptime()
+            }
         }
     }
 

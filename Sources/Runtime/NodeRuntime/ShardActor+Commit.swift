@@ -85,9 +85,14 @@ extension ShardActor {
         commits.tail.isClaimed = true
     }
 
+    /// Tells the shard which operations all nodes can read.
+    func followRevision() {
+        if isShared, let revision = environment.ownership?.revision { shard.limitWrites(toRevision: revision.value) }
+    }
+
     func makeRecord() -> RecordBuilder {
         let (shard, now) = (shard, environment.clock.now())
-        if isShared, let revision = environment.ownership?.revision { shard.limitWrites(toRevision: revision.value) }
+        followRevision()
         var record =
             if let spare = committer.memory.takeBuilder() { shard.makeRecord(at: now, reusing: spare) } else {
                 shard.makeRecord(at: now)

@@ -9,16 +9,24 @@ internal import ShardModel
 extension ShardActor {
     struct Parking {
         fileprivate var arrivals: [Arrival] = []
+        /// Their `ShardWork` by project. Connections bound the others.
+        fileprivate var share = FairShare<String>(capacity: 0, factor: 4)
         fileprivate var isResuming = false
         fileprivate var isLookScheduled = false
 
         var isEmpty: Bool { arrivals.isEmpty }
+
+        fileprivate mutating func removeAll() -> [Arrival] {
+            share = Parking().share
+            return exchange(&arrivals, with: [])
+        }
     }
 
     func isBarred(_ work: any ShardWork) -> Bool { work.touches { shard.holds.bars($0, for: work.holder) } }
 
     func park(_ arrival: Arrival) {
-        if parking.arrivals.count >= environment.configuration.waitersMax, case .work(let work, _) = arrival {
+        parking.share.capacity = environment.configuration.waitersMax
+        if case .work(let work, _) = arrival, !parking.share.take(for: work.project) {
             return work.finish(.failure(.overloaded(retryAfter: 1)))
         }
         parking.arrivals.append(arrival)
@@ -34,6 +42,7 @@ extension ShardActor {
             dropped.append(work)
             return true
         }
+        for work in dropped { parking.share.release(of: work.project) }
         for work in dropped { work.finish(.failure(.unavailable("the keys are no longer wanted", retryAfter: 1))) }
     }
 
@@ -52,7 +61,7 @@ extension ShardActor {
         parking.isResuming = true
         defer { parking.isResuming = false }
         while shard.holds.takeNews() {
-            for arrival in exchange(&parking.arrivals, with: []) {
+            for arrival in parking.removeAll() {
                 if case .work(let work, _) = arrival, isBarred(work) { park(arrival) } else { take(arrival) }
             }
         }
@@ -84,6 +93,6 @@ extension ShardActor {
     }
 
     func retryParked() {
-        for arrival in exchange(&parking.arrivals, with: []) { take(arrival) }
+        for arrival in parking.removeAll() { take(arrival) }
     }
 }

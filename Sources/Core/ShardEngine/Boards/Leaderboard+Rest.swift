@@ -7,7 +7,8 @@ import ShardModel
 // hundred bytes. Accessing members or boards unfolds them, which takes a few microseconds. The folded form is never
 // stored:
 //
-//   u8      1 if no name has changed since it was stored, plus 2 if members have days, plus 4 if there are notes
+//   u8      1 if no name has changed since it was stored, plus 2 if members have days, plus 4 if there are notes,
+//           plus 8 if values count as stored bytes
 //   notes   varint the serial of their one page, and the page as a run
 //   for each dimension: varint number of values, then a run for each
 //   varint  number of member slots, then for each: u8 length of the name, name; 0 for a slot without a member.
@@ -90,6 +91,7 @@ extension Leaderboard {
     @inline(never)
     func wake() -> (members: Members, allTime: Board) {
         let members = Members(seed: seed, dimensionCount: rules.dimensionCount)
+        members.priceValues(by: form)
         let allTime = Board(window: nil, season: .allTime, closesAt: .never, rules: rules, members: members)
         folded.withUnsafeBytes { bytes in
             var reader = ByteReader(bytes)
@@ -123,7 +125,8 @@ extension Leaderboard.SeasonSlot {
 
 extension Members {
     fileprivate func fold(into writer: inout ByteWriter) {
-        writer.write(UInt8((table.isStored ? 1 : 0) | (hasDays ? 2 : 0) | (notes.isEmpty ? 0 : 4)))
+        let flags = UInt8((table.isStored ? 1 : 0) | (hasDays ? 2 : 0) | (notes.isEmpty ? 0 : 4))
+        writer.write(countsValues ? flags | 8 : flags)
         for page in notes.pages {
             writer.writeVarint(page.serial)
             writer.writeRun(page.bytes)
@@ -141,6 +144,7 @@ extension Members {
 
     fileprivate func unfold(from reader: inout ByteReader) throws(ByteReader.Problem) {
         let flags: UInt8 = try reader.read()
+        countsValues = flags & 8 != 0
         if flags & 4 != 0 {
             let serial = try reader.readVarint()
             notes.restore(try reader.readArray(), serial: serial)

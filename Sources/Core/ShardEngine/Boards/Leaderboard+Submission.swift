@@ -150,8 +150,7 @@ extension Leaderboard {
     private func applyAttributes(of operation: SubmissionOperation, to member: UInt32) {
         guard !operation.attributes.isEmpty else { return }
         _ = forEachAttribute(in: operation.attributes) { name, value in
-            guard let dimension = form.definition.dimensions.firstIndex(where: { name.elementsEqual($0.utf8) }),
-                !form.definition.runDimensions.contains(form.definition.dimensions[dimension])
+            guard let dimension = form.dimension(named: name), form.playerDimensions.contains(dimension)
             else { return }
             setValue(value, of: member, dimension: dimension, at: operation.at)
         }

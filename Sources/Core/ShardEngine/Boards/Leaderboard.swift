@@ -73,6 +73,7 @@ final class Leaderboard {
         kind = KeyKind(key, definition)
         let members = Members(seed: seed, dimensionCount: definition.dimensions.count)
         members.size.storedBytes = StoredBytes.ofLeaderboard(key)
+        members.priceValues(by: form)
         awake = (
             members, Board(window: nil, season: .allTime, closesAt: .never, rules: form.rules, members: members)
         )
@@ -192,6 +193,7 @@ final class Leaderboard {
         let form = LeaderboardForm(definition, limits: rules.limits)
         share(account?.shared(form) ?? form)
         updatedAt = time
+        awakeMembers?.priceValues(by: form)
         forgetCachedSeasons()
         if definition.expiry != old.expiry || definition.windows != old.windows { findNextExpiry() }
     }

@@ -17,6 +17,10 @@ final class LeaderboardForm {
     /// Whether a column adds up, and so may overflow.
     let hasSums: Bool
     let hasParts: Bool
+    /// The indices of the dimensions that describe the player.
+    let playerDimensions: [Int]
+    /// By the index of the dimension. Nil if it takes any value.
+    private let allowedValues: [Set<[UInt8]>?]
 
     init(_ definition: LeaderboardDefinition, limits: RankForest.Limits) {
         self.definition = definition
@@ -29,6 +33,21 @@ final class LeaderboardForm {
         hasSums = definition.columns.contains { $0.operator == .sum || $0.operator == .count }
         hasParts = !definition.runDimensions.isEmpty
         expires = definition.expiry.idleDays != nil
+        playerDimensions = definition.dimensions.indices.filter {
+            definition.describesPlayer(definition.dimensions[$0])
+        }
+        allowedValues = definition.dimensions.map {
+            definition.allowedValues[$0].map { Set($0.map { Array($0.utf8) }) }
+        }
+    }
+
+    func dimension(named name: some Sequence<UInt8>) -> Int? {
+        definition.dimensions.firstIndex { name.elementsEqual($0.utf8) }
+    }
+
+    /// An empty value stands for none, which is always allowed.
+    func allows(_ value: some Collection<UInt8>, dimension: Int) -> Bool {
+        value.isEmpty || allowedValues[dimension]?.contains(Array(value)) != false
     }
 
     /// Not inlined, because the caller would copy the definition.

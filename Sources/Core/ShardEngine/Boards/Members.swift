@@ -10,7 +10,9 @@ final class Members {
     let dimensionCount: Int
     /// The number of each member's value for each dimension; 0 for none.
     private var values = PagedColumn<UInt32>(absent: 0)
-    private var dictionaries: [ValueDictionary]
+    private(set) var dictionaries: [ValueDictionary]
+    /// Whether `size` includes the values of dimensions. Earlier releases left them out, so an operation turns this on.
+    var countsValues = false
     /// The leaderboard's size. Stored here because all its boards have access to their members.
     var size = LeaderboardSize()
     /// Withdrawn members who may still have entries in stored sealed seasons: the hash of their former name by slot.
@@ -59,8 +61,9 @@ final class Members {
         let attachmentBytes: Int = attachments?.memoryBytes ?? 0
         let journalBytes: Int = renames?.memoryBytes ?? 0
         let indexBytes: Int = seasonIndex?.byMember?.memoryBytes ?? 0
+        let valueBytes: Int = dictionaries.reduce(0) { $0 + $1.memoryBytes }
         return table.memoryBytes + values.memoryBytes + days.memoryBytes + withdrawn.capacity * 16 + notes.memoryBytes
-            + (reviews?.memoryBytes ?? 0) + attachmentBytes + journalBytes + indexBytes
+            + (reviews?.memoryBytes ?? 0) + attachmentBytes + journalBytes + indexBytes + valueBytes
     }
 
     func nameHash(of member: UInt32) -> UInt64 {
@@ -175,21 +178,55 @@ final class Members {
         table.touch(member)
         // The stored copy of the chunk must have the old value.
         if table.hasSetAside { drain() }
+        dictionaries[dimension].moveMember(from: self.value(of: member, dimension: dimension), to: value)
         values[Int(member) * dimensionCount + dimension] = value
         firstDepartureDay = 0
     }
 
     /// Sets a value from a checkpoint.
     func restoreValue(_ value: UInt32, of member: UInt32, dimension: Int) {
+        dictionaries[dimension].moveMember(from: 0, to: value)
         if value != 0 { values[Int(member) * dimensionCount + dimension] = value }
     }
 
-    /// The number of a value; nil if no member has had it.
+    /// The number of a value; nil if it is new or was freed.
     func number(of value: [UInt8], dimension: Int) -> UInt32? { dictionaries[dimension].numbers[value] }
 
     /// The number of a value, assigned now if it's new. Numbers start at 1.
-    func intern(_ value: [UInt8], dimension: Int) -> UInt32 { dictionaries[dimension].intern(value) }
+    func intern(_ value: [UInt8], dimension: Int) -> UInt32 {
+        let before = dictionaries[dimension].storedBytes
+        let number = dictionaries[dimension].intern(value)
+        if countsValues { size.storedBytes += dictionaries[dimension].storedBytes - before }
+        return number
+    }
 
+    /// From now on, `size` includes the other values. Precondition: no entry has one of these.
+    func freeValues(_ numbers: [UInt32], dimension: Int) {
+        if countsValues { size.storedBytes -= storedValueBytes }
+        // Stored rows of withdrawn members may still have the numbers, which loading checks.
+        dictionaries[dimension].free(numbers, isTrimmed: withdrawn.isEmpty)
+        size.storedBytes += storedValueBytes
+        (countsValues, parts) = (true, nil)
+    }
+
+    /// Call this for each new definition.
+    func priceValues(by form: LeaderboardForm) {
+        let before = storedValueBytes
+        for dimension in form.playerDimensions { dictionaries[dimension].treeCount = 1 + form.windowNames.count }
+        if countsValues { size.storedBytes += storedValueBytes - before }
+    }
+
+    var storedValueBytes: Int { dictionaries.reduce(0) { $0 + $1.storedBytes } }
+
+    /// The stored bytes that it takes to give a member or a run this value.
+    func growth(byValue value: [UInt8], dimension: Int) -> Int {
+        guard countsValues, !value.isEmpty, number(of: value, dimension: dimension) == nil else { return 0 }
+        return dictionaries[dimension].price(byteCount: value.count, at: usedValueCount(dimension: dimension))
+    }
+
+    func usedValueCount(dimension: Int) -> Int { dictionaries[dimension].numbers.count }
+
+    /// Includes gaps, as does `valueNames`.
     func valueCount(dimension: Int) -> Int { dictionaries[dimension].names.count }
 
     func valueNames(dimension: Int) -> [[UInt8]] { dictionaries[dimension].names }
@@ -204,20 +241,7 @@ final class Members {
     }
 
     func restoreValueNames(_ names: [[UInt8]], dimension: Int) {
-        for name in names { _ = dictionaries[dimension].intern(name) }
-    }
-}
-
-/// The values of one dimension in order of their first occurrence.
-private struct ValueDictionary {
-    private(set) var names: [[UInt8]] = []
-    private(set) var numbers: [[UInt8]: UInt32] = [:]
-
-    mutating func intern(_ name: [UInt8]) -> UInt32 {
-        if let number = numbers[name] { return number }
-        names.append(name)
-        numbers[name] = UInt32(names.count)
-        return UInt32(names.count)
+        for name in names { dictionaries[dimension].append(name) }
     }
 }
 

@@ -12,6 +12,7 @@ extension Shard {
         try propose(.creation(key), into: &record)
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
+        try requireSupport(for: definition)
         try requireRoomForLeaderboard()
         try quotas.requireBudget(forLeaderboard: key)
         try quotas.requireNoExcess(in: key.project)
@@ -39,6 +40,7 @@ extension Shard {
         if current.isPlainSet { throw .immutable(field: "definition of a plain sorted set") }
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
+        try requireSupport(for: definition)
         let moved = current.eventsMoved(by: definition)
         try checkUnchanged(current, definition, except: moved)
         for event in moved { try checkDates(of: event, in: leaderboard, at: record.time) }
@@ -74,6 +76,10 @@ extension Shard {
         }
         // The rest is for notes about leagues, groups and snapshots.
         try record.reserve(count + settings.records.scoreByteCountMax)
+    }
+
+    func requireSupport(for definition: LeaderboardDefinition) throws(Refusal) {
+        if definition.restrictsScores, !mayWrite(revision: 3) { throw .objection(.olderNodes) }
     }
 
     /// Numbers are never used twice. The last ones are left for what has begun already.
@@ -128,6 +134,7 @@ extension Shard {
         leaderboards[operation.leaderboard] = .resident(leaderboard)
         numbers.insert(key, leaderboard.kind, number: leaderboard.number)
         bookkeeping.addedKeyCount &+= 1
+        values.watches.noteChange(of: key)
         recent.removeAll()
         changed(leaderboard)
     }
@@ -148,7 +155,7 @@ extension Shard {
     func applyDeletion(of number: UInt32, isCounted: Bool = true) {
         guard let residency = leaderboards.removeValue(forKey: number) else { return }
         numbers.remove(residency.key)
-        bookkeeping.deletions.add(residency.key, number: number)
+        dimensionValues.sweeps[number] = nil
         deadlines[number] = nil
         let size: LeaderboardSize
         switch residency {

@@ -51,7 +51,7 @@ extension Shard {
     func requireRoom(toCreate part: LeaderboardPart, of whole: Leaderboard, besides others: [LeaderboardPart] = [])
         throws(Refusal)
     {
-        let count = whole.members.valueCount(dimension: whole.definition.dimensions.firstIndex(of: part.dimension)!)
+        let count = whole.members.usedValueCount(dimension: whole.definition.dimensions.firstIndex(of: part.dimension)!)
         if count + others.count(where: { $0.dimension == part.dimension }) >= settings.partCountMax {
             throw .limitReached(what: "values of dimension \(part.dimension)", limit: settings.partCountMax)
         }
@@ -229,7 +229,7 @@ extension Leaderboard {
     var allParts: [LeaderboardPart] {
         definition.dimensions.enumerated().flatMap { index, dimension in
             guard definition.runDimensions.contains(dimension) else { return [LeaderboardPart]() }
-            return members.valueNames(dimension: index).map {
+            return members.valueNames(dimension: index).filter { !$0.isEmpty }.map {
                 LeaderboardPart(whole: key, dimension: dimension, value: String(decoding: $0, as: UTF8.self))
             }
         }

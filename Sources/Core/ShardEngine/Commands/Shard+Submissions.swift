@@ -23,7 +23,7 @@ extension Shard {
                     attempts?[index].putBack(line)
                     return outcomes.removeSubrange(place...)
                 }
-                if attempts != nil, case .refused = outcomes[place].status { attempts?[index].refuse(line) }
+                attempts?.settle(&outcomes[place], of: index, line: line)
             }
         }
         if let attempts { uploads.finish(attempts, into: &record) }
@@ -145,7 +145,12 @@ extension Shard {
         operation.terms = bytes[submission.terms]
         operation.attachmentByteCount = Int(submission.attachment.count)
         operation.network = network
-        if !operation.attributes.isEmpty { try check(operation.attributes, leaderboard) }
+        if !operation.attributes.isEmpty {
+            try check(operation.attributes, leaderboard.form, passage)
+            if leaderboard.form.hasParts, passage.isChecked {
+                dimensionValues.makeRoom(for: operation.attributes, in: leaderboard, into: &record)
+            }
+        }
         if let key {
             if key.use == .reuse { throw .requestKeyReused }
             (operation.requestKey, operation.fingerprint) = (key.logged, key.fingerprint)
@@ -256,6 +261,7 @@ extension Shard {
         if outcome.losesLead { announceLeaders(after: outcome, in: leaderboard, &record) }
         if hasParts { try submitToParts(operation, of: leaderboard, into: &record) }
         if leaderboard.draft != nil { drafts.enterIntoDraft(operation, outcome, of: leaderboard, into: &record) }
+        if !operation.attributes.isEmpty { dimensionValues.startCounting(in: leaderboard, into: &record) }
     }
 
     /// Applies a submission whose seasons are open, and logs it.
@@ -334,14 +340,19 @@ extension Shard {
         if !strikes.watches.isEmpty { strikes.addToWatches(operation, outcome, of: leaderboard) }
     }
 
-    private func check(_ attributes: UnsafeRawBufferPointer, _ leaderboard: Leaderboard) throws(Refusal) {
-        var unknown = false
-        let isWellFormed = forEachAttribute(in: attributes) { name, _ in
-            if !leaderboard.form.definition.dimensions.contains(where: { name.elementsEqual($0.utf8) }) {
-                unknown = true
+    private func check(_ attributes: UnsafeRawBufferPointer, _ form: LeaderboardForm, _ passage: Passage)
+        throws(Refusal)
+    {
+        var (isUnknown, isUnlisted) = (false, false)
+        let isWellFormed = forEachAttribute(in: attributes) { name, value in
+            if let dimension = form.dimension(named: name) {
+                if !form.allows(value, dimension: dimension) { isUnlisted = true }
+            } else {
+                isUnknown = true
             }
         }
-        if unknown || !isWellFormed { throw .unknownDimension }
+        if isUnknown || !isWellFormed { throw .unknownDimension }
+        if isUnlisted, passage.isChecked { throw .objection(.unlistedValue) }
     }
 }
 

@@ -220,6 +220,8 @@ package struct EventDecoder: Sendable {
             )
         case .requestArchive: _ = try RequestArchiveOperation(from: &reader)
         case .postponeExpiry: _ = try PostponeExpiryOperation(from: &reader)
+        case .freeValues: _ = try FreeValuesOperation(from: &reader)
+        case .dropKeyAccount: _ = try reader.readRun()
         case .feedBarrier: isAwaited = true
         case .attach: _ = try AttachOperation(from: &reader)
         case .tie:

@@ -8,6 +8,7 @@ extension Shard {
     package var atomicSubmissions: AtomicSubmissions { AtomicSubmissions(shard: self) }
     package var attachments: Attachments { Attachments(shard: self) }
     package var bans: Bans { Bans(shard: self) }
+    package var dimensionValues: DimensionValues { DimensionValues(shard: self) }
     package var drafts: Drafts { Drafts(shard: self) }
     var erasureLog: ErasureLog { ErasureLog(shard: self) }
     package var exports: Exports { Exports(shard: self) }
@@ -22,7 +23,7 @@ extension Shard {
     package var tournaments: Tournaments { Tournaments(shard: self) }
     package var transactions: CrossShardTransactions { CrossShardTransactions(shard: self) }
     package var trash: Trash { Trash(shard: self) }
-    var uploads: Uploads { Uploads(shard: self) }
+    package var uploads: Uploads { Uploads(shard: self) }
     package var values: RedisValues { RedisValues(shard: self) }
 
     // Views of the kernel itself.
@@ -37,7 +38,7 @@ extension Shard {
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
         Tournaments.self, Groups.self, Strikes.self, Results.self, Reviews.self, Attachments.self, Drafts.self,
         AtomicSubmissions.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self, ErasureLog.self,
-        Trash.self, ErasureFences.self,
+        Trash.self, DimensionValues.self, ErasureFences.self,
     ]
 
     var components: [any ShardComponent] { Self.componentTypes.map { $0.init(shard: self) } }
@@ -67,6 +68,7 @@ struct ComponentStates: ~Copyable {
     var idempotencyKeys: IdempotencyKeys.State
     var uploads: UploadTable
     var values = RedisValues.State()
+    var dimensionValues: [UInt32: DimensionValues.Sweep] = [:]
     var strikes: [ScoreWatch] = []
     var exports: [FrozenRanking] = []
     var fences = ErasureFences.State()

@@ -141,6 +141,7 @@ extension Shard {
         case .derive: try replay(try DeriveOperation(from: &reader), load)
         case .strike: apply(try prepare(StrikeOperation(from: &reader), load))
         case .postponeExpiry: apply(try prepare(PostponeExpiryOperation(from: &reader), load))
+        case .freeValues: apply(try prepare(FreeValuesOperation(from: &reader), load))
         case .feedBarrier: break
         case .attach:
             let operation = try prepare(AttachOperation(from: &reader), load)
@@ -172,6 +173,7 @@ extension Shard {
         case .user: apply(try UserOperation(from: &reader))
         case .requestArchive: idempotencyKeys.apply(try RequestArchiveOperation(from: &reader))
         case .advanceUpload: uploads.apply(try UploadOperation(from: &reader))
+        case .dropKeyAccount: usage.removeKeyAccount(try reader.readString())
         case .reportUsage: apply(try ReportOperation(from: &reader))
         }
     }

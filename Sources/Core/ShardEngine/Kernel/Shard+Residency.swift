@@ -52,6 +52,7 @@ extension Shard {
     {
         var (missing, seen) = ([MissingPiece](), Set<MissingPiece>())
         var last = Submission.Slice.absent
+        var crowded = Set<UInt32>()
         for index in indices {
             let slice = batch.submissions[index].leaderboard
             let attributes = batch.submissions[index].attributes
@@ -59,7 +60,7 @@ extension Shard {
             if let known, !known.form.hasParts { continue }
             if !attributes.isEmpty {
                 let key = LeaderboardKey(project: project, id: batch.string(slice))
-                let parts = missingParts(of: key, for: Array(batch.text(attributes)))
+                let parts = missingParts(of: key, for: Array(batch.text(attributes)), &crowded)
                 for piece in parts where seen.insert(piece).inserted { missing.append(piece) }
             }
             if slice == last { continue }
@@ -89,8 +90,14 @@ extension Shard {
         return withParts ? missingParts(of: leaderboard) : reviews.missingForRules(of: leaderboard)
     }
 
-    private func missingParts(of key: LeaderboardKey, for attributes: [UInt8]) -> [MissingPiece] {
+    /// - Parameter crowded: the leaderboards whose parts have all been listed
+    private func missingParts(of key: LeaderboardKey, for attributes: [UInt8], _ crowded: inout Set<UInt32>)
+        -> [MissingPiece]
+    {
         guard let leaderboard = inMemory(key), !leaderboard.definition.runDimensions.isEmpty else { return [] }
+        if attributes.withUnsafeBytes({ dimensionValues.isCrowded(leaderboard, for: $0) }) {
+            return crowded.insert(leaderboard.number).inserted ? missingParts(of: leaderboard) : []
+        }
         return attributes.withUnsafeBytes { missingParts(of: leaderboard, for: $0) }
     }
 

@@ -70,6 +70,7 @@ extension Leaderboard {
         // Written last and only if set, so that the hash agrees with that of older versions.
         defer {
             if isOrderedByTime { writer.writeRun("by time") }
+            if members.countsValues { writer.writeRun("values") }
             if !members.withdrawn.isEmpty { writer.writeVarint(UInt64(members.withdrawn.count)) }
             if members.daysFingerprint != 0 { writer.write(members.daysFingerprint) }
             if hasNotes { members.notes.content.write(to: &writer) }

@@ -67,7 +67,6 @@ package final class Shard {
         var storedCount = 0
         /// Increases whenever a leaderboard leaves memory.
         var evictionCount = 0
-        var deletions = DeletionMemory()
     }
 
     /// Where a leaderboard is.
@@ -173,6 +172,7 @@ package final class Shard {
         leaderboards[leaderboard.number] = .resident(leaderboard)
         numbers.insert(leaderboard.key, leaderboard.kind, number: leaderboard.number)
         deadlines[leaderboard.number] = leaderboard.deadline
+        values.watches.noteChange(of: leaderboard.key)
     }
 
     /// Call this after every change of a leaderboard.
@@ -185,6 +185,7 @@ package final class Shard {
         isDirty = true
         quotas.noteScratch(of: leaderboard)
         leaderboard.settle()
+        if !leaderboard.isPlainSet { dimensionValues.noteChange(of: leaderboard) }
     }
 
     /// The record that must be durable before the current contents of `key` can be shown.

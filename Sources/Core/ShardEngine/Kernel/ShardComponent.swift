@@ -38,8 +38,6 @@ enum Payer {
     case project
     /// They count towards no quota, and each project has a fixed allowance.
     case allowance
-    /// They count towards no quota, and only their age or a limit for the whole shard bounds them.
-    case `operator`
 }
 
 /// An operation on more than one kind of state. Throwing refuses a creation, redefinition, re-ranking, undeletion or

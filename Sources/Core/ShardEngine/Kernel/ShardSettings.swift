@@ -25,6 +25,8 @@ package struct ShardSettings: Hashable, Sendable {
     package var partCountMax = LeaderboardPart.countMax
     /// Maximum number of entries in a shard's `UploadTable`.
     package var uploadCountMax = UploadTable.countMax
+    /// Maximum number of a project's API keys whose requests are counted separately.
+    package var keyAccountCountMax = 4096
     /// How long a deleted leaderboard can be brought back. The owner logs it, so nodes may differ.
     package var trashRetention = Duration.zero
 

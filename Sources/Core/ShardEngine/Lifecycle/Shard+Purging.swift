@@ -23,6 +23,7 @@ extension Shard {
         guard batch.isEmpty else { return false }
         let count = record.operationCount
         try propose(.purge(project: project), into: &record)
+        dropKeyAccounts(of: project, beyond: 0, into: &record)
         return record.operationCount == count
     }
 

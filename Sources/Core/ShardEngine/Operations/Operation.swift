@@ -65,6 +65,8 @@ enum OperationTag: UInt8 {
     case setEvent = 78
     case unmark = 79
     case setEntries = 80
+    case freeValues = 81
+    case dropKeyAccount = 82
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

@@ -112,7 +112,6 @@ package struct Keyspace {
         shard.leaderboards[set.number] = nil
         shard.numbers.remove(old)
         shard.deadlines[set.number] = nil
-        shard.bookkeeping.deletions.add(old, number: set.number)
         let account = shard.usage.account(of: new.project)
         account.countDeletion(of: old, set.kind)
         set.rename(to: new, createdAt: shard.time)

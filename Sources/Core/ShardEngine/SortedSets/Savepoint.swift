@@ -21,12 +21,10 @@ final class Savepoint {
     fileprivate init(of account: UsageAccount, in shard: Shard) {
         self.shard = shard
         let (counters, time, isDirty) = (account.counters, shard.time, shard.isDirty)
-        let (deletions, watches, retiredCount) = (
-            shard.bookkeeping.deletions, shard.values.watches, shard.checkpoints.pendingRetirements.count
-        )
+        let (watches, retiredCount) = (shard.values.watches, shard.checkpoints.pendingRetirements.count)
         resets.append {
             (account.counters, shard.time, shard.isDirty) = (counters, time, isDirty)
-            (shard.bookkeeping.deletions, shard.values.watches) = (deletions, watches)
+            shard.values.watches = watches
             shard.checkpoints.pendingRetirements.removeSubrange(retiredCount...)
         }
     }

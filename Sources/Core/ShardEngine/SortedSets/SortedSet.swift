@@ -208,30 +208,9 @@ extension Keyspace {
             return .present(number: set.number, changeCount: set.changeCount, set.allTime.content)
         }
         // An expired set has the same fingerprint as after its deletion, which clients can't distinguish.
-        let lastDeleted = shard.numbers[key] ?? shard.bookkeeping.deletions.last(of: key)
         let value = shard.values.value(key, at: now)
         return .present(
-            number: lastDeleted, changeCount: shard.values.watches.stamp(of: key, record: shard.recordInTheMaking),
+            number: 0, changeCount: shard.values.watches.stamp(of: key, record: shard.recordInTheMaking),
             ContentHasher(seed: value == nil ? 0 : 1).finalize())
     }
-}
-
-/// Recently deleted keys, so that a set that was created and deleted isn't mistaken for one that never existed.
-struct DeletionMemory {
-    private var deletions: [LeaderboardKey: UInt32] = [:]
-    /// Keys of sets that were deleted before this one are forgotten.
-    private var forgotten: UInt32 = 0
-    private static let keyCountMax = 1024
-
-    mutating func add(_ key: LeaderboardKey, number: UInt32) {
-        if deletions.count >= Self.keyCountMax {
-            deletions = [:]
-            forgotten = number
-        }
-        deletions[key] = number
-    }
-
-    /// The number of the key's last deleted set. May occasionally be that of another deleted set, but never that of an
-    /// existing one.
-    func last(of key: LeaderboardKey) -> UInt32 { deletions[key] ?? forgotten }
 }

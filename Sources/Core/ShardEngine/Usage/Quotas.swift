@@ -92,6 +92,10 @@ package struct Quotas {
     /// The entries and parts that a submission adds.
     func growth(by operation: SubmissionOperation, in leaderboard: Leaderboard) -> Holdings {
         var growth = leaderboard.growth(by: operation, leaderboard.members.table.find(operation.user))
+        _ = forEachAttribute(in: operation.attributes) { name, value in
+            guard let dimension = leaderboard.form.dimension(named: name) else { return }
+            growth.storedBytes += leaderboard.members.growth(byValue: Array(value), dimension: dimension)
+        }
         for part in leaderboard.parts(of: operation.attributes) {
             if let number = shard.number(of: part, in: leaderboard) {
                 let existing = shard.residentLeaderboard(number)
@@ -168,7 +172,9 @@ extension Leaderboard {
         let perMember = StoredBytes.ofMember(nameByteCount: operation.user.count)
         let rowsMax = 1 + form.definition.windows.count
         let partsMax = operation.attributes.isEmpty ? 0 : form.definition.runDimensions.count
-        let bytesMax = (1 + partsMax) * (rowsMax * perRow + perMember) + partsMax * LeaderboardPart.storedBytesMax
+        let bytesMax =
+            (1 + partsMax) * (rowsMax * perRow + perMember) + partsMax * LeaderboardPart.storedBytesMax
+            + (operation.attributes.isEmpty ? 0 : StoredBytes.ofValuesMax)
         return Holdings(entries: (1 + partsMax) * rowsMax, storedBytes: bytesMax)
     }
 

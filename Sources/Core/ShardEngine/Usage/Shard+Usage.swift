@@ -17,12 +17,29 @@ extension Shard {
             let limited = ReportedUsage(
                 project: report.project, reads: min(report.reads, ReportedUsage.countMax),
                 requests: min(report.requests, ReportedUsage.countMax))
+            if usage[report.project] == nil, usage.count >= settings.keyAccountCountMax {
+                let project = ReportedUsage.owner(ofAccount: report.project).project
+                dropKeyAccounts(of: project, beyond: settings.keyAccountCountMax - 1, into: &record)
+            }
             apply(log(ReportOperation(limited), into: &record))
+        }
+    }
+
+    /// Drops some request counters of API keys, the longest idle first. Operation 82 has just the name of one.
+    func dropKeyAccounts(of project: String, beyond keptCount: Int, into record: inout RecordBuilder) {
+        var accounts = usage.keyAccounts(of: project)
+        guard accounts.count > keptCount, mayWrite(revision: 3) else { return }
+        accounts.sort { ($0.reportedAt, $0.project) < ($1.reportedAt, $1.project) }
+        for account in accounts.dropLast(keptCount).prefix(64) where record.hasSpareRoom {
+            begin(.dropKeyAccount, in: &record)
+            record.writer.writeRun(account.project)
+            usage.removeKeyAccount(account.project)
         }
     }
 
     func apply(_ operation: ReportOperation) {
         let account = account(of: operation.report.project)
+        account.reportedAt = time
         account.counters.readsReported &+= operation.report.reads
         account.counters.requestsReported &+= operation.report.requests
         isDirty = true

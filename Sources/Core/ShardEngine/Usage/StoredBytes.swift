@@ -8,6 +8,8 @@ internal import RankTrees
 ///     a member of it                16 and the bytes of the name, once for all its boards
 ///     a row of a board              32, 8 for each column after the first, 4 for each dimension, and its metadata's
 ///     bytes
+///     a value of a dimension        64 and its bytes, or 8 for its gap; the first 64 come with the leaderboard
+///     its rank trees               512 for all-time and for each window, if the dimension describes the player
 ///     a note                        its bytes
 ///     an attachment                 its bytes, once for all boards
 enum StoredBytes {
@@ -15,6 +17,13 @@ enum StoredBytes {
 
     @inline(__always)
     static func ofMember(nameByteCount: Int) -> Int { 16 + nameByteCount }
+
+    static func ofValue(byteCount: Int, at index: Int, treeCount: Int) -> Int {
+        index < 64 ? 0 : byteCount == 0 ? 8 : 64 + byteCount + 512 * treeCount
+    }
+
+    /// Upper bound for the new values of one score.
+    static var ofValuesMax: Int { 20 << 10 }
 
     static func ofEntry(columns: Int, dimensions: Int) -> Int { 32 + 8 * (columns - 1) + 4 * dimensions }
 }
@@ -39,6 +48,7 @@ extension Leaderboard {
             size.storedBytes += StoredBytes.ofMember(nameByteCount: members.table.withName(of: member) { $0.count })
         }
         size.storedBytes += members.attachments?.byteCount ?? 0
+        if members.countsValues { size.storedBytes += members.storedValueBytes }
         size.add(rows: allTime.count, of: rules, metadata: allTime.metadata)
         for slot in seasons where !slot.isDraft {
             // Entries of withdrawn members remain in stored sealed seasons.

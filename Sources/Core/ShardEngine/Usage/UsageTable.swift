@@ -5,6 +5,8 @@ import ShardModel
 final class UsageAccount {
     let project: String
     var counters = UsageCounters()
+    /// When a gateway last reported requests. Not stored.
+    var reportedAt = Timestamp(milliseconds: .min)
     /// The sum over the project's leaderboards in this shard.
     var holdings = Holdings() {
         didSet {
@@ -86,7 +88,17 @@ struct UsageTable {
 
     subscript(project: String) -> UsageAccount? { accounts[project] }
 
-    /// Accounts are never removed, because leaderboards refer to them.
+    /// The accounts of a project's API keys, unsorted.
+    func keyAccounts(of project: String) -> [UsageAccount] {
+        let prefix = Array("\(project)/".utf8)
+        return accounts.values.filter { $0.project.utf8.starts(with: prefix) }
+    }
+
+    mutating func removeKeyAccount(_ name: String) {
+        if ReportedUsage.owner(ofAccount: name).key != nil { accounts[name] = nil }
+    }
+
+    /// Those of projects are never removed, because leaderboards refer to them.
     mutating func account(of project: String) -> UsageAccount {
         if let account = accounts[project] { return account }
         let account = UsageAccount(project: project, residents: residents)

@@ -18,7 +18,7 @@ struct BoardDifference {
     init(from old: JSONValue, to new: JSONValue) {
         columns(old[list: "columns"], new[list: "columns"])
         compare("tie", old[field: "tie"], new[field: "tie"], isPossible: false)
-        compare("dimensions", old[field: "dimensions"], new[field: "dimensions"], isPossible: false)
+        dimensions(old[list: "dimensions"], new[list: "dimensions"])
         windows(old[list: "windows"], new[list: "windows"])
         for name in ["idle_days", "seasons_kept"] {
             compare(
@@ -26,8 +26,18 @@ struct BoardDifference {
             )
         }
         tournament(old[field: "tournament"], new[field: "tournament"])
-        for name in ["title", "builds", "rewards", "hold_claims", "groups"] {
+        for name in ["title", "builds", "rewards", "hold_claims", "groups", "max_attachment_bytes"] {
             compare(name, old[field: name], new[field: name], isPossible: true)
+        }
+    }
+
+    private mutating func dimensions(_ old: [JSONValue], _ new: [JSONValue]) {
+        func shape(_ dimension: JSONValue) -> JSONValue {
+            dimension[field: "of"] == .string("run") ? dimension.without(["values"]) : dimension["name"] ?? dimension
+        }
+        compare("dimensions", .array(old.map(shape)), .array(new.map(shape)), isPossible: false)
+        for (old, new) in zip(old, new) {
+            compare("\((new["name"] ?? new).cell).values", old[field: "values"], new[field: "values"], isPossible: true)
         }
     }
 

@@ -34,7 +34,9 @@ struct Replays: AsyncParsableCommand {
 
         /// An outdated file can change prizes without moving anybody.
         private func reportChanges(from old: JSONValue, to new: JSONValue) {
-            for name in ["rewards", "hold_claims", "tournament", "groups", "expire"]
+            for name in [
+                "rewards", "hold_claims", "tournament", "groups", "expire", "dimensions", "max_attachment_bytes",
+            ]
             where old[field: name] != new[field: name] {
                 let change = "\(name) from \(old[field: name]) to \(new[field: name])"
                 Output.remark("Adopting also changes \(Output.printable(change)).\n")

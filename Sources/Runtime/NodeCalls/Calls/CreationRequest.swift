@@ -46,9 +46,17 @@ extension LeaderboardDefinition {
 }
 
 extension LeaderboardService {
+    /// Whether all nodes can read a definition that `restrictsScores`.
+    package var canRestrictScores: Bool { clusterSupports(revision: 3) && !hasOlderRegions }
+
+    package func requireSupport(for definition: LeaderboardDefinition) throws(ServiceError) {
+        if definition.restrictsScores, !canRestrictScores { throw .refused(.objection(.olderNodes)) }
+    }
+
     package func create(
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition
     ) async throws(ServiceError) -> Positioned<LeaderboardDescription> {
-        try await apply(CreationRequest(key, definition))
+        try requireSupport(for: definition)
+        return try await apply(CreationRequest(key, definition))
     }
 }

@@ -24,6 +24,7 @@ extension LeaderboardService {
     package func update(
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition, replacing version: UInt32
     ) async throws(ServiceError) -> Positioned<LeaderboardDescription> {
-        try await apply(UpdateRequest(key: key, replacedVersion: version, definition: definition))
+        try requireSupport(for: definition)
+        return try await apply(UpdateRequest(key: key, replacedVersion: version, definition: definition))
     }
 }

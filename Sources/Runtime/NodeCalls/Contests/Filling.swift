@@ -77,7 +77,10 @@ extension SubmissionBatch {
             let score = Int.random(in: scores.clamped(to: column.wholeNumbers), using: &chance)
             submission.score.append(.integer(Int64(score)))
         }
-        let texts = definition.dimensions.flatMap { [$0, "\($0.prefix(32))-\(number % 5 + 1)"] }
+        let texts = definition.dimensions.flatMap { name -> [String] in
+            if let values = definition.allowedValues[name] { return [name, values[number % values.count]] }
+            return [name, "\(name.prefix(32))-\(number % 5 + 1)"]
+        }
         submission.attributes = append(texts.flatMap { [UInt8($0.utf8.count)] + $0.utf8 })
         if definition.contest.builds.isRequired { changeTerms(of: &submission) { $0.build = "made-up" } }
         submissions.append(submission)

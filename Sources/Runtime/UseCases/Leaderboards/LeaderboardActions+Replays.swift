@@ -14,6 +14,7 @@ extension LeaderboardActions {
         }
         let problems = current.draftProblems(of: replay.draft)
         guard problems.isEmpty else { throw ServiceError.refused(.invalidDefinition(problems)) }
+        try service.requireSupport(for: replay.draft)
         var replay = replay
         replay.current = current
         let ids = replay.progress.withoutUsers.compactMap(EventDocument.name(of:))

@@ -70,6 +70,9 @@ struct DefinitionFields {
             form.toggle(
                 "build_required", "Game build with each score", &definition.contest.builds.isRequired, off: "optional",
                 on: "required")
+            limit(
+                "max_attachment_bytes", "Largest attachment, in bytes", &definition.attachmentByteCountMax,
+                hint: "For replays and ghosts. Empty allows 1 MiB, and 0 none.")
         }
         (definition.columns, definition.notations) = (rows.map(\.0), [:])
         for (index, row) in rows.enumerated() { definition.notations[index] = row.1 }
@@ -104,23 +107,33 @@ struct DefinitionFields {
 
     /// Returns the dimensions that groups and cohorts can use.
     private func dimensions(_ definition: inout LeaderboardDefinition) -> References {
-        var rows = definition.dimensions.map { (name: $0, isOfRun: definition.runDimensions.contains($0)) }
+        var rows = definition.dimensions.map {
+            (name: $0, isOfRun: definition.runDimensions.contains($0), values: definition.allowedValues[$0])
+        }
         if exists, rows.isEmpty { return [] }
         var keys: [String] = []
         let list = FormBinder.List(
-            field: "dimensions", title: "Dimension", countMax: LeaderboardDefinition.dimensionCountMax,
-            blanks: [("Add a dimension", (name: "country", isOfRun: false))])
+            field: "dimensions", title: "Dimension", countMax: LeaderboardDefinition.dimensionCountMax, isFixed: exists,
+            blanks: [("Add a dimension", (name: "country", isOfRun: false, values: [String]?.none))])
         form.section("Dimensions", "Each value of a dimension, such as a country, clan or track, has its own ranking.")
         {
-            form.locked(if: exists) {
-                keys = form.list(list, &rows) { row, _ in
+            keys = form.list(list, &rows) { row, _ in
+                form.locked(if: exists) {
                     form.input("name", "Name", &row.name, .plain)
                     form.toggle("run", "Describes", &row.isOfRun, off: "the player", on: "the run")
+                }
+                if exists, definition.isCohort(row.name) { return }
+                form.wide {
+                    form.input(
+                        "values", "Allowed values", &row.values, FieldFormat.dimensionValues.optional,
+                        hint: "Separated by commas. If this is empty, any player can add a value.")
                 }
             }
         }
         definition.dimensions = rows.map(\.name)
         definition.runDimensions = Set(rows.filter(\.isOfRun).map(\.name))
+        definition.allowedValues = [:]
+        for row in rows { definition.allowedValues[row.name] = row.values }
         return zip(keys, rows).filter { !$1.isOfRun && !(exists && definition.isCohort($1.name)) }
             .map { ($0, $1.name, $1.name) }
     }

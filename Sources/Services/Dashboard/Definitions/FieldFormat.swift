@@ -33,6 +33,26 @@ extension FieldFormat<[String]> {
             text: { $0.joined(separator: ", ") },
             parse: { $0.split(separator: ",").map { $0.split(separator: " ").joined(separator: " ") } })
     }
+
+    /// Like `names`, or a JSON array if that would change a value, such as one with a comma.
+    static var dimensionValues: Self {
+        func written(_ values: [String]) -> String {
+            let isPlain = values.allSatisfy { value in
+                !value.contains(",") && !value.hasPrefix("[")
+                    && value.split(whereSeparator: \.isWhitespace).joined(separator: " ") == value
+            }
+            return isPlain ? names.text(values) : JSONValue.strings(values).description
+        }
+        return Self(text: written) { text in
+            guard text.hasPrefix("[") else { return try names.parse(text) }
+            let problem = AdminProblem(
+                .invalidFields, "Enter values with commas between them, or a JSON array of strings.")
+            guard case .array(let elements)? = Array(text.utf8).withUnsafeBytes({ try? JSONValue($0) }) else {
+                throw problem
+            }
+            return try elements.map { if case .string(let value) = $0 { value } else { throw problem } }
+        }
+    }
 }
 
 extension FieldFormat<Int> {

@@ -49,6 +49,7 @@ enum Template: String, CaseIterable {
             definition.contest.groups = [clans]
         }
         definition.title = about.title
+        definition.attachmentByteCountMax = 64 << 10
         definition.windows = [WindowDefinition(name: Self.window, schedule: .every(.weekly), timeZone: timeZone)]
         return definition
     }

@@ -47,8 +47,10 @@ struct DefinitionPage: DashboardPage {
         if let path = context.form["copy"] ?? context.query["copy"] { return try await copy(of: path, context) }
         let name = context.form["template"] ?? context.query["template"] ?? Template.blank.rawValue
         guard let template = Template(rawValue: name) else { throw AdminProblem.notFound }
+        var original = template.definition(in: context.project.settings.zone.id)
+        if !context.service.canRestrictScores { original.attachmentByteCountMax = nil }
         return Self(
-            state: context.state, original: template.definition(in: context.project.settings.zone.id),
+            state: context.state, original: original,
             originalID: template.about.id, source: ("template", name))
     }
 

@@ -16,6 +16,9 @@ extension LeaderboardDefinition {
         ]
         if let title { members.insert(JSONValue.Member("title", .string(title)), at: 0) }
         if !expiry.isEmpty { members.append(JSONValue.Member("expire", expiry.json)) }
+        if let limit = attachmentByteCountMax {
+            members.append(JSONValue.Member("max_attachment_bytes", .integer(limit)))
+        }
         return members + contest.members
     }
 
@@ -43,7 +46,10 @@ extension LeaderboardDefinition {
     }
 
     private func json(ofDimension name: String) -> JSONValue {
-        runDimensions.contains(name) ? ["name": .string(name), "of": .string("run")] : .string(name)
+        let (isOfRun, values) = (runDimensions.contains(name), allowedValues[name])
+        guard isOfRun || values != nil else { return .string(name) }
+        let json: JSONValue = ["name": .string(name), "of": word(isOfRun, DefinitionWords.owners)]
+        return json.adding("values", values.map { JSONValue.strings($0) })
     }
 }
 

@@ -40,11 +40,13 @@ extension ObjectReader {
             tie: choice("tie", DefinitionWords.ties) ?? .first,
             windows: objects("windows", countMax: LeaderboardDefinition.windowCountMax) { $0.window() })
         for (name, value) in list("dimensions", countMax: LeaderboardDefinition.dimensionCountMax) ?? [] {
-            guard case (let dimension?, let describesRun) = dimension(value, at: name) else { continue }
+            guard case (let dimension?, let describesRun, let values) = dimension(value, at: name) else { continue }
             definition.dimensions.append(dimension)
+            definition.allowedValues[dimension] = values
             if describesRun { definition.runDimensions.insert(dimension) }
         }
         definition.title = text("title")
+        definition.attachmentByteCountMax = integer("max_attachment_bytes")
         for (index, part) in (columns ?? []).enumerated() { definition.notations[index] = part.notation }
         definition.expiry = object("expire") { $0.expiry() } ?? Expiry()
         readContest(into: &definition)
@@ -104,9 +106,19 @@ extension ObjectReader {
     }
 
     /// A dimension that is only a name describes the player.
-    private func dimension(_ value: JSONValue, at name: String) -> (name: String?, describesRun: Bool) {
-        guard case .object = value else { return (required(text(value, at: name), at: name), false) }
-        return object(value, at: name) { ($0.requiredText("name"), $0.choice("of", DefinitionWords.owners) ?? false) }
+    private func dimension(_ value: JSONValue, at name: String) -> (
+        name: String?, describesRun: Bool, values: [String]?
+    ) {
+        guard case .object = value else { return (required(text(value, at: name), at: name), false, nil) }
+        return object(value, at: name) {
+            ($0.requiredText("name"), $0.choice("of", DefinitionWords.owners) ?? false, $0.allowedValues())
+        }
+    }
+
+    private func allowedValues() -> [String]? {
+        list("values", countMax: LeaderboardDefinition.allowedValueCountMax)?.compactMap {
+            required(text($0.value, at: $0.name), at: $0.name)
+        }
     }
 
     private func expiry() -> Expiry { Expiry(idleDays: integer("idle_days"), seasonsKept: integer("seasons_kept")) }

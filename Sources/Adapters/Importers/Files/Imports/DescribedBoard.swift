@@ -22,10 +22,15 @@ package struct DescribedBoard: Decodable, Sendable {
         let name: String
         let isOfRun: Bool
 
+        private struct Fields: Decodable {
+            let name: String
+            let of: String?
+        }
+
         init(from decoder: any Decoder) throws {
-            let fields = try? [String: String](from: decoder)
-            name = try fields?["name"] ?? String(from: decoder)
-            isOfRun = fields?["of"] == "run"
+            let fields = try? Fields(from: decoder)
+            name = try fields?.name ?? String(from: decoder)
+            isOfRun = fields?.of == "run"
         }
     }
 

@@ -21,6 +21,9 @@ extension Attachments {
     func requireRoom(forAttachmentOf operation: SubmissionOperation, in whole: Leaderboard, within share: StorageShare?)
         throws(Refusal)
     {
+        if let limit = whole.form.definition.attachmentByteCountMax, operation.attachmentByteCount > limit {
+            throw .limitReached(what: "bytes in an attachment of this leaderboard", limit: limit)
+        }
         let windows = whole.form.definition.windows
         var growth = try whole.attachmentGrowth(by: operation, windows: windows)
         for part in whole.parts(of: operation.attributes) {

@@ -13,6 +13,7 @@ package struct Drafts {
     ) throws(Refusal) {
         let leaderboard = try shard.resident(key, at: record.time)
         if leaderboard.draft?.state.id == id { return }
+        try shard.requireSupport(for: plan.rules)
         let base = plan.base ?? leaderboard.definition
         let (old, new) = plan.adoptedAt == nil ? (base, plan.rules) : (plan.rules, base)
         guard !leaderboard.isPlainSet, [old, new].allSatisfy(leaderboard.definition.hasSameShape) else {

@@ -96,9 +96,8 @@ extension ExportPage {
         // A closed season may be older than a dimension.
         for (index, name) in definition.dimensions.prefix(rows.first?.values.count ?? 0).enumerated()
         where !definition.runDimensions.contains(name) && !definition.isCohort(name) {
-            let names = rows.map { leaderboard.members.valueName($0.values[index], dimension: index) }
             dimensions.append(name)
-            values.append(names.map { String(decoding: $0, as: UTF8.self) })
+            values.append(rows.map { String(decoding: $0.values[index], as: UTF8.self) })
         }
     }
 }
@@ -111,9 +110,9 @@ extension Exports: ShardComponent {
         switch event {
         case .projectErasure(let erasure):
             for export in frozen where export.project == erasure.project { export.omit(erasure.user) }
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
-            .purge:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure:
             break
+        case .purge(let project): frozen.removeAll { $0.project == project }
         }
     }
 

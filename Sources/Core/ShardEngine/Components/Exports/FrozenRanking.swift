@@ -8,8 +8,8 @@ import ShardModel
 /// It isn't shard state: nothing logs or stores it.
 /// Invariant: each slot of `order` is in `preserved`, or has the same entry in the board except for its key.
 final class FrozenRanking {
-    /// An entry, with the number of its value for each dimension.
-    typealias Row = (entry: Entry, values: [UInt32])
+    /// An entry, with its value of each dimension. Numbers of values could be reused meanwhile.
+    typealias Row = (entry: Entry, values: [[UInt8]])
 
     let project: String
     let request: ExportRequest.Identity
@@ -93,6 +93,7 @@ extension Board {
 
     fileprivate func row(at slot: UInt32) -> FrozenRanking.Row? {
         guard ranking.forest.contains(slot) else { return nil }
-        return (BoardView.entry(slot, rank: Rank(0), true, in: self), slices.map { $0.forest.tree(of: slot) ?? 0 })
+        let values = slices.indices.map { members.valueName(slices[$0].forest.tree(of: slot) ?? 0, dimension: $0) }
+        return (BoardView.entry(slot, rank: Rank(0), true, in: self), values)
     }
 }

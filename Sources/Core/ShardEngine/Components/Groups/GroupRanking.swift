@@ -52,8 +52,9 @@ final class GroupRanking {
     func settle(in ranking: Ranking, kept new: [UInt32: [UInt32]], name: (_ group: UInt32) -> [UInt8]) {
         changed.formUnion(Set(kept.keys).union(new.keys).filter { kept[$0] != new[$0] })
         kept = new
+        // All of them first, because the name of an empty one may have been freed.
+        for group in changed { _ = order.remove(group) }
         for group in changed {
-            _ = order.remove(group)
             let keptKeys = countedKeptKeys(of: group, in: ranking)
             let count = countedCount(of: group, in: ranking) + keptKeys.count
             var total = sums[group] ?? sum(of: group, in: ranking)

@@ -59,14 +59,23 @@ package struct Groups {
         let leaderboard = try shard.defined(key, at: record.time)
         let definition = leaderboard.definition
         guard let dimension = membership.dimension ?? definition.contest.groups.first?.dimension,
-            definition.describesPlayer(dimension),
+            let index = definition.dimensions.firstIndex(of: dimension), definition.describesPlayer(dimension),
             !definition.isCohort(dimension)
         else { throw .unknownDimension }
         if leaderboard.value(of: membership.user, dimension: dimension) == membership.group { return }
-        if !leaderboard.kind.isPart, leaderboard.members.find(membership.user) == nil {
-            try leaderboard.account?.require(
-                Holdings(storedBytes: StoredBytes.ofMember(nameByteCount: membership.user.count)))
+        guard leaderboard.form.allows(membership.group, dimension: index) else { throw .objection(.unlistedValue) }
+        var growth = leaderboard.members.growth(byValue: membership.group, dimension: index)
+        if leaderboard.members.find(membership.user) == nil {
+            growth += StoredBytes.ofMember(nameByteCount: membership.user.count)
         }
+        if !leaderboard.kind.isPart { try leaderboard.account?.require(Holdings(storedBytes: growth)) }
+        try change(membership, of: dimension, in: leaderboard, into: &record)
+    }
+
+    private func change(
+        _ membership: GroupMembership, of dimension: String, in leaderboard: Leaderboard,
+        into record: inout RecordBuilder
+    ) throws(Refusal) {
         try shard.takeDueSnapshots(of: leaderboard, into: &record)
         try lockGroupsAtEnd(in: leaderboard, into: &record)
         shard.carryOut(
@@ -74,6 +83,7 @@ package struct Groups {
                 leaderboard: leaderboard.number, user: membership.user, dimension: dimension, group: membership.group,
                 at: membership.at ?? leaderboard.time(at: record.time)),
             into: &record)
+        shard.dimensionValues.startCounting(in: leaderboard, into: &record)
         // An expired player who joins a group is back, and must not be forgotten with their last season.
         guard let member = leaderboard.members.find(membership.user),
             leaderboard.allTime.slot(of: member) == nil, leaderboard.members.days[Int(member)] != 0
@@ -107,7 +117,10 @@ package struct Groups {
         guard let end = ends.filter({ $0 <= now }).max() else { return }
         do { guard try leaderboard.accepts(operation, of: member) else { return } } catch { throw .score(error) }
         try lockGroupsAtEnd(in: leaderboard, into: &record)
-        if operation.at < end { for change in changes { try setGroup(change, leaderboard.key, into: &record) } }
+        for membership in changes where operation.at < end {
+            guard let dimension = membership.dimension else { continue }
+            try change(membership, of: dimension, in: leaderboard, into: &record)
+        }
     }
 
     /// Marks the seasons that are open beyond their end, so that later changes of membership leave them alone.

@@ -34,6 +34,7 @@ extension IdempotencyKeys {
             shard.checkpoints.pendingRetirements += StoredPiece.requests(
                 archive.projects.removeValue(forKey: project)?.serials ?? [])
         case .expire: break
+        case .purgeRecent(let project): requests.removeAll(withPrefix: Array(project.utf8) + [0])
         }
     }
 

@@ -5,6 +5,7 @@ import ShardModel
 ///   1   varint bytes
 ///   2   run project
 ///   3   nothing
+///   4   run project
 enum RequestArchiveOperation: LoggedOperation {
     var tag: OperationTag { .requestArchive }
     /// Sets each project's limit. From the first one on, new request keys go to the archive.
@@ -13,6 +14,8 @@ enum RequestArchiveOperation: LoggedOperation {
     case purge(project: String)
     /// Only advances the time of an idle shard, so that its keys expire.
     case expire
+    /// Drops a deleted project's keys from the `RequestTable`.
+    case purgeRecent(project: String)
 
     func write(to writer: inout ByteWriter) {
         switch self {
@@ -21,6 +24,7 @@ enum RequestArchiveOperation: LoggedOperation {
             writer.writeVarint(UInt64(byteCount))
         case .purge(let project): writer.write(case: 2, .text(project))
         case .expire: writer.write(case: 3)
+        case .purgeRecent(let project): writer.write(case: 4, .text(project))
         }
     }
 
@@ -29,6 +33,7 @@ enum RequestArchiveOperation: LoggedOperation {
         case 1: self = .limit(byteCount: try reader.readCount(atMost: .max))
         case 2: self = .purge(project: try reader.readString())
         case 3: self = .expire
+        case 4: self = .purgeRecent(project: try reader.readString())
         default: throw .invalid("kind of change to request keys")
         }
     }

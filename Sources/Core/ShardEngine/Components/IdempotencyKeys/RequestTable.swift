@@ -107,6 +107,8 @@ struct RequestTable: ~Copyable {
         while count > 0, oldest.time.advanced(by: horizon) <= now { forgetOldest() }
     }
 
+    mutating func removeAll(withPrefix prefix: [UInt8]) { rebuild(keeping: { !$0.starts(with: prefix) }, { _ in nil }) }
+
     /// Adapts stored outcomes to a new definition, because they refer to windows by index. Removes those of deleted
     /// windows.
     mutating func rewrite(
@@ -252,9 +254,10 @@ struct RequestTable: ~Copyable {
     }
 
     /// Rebuilds the table, with new outcomes where `change` returns one.
-    private mutating func rebuild(_ change: (Answer) -> [UInt8]?) {
+    private mutating func rebuild(keeping isKept: ([UInt8]) -> Bool = { _ in true }, _ change: (Answer) -> [UInt8]?) {
         var rebuilt = RequestTable(horizon: horizon, countMax: countMax)
         forEachAnswer { key, answer in
+            guard isKept(key) else { return }
             var answer = answer
             answer.outcome = change(answer) ?? answer.outcome
             rebuilt.add(answer, for: key, hash: Self.hash(key), at: answer.time)

@@ -43,27 +43,30 @@ extension RedisValues {
     }
 }
 
-/// Tells WATCH whether a key's value has changed, even back to what it was.
+/// Tells WATCH whether a key without a sorted set has changed, even back to what it was.
 ///
-/// Only keys that were asked about are followed. When they get too many, the older half is forgotten, and counts as changed.
+/// Only keys that were asked about are followed. When they get too many, the project with the most loses its oldest, which
+/// counts as changed.
 struct ValueWatches {
-    private var stamps: [LeaderboardKey: UInt64] = [:]
-    private var olderStamps: [LeaderboardKey: UInt64] = [:]
+    /// A key costs 1, and 1 more for each 128 bytes.
+    private var stamps = FairShare<String>.Table<LeaderboardKey, UInt64>(capacity: Self.capacity)
     /// Begins where no earlier owner of the shard has been.
     private var last: UInt64 = 0
-    private static let halfCountMax = 8192
-
-    var isWatching: Bool { !stamps.isEmpty || !olderStamps.isEmpty }
+    private(set) var isWatching = false
+    static let capacity = 16_384
 
     /// - Parameter record: the number of the shard's next record
     mutating func stamp(of key: LeaderboardKey, record: UInt64) -> UInt64 {
-        if let stamp = stamps[key] { return stamp }
         last = max(last &+ 1, record &<< 24)
-        let stamp = olderStamps.removeValue(forKey: key) ?? last
-        if stamps.count >= Self.halfCountMax { (olderStamps, stamps) = (stamps, [:]) }
-        stamps[key] = stamp
+        let stamp = stamps[key] ?? last
+        stamps.set(stamp, for: key, owner: key.project, cost: 1 + key.id.utf8.count / 128)
+        isWatching = true
         return stamp
     }
 
-    mutating func noteChange(of key: LeaderboardKey) { (stamps[key], olderStamps[key]) = (nil, nil) }
+    mutating func noteChange(of key: LeaderboardKey) {
+        if isWatching, stamps.remove(key) != nil { isWatching = stamps.count > 0 }
+    }
+
+    mutating func removeAll(of project: String) { stamps.removeAll { key, _ in key.project == project } }
 }

@@ -26,6 +26,12 @@ package struct Tournaments {
     {
         let round = try round(of: key, at: record.time)
         guard round.seat(of: user) == nil else { return }
+        let form = round.leaderboard.form
+        if let match, let name = round.rules.match, let dimension = form.dimension(named: name.utf8),
+            !form.allows(match, dimension: dimension)
+        {
+            throw .objection(.unlistedValue)
+        }
         let seating = try round.newSeat(for: user, match: match)
         try round.leaderboard.account?.require(Holdings(storedBytes: user.count + seating.seat.encoded.count))
         store(seating, of: user, in: round, &record)

@@ -40,7 +40,7 @@ extension Trash {
         shard.numbers.remove(old)
         account.countDeletion(of: old, oldKind)
         account.countCreation(of: new, leaderboard.kind)
-        if oldKind == .leaderboard { shard.bookkeeping.deletions.add(old, number: leaderboard.number) }
+        shard.values.watches.noteChange(of: new)
         if leaderboard.kind == .leaderboard, leaderboard.reviewSummary != nil { shard.reviews.listAsReviewed(new) }
         shard.recent.removeAll()
         shard.changed(leaderboard)

@@ -40,11 +40,12 @@ struct UploadAttempt {
     }
 
     /// What to log. The progress is renewed with every block, so that it expires last.
-    func operations(for table: UploadTable) -> [UploadOperation] {
+    ///
+    /// - Parameter blockCountMax: how many new blocks the table takes
+    func operations(blockCountMax: Int) -> [UploadOperation] {
         var operations: [UploadOperation] = []
         for (index, block) in blocks.sorted(by: { $0.key < $1.key }) where block.refused != block.stored {
-            // Leaves most of the table to the progress of uploads.
-            guard block.stored != 0 || table.count + operations.count < table.capacity / 4 else { continue }
+            guard block.stored != 0 || operations.count < blockCountMax else { continue }
             operations.append(UploadOperation(upload: name(ofBlock: index), line: block.refused))
         }
         if operations.isEmpty, lastLine == covered { return [] }

@@ -6,6 +6,7 @@ import ShardModel
 //   u64     the last line processed by this shard
 //
 // If the name ends with a line feed and a number n, bit i of the u64 instead says that line 64 n + i was refused.
+// For a project's `UploadTable.overflow`, 1 renews that entry, and 0 removes all of the project's.
 struct UploadOperation: LoggedOperation, Hashable {
     var tag: OperationTag { .advanceUpload }
     var upload: String

@@ -11,17 +11,18 @@ struct UploadTable {
     static let countMax = 10_000
 
     let horizon: Duration
-    /// At most `countMax`.
-    let capacity: Int
+    /// The number of entries by project.
+    private(set) var share: FairShare<String>
     private var uploads: [String: Progress] = [:]
     /// Lower bound of all times.
     private var earliest = Timestamp.distantFuture
 
     init(horizon: Duration, capacity: Int = UploadTable.countMax) {
-        (self.horizon, self.capacity) = (horizon, capacity)
+        (self.horizon, share) = (horizon, FairShare(capacity: capacity))
     }
 
     var count: Int { uploads.count }
+    var capacity: Int { share.capacity }
 
     func line(of upload: String, at now: Timestamp) -> UInt64 {
         guard let progress = uploads[upload], now < progress.time.advanced(by: horizon) else { return 0 }
@@ -29,15 +30,26 @@ struct UploadTable {
     }
 
     mutating func advance(_ upload: String, to line: UInt64, at time: Timestamp) {
-        if uploads[upload] == nil, uploads.count >= capacity { forgetOldest() }
-        uploads[upload] = Progress(line: line, time: time)
-        earliest = min(earliest, time)
+        // Only owners of earlier releases log more uploads than fit, and they know no names that begin with a line feed.
+        if uploads[upload] == nil, count >= capacity,
+            !upload.utf8.starts(with: "\(Self.project(of: upload))/\n".utf8)
+        {
+            forgetOldest()
+        }
+        set(Progress(line: line, time: time), of: upload)
+    }
+
+    private mutating func set(_ progress: Progress?, of upload: String) {
+        let before = count
+        uploads[upload] = progress
+        if count != before { share.charge(count - before, to: Self.project(of: upload)) }
+        if let progress { earliest = min(earliest, progress.time) }
     }
 
     /// Called for every record, so it's O(1) until the earliest upload reaches the horizon.
     mutating func forget(before now: Timestamp) {
         guard !uploads.isEmpty, earliest.advanced(by: horizon) <= now else { return }
-        for (name, progress) in uploads where progress.time.advanced(by: horizon) <= now { uploads[name] = nil }
+        for (name, progress) in uploads where progress.time.advanced(by: horizon) <= now { set(nil, of: name) }
         earliest = uploads.values.map(\.time).min() ?? .distantFuture
     }
 
@@ -46,8 +58,11 @@ struct UploadTable {
     }
 
     mutating func keep(projects isKept: (String) -> Bool) {
-        uploads = uploads.filter { isKept(Self.project(of: $0.key)) }
+        for name in uploads.keys where !isKept(Self.project(of: name)) { set(nil, of: name) }
     }
+
+    /// An entry that outlasts the idempotency keys of a project's uploaded lines.
+    static func overflow(of project: String) -> String { "\(project)/\n\n" }
 
     /// What precedes the names of uploads to a leaderboard from another region. Its lines have their own progress,
     /// because another shard has processed them. The prefix alone is an entry too, which expires after all that came along.
@@ -57,24 +72,32 @@ struct UploadTable {
     func following(_ key: LeaderboardKey, at now: Timestamp) -> UploadTable {
         let prefix = Self.prefix(ofMoved: key)
         var moved = UploadTable(horizon: horizon, capacity: capacity)
-        moved.uploads = uploads.filter { $0.key.utf8.starts(with: prefix.utf8) }
+        for (name, progress) in uploads
+        where name.utf8.starts(with: prefix.utf8) || name == Self.overflow(of: key.project) {
+            moved.set(progress, of: name)
+        }
         for (name, progress) in uploads where Self.project(of: name) == key.project && uploads[prefix] == nil {
             let rest = name.utf8.dropFirst(key.project.utf8.count + 1)
             let upload = String(decoding: rest.prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
             if upload.isEmpty || uploads[prefix + upload] != nil { continue }
-            moved.uploads[prefix + String(decoding: rest, as: UTF8.self)] = progress
+            moved.set(progress, of: prefix + String(decoding: rest, as: UTF8.self))
         }
         moved.advance(prefix, to: 1, at: now)
         return moved
     }
 
     mutating func add(_ other: UploadTable) {
-        for (name, progress) in other.sorted { advance(name, to: progress.line, at: progress.time) }
+        for (name, progress) in other.sorted {
+            if name == Self.overflow(of: Self.project(of: name)), let own = uploads[name], own.time > progress.time {
+                continue
+            }
+            advance(name, to: progress.line, at: progress.time)
+        }
     }
 
     private mutating func forgetOldest() {
         let oldest = uploads.min { ($0.value.time, $0.key) < ($1.value.time, $1.key) }
-        if let oldest { uploads[oldest.key] = nil }
+        if let oldest { set(nil, of: oldest.key) }
     }
 
     /// Sorted by name, because the order of a dictionary must not affect anything stored or hashed.
@@ -96,10 +119,10 @@ struct UploadTable {
     }
 
     mutating func read(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        for _ in 0..<(try reader.readCount(atMost: Self.countMax)) {
+        for _ in 0..<(try reader.readCount(atMost: 1 << 30)) {
             let name = try reader.readString()
             let line: UInt64 = try reader.read()
-            advance(name, to: line, at: Timestamp(milliseconds: try reader.read()))
+            set(Progress(line: line, time: Timestamp(milliseconds: try reader.read())), of: name)
         }
     }
 }

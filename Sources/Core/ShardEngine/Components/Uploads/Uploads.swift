@@ -1,9 +1,15 @@
 import Leaderboards
-import ShardModel
+package import ShardModel
 
 /// The progress of named uploads, so that a repeated one skips the lines that have counted.
-struct Uploads {
+///
+/// The table takes one entry for any number of lines. Lines that have no share of it get an idempotency key each, so that
+/// no upload is refused or forgotten because of another.
+package struct Uploads {
     let shard: Shard
+
+    /// A project with this many entries gets no more.
+    static let projectCountMax = 256
 
     var table: UploadTable {
         get { shard.states.uploads }
@@ -13,6 +19,10 @@ struct Uploads {
     /// The attempts that share the lines of a batch.
     struct Attempts {
         fileprivate var all: [UploadAttempt]
+        /// Whether the lines have idempotency keys. The table then only tells what earlier attempts have covered.
+        fileprivate let hasKeys: Bool
+        /// The entry to renew in that case. Players need none, because their lines always have keys.
+        fileprivate let overflow: String?
         /// For each submission to a moved leaderboard, an index of `all`. The others belong to the first.
         fileprivate var places: [Int: Int] = [:]
 
@@ -20,6 +30,47 @@ struct Uploads {
             get { all[places[submission] ?? 0] }
             _modify { yield &all[places[submission] ?? 0] }
         }
+
+        /// Takes the outcome of a line. One whose key is known counts as skipped.
+        mutating func settle(_ outcome: inout SubmissionOutcome, of submission: Int, line: UInt64) {
+            if hasKeys, outcome.isReplay || outcome.refusal == .requestKeyReused {
+                outcome = SubmissionOutcome(status: .refused(.alreadyUploaded))
+            } else if case .refused = outcome.status {
+                self[submission].refuse(line)
+            }
+        }
+    }
+
+    /// The batch to load pieces for and to submit, in the same step: with a key for each line, if it needs them.
+    package func prepare(_ batch: SubmissionBatch, at indices: [Int], upload: String?, project: String)
+        -> SubmissionBatch
+    {
+        guard let upload, needsKeys(batch, at: indices, project: project) else { return batch }
+        // No client can send a line feed.
+        let digest = Array(batch.storedName(ofUpload: upload).utf8).withUnsafeBytes { ChainHash.digest(of: $0) }
+        let stem = "\n\(String(digest.low, radix: 36)).\(String(digest.high, radix: 36))."
+        var keyed = batch
+        for index in indices {
+            // Neighbouring lines form a group of `RequestDigest`.
+            let (block, element) = batch.submissions[index].line.quotientAndRemainder(dividingBy: 1000)
+            let key = keyed.append("\(stem)\(block)/\(element)".utf8)
+            keyed.submissions[index].requestKey = key
+        }
+        return keyed
+    }
+
+    private func needsKeys(_ batch: SubmissionBatch, at indices: [Int], project: String) -> Bool {
+        if table.line(of: UploadTable.overflow(of: project), at: shard.time) > 0 { return true }
+        guard shard.mayWrite(revision: 3) else { return false }
+        if batch.isFromPlayer || table.share[project] >= Self.projectCountMax { return true }
+        // Each block may have a refused line, and each moved leaderboard has its own progress.
+        let blockCount =
+            1
+            + zip(indices, indices.dropFirst()).count {
+                batch.submissions[$0].line / 64 != batch.submissions[$1].line / 64
+            }
+        let entryCount = min((1 + blockCount) * (1 + shard.moves.homes.count), 2 * indices.count)
+        return !table.share.admits(entryCount, for: project)
     }
 
     func begin(_ upload: String, _ batch: SubmissionBatch, at indices: [Int], project: String, now: Timestamp)
@@ -31,7 +82,10 @@ struct Uploads {
             let covered = max(table.line(of: prefix + upload, at: now), table.line(of: prefix + own, at: now))
             return UploadAttempt(name: prefix + own, covered: covered, at: now)
         }
-        var attempts = Attempts(all: [attempt("\(project)/")])
+        var attempts = Attempts(
+            all: [attempt("\(project)/")],
+            hasKeys: indices.first.map { batch.text(batch.submissions[$0].requestKey).first } == UInt8(ascii: "\n"),
+            overflow: batch.isFromPlayer ? nil : UploadTable.overflow(of: project))
         if shard.moves.homes.isEmpty { return attempts }
         let rows = Dictionary(grouping: indices) {
             String(decoding: batch.text(batch.submissions[$0].leaderboard), as: UTF8.self)
@@ -46,26 +100,40 @@ struct Uploads {
     }
 
     func finish(_ attempts: Attempts, into record: inout RecordBuilder) {
+        if attempts.hasKeys {
+            if let name = attempts.overflow { apply(shard.log(UploadOperation(upload: name, line: 1), into: &record)) }
+            return
+        }
         for attempt in attempts.all {
-            for operation in attempt.operations(for: table) { apply(shard.log(operation, into: &record)) }
+            // Beside older nodes, `prepare` hasn't made sure of room.
+            let room = shard.mayWrite(revision: 3) ? .max : table.capacity / 4 - table.count
+            for operation in attempt.operations(blockCountMax: room) { apply(shard.log(operation, into: &record)) }
         }
     }
 
     func apply(_ operation: UploadOperation) {
-        table.advance(operation.upload, to: operation.line, at: shard.time)
+        let project = UploadTable.project(of: operation.upload)
+        if operation.line == 0, operation.upload == UploadTable.overflow(of: project) {
+            table.keep { $0 != project }
+        } else {
+            table.advance(operation.upload, to: operation.line, at: shard.time)
+        }
         shard.isDirty = true
     }
 }
 
 extension Uploads: ShardComponent {
     static var storage: [ComponentStorage] { [.table(Uploads.self)] }
-    static let payer = Payer.operator
+    static let payer = Payer.allowance
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
-            .projectErasure, .purge:
+            .projectErasure:
             break
+        case .purge(let project):
+            guard table.share[project] > 0, shard.mayWrite(revision: 3) else { return }
+            apply(shard.log(UploadOperation(upload: UploadTable.overflow(of: project), line: 0), into: &record))
         }
     }
 

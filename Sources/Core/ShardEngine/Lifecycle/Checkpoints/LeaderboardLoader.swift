@@ -39,6 +39,7 @@ package struct LeaderboardLoader: Sendable {
         for (dimension, names) in manifest.values.enumerated() {
             leaderboard.members.restoreValueNames(names, dimension: dimension)
         }
+        leaderboard.members.countsValues = manifest.countsValues
         // Notes have the order of boards that differ from the definition.
         try readNotes(of: leaderboard, manifest)
         leaderboard.restoreDraft()

@@ -4,13 +4,13 @@ import ShardModel
 
 // A leaderboard in a checkpoint:
 //
-//   u8      layout version (2, or 3 to 6 if the last parts are needed)
+//   u8      layout version (2, or 3 to 6 if the last parts are needed; 7 if values count as stored bytes)
 //   varint  leaderboard number
 //   run     project, run id
 //   u64     seed of the member table
 //   i64     created at, i64 updated at: milliseconds since 1970
 //   then    definition (LeaderboardDefinition+Codec)
-//   for each dimension: varint values, then a run for each, in the order of their numbers
+//   for each dimension: varint values, then a run for each, in the order of their numbers; empty for a gap
 //   varint  member slots
 //   varint  member chunks, then the serial of each as varint, in slot order
 //   board   all-time
@@ -28,7 +28,7 @@ import ShardModel
 //   varint  hidden entries of the all-time board
 //   from version 5 on:
 //   varint  pages of notes, then the serial of each as varint; u64 × 2 their content hash
-//   in version 6:
+//   from version 6 on:
 //   varint  attachment slots, then the serial of each as varint, 0 for a free one
 // where a board is
 //   varint  entries
@@ -36,7 +36,7 @@ import ShardModel
 //   varint  chunks, then the serial of each as varint, in rank order
 struct LeaderboardManifest: Hashable {
     private static let plainVersion: UInt8 = 2
-    static let layoutVersion: UInt8 = 6
+    static let layoutVersion: UInt8 = 7
 
     struct StoredBoard: Hashable {
         var entryCount = 0
@@ -79,9 +79,11 @@ struct LeaderboardManifest: Hashable {
     var noteContent = ContentHash.zero
     /// Serials by slot, 0 for a free one. Stored as chunks of entries.
     var attachments: [UInt64] = []
+    var countsValues = false
 
     /// The oldest that has everything.
     private var version: UInt8 {
+        if countsValues { return 7 }
         if !attachments.isEmpty { return 6 }
         if !noteChunks.isEmpty { return 5 }
         if !marks.isEmpty { return 4 }
@@ -169,9 +171,11 @@ extension LeaderboardManifest {
         updatedAt = Timestamp(milliseconds: try reader.read())
         definition = try LeaderboardDefinition(from: &reader)
         values = []
+        countsValues = version >= 7
         for _ in definition.dimensions {
             let names = try reader.readNames()
-            guard Set(names).count == names.count else { throw .invalid("a dimension's value twice") }
+            let used = names.filter { !$0.isEmpty }
+            guard Set(used).count == used.count else { throw .invalid("a dimension's value twice") }
             values.append(names)
         }
         memberSlots = try reader.readCount(atMost: 1 << 31)

@@ -219,6 +219,7 @@ extension Leaderboard {
             memberSlots: members.table.slotCapacity, memberChunks: members.snapshot!.contents, allTime: allTime.stored,
             seasons: storedSeasons, deadline: deadline, isOrderedByTime: isOrderedByTime, withdrawn: members.withdrawn,
             marks: members.marks, hiddenEntryCount: allTime.count - allTime.visibleCount)
+        manifest.countsValues = members.countsValues
         members.snapshot!.notes = members.notes.takeChanged(since: stored?.entryChunks ?? [], nextSerial: &nextSerial)
         (manifest.noteChunks, manifest.noteContent) = (members.notes.serials, members.notes.content)
         if let store = members.attachments {

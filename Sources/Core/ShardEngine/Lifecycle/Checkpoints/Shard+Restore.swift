@@ -67,6 +67,7 @@ extension Shard {
         loaded.leaderboard.settle()
         leaderboards[number] = .resident(loaded.leaderboard)
         bookkeeping.storedCount -= 1
+        dimensionValues.noteChange(of: loaded.leaderboard, isLoaded: true)
         if loaded.leaderboard.hasNotes { mayHaveNotes = true }
     }
 

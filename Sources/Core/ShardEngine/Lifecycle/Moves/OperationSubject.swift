@@ -33,7 +33,7 @@ struct OperationSubject {
             .sealBackfill, .sealWithIdentity, .endSeason, .dropSeason, .dropSnapshot, .setEntries:
             numbers = [try varint()]
         case .note, .claim, .membership, .reviewRules, .review, .hiding, .settle, .upgradeClaim, .rewrite, .strike,
-            .postponeExpiry, .attach, .unmark:
+            .postponeExpiry, .attach, .unmark, .freeValues:
             numbers = [try reader.read()]
         case .redefine, .reschedule, .deleteLeaderboard: (numbers, redefines) = ([try varint()], true)
         case .draft, .trash: (numbers, redefines) = ([try reader.read()], true)
@@ -56,7 +56,7 @@ struct OperationSubject {
             }
         case .requestArchive: scope = .shard
         case .move, .restore: scope = .parcel
-        case .reportUsage, .leader, .setEvent, .feedBarrier, .cause, .tie: scope = .nothing
+        case .reportUsage, .dropKeyAccount, .leader, .setEvent, .feedBarrier, .cause, .tie: scope = .nothing
         }
     }
 }

@@ -150,6 +150,27 @@ class ClusterLimits(unittest.TestCase):
         self.assertEqual(self.statuses(24, lambda node: self.request(node, key, "/v1/leaderboards", {"id": f"b{node}"})), {201: 9, 403: 15})
         self.assertEqual(self.request(0, key, "/v1/leaderboards", {"id": "race"}).status, 409)
 
+    def test_nodes_share_what_is_left_of_a_quota(self) -> None:
+        def fill(number: int) -> int:
+            members = " ".join(f"1 user-{number}-{member}" for member in range(10))
+            return 10 * (self.pipeline(2, f"AUTH {key}", f"ZADD set-{number % 16} {members}")[1] == ":10")
+
+        key = self.project("burst", {"entries": 400})
+        # Each of the four shards may take one more step.
+        self.assertIn(sum(self.at_once(100, fill)), range(400, 441))
+
+    def test_an_mset_fits_a_quota_only_as_a_whole(self) -> None:
+        key, names = self.project("strings", {"stored_bytes": 30_000}), [f"save-{number}" for number in range(16)]
+        replies = self.pipeline(2, f"AUTH {key}", "MSET " + " ".join(f"{name} {'x' * 2000}" for name in names), f"EXISTS {' '.join(names)}")
+        self.assertEqual([reply.split()[0] for reply in replies], ["+OK", "-LIMIT", ":0"])
+
+    def test_a_storage_share_holds_through_all_nodes(self) -> None:
+        key, player = self.project("shares", {"entries": 200}), token("ann", project="shares")
+        self.assertEqual(self.request(0, key, "/v1/leaderboards", {"id": "laps", "dimensions": [{"name": "track", "of": "run"}]}).status, 201)
+        lap = {"leaderboard": "laps", "user": "ann", "score": 1}
+        self.assertEqual(self.statuses(60, lambda n: self.request(n, player, "/v1/scores/update", lap | {"dimensions": {"track": str(n)}})),
+                         {200: 49, 403: 11})
+
     def test_entries_count_on_every_node(self) -> None:
         key = self.project("entries", {"entries": 50})
         members = " ".join(f"1 user-{number}" for number in range(50))

@@ -64,6 +64,21 @@ class TenantLimits(UploadTest):
         replies = [str(client.ask("SET", f"more-{number}", "x" * 100_000)) for number in range(5)]
         self.assertEqual(["LIMIT" in reply for reply in replies], [False] * 3 + [True] * 2)
 
+    def test_an_mset_across_shards_sets_all_keys_or_none(self) -> None:
+        def pairs(size: int) -> list[str]:
+            return [word for key in keys for word in (key, "x" * size)]
+
+        self.start("redis=127.0.0.1:0")
+        self.add_tenant(stored_bytes=100_000)
+        client, keys = self.redis(), [f"save-{number}" for number in range(20)]
+        for command, size in ("MSET", 6000), ("MSETNX", 6000), ("MSET", 40_000):
+            self.assertIn("LIMIT", str(client.ask(command, *pairs(size))))
+            self.assertEqual(client.ask("EXISTS", *keys), 0)
+        self.assertEqual([client.ask("MSET", *pairs(4000)) for _ in range(2)], ["OK"] * 2)
+        for words in ["MULTI"], ["MSET", *pairs(6000)], ["STRLEN", keys[0]], ["DEL", *keys], ["MSET", "a", "x" * 30_000, "b", "x" * 30_000]:
+            client.ask(*words)
+        self.assertRegex(str(client.ask("EXEC")), r"LIMIT.*, 4000, 20, 'OK'\]")
+
     def test_a_set_counts_once_while_it_moves_between_shards(self) -> None:
         self.start("redis=127.0.0.1:0")
         self.add_tenant(entries=50_000)

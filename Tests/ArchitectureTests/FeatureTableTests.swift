@@ -18,7 +18,7 @@ struct FeatureTableTests {
         "build/webhooks": ["WebhookTests"],
         "build/authentication": ["AuthorizationTests", "LimitTests"],
         "build/formats": ["test_display"],
-        "build/attachments": ["test_attachments", "test_twin"],
+        "build/attachments": ["test_attachments", "test_storage_shares", "test_twin"],
         "build/chat": ["test_chat"],
         "build/guests": ["test_guests", "test_linked_accounts", "test_twin"],
         "build/logins": ["test_logins"],

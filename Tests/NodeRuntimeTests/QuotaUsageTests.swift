@@ -43,6 +43,32 @@ struct QuotaUsageTests {
         #expect(usage.reserve(leaderboards: 2, of: "a", in: 0, limit: 2))
     }
 
+    @Test("A node announces its part of what is left, so one node fills a quota with few announcements")
+    func announcements() {
+        var announcements = Announcements()
+        announcements.peerCount = 1
+        announcements.setLimits(PlanLimits(entriesMax: 64), of: "a")
+        var announced: [Int] = []
+        for used in 1...70 where announcements.note(Holdings(entries: 1), of: "a", used: Holdings(entries: used)) {
+            let projects = announcements.begin()
+            #expect(projects == ["a"] && announcements.holdsBack("a") && !announcements.holdsBack("b"))
+            if !announcements.end() { announced.append(used) }
+        }
+        #expect(announced == [32, 48, 56, 60, 62, 63, 64])
+    }
+
+    @Test("An announcement outranks older counts for a while")
+    func floors() {
+        let (owner, reader) = (QuotaUsage(nil), QuotaUsage(nil))
+        owner.count([("a", Holdings(leaderboards: 2))], of: 0, isOwned: true)
+        reader.hear(owner.ownHoldings(of: ["a"]))
+        let admitted = (0..<4).map { _ in
+            reader.count([], of: 0, isOwned: false)
+            return reader.reserve(leaderboards: 1, of: "a", in: 1, limit: 2)
+        }
+        #expect(admitted == [false, false, false, true])
+    }
+
     @Test("Reports from before a division don't count moved keys twice")
     func division() {
         let (owner, reader) = (QuotaUsage(nil), QuotaUsage(nil))

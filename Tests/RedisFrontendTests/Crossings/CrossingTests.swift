@@ -77,6 +77,26 @@ struct CrossingTests {
         #expect(hasSeenPart, "without a finisher, some death leaves a part")
     }
 
+    @Test("Wherever a node dies, an MSET beyond the plan sets no key", arguments: ["MSET", "MSETNX"])
+    func refusedStrings(command: String) async throws {
+        let text = String(repeating: "x", count: 1200)
+        for steps in 0... {
+            let shards = MortalShards(count: 3)
+            for id in ["a0", "b1"] {
+                shards.change(beside: id) { shard, _, _ in
+                    shard.quotas.follow(budgets: { _ in Budget(PlanLimits(storedBytesMax: 2400)) }, tallies: nil)
+                }
+            }
+            let hasDied = try await shards.run(dyingAfter: steps) {
+                try await shards.transaction(["INCR c2", "\(command) a0 \(text) b1 \(text)", "INCR d2"])
+            }
+            await shards.finish(shards.wait(.seconds(6)))
+            let keys = shards.contents.keys.sorted()
+            #expect(keys == ["c2", "d2"] || (keys.isEmpty && hasDied), "after \(steps) steps")
+            if !hasDied { break }
+        }
+    }
+
     @Test("Wherever a script's node dies, new owners show all of its writes or none, or make readers wait")
     func scriptDeaths() async throws {
         let (keys, writes) = (["a0", "b1", "c2"], ["INCR a0", "INCR b1", "INCR c2"])

@@ -1,7 +1,7 @@
 /// The player and the address whose storage shares pay for a change.
 package struct Sender: Hashable, FieldCoded {
     package let user: [UInt8]
-    /// Stands for an IPv4 address or an IPv6 /64. It is personal data, so it must not reach the log.
+    /// Stands for an IPv4 address or an IPv6 /48. It is personal data, so it must not reach the log.
     package let network: UInt64
 
     package init(user: [UInt8], network: UInt64) {

@@ -63,7 +63,9 @@ final class GatewayResponder: Sendable {
             response = try await route(request, context, requestID)
         } catch {
             guard let problem = Problem(answering: error) else { throw error }
-            if problem.code == .rateLimited || problem.code == .historyBehind || problem.code == .playerBlocked {
+            if problem.code == .rateLimited || problem.code == .historyBehind || problem.code == .addressDenied
+                || problem.code == .playerBlocked
+            {
                 await refusalDelay.wait()
             }
             return answer(problem, requestID)

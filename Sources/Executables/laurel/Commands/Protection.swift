@@ -16,7 +16,7 @@ struct Protection: AsyncParsableCommand {
         func run() async throws {
             let report = try await options.client().send(
                 .get, "projects/\(escaped(project))/protection", expecting: "players")
-            let counts: [Column] = ["requests", "scores", "refused", "last_at"]
+            let counts: [Column] = ["requests", "scores", "bytes", "refused", "last_at"]
             let sections = [
                 Table(["user"] + counts, report[list: "players"]).section("Players:"),
                 Table(["address"] + counts, report[list: "addresses"]).section("Addresses:"),

@@ -14,8 +14,6 @@ package final class RequestMeter: Sendable {
         case upload = 200
     }
 
-    private static let unitByteCount = 4096
-
     private let gatekeeper: Gatekeeper?
     private let held = Mutex<(tenant: TenantID, turn: PageTurn)?>(nil)
 
@@ -25,7 +23,7 @@ package final class RequestMeter: Sendable {
     package func begin(_ work: Work, by administrator: Administrator) async throws {
         guard case .member(_, let tenant, _) = administrator else { return }
         try await take(work == .upload ? .transfers(tenant) : .members(tenant), of: tenant)
-        try await charge(byteCount: work.rawValue * Self.unitByteCount)
+        try await charge(units: work.rawValue)
     }
 
     /// Gives up the turn for one of the tenant's transfers, so that slow downloads don't hold up its pages.
@@ -35,9 +33,9 @@ package final class RequestMeter: Sendable {
         try await take(.transfers(tenant), of: tenant)
     }
 
-    package func charge(byteCount: Int) async throws {
+    package func charge(units: Int = 0, byteCount: Int = 0) async throws {
         guard let (tenant, turn) = held.withLock({ $0 }) else { return }
-        try await gatekeeper?.pace(turn, of: tenant, units: (byteCount + Self.unitByteCount / 2) / Self.unitByteCount)
+        try await gatekeeper?.pace(turn, of: tenant, units: units, byteCount: byteCount)
     }
 
     /// The turn also ends with this object.

@@ -12,7 +12,7 @@ package struct VisitRefusal: Error {
 // Pages are charged in units of about half a millisecond of CPU time (docs/run/protection.md). Each node counts alone,
 // since it is its own time that is shared out. A plan without a rate limits only the concurrency.
 extension Gatekeeper {
-    private static let memberLimit = Rate(requests: 200, seconds: 1, burst: 4000).limit!
+    private static let unitByteCount = 4096
     /// How many addresses can flood a project's pages before other visitors notice.
     private static let floodCount = 32
 
@@ -20,11 +20,14 @@ extension Gatekeeper {
     package func turn(of payer: PagePayer) async -> PageTurn? { await PageTurn(of: payer, at: pageGate) }
 
     /// Waits until the allowance has room, since members would rather have a page late than not at all.
-    package func pace(_ turn: PageTurn, of tenant: TenantID, units: Int) async throws {
-        guard units > 0, directory.quota(ofTenant: tenant).rate != nil else { return }
+    package func pace(_ turn: PageTurn, of tenant: TenantID, units: Int = 0, byteCount: Int = 0) async throws {
+        guard let plan = directory.quota(ofTenant: tenant).rate, plan.isValid,
+            case let rate = min(max(plan.requests / plan.seconds, 200), 50_000),
+            let limit = Rate(requests: rate, seconds: 1, burst: 20 * rate).limit
+        else { return }
         let identity = hasher.identity(.project, tenant.text + (turn.payer == .members(tenant) ? " pages" : " files"))
-        let cost = min(units, Self.memberLimit.burst)
-        while let wait = rates.decide(identity, Self.memberLimit, cost: cost, now: clock.uptime()).retryAfter {
+        let cost = min(units + (byteCount + Self.unitByteCount / 2) / Self.unitByteCount, limit.burst)
+        while let wait = rates.decide(identity, limit, cost: cost, now: clock.uptime()).retryAfter {
             try await clock.sleep(wait)
         }
     }
@@ -61,7 +64,8 @@ extension Gatekeeper {
             let share = Rate(requests: rate, seconds: Self.floodCount, burst: rate).limit
         else { return }
         let identity = hasher.identity(.project, name)
-        let isWithinShare = rates.decide(hasher.identity(of: address, in: name), share, cost: cost, now: now).isAllowed
+        let isWithinShare = rates.decide(hasher.identity(of: address?.site, in: name), share, cost: cost, now: now)
+            .isAllowed
         guard isWithinShare || rates.preview(identity, whole, cost: cost, now: now).remaining >= whole.burst / 2,
             rates.decide(identity, whole, cost: cost, now: now).isAllowed
         else { throw refuseVisit(to: id, from: address) }

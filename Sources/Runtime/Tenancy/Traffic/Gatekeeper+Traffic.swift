@@ -9,10 +9,11 @@ extension Gatekeeper {
     }
 
     package func track(
-        requests: Int = 0, scores: Int = 0, refused: Int = 0, of caller: Caller, from address: IPAddress?
+        requests: Int = 0, scores: Int = 0, bytes: Int = 0, refused: Int = 0, of caller: Caller,
+        from address: IPAddress?
     ) {
         guard caller.userName != nil || caller.isPublishable else { return }
-        let counts = TrafficReport.Counts(requests: requests, scores: scores, refused: refused)
+        let counts = TrafficReport.Counts(requests: requests, scores: scores, bytes: bytes, refused: refused)
         caller.state.recent.add(counts, player: caller.userName, address: address, at: clock.now())
     }
 

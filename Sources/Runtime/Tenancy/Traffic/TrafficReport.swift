@@ -8,16 +8,20 @@ package struct TrafficReport: Sendable, FieldCoded {
         package var requests = 0
         /// Without the refused ones.
         package var scores = 0
+        /// Of their metadata and attachments.
+        package var bytes = 0
         /// Requests, and scores of batches.
         package var refused = 0
 
-        package static let layout = Layout(Self.init, .count(\.requests), .count(\.scores), .count(\.refused))
+        package static let layout = Layout(
+            Self.init, .count(\.requests), .count(\.scores), .count(\.bytes), .count(\.refused))
 
-        var weight: Int { requests &+ scores &+ refused }
+        var weight: Int { requests &+ scores &+ bytes >> 10 &+ refused }
 
         mutating func add(_ other: Counts) {
             requests &+= other.requests
             scores &+= other.scores
+            bytes &+= other.bytes
             refused &+= other.refused
         }
     }

@@ -94,14 +94,16 @@ struct ProtectionPage: SimplePage {
     private func table(_ rows: [HTML], of subject: String, _ action: ColumnHeading? = nil) -> HTML {
         if rows.isEmpty { return "<p>None recently.</p>" }
         return dataTable(
-            rows, .plain(subject), .number("Requests"), .extraNumber("Scores"), .number("Refused"), .extra("Last"),
+            rows, .plain(subject), .number("Requests"), .extraNumber("Scores"), .extraNumber("Uploaded"),
+            .number("Refused"), .extra("Last"),
             action)
     }
 
     private func row(_ label: HTML, _ row: TrafficReport.Row, _ action: HTML? = nil) -> HTML {
         """
         <tr><th scope="row">\(label)</th><td class="num">\(Words.number(row.counts.requests))</td>\
-        <td class="num extra">\(Words.number(row.counts.scores))</td><td class="num">\(Words.number(row.counts.refused))</td>\
+        <td class="num extra">\(Words.number(row.counts.scores))</td><td class="num extra">\(Words.size(row.counts.bytes))</td>\
+        <td class="num">\(Words.number(row.counts.refused))</td>\
         <td class="extra">\(ago(row.lastAt))</td>\(action)</tr>
         """
     }

@@ -38,16 +38,17 @@ extension GatewayResponder {
     }
 
     func track(_ answers: [SubmissionAnswer], to batch: SubmissionBatch, of caller: Caller, from address: IPAddress?) {
-        var count = 0
+        var (count, bytes) = (0, 0)
         for index in answers.indices {
             guard case .success(let outcome) = answers[index].outcome else { continue }
             if case .refused(let refusal) = outcome.status {
                 track(Problem(refusal, of: batch.submissions[index]), of: caller, from: address)
             } else {
                 count += 1
+                bytes += Int(batch.submissions[index].metadata.count) + Int(batch.submissions[index].attachment.count)
             }
         }
-        gatekeeper.track(scores: count, of: caller, from: address)
+        gatekeeper.track(scores: count, bytes: bytes, of: caller, from: address)
     }
 
     /// Runs a request for a public page, and turns its refusal into a problem.

@@ -3,13 +3,17 @@ import Formats
 import HTTPTypes
 import Leaderboards
 import NIOCore
+import ShardModel
 import Tenancy
 
 /// Completes a success on the short path, as `PublicResponder` does on the general one.
 extension Exchange {
     /// Sends `json` as the body.
     func reply(isReplay: Bool) {
-        gateway.gatekeeper.track(requests: 1, scores: kind == .score && !score.isList ? 1 : 0, of: caller, from: client)
+        let isOneScore = kind == .score && !score.isList
+        gateway.gatekeeper.track(
+            requests: 1, scores: isOneScore ? 1 : 0,
+            bytes: isOneScore ? Int(score.batch.submissions[0].metadata.count) : 0, of: caller, from: client)
         let body = json.written
         let isLong = body.count >= gateway.configuration.packByteCountMin
         let mayBePacked = isLong ? request[.acceptEncoding] != nil : false

@@ -60,6 +60,7 @@ extension GatewayResponder {
         let format = query[.format] ?? "ndjson"
         guard ["ndjson", "csv"].contains(format) else { throw Problem(invalid: .format, "It must be ndjson or csv.") }
         let (start, isTable) = (wanted, format == "csv")
+        let pace = try await exportPacer(for: inquiry.caller)
         // Read before the status is sent, so that an outage is a 503.
         let first = try await history.events(start)
         let hasNames = try await service.hasNames(in: inquiry.project)
@@ -77,7 +78,9 @@ extension GatewayResponder {
                 guard self.gatekeeper.stillAdmits(inquiry.access, to: events.map(\.leaderboard)) else {
                     throw Problem(Denial.invalidCredential)
                 }
-                if !events.isEmpty { try await output.write(Self.lines(events, asTable: isTable, withNames: hasNames)) }
+                let part = Self.lines(events, asTable: isTable, withNames: hasNames)
+                if !events.isEmpty { try await output.write(part) }
+                try await pace(part.readableBytes)
                 guard page.hasMore else { break }
                 wanted.after = page.end
                 page = try await history.events(wanted)

@@ -33,6 +33,19 @@ extension GatewayResponder {
     }
 }
 
+extension GatewayResponder {
+    /// Waits for one of the tenant's transfers, which lasts as long as the result. Call that with the size of each part.
+    ///
+    /// Players get no turn, which they could hold. Their exports have a rate of their own.
+    func exportPacer(for caller: Caller) async throws(Problem) -> @Sendable (_ byteCount: Int) async throws -> Void {
+        guard caller.viewer == nil else { return { _ in } }
+        guard let turn = await gatekeeper.turn(of: .transfers(caller.tenant)) else {
+            throw Problem(.rateLimited, "Too many exports are waiting.", retryAfter: 5)
+        }
+        return { try await self.gatekeeper.pace(turn, of: caller.tenant, units: 1, byteCount: $0) }
+    }
+}
+
 extension HTTPField.Name {
     /// A header, because older nodes would refuse a query parameter.
     static let laurelExport = Self("Laurel-Export")!

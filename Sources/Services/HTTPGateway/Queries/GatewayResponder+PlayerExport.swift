@@ -13,6 +13,7 @@ extension GatewayResponder {
 
     /// If the history fails or the caller loses access in the middle, the connection is closed.
     func exportPlayer(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
+        let pace = try await exportPacer(for: inquiry.caller)
         let export: PlayerExport
         if inquiry.caller.sessionGeneration != nil {
             try requireOwnSession(inquiry, match)
@@ -28,6 +29,7 @@ extension GatewayResponder {
         let body = ResponseBody.stream { output in
             var export = export
             while let part = try await export.nextPart() {
+                try await pace(part.utf8.count)
                 guard self.gatekeeper.stillAdmits(request, to: []) else { throw Problem(Denial.invalidCredential) }
                 try await output.write(ByteBuffer(string: part))
             }

@@ -30,7 +30,7 @@ extension TrafficReport: AdminDocument {
         [
             name: .string(EventDocument.text(of: row.name)), "requests": .integer(row.counts.requests),
             "scores": .integer(row.counts.scores), "refused": .integer(row.counts.refused),
-            "last_at": .time(row.lastAt),
+            "bytes": .integer(row.counts.bytes), "last_at": .time(row.lastAt),
         ]
     }
 

@@ -423,6 +423,26 @@ paths:
       responses:
         "200": {description: "The refusals, newest first.", content: {application/json: {schema: {$ref: "#/components/schemas/Refusals"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/protection:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showProtection
+      summary: Get the heaviest players and addresses of the last 30 to 60 minutes, and what was refused.
+      responses:
+        "200": {description: "The counts of all nodes, largest first.", content: {application/json: {schema: {$ref: "#/components/schemas/Traffic"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/unprotected-projects:
+    get:
+      operationId: listUnprotectedProjects
+      summary: List the projects that have limits but no fair shares.
+      parameters:
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_cursor"
+        - $ref: "#/components/parameters/query_tenant"
+      responses:
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/ProjectPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/filter:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
@@ -1587,6 +1607,33 @@ components:
         refusals: {type: array, maxItems: 40, items: {$ref: "#/components/schemas/AccessRefusal"}}
         unattributed: {type: array, maxItems: 40, items: {$ref: "#/components/schemas/AccessRefusal"}, description: Requests that named no project. Empty for members.}
         complete: {type: boolean, description: False if a node didn't respond.}
+    Traffic:
+      type: object
+      required: [players, addresses, refusals, complete]
+      properties:
+        players: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/HeavyCaller"}}
+        addresses: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/HeavyCaller"}, description: Empty for viewers.}
+        refusals: {type: array, items: {$ref: "#/components/schemas/RefusalCount"}}
+        complete: {type: boolean, description: False if a node didn't respond.}
+    HeavyCaller:
+      type: object
+      required: [requests, scores, bytes, refused, last_at]
+      properties:
+        user: {type: string, description: Only for players.}
+        address: {type: string, description: "Only for addresses. With IPv6, a /64."}
+        requests: {type: integer}
+        scores: {type: integer, description: Without the refused ones.}
+        bytes: {type: integer, description: Of their metadata and attachments.}
+        refused: {type: integer, description: "Requests, and scores of batches."}
+        last_at: {$ref: "#/components/schemas/Time"}
+    RefusalCount:
+      type: object
+      required: [code, detail, count, last_at]
+      properties:
+        code: {type: string, description: An error code of the HTTP API.}
+        detail: {type: string}
+        count: {type: integer}
+        last_at: {$ref: "#/components/schemas/Time"}
     AccessRefusal:
       type: object
       required: [kind, detail, count, last_at]

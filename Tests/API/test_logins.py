@@ -282,6 +282,15 @@ class ClusterLogins(LoginTest):
         self.assertLessEqual(statuses(), {401, 503})
         eventually(lambda: statuses() == {401})
 
+    def test_traffic_of_all_nodes_adds_up_until_the_player_is_erased(self) -> None:
+        guest = json.loads(self.call("POST", "/v1/sessions", self.publishable, {}).text)
+        for port in self.server.ports:
+            self.port = port
+            eventually(lambda: self.submit(guest["token"], guest["user"]) == 200)
+        eventually(lambda: [each["scores"] for each in self.admin("GET", "protection")["players"]] == [3])
+        eventually(lambda: self.call("DELETE", f"/v1/users/{guest['user']}", self.key).status == 200)
+        self.assertEqual(eventually(lambda: (report := self.admin("GET", "protection"))["complete"] and report)["players"], [])
+
     def test_refusals_of_all_nodes_add_up(self) -> None:
         eventually(lambda: "code" not in self.admin("PATCH", "settings", {"issuers": [self.providers.issuer("apple")]}))
         signed = self.providers.token("apple")

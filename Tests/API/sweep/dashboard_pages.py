@@ -91,6 +91,7 @@ class DashboardPages:
         forms.append(Form("POST", f"{self.home}/player", {"do": "reset-name", "user": PLAYER}))
         forms += [Form("POST", f"{self.home}/player", {"user": LOST_GUEST, **fields})
                   for fields in ({"do": "transfer-code"}, {"do": "sign-out", "device": "first"})]
+        forms += [Form("POST", f"{self.home}/protection", {"do": "share"})]
         # A page may be out of date, so each leaderboard also gets the forms of the others.
         forms += [Form("POST", form.path.replace(own.id, board.id), form.fields)
                   for form in forms if (own := self.board_of(form)) for board in self.sampling.share(self.boards, 0)]
@@ -183,6 +184,8 @@ class DashboardPages:
         fields = {field: value or typed.get(field, "") for field, value in form.fields.items()}
         if form.method == "POST" and form.path.endswith("/import"):
             fields["content"] = base64.urlsafe_b64encode(f"user,score\n{PLAYER},1".encode()).decode().rstrip("=")
+        if fields.get("do") == "deny":
+            fields["address"] = "203.0.113.0/24"  # The page offers the sweep's own.
         if "slug" in fields:
             fields["slug"] = name
         if "pattern" in fields and form.method == "POST":

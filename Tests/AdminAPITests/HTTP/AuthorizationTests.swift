@@ -91,6 +91,8 @@ import Testing
         Case(.patch, "projects/{project}/settings", .right(.configure), #"{"cors_origins":["*"]}"#),
         Case(.get, "projects/{project}/limits", .right(.look)),
         Case(.get, "projects/{project}/refusals", .right(.look)),
+        Case(.get, "projects/{project}/protection", .right(.look)),
+        Case(.get, "unprotected-projects", .own), Case(.get, "unprotected-projects", .own, query: "?tenant="),
         Case(.get, "projects/{project}/filter", .right(.look)),
         Case(.get, "projects/{project}/usage", .right(.look)),
         Case(.get, "projects/{project}/anomalies", .right(.look)),

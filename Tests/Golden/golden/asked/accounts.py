@@ -59,7 +59,7 @@ def players() -> Iterator[Step]:
                 save={"publishable": "json.key"}, loose=True)  # fmt: skip
     yield from guest()
     yield from adopted_set()
-    for request in ("GET /projects/kart/refusals", "GET /projects/kart/feed"):
+    for request in ("GET /projects/kart/refusals", "GET /projects/kart/feed", "GET /projects/kart/protection", "GET /unprotected-projects"):
         yield admin(request, loose=True)
 
 

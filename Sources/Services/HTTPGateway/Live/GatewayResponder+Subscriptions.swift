@@ -25,7 +25,7 @@ extension GatewayResponder {
                 ids.append(id)
                 sources.append(source.labelled(text))
             } catch {
-                guard let refusal = refusal(of: text, error) else { throw error }
+                guard let refusal = refusedEvent(of: text, error) else { throw error }
                 refusals.append(refusal)
             }
         }
@@ -52,7 +52,7 @@ extension GatewayResponder {
 }
 
 /// Nil for an error that may pass, so that the client repeats its whole request.
-private func refusal(of subscription: String, _ error: any Error) -> ByteBuffer? {
+private func refusedEvent(of subscription: String, _ error: any Error) -> ByteBuffer? {
     guard let problem = Problem(answering: error), problem.code.status < 429, problem.retryAfter == nil else {
         return nil
     }
@@ -83,7 +83,7 @@ extension LiveSource {
         source.write = { label(write($0)) }
         source.writeOwn = { label(writeOwn($0)) }
         source.writePassed = { label(writePassed($0, $1)) }
-        source.writeRefusal = { refusal(of: subscription, $0) }
+        source.writeRefusal = { refusedEvent(of: subscription, $0) }
         if let whenHidden { source.whenHidden = { try whenHidden().labelled(subscription) } }
         return source
     }

@@ -1,3 +1,4 @@
+import AccessSupport
 import Admission
 import ControlPlane
 import Leaderboards
@@ -37,6 +38,25 @@ struct TrafficTests {
         #expect(report.players.map(\.counts.requests) == [60] && report.refusals.count == 50)
         for minute: Int64 in 31...60 { traffic.expire(at: Timestamp(seconds: 60 * minute)) }
         #expect(traffic.report.encoded == TrafficReport().encoded)
+    }
+
+    @Test("Downloads beyond the allowance wait, but not the tenant's pages or another's downloads")
+    func pacing() async throws {
+        let place = AccessPlace()
+        // An unknown tenant has the free plan.
+        let (acme, other) = (TenantID(unchecked: "acme"), TenantID(unchecked: "other"))
+        func waits(_ payer: PagePayer, _ tenant: TenantID, units: Int) async throws -> Bool {
+            let turn = try #require(await place.gatekeeper.turn(of: payer))
+            let task = Task { try await place.gatekeeper.pace(turn, of: tenant, byteCount: units * 4096) }
+            task.cancel()
+            if case .failure = await task.result { return true } else { return false }
+        }
+        #expect(try await !waits(.transfers(acme), acme, units: 4000))
+        #expect(try await waits(.transfers(acme), acme, units: 200))
+        #expect(try await !waits(.members(acme), acme, units: 200))
+        #expect(try await !waits(.transfers(other), other, units: 200))
+        place.clock.advance(bySeconds: 1)
+        #expect(try await !waits(.transfers(acme), acme, units: 200))
     }
 
     @Test("A fifth download waits for a turn, but the tenant's pages don't", .timeLimit(.minutes(20)))

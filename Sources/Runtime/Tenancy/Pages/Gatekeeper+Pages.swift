@@ -64,7 +64,8 @@ extension Gatekeeper {
             let share = Rate(requests: rate, seconds: Self.floodCount, burst: rate).limit
         else { return }
         let identity = hasher.identity(.project, name)
-        let isWithinShare = rates.decide(hasher.identity(of: address?.site, in: name), share, cost: cost, now: now)
+        let visitor = hasher.identity(.address, "\(name) \(address?.site ?? 0)")
+        let isWithinShare = rates.decide(visitor, share, cost: cost, now: now)
             .isAllowed
         guard isWithinShare || rates.preview(identity, whole, cost: cost, now: now).remaining >= whole.burst / 2,
             rates.decide(identity, whole, cost: cost, now: now).isAllowed

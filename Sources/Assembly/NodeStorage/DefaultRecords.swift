@@ -10,7 +10,9 @@ package enum DefaultRecords {
         let tenant = Tenant(id: Self.tenant, name: "Default", plan: Plan.unlimited.id, createdAt: now)
         let project = Project(id: Self.project, tenant: tenant.id, name: "Default", settings: .initial, createdAt: now)
         for var plan in [Plan.free, .studio, .unlimited] where try await store.plan(plan.id) == nil {
-            plan.quota.isSoft = true
+            // Nobody pays for what exceeds the free plan.
+            if plan.id != Plan.free.id { plan.quota.isSoft = true }
+            if plan.id == Plan.studio.id { plan.quota.historyBytes = 100 << 30 }
             try await insert(.plan(plan), plan.id.text, in: store, now)
         }
         if try await store.tenant(tenant.id) == nil {

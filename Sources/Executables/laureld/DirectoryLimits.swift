@@ -1,4 +1,5 @@
 import ControlPlane
+import Leaderboards
 import NodeRuntime
 import ShardModel
 import Tenancy
@@ -6,8 +7,13 @@ import Tenancy
 /// The limits of projects from their tenants' plans. A project without a known plan has none, but no key gives access to it either.
 struct DirectoryLimits: ProjectLimits {
     let directory: AccessDirectory
+    let grace: GracePeriod
 
-    var revision: UInt64 { directory.limitsRevision }
+    var revision: UInt64 { directory.limitsRevision &+ (isInGrace(Timestamp(milliseconds: 0)) ? 0 : 1) }
+
+    private func isInGrace(_ createdAt: Timestamp) -> Bool {
+        grace.end(forCreationAt: createdAt, at: AccessClock.system.now()) != nil
+    }
 
     func limits(of project: String) -> PlanLimits {
         // An invalid id has no quota either.
@@ -18,6 +24,7 @@ struct DirectoryLimits: ProjectLimits {
             storedBytesMax: quota.storedBytes.map(Int.init))
         let leeway = directory.leeway(of: id)
         limits.isSoft = leeway.letsPlay
+        limits.isInGrace = directory.creationTime(of: id).map(isInGrace) ?? false
         limits.isPaused = directory.isDeleted(id)
         if let limit = quota.requestsPerMonth, leeway.requests >= limit { limits.usedUpRequests = Int(limit) }
         return limits

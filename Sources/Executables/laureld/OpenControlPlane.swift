@@ -18,6 +18,7 @@ struct OpenControlPlane {
     let directory: AccessDirectory
     let gatekeeper: Gatekeeper
     let audit: AuditWriter
+    let grace = GracePeriod(since: nil)
     /// The records that the node has started from, if the database was down.
     let copied: [ControlRecord]?
 
@@ -57,6 +58,7 @@ struct OpenControlPlane {
             return
         }
         do {
+            try await grace.load(from: store, at: openedAt)
             try await DefaultRecords.create(in: store)
             let digest = pepper.digest(of: key.text)
             let records = try await DefaultRecords.records(like: key, digest, in: store)
@@ -92,6 +94,12 @@ struct OpenControlPlane {
             let isWhole = usage.days.first?.day == max(usage.month.days.lowerBound, project.createdAt.day)
             return isWhole ? usage.quantities[.requests] : try await counters(id, number)
         }
+    }
+
+    /// All projects, with their grace periods in their quotas.
+    var customers: [(tenant: Tenant, project: Project, quota: Quota)] {
+        let now = AccessClock.system.now()
+        return directory.customers.map { ($0, $1, grace.applied(to: $2, of: $1, at: now)) }
     }
 
     /// The CORS rules of the projects' settings.

@@ -5,18 +5,21 @@ import BackupTools
 import ControlDatabase
 import ControlPlane
 import Dashboard
+import EventHistories
 import Glibc
 import HTTPGateway
 import HTTPServing
 import Importers
 import Jobs
 import Leaderboards
+import Logging
 import NIOCore
 import NodeCalls
 import NodeLink
 import NodeRuntime
 import NodeSettings
 import NodeStorage
+import SQLDatabases
 import ServiceLifecycle
 import Sockets
 import Tenancy
@@ -158,6 +161,13 @@ extension OpenNode {
         hooks.filtered = { control.gatekeeper.filterCounts(of: $0) }
         hooks.use = { project in try await service.usage(of: project.text).value.metrics }
         hooks.isInShards = { [use = hooks.use] project in try await use(project).values.contains { $0 != 0 } }
+        hooks.historyBytes = { [store = history?.store, logger = context.logger] project in
+            do { return try await store?.sizes(of: project.text).values.reduce(0) { $0 + Int64($1) } } catch {
+                logger.info("can't measure the history of project \(project): \(error)")
+                return nil
+            }
+        }
+        hooks.grace = control.grace
         hooks.auditWriter = control.audit
         hooks.logger = context.logger
         hooks.anomalies = { anomalies.recent(project: $0, tenant: $1, limit: $2) }

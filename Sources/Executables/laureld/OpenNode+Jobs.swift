@@ -79,7 +79,7 @@ extension OpenNode {
     }
 
     /// Lets a job without work sleep until the history changes. Nil in a cluster, where other nodes write too.
-    private func waitForWrite(to history: SQLHistory) -> (@Sendable () async -> Void)? {
+    func waitForWrite(to history: SQLHistory) -> (@Sendable () async -> Void)? {
         guard peers == nil else { return nil }
         let changes = history.observeChanges()
         return { await changes.wait { try await Task.sleep(for: .seconds(10)) } }
@@ -101,12 +101,12 @@ extension OpenNode {
     }
 
     var bookkeeper: Bookkeeper {
-        let (directory, service, history, sender) = (control.directory, service, history?.store, sender)
+        let (control, service, history, sender) = (control, service, history?.store, sender)
         let cluster = context.settings.cluster
         let meters = MeterReader(
             source: cluster.name.map { "\(cluster.region ?? "")/\($0)" } ?? context.directory.nodeName,
             start: control.openedAt,
-            customers: { directory.customers },
+            customers: { control.customers },
             accounts: { [routed = peers?.routed] projects in
                 guard let routed else { return try await service.usageOfAll().value }
                 return try await routed.accounts(of: projects).value

@@ -1,3 +1,4 @@
+import ControlPlane
 import Jobs
 import NodeCalls
 import NodeRuntime
@@ -7,7 +8,7 @@ import ServiceLifecycle
 import UseCases
 
 extension OpenNode {
-    /// The jobs that remove the data of deleted projects and erased players.
+    /// The jobs that remove the data of deleted projects and erased players, and what exceeds a plan.
     var retentionJobs: [any Service] {
         let (logger, share) = (context.logger, share)
         let purger = Purger(
@@ -23,13 +24,34 @@ extension OpenNode {
                 await bulkhead.run(for: "project \(project)") { try await actions.finishErasures(in: project) }
             }
         }
-        guard let history else { return [purging, erasing] }
+        let records = RecordTrimmer(control.store, grace: control.grace, logger: logger)
+        let trimming = PeriodicJob(
+            "record trimming", every: .seconds(15), state: RecordTrimmer.Progress(), logger: logger
+        ) {
+            [control] progress in
+            // For a node that started while the database was down.
+            try await control.grace.load(from: control.store, at: SystemClock().now())
+            if await share().isCoordinator { try await records.trim(&progress, at: SystemClock().now()) }
+        }
+        guard let history else { return [purging, erasing, trimming] }
         let redactor = AuditRedactor(
             control.store, following: history.store, clockSkew: context.auditClockSkew, logger: logger)
         let redaction = job("audit redaction", every: .seconds(5), state: AuditRedactor.Progress()) {
             try await redactor.redact(&$0, at: SystemClock().now(), in: await share())
         }
-        return [purging, erasing, redaction]
+        return [purging, erasing, trimming, redaction, trimmingJob(for: history.store)]
+    }
+
+    private func trimmingJob(for history: SQLHistory) -> any Service {
+        let trimmer = HistoryTrimmer(history, logger: context.logger) { [warnings] in try await warnings?.post($0) }
+        let awaitWrite = waitForWrite(to: history)
+        return job("history trimming", every: .seconds(awaitWrite == nil ? 3 : 1), state: HistoryTrimmer.Progress()) {
+            [control, node, share] progress in
+            // An older node's replay wouldn't notice the missing scores.
+            guard node.clusterSupports(revision: 3) else { return }
+            try await trimmer.trim(control.customers, &progress, at: SystemClock().now(), in: await share())
+            if !progress.isPending { await awaitWrite?() }
+        }
     }
 }
 

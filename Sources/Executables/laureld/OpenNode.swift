@@ -83,7 +83,8 @@ struct OpenNode {
         orders = try await control.orders(context, node: configuration.node)
         history = try await OpenHistory(context, control, closing: &closer)
         node = engine.node(
-            configuration, context, checkpoints, limits: DirectoryLimits(directory: control.directory), orders: orders,
+            configuration, context, checkpoints,
+            limits: DirectoryLimits(directory: control.directory, grace: control.grace), orders: orders,
             feed: history?.feed)
         peers = try engine.peers(context, node, redis: redis, gatekeeper: control.gatekeeper)
         if let peers { names = NameDirectory(peers.service) } else { names = NameDirectory(node) }

@@ -26,7 +26,10 @@ extension AdminProblem {
     private init(action error: ActionError) {
         switch error {
         case .blocked: self.init(.invalidFields, "The project’s request filter blocks this name. Choose another one.")
-        case .unknownScore: self.init(.notFound, "The history doesn’t have this score.")
+        case .unknownScore:
+            self.init(
+                .notFound,
+                "The history doesn’t have this score. The oldest expire, or are dropped at your plan’s limit.")
         case .foreignHistory(let region): self.init(.notPossible, "Use the dashboard of region \(region) for this.")
         case .liveProject: self.init(.forbidden, "This is for test projects only.")
         case .noHistory: self.init(.notPossible, "This server keeps no history.")

@@ -75,6 +75,10 @@ struct Feed: AsyncParsableCommand {
                 : ["lag_seconds", "near_limit", "backpressure", "scores_paused"]
             try options.show(status, as: fields)
             if options.json { return }
+            let trims = status[field: "trimmed"]
+            for part in trims.fields.keys.sorted() {
+                Output.say("Dropped at the plan's limit: \(part) up to \(trims[cell: part])")
+            }
             guard case .array(let gaps)? = status["gaps"] else {
                 return Output.complain("Gaps are unknown, because the history can't be read.")
             }

@@ -14,8 +14,12 @@ struct Plans: AsyncParsableCommand {
         Column(name) { $0[field: "quota"][field: name].cell(ifNull: "unlimited") }
     }
     private static let rate = Column("rate") { $0[field: "quota"][field: "rate"].rateCell }
-    static let columns: [Column] = ["id", "name"] + limitColumns + [rate]
-    static let fields: [Column] = columns + [Column("soft") { $0[field: "quota"]["soft"] }, "version"]
+    private static let soft = Column("soft") { $0[field: "quota"]["soft"] }
+    static let columns: [Column] = ["id", "name"] + limitColumns + [rate, soft]
+    static let fields: [Column] =
+        columns + [
+            Column("history_bytes") { $0[field: "quota"][field: "history_bytes"].cell(ifNull: "default") }, "version",
+        ]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List all plans.")
@@ -70,6 +74,8 @@ struct QuotaOptions: ParsableArguments {
     @Option(help: "Leaderboards of a project, or unlimited.") var leaderboards: LimitArgument?
     @Option(help: "Entries of a project, or unlimited.") var entries: LimitArgument?
     @Option(help: "Bytes stored by a project, or unlimited.") var storedBytes: LimitArgument?
+    @Option(help: "Bytes of a project's history. With unlimited, a hard plan uses its stored bytes.")
+    var historyBytes: LimitArgument?
     @Option(help: "Live connections of a project, or unlimited.") var streams: LimitArgument?
     @Option(help: "Projects of a tenant, or unlimited.") var projects: LimitArgument?
     @Option(help: "Valid keys of a project, or unlimited.") var keys: LimitArgument?
@@ -82,6 +88,6 @@ struct QuotaOptions: ParsableArguments {
             ("requests_per_month", requestsPerMonth?.value), ("leaderboards", leaderboards?.value),
             ("entries", entries?.value), ("stored_bytes", storedBytes?.value), ("streams", streams?.value),
             ("projects", projects?.value), ("keys", keys?.value), ("rate", rate?.value),
-            ("soft", soft.map(JSONValue.boolean)))
+            ("history_bytes", historyBytes?.value), ("soft", soft.map(JSONValue.boolean)))
     }
 }

@@ -7,7 +7,7 @@ struct Finding: Sendable {
     }
 
     enum Check: String, CaseIterable {
-        case settings, ports, disk, certificates, sync, postgres, nats, node, cluster, versions, clocks, backup,
+        case settings, ports, disk, certificates, sync, postgres, nats, node, cluster, versions, clocks, backup, plans,
             protection
     }
 

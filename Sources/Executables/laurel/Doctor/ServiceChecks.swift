@@ -31,6 +31,7 @@ struct ServiceChecks {
                 check(try await client.send(.get, "cluster", expecting: "healthy", "problems", "nodes"))
             } catch let failure as Failure where failure.problemCode == "not_clustered" {}
             findings.append(Self.check(try await client.send(.get, "backup/status", expecting: "state")))
+            try await checkPlans(client)
             try await checkProtection(client)
         } catch {
             findings.append(
@@ -81,6 +82,18 @@ struct ServiceChecks {
             .warning(
                 .protection, "Without fair shares, one player can use up the plan of \(names).",
                 "Run laurel settings set PROJECT fair_shares=true."))
+    }
+
+    private mutating func checkPlans(_ client: AdminClient) async throws {
+        let offers = try await client.send(.get, "offers", expecting: "items")[list: "items"]
+        let open = try await offers.isEmpty ? [client.send(.get, "plans/free", expecting: "quota")] : offers
+        for plan in open where plan[field: "quota"][flag: "soft"] && plan[text: "currency"] == nil {
+            let id = plan[text: "plan"] ?? plan[cell: "id"]
+            findings.append(
+                .warning(
+                    .plans, "The plan \(id) is soft and costs nothing, so its tenants can fill the disk.",
+                    "Run laurel plans set \(id) --soft false."))
+        }
     }
 
     private var firewallAdvice: String {

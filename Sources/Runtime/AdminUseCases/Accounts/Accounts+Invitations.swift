@@ -55,7 +55,10 @@ extension Accounts {
             try call.administrator.check(previous.rightToManage, in: id)
         }
         if call.administrator != .operator {
-            try await charge([limit("invitations \(id)", to: Self.dailyInvitationCountMax, minutes: 24 * 60)])
+            try await charge([
+                limit("invitations \(id)", to: Self.dailyInvitationCountMax, minutes: 24 * 60),
+                limit("invitations \(id) to \(email)", to: 10, minutes: 24 * 60),
+            ])
         }
         let note = administration.note(
             call, "member.invite", id.text, tenant: id, detail: "\(email) as \(role.rawValue)")

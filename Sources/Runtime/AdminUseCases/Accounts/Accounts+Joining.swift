@@ -13,6 +13,8 @@ package struct Invitation: Sendable {
 }
 
 extension Accounts {
+    private static let freeStudioCountMax = 5
+
     /// Describes a link without using it up.
     package func invitation(_ code: String) async throws -> Invitation {
         let ticket = try await pendingInvitation(code)
@@ -56,6 +58,7 @@ extension Accounts {
     /// Uses up the link and stores the account, its member and any new tenant in one transaction.
     func join(_ ticket: Ticket, as account: UserAccount, with writes: [AccountWrite] = []) async throws -> UserAccount {
         guard let role = ticket.role else { throw AdminProblem.deadLink }
+        if ticket.kind == .signUp { try await checkRoomForStudio(of: account) }
         let tenant = try await administration.reading { try await self.tenant(of: ticket) }
         let member = try await admission(of: ticket.email, as: role, to: tenant.record, by: inviter(of: ticket))
         var account = account
@@ -75,8 +78,10 @@ extension Accounts {
     {
         let members = try await administration.reading { try await administration.allMembers(of: tenant.id) }
         guard let member = members.first(where: { $0.email == email && !$0.isRemoved }) else {
-            return try Member.add(
+            let change = try Member.add(
                 email, role, id: administration.newID(), to: tenant, existing: members, by: inviter, at: now)
+            try await administration.checkBounds(of: change, by: inviter)
+            return change
         }
         try inviter.check(member.rightToManage, in: tenant.id)
         try tenant.checkNotDeleted()
@@ -84,6 +89,21 @@ extension Accounts {
             throw AdminProblem(.exists, "\(email) is already a member, with the role \(member.role.rawValue).")
         }
         return .none(member)
+    }
+
+    /// A deleted studio counts until it is purged. The monthly limit is for founders who hand theirs over.
+    private func checkRoomForStudio(of account: UserAccount) async throws {
+        var count = 0
+        try await administration.reading {
+            for member in try await hooks.store.members(linkedTo: account.id) where member.role == .owner {
+                if try await administration.store.tenant(member.tenant)?.plan == Plan.free.id { count += 1 }
+            }
+        }
+        guard count < Self.freeStudioCountMax else {
+            throw AdminProblem(.planLimit, "You already own \(count) free studios. Ask the operator for another.")
+        }
+        let mailbox = account.email.replacing(/\+[^@]*/, with: "")
+        try await charge([limit("studios \(mailbox)", to: 2 * Self.freeStudioCountMax, minutes: 30 * 24 * 60)])
     }
 
     private func tenant(of ticket: Ticket) async throws -> Change<Tenant> {

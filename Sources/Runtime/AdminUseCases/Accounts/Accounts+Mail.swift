@@ -62,9 +62,11 @@ extension Accounts {
         guard ticket.isMailed, let mailer = hooks.mailer else {
             return IssuedLink(ticket: ticket, path: path, url: url)
         }
-        try await administration.reading {
-            try await mailer.send(Mail(to: email, subject: mail.subject, text: mail.text(url: url, ticket: ticket)))
-        }
+        var message = Mail(to: email, subject: mail.subject, text: mail.text(url: url, ticket: ticket))
+        // Strangers choose the recipients of sign-ups, so those have one share together.
+        message.payer = kind == .signUp ? "sign-ups" : ticket.tenant.map { "tenant \($0)" }
+        message.isLink = true
+        try await administration.reading { try await mailer.send(message) }
         return IssuedLink(ticket: ticket)
     }
 
@@ -77,6 +79,9 @@ extension Accounts {
             Account page, and tell the service's operator.
             """
         do {
+            if sendsMail, idempotencyKey == nil {
+                try await charge([limit("notices \(account.id)", to: 50, minutes: 24 * 60)])
+            }
             try await hooks.mailer?.send(
                 Mail(
                     to: account.email, subject: "Security notice from Laurel", text: text,

@@ -51,10 +51,12 @@ extension Accounts {
         ])
     }
 
-    /// Pads work that is done only for known addresses, so that the response time doesn't reveal them.
+    /// Pads work that is done only for known addresses, so that neither its duration nor its failure reveals them.
     func concealingDuration(_ work: () async throws -> Void) async throws {
         let deadline = ContinuousClock.now + .milliseconds(250)
-        try await work()
+        do { try await work() } catch let problem as AdminProblem {
+            administration.hooks.logger.warning("a requested link isn't mailed: \(problem.detail)")
+        }
         try await ContinuousClock().sleep(until: deadline)
     }
 

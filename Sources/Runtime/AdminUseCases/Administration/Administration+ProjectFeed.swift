@@ -1,7 +1,7 @@
 package import ControlPlane
 package import EventHistories
 import Formats
-import Leaderboards
+package import Leaderboards
 import NodeCalls
 package import UseCases
 
@@ -14,6 +14,8 @@ package struct ProjectFeed: Sendable {
     package var areScoresPaused: Bool
     /// Newest first. Nil while the history is unavailable, which is when the lag matters most.
     package var gaps: [ShardGap]?
+    /// As in `TrimmedHistory`.
+    package var trims: [HistoryPart: Timestamp] = [:]
 
     static let gapCountMax = 100
 }
@@ -31,6 +33,7 @@ extension Administration {
             areScoresPaused: project.settings.pausesForHistory && hooks.areScoresPaused(id.text))
         do throws(FeedError) {
             let gaps = try await hooks.history.gaps().filter { $0.gap.affects(id.text) && $0.at >= project.createdAt }
+            feed.trims = try await hooks.history.trims(of: id.text)
             feed.gaps = Array(gaps.sorted { $0.at > $1.at }.prefix(ProjectFeed.gapCountMax))
         } catch {
             if case .failed(let reason) = error {

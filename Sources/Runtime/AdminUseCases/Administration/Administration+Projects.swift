@@ -88,9 +88,11 @@ extension Administration {
     package func limits(of id: ProjectID, _ call: AdminCall) async throws -> ProjectLimits {
         try await reading {
             let project = try await project(id, call)
-            let plan = try await existingPlan(try await existingTenant(project.tenant, call).plan)
+            var plan = try await existingPlan(try await existingTenant(project.tenant, call).plan)
             let now = clock()
+            plan.quota = hooks.grace.applied(to: plan.quota, of: project, at: now)
             var use = try await currentUse(of: id)
+            use["history_bytes"] = await hooks.historyBytes(id)
             use["keys"] = Int64(try await allKeys(of: id).count { $0.isValid(at: now) && $0.replacedBy == nil })
             use["projects"] = Int64(try await allProjects(of: project.tenant).count { !$0.isDeleted })
             return ProjectLimits(project: project, plan: plan, use: use)

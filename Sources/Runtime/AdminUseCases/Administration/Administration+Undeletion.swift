@@ -103,7 +103,7 @@ extension Administration {
         return entry.at.advanced(by: hooks.purgeDelay) > clock() ? entry.at : nil
     }
 
-    private func auditEntry(of revision: Int64) async throws -> AuditEntry? {
+    func auditEntry(of revision: Int64) async throws -> AuditEntry? {
         try await store.audit(of: nil, before: revision + 1, limit: 1).first { $0.revision == revision }
     }
 }

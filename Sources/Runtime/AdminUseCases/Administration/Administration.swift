@@ -27,6 +27,9 @@ package struct Administration: Sendable {
         package var didChange: @Sendable () async -> Void = {}
         /// The current usage of a project by metric, such as `leaderboards`.
         package var use: @Sendable (ProjectID) async throws -> [String: Int64] = { _ in [:] }
+        /// The size of a project's history. Nil if there is none, or it is down.
+        package var historyBytes: @Sendable (ProjectID) async -> Int64? = { _ in nil }
+        package var grace = GracePeriod(since: Timestamp(milliseconds: 0))
         /// Whether the shards have anything under a project ID, be it only counters.
         package var isInShards: @Sendable (ProjectID) async throws -> Bool = { _ in false }
         /// The anomalies found on this node, the newest first: of a project, of a tenant, or of all.
@@ -119,6 +122,7 @@ extension Administration {
             let now = clock()
             let change = try await reading { try await decide(now) }
             guard !change.writes.isEmpty else { return change.record }
+            try await checkBounds(of: change, by: call.administrator)
             try await placeProjects(insertedBy: change.writes)
             do {
                 var record = change.record

@@ -26,12 +26,13 @@ extension Rate {
 
 extension Quota {
     package var json: JSONValue {
-        [
+        let limits: JSONValue = [
             "requests_per_month": .optional(requestsPerMonth), "leaderboards": .optional(leaderboards),
             "entries": .optional(entries), "stored_bytes": .optional(storedBytes), "streams": .optional(streams),
             "projects": .optional(projects), "keys": .optional(keys), "rate": rate?.json ?? .null,
             "soft": .boolean(isSoft == true),
         ]
+        return historyBytes.map { limits.merged(with: ["history_bytes": .integer($0)]) } ?? limits
     }
 
     /// A field that is missing or null has no limit.
@@ -41,6 +42,7 @@ extension Quota {
             requestsPerMonth: limit("requests_per_month"), leaderboards: limit("leaderboards"),
             entries: limit("entries"), storedBytes: limit("stored_bytes"), streams: limit("streams"),
             projects: limit("projects"), keys: limit("keys"), rate: Rate.read(reader, "rate"))
+        quota.historyBytes = limit("history_bytes")
         quota.isSoft = reader.flag("soft") ? true : nil
         reader.end()
         return quota

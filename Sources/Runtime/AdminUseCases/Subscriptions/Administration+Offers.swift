@@ -35,6 +35,7 @@ extension Administration {
                 throw AdminProblem(.paymentRefused, mismatch)
             }
             let note = note(call, "plan.offer", id.text, detail: stripePrices.joined(separator: ", "))
+            try await hardenIfUnpaid(id, call)
             try await billing.save(offer, note, at: clock())
             return try await describe(offer)
         }
@@ -51,6 +52,25 @@ extension Administration {
                 try await billing.save(offer, note(call, "plan.withdraw", id.text, detail: ""), at: clock())
             }
             return try await describe(offer)
+        }
+    }
+
+    /// The soft plans that a tenant can have without paying.
+    package func unboundedPlans(_ call: AdminCall) async throws -> [Plan] {
+        let free = try await plan(Plan.free.id, call)
+        let offered = try await offeredPlans()
+        return (offered.isEmpty ? [free] : offered.filter { $0.prices == nil }.map(\.plan)).filter {
+            $0.quota.isSoft == true
+        }
+    }
+
+    /// An installation whose plan `free` is still soft keeps its other plans as they are too.
+    private func hardenIfUnpaid(_ id: PlanID, _ call: AdminCall) async throws {
+        guard try await currentPrices(of: id) == nil, try await existingPlan(Plan.free.id).quota.isSoft != true else {
+            return
+        }
+        _ = try await carryOut(call) { _ in
+            try await existingPlan(id).changed(name: nil, quota: ["soft": .boolean(false)])
         }
     }
 

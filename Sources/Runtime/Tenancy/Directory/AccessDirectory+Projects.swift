@@ -13,6 +13,8 @@ extension AccessDirectory {
         project(id).map { ($0.letsPlay, $0.state.month.count(at: clock.now())) } ?? (false, 0)
     }
 
+    package func creationTime(of id: ProjectID) -> Timestamp? { project(id)?.project.createdAt }
+
     package func isDeleted(_ id: ProjectID) -> Bool { project(id)?.project.isDeleted ?? false }
 
     /// All projects, deleted ones too.

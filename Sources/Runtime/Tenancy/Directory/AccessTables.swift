@@ -16,6 +16,7 @@ struct AccessTables: Sendable {
     private var plans = Dictionary(uniqueKeysWithValues: [Plan.unlimited, .free, .studio].map { ($0.id, $0) })
     /// The keys that were revoked or have expired in the last day. A standby may not know that yet.
     private var endedKeys: [KeyID: KeyRecord] = [:]
+    private var sweptDay = 0
     private var editionCount: Int64 = 0
     private var digests: [KeyID: KeyDigest] = [:]
     /// Records of keys that were read before their project.
@@ -75,6 +76,11 @@ struct AccessTables: Sendable {
 
     mutating func forgetLongEndedKeys(at now: Timestamp) {
         endedKeys = endedKeys.filter { $0.value.recentEnd(at: now) != nil }
+        // A key expires without a change of its record.
+        guard exchange(&sweptDay, with: now.day) != now.day else { return }
+        for key in keys.values where !key.isValid(at: now) && key.record.recentEnd(at: now) == nil {
+            forget(key.record)
+        }
     }
 
     private mutating func resolveProjects(of tenant: TenantID, _ now: Timestamp) {

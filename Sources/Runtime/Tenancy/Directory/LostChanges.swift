@@ -28,7 +28,8 @@ struct LostChanges {
                 break
             }
         }
-        for key in keys.values { lose(key.version) }
+        // The keys of purged projects are removed on purpose.
+        for key in keys.values where known.projects[key.project]?.project.isDeleted != true { lose(key.version) }
         for tenant in tenants.values { lose(tenant.version) }
         for project in projects.values {
             lose(project.version)

@@ -94,7 +94,8 @@ extension LeaderboardActions {
         command.hasUnreadableScores = !unreadable.isEmpty
         if !isCut, let since = gatekeeper.keepsAllScores(of: project) {
             let gaps = try await history().gaps().filter { $0.gap.affects(key.project) }
-            command.completeSince = gaps.map(\.at).reduce(since, max)
+            let trimmed = try await history().trims(of: key.project)[.scores] ?? since
+            command.completeSince = gaps.map(\.at).reduce(max(since, trimmed), max)
         }
         return command
     }

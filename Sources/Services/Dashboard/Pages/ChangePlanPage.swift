@@ -98,6 +98,7 @@ struct ChangePlanPage: SimplePage {
             count(quota.entries, "entry", "entries"), count(quota.requestsPerMonth, "request", "requests") + " a month",
             rate ?? "No rate limit", count(quota.streams, "live connection", "live connections"),
             quota.storedBytes.map { "\(Words.sizeLimit(Int($0))) of storage" } ?? "Unlimited storage",
+            quota.historyLimit.map { "\(Words.sizeLimit(Int($0))) of event history" } ?? "Unlimited event history",
         ]
     }
 

@@ -12,6 +12,7 @@ struct CustomersPage: SimplePage {
     /// The first projects of each tenant.
     var projects: [AdminPage<Project>] = []
     let plans: [Plan]
+    let unboundedPlans: [Plan]
     let invitations: [Ticket]
     let policy: SignUpPolicy
     /// An invitation that couldn't be mailed.
@@ -32,6 +33,7 @@ struct CustomersPage: SimplePage {
         for tenant in tenants.items { projects.append(try await context.projects(of: tenant.id, limit: 6)) }
         let accounts = try context.admin.accounts
         plans = try await context.admin.plans(context.call)
+        unboundedPlans = try await context.admin.unboundedPlans(context.call)
         invitations = try await accounts.invitations(of: nil, context.call)
         policy = accounts.signUpPolicy
     }
@@ -43,9 +45,12 @@ struct CustomersPage: SimplePage {
             case .invited: "Studios sign up <strong>by invitation</strong>."
             case .open: "Sign-up is <strong>open</strong> to any studio."
             }
+        let advice: [HTML] = unboundedPlans.map { plan in
+            "<p>The plan <bdi>\(plan.name)</bdi> is soft and costs nothing, so its customers can fill your disk. To enforce its limits, run <code>laurel plans set \(plan.id.text) --soft false</code>.</p>"
+        }
         return frame(
             "Customers", in: nil, heading: title,
-            "\(issued.flatMap { shown($0) })\(tenantTable())\(invitations.isEmpty ? nil : invitationList())\(newCustomer())",
+            "\(issued.flatMap { shown($0) })\(advice)\(tenantTable())\(invitations.isEmpty ? nil : invitationList())\(newCustomer())",
             overlays: toast(for: [
                 "invited": "The invitation is on its way.", "withdrawn": "The invitation is withdrawn.",
             ]))

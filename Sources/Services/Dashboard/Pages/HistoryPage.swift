@@ -38,7 +38,7 @@ struct HistoryPage: SimplePage {
         let usual = feed == nil ? "Events aren’t stored" : "Score events are up to date"
         let troubles = [outage, delay].compactMap(\.self)
         let title = troubles.isEmpty ? usual : troubles.joined(separator: ". ")
-        let sections: [HTML] = feed.map { [gaps($0), choice($0)] } ?? []
+        let sections: [HTML] = feed.map { [gaps($0), trims($0), choice($0)] } ?? []
         return frame(
             "Event history", in: "Connections", heading: "\(title).", remark: "\(consequence)", "\(sections)")
     }
@@ -48,6 +48,10 @@ struct HistoryPage: SimplePage {
         var texts = delay.map { [($0, consequence)] } ?? []
         if let gap = feed?.gaps?.first, Words.seconds(from: gap.at, to: now) < Self.gapNoticeSeconds {
             texts.append(("The event history has a gap", "Rankings aren’t affected."))
+        }
+        if let time = feed?.trims.values.max(), Words.seconds(from: time, to: now) < 30 * 86_400 {
+            texts.append(
+                ("The event history is at your plan’s limit", "Its oldest data was dropped. Rankings aren’t affected."))
         }
         return texts.map { todoItem($0, "\($1)", "See the event history", to: "\(home)/history") }
     }
@@ -88,6 +92,24 @@ struct HistoryPage: SimplePage {
             ? "<p>\(empty)</p>"
             : "<ol class=\"happened\">\(items)</ol><p class=\"small soft\">Your operator may be able to fill a gap from a backup.</p>"
         return "<section aria-labelledby=\"gaps\"><h2 id=\"gaps\">Gaps</h2>\(list)</section>"
+    }
+
+    private func trims(_ feed: ProjectFeed) -> HTML {
+        let items: [HTML] = HistoryPart.allCases.compactMap { part in
+            let name =
+                switch part {
+                case .scores: "Score events"
+                case .events: "Other events"
+                case .deliveries: "Finished webhook deliveries"
+                case .waitingDeliveries: "Webhooks that were never delivered"
+                case .analytics: "Score counts of single leaderboards"
+                case .distributions: "Score distributions"
+                case .players: "Visits of players, who count as new if they return"
+                }
+            return feed.trims[part].map { "<li>\(name): up to \($0.description)</li>" }
+        }
+        let advice: HTML = "<p>A <a href=\"\(home)/plan#limits\">larger plan</a> keeps more.</p>"
+        return items.isEmpty ? "" : landmark("trims", "Dropped at your plan’s limit", "<ul>\(items)</ul>\(advice)")
     }
 
     private func choice(_ feed: ProjectFeed) -> HTML {

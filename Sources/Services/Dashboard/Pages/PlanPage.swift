@@ -3,6 +3,7 @@ import Billing
 import ControlPlane
 import Formats
 import HummingbirdCore
+import Leaderboards
 import PageParts
 import UseCases
 
@@ -20,12 +21,22 @@ struct PlanPage: SimplePage {
 
     private struct Share {
         var name: String
-        var used: Int64
+        /// Nil if it isn't known.
+        var used: Int64?
         var included: Int64?
         var isSize = false
+        /// Its name in the heading. Nil if reaching the limit is normal.
+        var noun: String?
 
-        var part: Double { included.map { Double(used) / Double(max($0, 1)) } ?? 0 }
-        func text(_ number: Int64) -> String { isSize ? Words.sizeLimit(Int(number)) : Words.number(Int(number)) }
+        var part: Double { included.map { Double(used ?? 0) / Double(max($0, 1)) } ?? 0 }
+
+        /// A size has the unit of its limit.
+        func text(_ number: Int64) -> String {
+            guard isSize else { return Words.number(Int(number)) }
+            let mebibyte: Int64 = 1 << 20
+            let isBinary = number >= mebibyte && included?.isMultiple(of: mebibyte) == true
+            return Words.sizeLimit(Int(isBinary ? number - number % mebibyte : number))
+        }
     }
 
     init(_ context: RequestContext) async throws {
@@ -44,14 +55,20 @@ struct PlanPage: SimplePage {
         let quota = plan.quota
         let requests = account.usage.of(project: project.id.text).quantities[.requests]
         let shares = [
-            Share(name: "Requests this month", used: requests, included: quota.requestsPerMonth),
-            Share(name: "Leaderboards", used: use["leaderboards"] ?? 0, included: quota.leaderboards),
-            Share(name: "Entries", used: use["entries"] ?? 0, included: quota.entries),
-            Share(name: "Stored", used: use["stored_bytes"] ?? 0, included: quota.storedBytes, isSize: true),
-            Share(name: "Keys", used: use["keys"] ?? 0, included: quota.keys),
-            Share(name: "Projects of your studio", used: use["projects"] ?? 0, included: quota.projects),
+            Share(name: "Requests this month", used: requests, included: quota.requestsPerMonth, noun: "request"),
+            Share(
+                name: "Leaderboards", used: use["leaderboards"] ?? 0, included: quota.leaderboards, noun: "leaderboard"),
+            Share(name: "Entries", used: use["entries"] ?? 0, included: quota.entries, noun: "entry"),
+            Share(
+                name: "Storage", used: use["stored_bytes"] ?? 0, included: quota.storedBytes, isSize: true,
+                noun: "storage"),
+            Share(name: "Event history", used: use["history_bytes"], included: quota.historyLimit, isSize: true),
+            Share(name: "Live streams", used: nil, included: quota.streams),
+            Share(name: "Keys", used: use["keys"] ?? 0, included: quota.keys, noun: "key"),
+            Share(name: "Projects in your studio", used: use["projects"] ?? 0, included: quota.projects),
         ]
-        let limits = landmark("limits", "Limits of \(project.name)", "\(table(shares))\(choice(quota, project))")
+        let limits = landmark(
+            "limits", "Limits of \(project.name)", "\(grace)\(table(shares))\(choice(quota, project))")
         let statements = table(self.statements)
         guard let statement = account.statement, let before else {
             let rule: HTML? = shares.contains { $0.included != nil } ? "\(Self.rule(quota, project))" : nil
@@ -74,6 +91,19 @@ struct PlanPage: SimplePage {
         return .redirect(to: "\(context.home)/plan#limits")
     }
 
+    private var grace: HTML? {
+        let quota = plan.quota
+        let hard = quota.letsPlay(project) ? [] : [("entries", quota.entries), ("stored_bytes", quota.storedBytes)]
+        let isOver = (hard + [("history_bytes", quota.historyLimit)]).contains { name, limit in
+            use[name, default: 0] > limit ?? .max
+        }
+        return quota.graceEnd.flatMap { isOver ? "<p><strong>\(Self.grace(until: $0))</strong></p>" : nil }
+    }
+
+    static func grace(until end: Timestamp) -> String {
+        "More of your data counts since an upgrade. You can stay over the limit until \(Words.date(end))."
+    }
+
     private var currentPlan: HTML? {
         guard hasOffers || subscription.customer != nil || subscription.notice != nil else { return nil }
         let notice: HTML? = subscription.notice.map { "<p><strong>\($0.headline).</strong> \($0.text)</p>" }
@@ -94,27 +124,29 @@ struct PlanPage: SimplePage {
     }
 
     private func title(_ shares: [Share], _ plan: Plan) -> HTML {
-        let fullest = shares.max { $0.part < $1.part }!
+        let fullest = shares.filter { $0.noun != nil }.max { $0.part < $1.part }!
         if shares.allSatisfy({ $0.included == nil }) {
             return "Your plan <strong>\(plan.name)</strong> has <strong>no limits</strong>."
         }
-        if fullest.part >= 1 { return "<strong>\(fullest.name)</strong> are used up." }
+        if fullest.part >= 1 { return "You’ve reached your <strong>\(fullest.noun ?? "") limit</strong>." }
         return
-            "You use <strong>\(Int(fullest.part * 100))%</strong> of what your plan <strong>\(plan.name)</strong> includes."
+            "You’re using <strong>\(Int(fullest.part * 100))%</strong> of what your plan <strong>\(plan.name)</strong> includes."
     }
 
     private func table(_ shares: [Share]) -> HTML {
         let rows: [HTML] = shares.map { share in
             let included: HTML =
                 share.included.map { included in
-                    "\(Charts.share(Double(share.used), of: Double(included)))<small>of \(share.text(included))</small>"
+                    guard let used = share.used else { return "<small>up to \(share.text(included))</small>" }
+                    return
+                        "\(Charts.share(Double(used), of: Double(included)))<small>of \(share.text(included))</small>"
                 } ?? "<small>no limit</small>"
             return
-                "<tr><th scope=\"row\">\(share.name)</th><td class=\"num\">\(share.text(share.used))</td><td>\(included)</td></tr>"
+                "<tr><th scope=\"row\">\(share.name)</th><td class=\"num\">\(share.used.map(share.text) ?? "–")</td><td>\(included)</td></tr>"
         }
         return """
             \(dataTable(rows, "What", .number("Used"), ColumnHeading("Limit", kind: "strip")))
-            <p class="small soft">Requests are added up every 15 seconds, so the latest ones may be missing. A player has an entry in each ranking that they are in, such as all time and each season.</p>
+            <p class="small soft">Requests are added up every 15 seconds, so the latest ones may be missing. A player has an entry in each ranking that they are in, such as all time and each season. When the <a href="\(home)/history">event history</a> is full, its oldest data is dropped.</p>
             """
     }
 

@@ -19,6 +19,7 @@ struct TodayPage: DashboardPage {
     let endpoints: [EndpointSummary]
     let account: Account
     let subscription: SubscriptionSummary
+    let grace: GracePeriod
     let checksScores: Bool
     let history: HistoryPage
     let isUnprotected: Bool
@@ -46,7 +47,8 @@ struct TodayPage: DashboardPage {
         let history = try await HistoryPage(context)
         return Self(
             state: context.state, boards: boards, isPartial: isPartial, counts: counts, news: news,
-            endpoints: endpoints, account: account, subscription: subscription, checksScores: checksScores,
+            endpoints: endpoints, account: account, subscription: subscription, grace: context.admin.hooks.grace,
+            checksScores: checksScores,
             history: history, isUnprotected: context.admin.isUnprotected(context.project))
     }
 
@@ -216,10 +218,13 @@ struct TodayPage: DashboardPage {
                 "See the plan", to: "\(home)/plan")
         }
         let budgets = account.budgets.compactMap { account.consumption(of: $0) }
-        let quota = subscription.plan.quota
+        let quota = grace.applied(to: subscription.plan.quota, of: project, at: now)
         let limits = quota.consumptions(by: account.usage.of(project: project.id.text))
         return budgets.compactMap { item($0, "\(account.usage.month.name)’s budget", "A budget stops nothing.") }
-            + limits.compactMap { item($0, "your plan’s limit", PlanPage.rule(quota, project)) }
+            + limits.compactMap { part in
+                let end = quota.letsPlay(project) ? nil : quota.graceEnd(for: part)
+                return item(part, "your plan’s limit", end.map(PlanPage.grace(until:)) ?? PlanPage.rule(quota, project))
+            }
     }
 
     /// What Today says if no score waits.

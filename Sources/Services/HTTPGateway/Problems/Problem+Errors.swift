@@ -32,7 +32,7 @@ extension Problem {
             self.init(
                 .unknownScore,
                 "The history has no such score on this leaderboard. "
-                    + "To find an old one, add its user."
+                    + "To find an old one, add its user. The oldest expire, or are dropped at the plan's limit."
             )
         case .foreignHistory(let region):
             self.init(.noHistory, "The leaderboard's scores are in the history of region \(region). Ask a node there.")

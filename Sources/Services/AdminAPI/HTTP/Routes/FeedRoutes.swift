@@ -60,11 +60,14 @@ extension EventDocument {
 
 extension ProjectFeed: AdminDocument {
     var json: JSONValue {
-        [
+        let status: JSONValue = [
             "lag_seconds": .integer(lagSeconds), "near_limit": .boolean(isNearLimit),
             "backpressure": .boolean(hasBackpressure), "scores_paused": .boolean(areScoresPaused),
             "gaps": gaps.map { .array($0.map(\.json)) } ?? .null,
         ]
+        return HistoryPart.allCases.filter { trims[$0] != nil }.reduce(status) {
+            $0.merged(with: ["trimmed": [$1.rawValue: .time(trims[$1])]])
+        }
     }
 }
 

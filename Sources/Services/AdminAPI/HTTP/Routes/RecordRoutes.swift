@@ -10,7 +10,8 @@ extension AdminRoute {
         AdminRoute(.get, "projects/{project}/usage", [.from, .to]) { exchange in
             let days = try exchange.days()
             let project: ProjectID = try exchange.id("project")
-            let usage = try await exchange.administration.usage(of: project, days: days, exchange.call)
+            var usage = try await exchange.administration.usage(of: project, days: days, exchange.call)
+            usage.now["history_bytes"] = await exchange.administration.hooks.historyBytes(project)
             let byDay = Dictionary(grouping: usage.rows, by: \.day)
             return AdminAnswer([
                 "project": .string(project.text), "from": .day(days.lowerBound), "to": .day(days.upperBound),

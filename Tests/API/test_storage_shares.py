@@ -27,7 +27,8 @@ class StorageShares(NodeTest):
         self.node.administer("POST", "/plans", {"id": name, "name": name, "quota": quota})
         self.node.administer("POST", "/tenants", {"id": name, "name": name, "plan": name})
         self.node.administer("POST", f"/tenants/{name}/projects", {"id": name, "name": name})
-        self.node.administer("PATCH", f"/projects/{name}/settings", {"player_tokens": SIGNING_KEYS} | ({} if shares else {"fair_shares": False}))
+        self.node.administer("PATCH", f"/projects/{name}/settings",
+                             {"player_tokens": SIGNING_KEYS} | ({} if shares else {"fair_shares": False}))
         self.node.key = self.node.make_key(name, "read", "write", "admin")
         self.create("laps", dimensions=[dimension])
 
@@ -56,7 +57,7 @@ class StorageShares(NodeTest):
                 self.assertEqual(response["code"], code, response)
                 self.assertIn(words, response["detail"])
                 return count
-        self.fail("nothing was refused")
+        raise AssertionError("nothing was refused")
 
     def fill(self, users: range) -> None:
         """With the secret key."""
@@ -84,11 +85,12 @@ class StorageShares(NodeTest):
         self.fill(range(100))
         self.assertEqual(self.until_refused(lambda n: self.play(1, lap("single", n)), "plan_limit", "32 new entries"), 31)
         self.assertEqual(self.flood(2, "batch", range(50)), 31)
-        self.assertEqual(self.act(3, "upload", "POST /scores/bulk", "\n".join(json.dumps(lap("upload", n)) for n in range(50)))["failed"], 19)
+        lines = "\n".join(json.dumps(lap("upload", n)) for n in range(50))
+        self.assertEqual(self.act(3, "upload", "POST /scores/bulk", lines)["failed"], 19)
         # Only one leaderboard grows: once that which decides, once that which promises.
         for host, (grows, stays) in enumerate(itertools.permutations(["laps", "other"]), 4):
-            responses = [self.act(host, grows, "POST /scores/atomic", {"updates": [lap(grows, n, leaderboard=grows), lap(grows, 0, leaderboard=stays)]})
-                         for n in range(32)]
+            pairs = [[lap(grows, n, leaderboard=grows), lap(grows, 0, leaderboard=stays)] for n in range(32)]
+            responses = [self.act(host, grows, "POST /scores/atomic", {"updates": sorted(pair, key=str)}) for pair in pairs]
             self.assertEqual([responses[n].get("code") for n in (28, 31)], [None, "plan_limit"])
 
     def test_secret_keys_keep_a_reserve_also_after_a_crash(self) -> None:

@@ -82,6 +82,8 @@ extension GatewayResponder {
                 if !events.isEmpty { try await output.write(part) }
                 try await pace(part.readableBytes)
                 guard page.hasMore else { break }
+                // As in an upload, each further part is a request.
+                if inquiry.caller.hasShares { _ = try await self.admit(inquiry.access) }
                 wanted.after = page.end
                 page = try await history.events(wanted)
             }

@@ -36,7 +36,7 @@ extension GatewayResponder {
 extension GatewayResponder {
     /// Waits for one of the tenant's transfers, which lasts as long as the result. Call that with the size of each part.
     ///
-    /// Players get no turn, which they could hold. Their exports have a rate of their own.
+    /// Players get no turn, which they could hold. Their exports are charged to their rates.
     func exportPacer(for caller: Caller) async throws(Problem) -> @Sendable (_ byteCount: Int) async throws -> Void {
         guard caller.viewer == nil else { return { _ in } }
         guard let turn = await gatekeeper.turn(of: .transfers(caller.tenant)) else {

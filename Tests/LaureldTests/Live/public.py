@@ -146,6 +146,20 @@ def billions(visitor: Visitor) -> None:
     page.context.close()
 
 
+def polling(visitor: Visitor) -> None:
+    """A page or overlay that gets no stream still moves."""
+    context = visitor.browser.new_context()
+    context.route("**/b/race/live?*", lambda route: route.fulfill(status=429))
+    windows = {path: context.new_page() for path in ["/b/race?user=zed", "/b/race?overlay"]}
+    for path, page in windows.items():
+        page.goto(visitor.server + path)
+    visitor.score("pia", 5500)
+    for path, page in windows.items():
+        page.locator(".ranking tbody tr").first.filter(has_text="pia").wait_for()
+        visitor.expect(page.locator("tr.own").count() == ("user" in path), f"{path}: the visitor's own row is wrong")
+    context.close()
+
+
 def embedding(visitor: Visitor) -> None:
     """Another site shows it, as high as it is."""
     text = f'<!doctype html><title>A game</title><script src="{visitor.server}/b/embed.js"></script>\n'
@@ -187,6 +201,7 @@ def main() -> None:
         size(visitor)
         decimals(visitor)
         billions(visitor)
+        polling(visitor)
         embedding(visitor)
         browser.close()
     print("\n".join(dict.fromkeys(visitor.problems)))

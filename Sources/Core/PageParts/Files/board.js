@@ -105,22 +105,22 @@ for (const table of document.querySelectorAll('[data-board]')) {
   }
 
   // Nothing runs away from under somebody's hands, and a page that nobody sees asks for nothing.
-  let source, latest, timer
+  let source, latest, timer, misses
   const isBusy = () => table.matches(':hover, :focus-within')
   const show = () => { if (latest && !isBusy()) { draw(latest); latest = undefined } }
   const begin = () => {
     source = new EventSource(table.dataset.board)
-    source.onmessage = event => { latest = JSON.parse(event.data); show() }
+    source.onmessage = event => { misses = -1; latest = JSON.parse(event.data); show() }
     source.addEventListener('me', event => {
       own = JSON.parse(event.data).me
       fillAll()
     })
     // Without a stream, the page polls. A browser gives up on a refused stream, so that is retried every 30 s.
-    let polls = 0
+    misses = 0
     timer = setInterval(() => {
-      if (source.readyState === EventSource.OPEN) return
+      if (source.readyState === EventSource.OPEN || ++misses < 1) return
       poll().catch(() => {})
-      if (++polls >= 6) { end(); begin() }
+      if (misses >= 6) { end(); begin() }
     }, 5000)
   }
   const poll = async () => {

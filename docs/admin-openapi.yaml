@@ -1522,6 +1522,7 @@ components:
         key_rate: {$ref: "#/components/schemas/Rate"}
         user_rate: {$ref: "#/components/schemas/Rate"}
         address_rate: {$ref: "#/components/schemas/Rate"}
+        fair_shares: {type: boolean, description: Each player and address gets only a share of the plan. New projects have it on.}
         cors_origins: {type: array, maxItems: 100, items: {type: string}}
         allowed_addresses: {type: array, maxItems: 1000, items: {type: string}}
         denied_addresses: {type: array, maxItems: 1000, items: {type: string}}

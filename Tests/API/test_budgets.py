@@ -13,6 +13,7 @@ from costs.workloads import WORKLOADS, Workload, http
 BUDGETS = {
     "score": 0.9,
     "device-score": 3.4,
+    "shared-score": 3.4,
     "ruled-score": 3.4,
     "rank": 0.9,
     "device-top": 6.9,

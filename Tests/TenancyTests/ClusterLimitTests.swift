@@ -118,6 +118,9 @@ struct ClusterLimitTests {
         #expect(reports.encoded == bytes)
         #expect(try LimitReports.decode(bytes) == reports)
         for count in bytes.indices { #expect((try? LimitReports.decode(Array(bytes[..<count]))) == nil) }
+        let owned = try LimitReports.decode(bytes + [5, 0, 6, 0])
+        #expect(owned.reports.map(\.identity.owner) == [5, 6])
+        #expect(owned.encoded == bytes + [5, 0, 6, 0])
         let grants = LimitGrants(grants: [LimitGrant(count: 2, credit: 3, debt: debt)])
         #expect(try LimitGrants.decode([1, 2, 3, 7] + word(8)) == grants)
     }

@@ -13,7 +13,7 @@ from stage import SIGNING_KEYS, Document, eventually, token
 from twin.client import LENGTH, Client
 from twin.servers import Standalone
 
-from costs.workloads import PLAYERS, RULES, WINDOWS, WORKLOADS, Workload, player, score
+from costs.workloads import PLAYERS, QUOTA, RULES, WINDOWS, WORKLOADS, Workload, player, score
 
 CONNECTIONS = 64
 BURSTS_PER_PASS = -(-PLAYERS // CONNECTIONS)
@@ -33,7 +33,12 @@ class GameNode(Standalone):
     def open(self) -> None:
         super().open()
         self.pid, self.key = self.processes["node-0"].pid, (self.data(0) / "admin.key").read_text().strip()
-        self.create_game()
+        self.administer("POST /plans", {"id": "limited", "name": "Limited", "quota": QUOTA})
+        self.administer("POST /tenants", {"id": "limited", "name": "Limited", "plan": "limited"})
+        self.administer("POST /tenants/limited/projects", {"id": "limited", "name": "Limited"})
+        limited = self.administer("POST /projects/limited/keys", {"name": "server", "scopes": ["read", "write", "admin"]})
+        self.create_game("default", self.key)
+        self.create_game("limited", limited["key"])
         for is_redis, port in ((False, self.ports[0]), (True, self.redis_port)):
             self.clients[is_redis] = [Client(port, self.key) for _ in range(CONNECTIONS)]
         self.send(Workload(lambda _, key: f"AUTH {key}\r\n".encode(), rb"\+OK\r\n", is_redis=True))
@@ -45,8 +50,8 @@ class GameNode(Standalone):
         for client in itertools.chain(*self.clients.values()):
             client.close()
 
-    def create_game(self) -> None:
-        self.administer("PATCH /projects/default/settings", {"player_tokens": SIGNING_KEYS})
+    def create_game(self, project: str, key: str) -> None:
+        self.administer(f"PATCH /projects/{project}/settings", {"player_tokens": SIGNING_KEYS})
         steps: list[tuple[str, Document]] = [
             ("POST /v1/leaderboards", {"id": "plain"}),
             *(("POST /v1/leaderboards", {"id": board, "windows": WINDOWS}) for board in ("game", "ruled")),
@@ -54,11 +59,11 @@ class GameNode(Standalone):
             ("POST /v1/players", {"players": [{"user": player(each), "name": f"Racer {each}"} for each in range(PLAYERS)]}),
             *(("POST /v1/scores/update", {"updates": [score(board, each) for each in range(PLAYERS)]})
               for board in ("plain", "game", "ruled"))]
-        with contextlib.closing(Client(self.ports[0], self.key)) as client:
+        with contextlib.closing(Client(self.ports[0], key)) as client:
             for request, body in steps:
                 response = client.ask(request, body)
                 assert not any("code" in each for each in response.get("results", [response])), (request, str(response)[:500])
-            eventually(lambda: "Racer" in str(client.ask("GET /v1/leaderboards/game/top", key=token(player(0)))))
+            eventually(lambda: "Racer" in str(client.ask("GET /v1/leaderboards/game/top", key=token(player(0), project=project))))
 
     def send(self, workload: Workload, bursts: int = 1) -> int:
         """Sends one request per connection and burst, checks the replies, and returns their number.

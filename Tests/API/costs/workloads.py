@@ -12,6 +12,8 @@ from stage import token
 PLAYERS = 1000
 WINDOWS = [{"name": "weekly", "every": "week"}, {"name": "daily", "every": "day"}]
 RULES = [{"rule": "beyond", "score": 1e12, "then": "hide"}, {"rule": "jump", "factor": 1e9}, {"rule": "pace", "scores": 9999}]
+# The plan of the project whose players get fair shares.
+QUOTA = {"rate": {"requests": 20_000, "seconds": 1, "burst": 40_000}, "requests_per_month": 10**8, "entries": 10**7, "stored_bytes": 10**10}
 DEVICE_HEADERS = "User-Agent: UnityPlayer/6000.0.23f1 (UnityWebRequest/1.0)\r\nAccept: */*\r\nAccept-Encoding: deflate, gzip\r\n"
 
 
@@ -43,9 +45,9 @@ def http(request: str, headers: str, body: object = None) -> bytes:
     return f"{request} HTTP/1.1\r\nHost: 127.0.0.1\r\n{headers}\r\n{content}".encode()
 
 
-def device(number: int) -> str:
+def device(number: int, project: str = "default") -> str:
     """Headers with a token that the node has never seen."""
-    return f"{DEVICE_HEADERS}Authorization: Bearer {token(player(number), jti=str(number))}\r\n"
+    return f"{DEVICE_HEADERS}Authorization: Bearer {token(player(number), project=project, jti=str(number))}\r\n"
 
 
 def backend_score(number: int, key: str) -> bytes:
@@ -56,8 +58,8 @@ def backend_rank(number: int, key: str) -> bytes:
     return http(f"GET /v1/leaderboards/plain/rank/{player(number)}", f"X-Api-Key: {key}\r\n")
 
 
-def device_score(board: str, number: int, _: str) -> bytes:
-    return http("POST /v1/scores/update", f"{device(number)}Idempotency-Key: {unique(-number)}\r\n", score(board, number))
+def device_score(board: str, number: int, _: str, project: str = "default") -> bytes:
+    return http("POST /v1/scores/update", f"{device(number, project)}Idempotency-Key: {unique(-number)}\r\n", score(board, number))
 
 
 def device_read(path: str, number: int, _: str) -> bytes:
@@ -89,6 +91,7 @@ EXECUTED = rb"\+OK\r\n(\+QUEUED\r\n){4}\*4\r\n" + BULK * 3 + INTEGER
 WORKLOADS = {
     "score": Workload(backend_score, rb'"rank":\d'),
     "device-score": Workload(functools.partial(device_score, "game"), rb"daily"),
+    "shared-score": Workload(functools.partial(device_score, "game", project="limited"), rb"daily"),
     "ruled-score": Workload(functools.partial(device_score, "ruled"), rb"daily"),
     "rank": Workload(backend_rank, rb'"rank":\d'),
     "device-top": Workload(functools.partial(device_read, "top?limit=10&window=weekly"), rb'"name":"Racer'),

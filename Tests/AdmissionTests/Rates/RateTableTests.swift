@@ -85,6 +85,20 @@ struct RateTableTests {
             table.preview(identity(15), limit, now: now).remaining == 9, "forgotten, so whole again but for this one")
     }
 
+    @Test("a project that fills the table with long debts displaces only its own")
+    func owners() {
+        let table = RateTable(capacity: 16)
+        func isAllowed(_ number: Int, of owner: UInt16, _ limit: RateLimit) -> Bool {
+            var identity = identity(number)
+            identity.owner = owner
+            return table.decide(identity, limit, now: moment(1)).isAllowed
+        }
+        for round in 1...2 {
+            for number in 0..<100 { _ = isAllowed(100 * round + number, of: 1, .made(1, per: 86_400, burst: 1)) }
+            for number in 0..<7 { #expect(isAllowed(number, of: 2, .made(1, burst: 1)) == (round == 1)) }
+        }
+    }
+
     @Test("a table with twice as many places as active identities displaces about one in a thousand")
     func sizing() {
         let table = RateTable(capacity: 16_384)

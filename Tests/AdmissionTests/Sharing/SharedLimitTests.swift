@@ -118,7 +118,13 @@ struct SharedLimitTests {
             credited += grant.credit
             #expect(shares.apply(grant, to: report.identity, now: now).map(\.count) == [1])
         }
-        #expect(shares.count == 8 && credited == 16)
+        #expect(shares.count == 7 && credited == 15)
+        var neighbour = RateIdentity(101)
+        neighbour.owner = 1
+        shares.wait(for: RateClaim(neighbour, hourly), as: 101)
+        let grant = ledger.answer(shares.takeReports(now: now)[0], from: 1, now: now)
+        _ = shares.apply(grant, to: neighbour, now: now)
+        #expect(shares.count == 8 && grant.credit == 1, "the last places are for another project")
         shares.tick(now: now.advanced(by: .seconds(3600)))
         #expect(shares.count == 0)
     }

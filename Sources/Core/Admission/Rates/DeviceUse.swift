@@ -38,7 +38,9 @@ package struct DeviceUse: Sendable {
     package init() {}
 
     /// Counts an attempt. Returns how many requests the pool may lack after it.
-    package mutating func depth(for request: DeviceRequest, under limit: RateLimit, now: MonotonicTime) -> Int {
+    package mutating func depth(
+        for request: DeviceRequest, under limit: RateLimit, isInCluster: Bool = false, now: MonotonicTime
+    ) -> Int {
         // With a shorter memory, the decay would run for nearly every request.
         let memory = max(5 * limit.tolerance, 1_000_000_000)
         attempts.addresses.decay(memory: memory, now: now)
@@ -53,7 +55,9 @@ package struct DeviceUse: Sendable {
             case .signIn: (1, 14)
             case .read: (0.5, 2.5)
             }
-        let overdraft = anywhere + atLightAddress / (1 + 16 * address * address)
+        // A node sees only a part of most addresses' requests. A larger factor would wrong those that use one node.
+        let weight = isInCluster ? 2 * address : address
+        let overdraft = anywhere + atLightAddress / (1 + 16 * weight * weight)
         return limit.burst + Int(burst * max(0, 1 - player) * overdraft)
     }
 
@@ -98,10 +102,10 @@ package struct MonthShare: Sendable {
     ///   - used: exceeds the limit only on a soft plan, whose shares then grow with it
     ///   - elapsed: the part of the month that has passed
     package static func allowed(of limit: Int64, used: Int64, elapsed: Double) -> MonthShare {
-        let whole = max(limit, used)
-        let least = assured(of: whole)
-        let lead = Double(used) - Double(limit) * (0.05 + 0.8 * elapsed)
-        return MonthShare(address: lead > 0 ? least.address * Double(whole) / lead : .infinity, player: least.player)
+        let least = assured(of: max(limit, used))
+        let lead = Double(used) - Double(limit) * (0.05 + 0.75 * elapsed)
+        let left = 0.9 * Double(limit) - Double(used)
+        return MonthShare(address: lead > 0 ? least.address * max(1, left / lead) : .infinity, player: least.player)
     }
 
     package func fits(_ share: MonthShare) -> Bool { address <= share.address && player <= share.player }

@@ -74,6 +74,8 @@ extension Gatekeeper {
         }
         if let denial = denial ?? countInMonth(project, request.cost, clock.now(), isDevice: true) {
             project.state.devices.withLock { $0.discount(turn.request) }
+            // The gateway refunds only what a rate refuses.
+            if case .monthIsUsedUp = denial { refund(.write, to: caller) }
             return denial
         }
         project.state.served.count(requests: request.cost)
@@ -108,7 +110,9 @@ extension Gatekeeper {
         let request = DeviceRequest(kind, cost: access.cost, address: network.hashValue, player: player)
         var turn = DeviceTurn(request: request, time: clock.uptime())
         let use = project.state.devices.withLock { devices in
-            if let pool = project.pool { turn.depth = devices.depth(for: request, under: pool.limit, now: turn.time) }
+            if let pool = project.pool {
+                turn.depth = devices.depth(for: request, under: pool.limit, isInCluster: cluster != nil, now: turn.time)
+            }
             return devices.count(request, now: turn.time)
         }
         if let limit = project.requestsPerMonth, !use.fits(.assured(of: limit)) {

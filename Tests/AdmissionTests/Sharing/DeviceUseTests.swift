@@ -1,0 +1,60 @@
+import Admission
+import Testing
+
+@Suite("Fair shares of the rate and the month")
+struct DeviceUseTests {
+    @Test("A flood costs no honest score, even at its start, and the rate holds", arguments: [1, 3], [100, 400, 2000])
+    func flood(nodeCount: Int, perSecond: Int) {
+        for sizes in [[1], [1, 10, 50]] {
+            var game = FloodedGame(nodeCount: nodeCount, seed: perSecond)
+            game.play(seconds: 90, floodPerSecond: perSecond, batchSizes: sizes)
+            #expect(game.refusedScoreCount == 0)
+            #expect(70 * 50..<90 * 50 + 2400 ~= game.admittedCount)
+            // Scores that come hardly faster than a classroom's go before reads.
+            if perSecond / nodeCount >= 400 || sizes.count > 1 { #expect(game.reads.admitted > game.reads.sent / 2) }
+        }
+    }
+
+    @Test("Without shares, the flood costs most honest scores")
+    func canary() {
+        var game = FloodedGame(nodeCount: 1, seed: 1)
+        game.treatsAllAlike = true
+        game.play(seconds: 40, floodPerSecond: 400, batchSizes: [1])
+        #expect(game.refusedScoreCount > 50)
+    }
+
+    @Test("Made-up callers neither hide a heavy one nor burden a new one, and use is forgotten")
+    func crowd() throws {
+        let limit = try RateLimit(requests: 50, per: .seconds(1), burst: 100)
+        var use = DeviceUse()
+        func depth(of caller: Int, cost: Int = 1, second: UInt64 = 1) -> Int {
+            let request = DeviceRequest.made(.write, cost: cost, from: caller, as: caller)
+            return use.depth(for: request, under: limit, now: moment(second * 1_000_000_000))
+        }
+        let fresh = depth(of: 0)
+        #expect(depth(of: 0, cost: 100) == 100)
+        let others = Set((1...20_000).map { depth(of: $0) })
+        #expect(others == [fresh])
+        #expect(depth(of: 0) == 100)
+        #expect(depth(of: 0, second: 120) == fresh)
+    }
+
+    @Test("Twenty addresses with any number of guests can't use up the month", arguments: [0, 15, 28])
+    func month(firstDay: Int) {
+        var (use, used, guest) = (DeviceUse(), Int64(0), 0)
+        for hour in 0..<31 * 24 {
+            func send(_ cost: Int, from address: Int) -> Bool {
+                guest += 1
+                let request = DeviceRequest.made(.write, cost: cost, from: address, as: guest)
+                let share = MonthShare.allowed(of: 1_000_000, used: used, elapsed: Double(hour / 24) / 30)
+                let fits = use.count(request, now: moment(UInt64(hour) * 3_600_000_000_000)).fits(share)
+                if fits { used += Int64(cost) } else { use.discount(request) }
+                return fits
+            }
+            while hour / 24 >= firstDay, (0..<20).count(where: { send(200, from: $0) }) > 0 {}
+            let isHonestAdmitted = send(200, from: 100 + hour % 200)
+            #expect(isHonestAdmitted)
+        }
+        #expect(used < 950_000)
+    }
+}

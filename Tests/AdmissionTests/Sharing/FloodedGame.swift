@@ -1,0 +1,81 @@
+import Admission
+import TestSupport
+
+/// A game on the free plan, in steps of 10 ms. It has 200 honest guests, 30 of them behind one address, and after 20 s a
+/// flood from 20 addresses with 60 fresh guests each. Nodes exchange their reports every 100 ms.
+struct FloodedGame {
+    /// The canary: every request may use the plain burst.
+    var treatsAllAlike = false
+    private(set) var admittedCount = 0
+    private(set) var refusedScoreCount = 0
+    /// Of honest guests in the last 20 s.
+    private(set) var reads = (sent: 0, admitted: 0)
+
+    private let limit = try! RateLimit(requests: 50, per: .seconds(1), burst: 100)
+    private let pool = try! RateLimit(requests: 50, per: .seconds(1), burst: 100 * DeviceUse.poolBursts)
+    private let table = RateTable(capacity: 16)
+    private var ledger = LimitLedger(id: 1, rates: RateTable(capacity: 16))
+    private var nodes: [(use: DeviceUse, shares: LimitShares)]
+    private var random: SplitMix64
+    private var now = MonotonicTime(nanoseconds: 0)
+
+    init(nodeCount: Int, seed: Int) {
+        nodes = Array(repeating: (DeviceUse(), LimitShares(capacity: 16)), count: nodeCount)
+        random = SplitMix64(seed: UInt64(seed))
+    }
+
+    mutating func play(seconds: Int, floodPerSecond: Int, batchSizes: [Int]) {
+        for step in 0..<100 * seconds {
+            now = now.advanced(by: .milliseconds(10))
+            if random.below(10) == 0, !sendHonest(.write) { refusedScoreCount += 1 }
+            if random.below(4) == 0, case let isAdmitted = sendHonest(.read), step >= 100 * (seconds - 20) {
+                reads = (reads.sent + 1, reads.admitted + (isAdmitted ? 1 : 0))
+            }
+            for _ in 0..<floodPerSecond / 100 where step >= 2000 {
+                let (guest, isRead) = (1000 + random.below(1200), random.below(3) == 0)
+                let cost = isRead ? 1 : batchSizes[random.below(batchSizes.count)]
+                _ = send(isRead ? .read : .write, cost: cost, from: 1000 + guest % 20, as: guest)
+            }
+            if step % 10 == 0 { exchangeReports() }
+        }
+    }
+
+    private mutating func sendHonest(_ kind: DeviceRequest.Kind) -> Bool {
+        let guest = random.below(200)
+        return send(kind, cost: 1, from: guest < 30 ? 0 : guest, as: guest)
+    }
+
+    private mutating func send(_ kind: DeviceRequest.Kind, cost: Int, from address: Int, as guest: Int) -> Bool {
+        let node = random.below(nodes.count)
+        let request = DeviceRequest.made(kind, cost: cost, from: address, as: guest)
+        let depth =
+            treatsAllAlike
+            ? limit.burst : nodes[node].use.depth(for: request, under: limit, isInCluster: nodes.count > 1, now: now)
+        let claim = RateClaim(RateIdentity(1), pool, cost: cost)
+        let decision =
+            nodes.count == 1
+            ? table.draw(claim, depth: depth, now: now) : nodes[node].shares.draw(claim, depth: depth, now: now)
+        if decision.isAllowed { admittedCount += cost }
+        return decision.isAllowed
+    }
+
+    private mutating func exchangeReports() {
+        for node in nodes.indices {
+            nodes[node].shares.tick(now: now)
+            for report in nodes[node].shares.takeReports(now: now) {
+                let grant = ledger.answer(report, from: UInt64(node), now: now)
+                _ = nodes[node].shares.apply(grant, to: report.identity, now: now)
+            }
+        }
+    }
+}
+
+extension DeviceRequest {
+    static func made(_ kind: Kind, cost: Int = 1, from address: Int, as player: Int) -> DeviceRequest {
+        func hash(_ number: Int) -> Int {
+            var mixed = SplitMix64(seed: UInt64(number))
+            return Int(truncatingIfNeeded: mixed.next())
+        }
+        return DeviceRequest(kind, cost: cost, address: hash(address), player: hash(player))
+    }
+}

@@ -2181,6 +2181,7 @@ components:
         leaderboards: {$ref: "#/components/schemas/Count"}
         entries: {$ref: "#/components/schemas/Count"}
         stored_bytes: {$ref: "#/components/schemas/Count"}
+        history_bytes: {$ref: "#/components/schemas/Count", description: "Size beyond which a project's oldest history is dropped. On a hard plan the default is `stored_bytes`, but at least 4 MiB."}
         streams: {$ref: "#/components/schemas/Count"}
         projects: {$ref: "#/components/schemas/Count"}
         keys: {$ref: "#/components/schemas/Count"}
@@ -2693,6 +2694,7 @@ components:
         near_limit: {type: boolean, description: Whether score events will soon be dropped unless scores slow down.}
         backpressure: {type: boolean, description: The project's history_backpressure setting.}
         scores_paused: {type: boolean, description: Whether scores are being rejected.}
+        trimmed: {type: object, additionalProperties: {type: string, format: date-time}, description: "The parts of the history that have lost data to the plan's limit, and up to when. Absent if there are none."}
         gaps: {type: [array, "null"], items: {$ref: "#/components/schemas/FeedGap"}, description: "The latest 100 gaps that may affect the project, newest first. Null while the history is unavailable."}
     FeedGap:
       type: object

@@ -40,10 +40,15 @@ class MailTest(ConfiguredTest):
         return response
 
     def assert_no_more_mail(self) -> None:
-        """Mail leaves in order, so a last message shows that none is left."""
+        """A tenant's links leave in order, so a last one shows that none is left."""
         self.invite("last@example.com")
         self.box.take("last@example.com")
+        eventually(lambda: not self.sql("SELECT id FROM mail_outbox WHERE link = 0 AND sealed IS NOT NULL"))
         self.assertEqual(self.box.messages, [])
+
+    def sql(self, statement: str) -> list[tuple[object, ...]]:
+        with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/control.sqlite", PATIENCE)) as database, database:
+            return database.execute(statement).fetchall()
 
 
 class Delivery(MailTest):
@@ -99,14 +104,15 @@ class Delivery(MailTest):
         self.box.take(GUEST)
         self.assert_no_more_mail()
 
-    def test_a_full_queue_takes_nothing_and_old_mail_is_dropped(self) -> None:
+    def test_a_tenant_with_a_full_share_is_refused_and_old_mail_is_dropped(self) -> None:
         self.box.refusals = {GUEST: "451 Greylisted"}
         self.start(*self.box.assignments)
         self.invite()
         with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/control.sqlite", PATIENCE)) as database:
             with database:
                 database.execute("UPDATE mail_outbox SET queued_at = queued_at - 86400000")
-                database.executemany("INSERT INTO mail_outbox VALUES (?, x'00', 1 << 50, 1 << 50, 0)", ([n] for n in range(10_000)))
+                database.executemany("INSERT INTO mail_outbox VALUES (?, x'00', 1 << 50, 1 << 50, 0, 'tenant default', 1)",
+                                     ([n] for n in range(10_000)))
             self.node.line("couldn't be delivered within a day")
             self.assertRaisesRegex(AssertionError, "^503", self.invite, OWNER)
             self.assertEqual(database.execute("SELECT COUNT(*) FROM mail_outbox").fetchall(), [(10_001,)])
@@ -154,6 +160,61 @@ class Delivery(MailTest):
                                   capture_output=True, text=True, check=False, timeout=PATIENCE)
             self.assertIn(reason, done.stderr)
             self.assertNotIn(PASSWORD, done.stdout + done.stderr)
+
+
+class Studios(MailTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.start(*self.box.assignments, "sign-up=open")
+        self.assertEqual(self.sign_up(), 303)
+        (self.tenant,) = (each["id"] for each in self.ask("GET", "/admin/v1/tenants")["items"] if each["name"] == "Studio")
+        self.administer("POST", f"/tenants/{self.tenant}/projects", id="game", name="Game")
+
+    def sign_up(self) -> int:
+        self.visitor = Visitor(self.ports["admin"])
+        self.visitor.post("/sign-up", studio="Studio", email=OWNER)
+        return self.visitor.post("/join", code=self.box.take(OWNER).link.split("=")[1], password="marble otter lantern quiz").status
+
+    def test_warnings_skip_unverified_addresses_and_are_limited(self) -> None:
+        self.visitor.post("/p/game/members", do="add", email=GUEST, role="admin")
+        self.assertEqual(self.sql(f"SELECT role FROM members WHERE email = '{GUEST}'"), [("admin",)])
+        self.administer("POST", f"/tenants/{self.tenant}/members", email=ADMIN, role="admin")
+        self.administer("PATCH", "/plans/free", quota={"history_bytes": 10})
+        self.visitor.post("/p/game/leaderboards", id="first")
+        for address in (OWNER, ADMIN):
+            self.assertIn("oldest history is dropped", self.box.take(address, "plan limit").text)
+        self.sql("UPDATE account_attempts SET attempts = 50 WHERE id LIKE 'mail %'")
+        self.administer("PATCH", "/plans/free", quota={"history_bytes": 11})
+        self.visitor.post("/p/game/leaderboards", id="second")
+        self.node.line("has had 50 like it today")
+        self.assert_no_more_mail()
+
+    def test_a_full_outbox_blocks_nobody_else_and_reveals_no_account(self) -> None:
+        self.sql("WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 10000)"
+                 " INSERT INTO mail_outbox SELECT i, x'00', 1 << 50, 1 << 50, 0, 'tenant other', 1 FROM n")
+        self.assertEqual(self.sign_up(), 303)
+        stranger = Visitor(self.ports["admin"])
+        stranger.post("/forgot", email=OWNER)
+        self.box.take(OWNER, "Reset")
+        self.sql("UPDATE mail_outbox SET payer = (SELECT payer FROM mail_outbox WHERE length(payer) = 32)")
+        self.assertEqual([stranger.post("/forgot", email=address).status for address in (OWNER, GUEST)], [303, 303])
+        self.node.line("a requested link isn't mailed")
+
+    def test_links_go_first_and_tenants_take_turns(self) -> None:
+        self.sql("CREATE TRIGGER hold AFTER INSERT ON mail_outbox BEGIN UPDATE mail_outbox SET due_at = 1 << 50 WHERE id = new.id; END")
+        self.invite("other@example.com")
+        self.sql("UPDATE mail_outbox SET link = 0")
+        for number in range(3):
+            self.invite(f"a{number}@example.com")
+        for number in range(2):
+            self.visitor.post("/p/game/members", do="invite", email=f"b{number}@example.com", role="viewer")
+        self.sql("UPDATE mail_outbox SET due_at = rowid WHERE due_at = 1 << 50")
+        eventually(lambda: len(self.box.messages) == 6)
+        self.assertEqual([each.recipients[0].split("@")[0] for each in self.box.messages], ["a0", "b0", "a1", "b1", "a2", "other"])
+
+    def test_an_account_founds_five_free_studios(self) -> None:
+        self.sql("DELETE FROM account_attempts")
+        self.assertEqual([self.sign_up() for _ in range(5)], [303] * 4 + [403])
 
 
 class Warnings(MailTest):

@@ -88,8 +88,10 @@ struct InvitationTests {
 
     @Test func `Invitations and sign-up mail are limited`() async throws {
         try await AccountFixture.with { acme in
-            for _ in 0..<100 { _ = try await acme.invite(guest, as: .viewer) }
+            for _ in 0..<10 { _ = try await acme.invite(guest, as: .viewer) }
             await acme.expect(.tooManyAttempts) { try await acme.invite(guest, as: .viewer) }
+            for index in 10..<100 { _ = try await acme.invite("guest\(index)@example.com", as: .viewer) }
+            await acme.expect(.tooManyAttempts) { try await acme.invite("late@example.com", as: .viewer) }
             func signUp(_ email: String) async throws {
                 _ = try await acme.accounts.signUp(email: email, studio: "A", from: acme.visitor)
             }

@@ -1626,7 +1626,7 @@ components:
         started_at: {type: string, format: date-time}
         kept_until: {type: string, format: date-time}
         rules: {$ref: "#/components/schemas/Definition", description: "The definition of the inactive ranking, which players don't see."}
-        also_changes: {type: array, items: {enum: [title, format, unit, rewards, hold_claims, tournament, groups, expire]}, description: What the next adopt or undo changes besides rankings.}
+        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, rewards, hold_claims, tournament, groups, expire]}, description: What the next adopt or undo changes besides rankings.}
         rule_warnings: {type: array, items: {type: string}, description: The review rules that the next adopt or undo would invert or disable.}
         comparison: {$ref: "#/components/schemas/Comparison", description: "Available once the replay is ready. It compares the first window's current season, or else all-time."}
     RankChanges:
@@ -2427,6 +2427,7 @@ components:
         rewards: {type: [array, "null"], maxItems: 64, items: {$ref: "#/components/schemas/Reward"}, description: Each player receives the first reward that they qualify for.}
         groups: {type: [array, "null"], maxItems: 4, items: {$ref: "#/components/schemas/GroupRule"}, description: At most one rule per dimension.}
         hold_claims: {enum: [reviews, confirmation, null], description: "Holds a closed season's claims until its open reviews are decided, or until a moderator confirms the result."}
+        max_attachment_bytes: {type: [integer, "null"], minimum: 0, maximum: 1048576, description: "The largest attachment that a score may have. 0 allows none, and null 1 MiB."}
     Builds:
       type: [object, "null"]
       description: Controls which game builds can submit scores.
@@ -2493,6 +2494,7 @@ components:
           properties:
             name: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}
             of: {enum: [player, run], default: player}
+            values: {type: [array, "null"], minItems: 1, maxItems: 1000, uniqueItems: true, items: {type: string, minLength: 1, maxLength: 64}, description: "The only values that new scores may have, each of at most 64 bytes. Without it, any value is allowed."}
     NewLeaderboard:
       allOf:
         - $ref: "#/components/schemas/Definition"

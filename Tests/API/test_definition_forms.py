@@ -17,7 +17,8 @@ EVERYTHING: Document = {
                  "month": 4, "timezone": "Asia/Tokyo", "grace": 90},
                 {"name": "event", "from": "2090-01-05T17:00:00Z", "until": "2090-01-07T17:00:00Z", "timezone": "Europe/Oslo"},
                 {"name": "round", "cron": "0 12 * * 1"}, {"name": "copies", "every": "month", "snapshots": 6}],
-    "dimensions": ["clan", {"name": "car", "of": "run"}], "expire": {"idle_days": 90, "seasons_kept": 8},
+    "dimensions": [{"name": "clan", "values": ["a, b", " c"]}, {"name": "car", "of": "run", "values": ["red", "sky blue"]}],
+    "max_attachment_bytes": 500, "expire": {"idle_days": 90, "seasons_kept": 8},
     "groups": [{"dimension": "clan", "score": "average", "top": 4, "switching": "next_season"}],
     "tournament": {"window": "round", "join_required": True, "capacity": 500, "attempts": 3, "cohort_size": 20, "match": "clan",
                    "join_seconds": 43200, "duration_seconds": 194400, "play_seconds": 1800, "close_after_duration": True,
@@ -26,7 +27,7 @@ EVERYTHING: Document = {
 # The button that adds each row, the prefix of its fields, and what is typed into them.
 STEPS = [
     ("preview", "", {"id": "typed", "title": '<b>"Cup"</b>', "tie": "shared_dense", "hold_claims": "confirmation", "build_required": "yes",
-                     "expire-idle_days": "90", "expire-seasons_kept": "8"}),
+                     "expire-idle_days": "90", "expire-seasons_kept": "8", "max_attachment_bytes": "500"}),
     ("preview", "columns-0-", {"name": "lap", "type": "decimal", "order": "asc", "operator": "min", "format": "duration_s", "decimals": "2",
                                "min": "20.5", "max": "10:00"}),
     ("add-columns-0", "columns-1-", {"name": "coins", "unit": "c", "max": str(2**63 - 1)}),
@@ -35,8 +36,8 @@ STEPS = [
     ("add-windows-1", "windows-1-", {"from": "2090-01-05T18:00", "until": "2090-01-07T18:00", "timezone": "Europe/Oslo"}),
     ("add-windows-2", "windows-2-", {"cron": "0 12 * * 1"}),
     ("add-windows-0", "windows-3-", {"name": "copies", "snapshots": "6"}),
-    ("add-dimensions-0", "dimensions-0-", {"name": "clan"}),
-    ("add-dimensions-0", "dimensions-1-", {"name": "car", "run": "yes"}),
+    ("add-dimensions-0", "dimensions-0-", {"name": "clan", "values": '["a, b", " c"]'}),
+    ("add-dimensions-0", "dimensions-1-", {"name": "car", "run": "yes", "values": "red, sky blue"}),
     ("add-groups-0", "groups-0-", {"average": "yes", "top": "4", "next_season": "yes"}),
     ("add-tournament-0", "tournament-0-", {
         "window": "2", "join_required": "yes", "capacity": "500", "attempts": "3", "cohort_size": "20", "match": "0", "join_seconds": "12h",
@@ -108,6 +109,13 @@ class DefinitionForms(Stage):
         self.save({"id": "copy"})
         self.assertEqual([self.stored("cup"), self.stored("copy")], [before, before])
 
+    def test_the_values_of_an_existing_dimension_can_be_changed(self) -> None:
+        self.create("cup", EVERYTHING)
+        self.open("leaderboards/cup/definition")
+        self.save({"dimensions-1-values": "red, red"}, 422)
+        self.save({"dimensions-0-values": "", "dimensions-1-values": "green"})
+        self.assertEqual(self.stored("cup")["dimensions"][:2], ["clan", {"name": "car", "of": "run", "values": ["green"]}])
+
     def test_a_new_format_keeps_the_bounds(self) -> None:
         self.create("cup", EVERYTHING)
         wanted = self.stored("cup")
@@ -138,6 +146,7 @@ class DefinitionForms(Stage):
             self.submit(board, "ann", 40)
             self.assertEqual(self.scores(board), {"ann": 40 if board == "time-trial" else 110})
             self.assertEqual(self.stored(board)["windows"][0]["timezone"], "Asia/Tokyo")
+            self.assertEqual(self.stored(board)["max_attachment_bytes"], 65536)
 
     def test_rewards_follow_a_renamed_window_and_can_be_moved_and_removed(self) -> None:
         self.open(LEAGUE)

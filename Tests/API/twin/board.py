@@ -91,6 +91,10 @@ class Board:
 
     # Scores
 
+    def used_cars(self) -> set[str]:
+        """The others have been freed. A struck score keeps its car, because it may be restored."""
+        return {score.car for score in self.scores if score.car and not score.is_removed}
+
     def exceeds_limits(self, bodies: list[Document], seasons: list[Season], now: datetime) -> bool:
         """For scores that arrive together, and the seasons that they enter. Only backfills are refused for the number of seasons."""
         if not self.has_small_limits:
@@ -100,7 +104,7 @@ class Board:
             counts[season.window] += 1
             if counts[season.window] > SMALL_OPEN_SEASONS and self.windows[season.window].is_over(season, now):
                 return True
-        return len((self.cars | {body.get("dimensions", {}).get("car") for body in bodies}) - {None}) > SMALL_RUN_VALUES
+        return len((self.used_cars() | {body.get("dimensions", {}).get("car") for body in bodies}) - {None}) > SMALL_RUN_VALUES
 
     def admit(self, body: Document, now: datetime, *, by_player: bool = False) -> tuple[Score, dict[Season, bool]]:
         """Changes nothing. Returns the score and, for each of its seasons, whether it is late."""

@@ -46,10 +46,9 @@ class BulkSteps(ScoreSteps):
     def upload(self) -> None:
         """Sends the first lines and then all: those that counted are skipped, and refused ones are tried again."""
         scores, player = self.some_scores()
-        # With small limits, a shard remembers too few uploads for all seeds.
-        key = None if self.server.has_small_limits else f"upload-{self.count}"
+        key = f"upload-{self.count}"
         counted: set[int] = set()
-        for end in [self.chance.randint(1, len(scores))] * bool(key) + [len(scores)]:
+        for end in [self.chance.randint(1, len(scores)), len(scores)]:
             first = self.chance.randint(1, len(counted) + 1)
             if first > end:
                 continue
@@ -95,8 +94,8 @@ class BulkSteps(ScoreSteps):
         board, day = self.board, self.board.windows["day"]
         fields: list[Document]
         if board.has_cars and self.chance.random() < 0.5:
-            names = [name for number in range(SMALL_RUN_VALUES + 2) if (name := f"car{number}") not in board.cars]
-            room, fields = SMALL_RUN_VALUES - len(board.cars), [{"dimensions": {"car": name}} for name in names]
+            names = [name for number in range(SMALL_RUN_VALUES + 2) if (name := f"car{number}") not in board.used_cars()]
+            room, fields = SMALL_RUN_VALUES - len(board.used_cars()), [{"dimensions": {"car": name}} for name in names]
         else:
             times = (self.now - timedelta(days, minutes=5) for days in range(3, 40))
             room, fields = SMALL_OPEN_SEASONS - day.open_count(), [

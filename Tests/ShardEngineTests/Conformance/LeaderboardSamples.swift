@@ -97,8 +97,8 @@ struct UploadSample: StateSample {
     var contract: Contract {
         Contract(
             scope: .project, endedBy: [], isRestored: false, erasure: .keepsAnonymously,
-            selfErasure: .keepsAnonymously, purge: .keepsAnonymously, export: .omits(because: "It names no player"),
-            payer: .nobody(because: "All projects share one bounded table"))
+            selfErasure: .keepsAnonymously, purge: .removes, export: .omits(because: "It names no player"),
+            payer: .nobody(because: "A project has a limited number"))
     }
 
     func fill(_ project: TestProject) throws {
@@ -153,7 +153,7 @@ struct ClanSample: StateSample {
             payer: .storedBytes)
     }
 
-    /// Only a member without a score adds bytes, because the values of dimensions aren't counted.
+    /// Only a member without a score adds bytes, because the first values of a dimension aren't counted.
     func fill(_ project: TestProject) throws {
         for user in TestProject.players + [Array("cat".utf8)] {
             let membership = GroupMembership(user: user, dimension: nil, group: [user[0]])
@@ -164,6 +164,27 @@ struct ClanSample: StateSample {
     func observe(_ user: [UInt8], in project: TestProject) throws -> String? {
         try project.shard(of: project.board).groups.groups(project.board, BoardSelector(), at: 0..<9, now: project.now)
             .groups.first { $0.name == [user[0]] }.map { "\($0.score[0]) \($0.memberCount)" }
+    }
+}
+
+/// Clans in the gaps of freed values, before a value that counts as stored bytes.
+struct DimensionValueSample: StateSample {
+    var contract: Contract { ClanSample().contract }
+
+    func fill(_ project: TestProject) throws {
+        try project.change(project.board) { shard, record in
+            for number in 0..<70 {
+                let membership = GroupMembership(
+                    user: Array("dan".utf8), dimension: nil, group: Array("\(number)".utf8))
+                try shard.groups.setGroup(membership, project.board, into: &record)
+            }
+        }
+        try project.cluster[project.board].sweepValues()
+        try ClanSample().fill(project)
+    }
+
+    func observe(_ user: [UInt8], in project: TestProject) throws -> String? {
+        try ClanSample().observe(user, in: project)
     }
 }
 

@@ -25,6 +25,10 @@ extension CrossShardTransactions: SampledComponent {
     static var samples: [any StateSample] { [CrossShardTransactionSample()] }
 }
 
+extension DimensionValues: SampledComponent {
+    static var samples: [any StateSample] { [DimensionValueSample()] }
+}
+
 extension Drafts: SampledComponent {
     static var samples: [any StateSample] { [DraftSample()] }
 }

@@ -53,6 +53,7 @@ extension Shard {
     {
         let count = whole.members.usedValueCount(dimension: whole.definition.dimensions.firstIndex(of: part.dimension)!)
         if count + others.count(where: { $0.dimension == part.dimension }) >= settings.partCountMax {
+            if dimensionValues.mayFreeParts(of: whole) { throw .objection(.busy) }
             throw .limitReached(what: "values of dimension \(part.dimension)", limit: settings.partCountMax)
         }
         if leaderboards.count + others.count >= settings.leaderboardCountMax {

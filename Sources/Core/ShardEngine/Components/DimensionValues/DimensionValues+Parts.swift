@@ -31,6 +31,15 @@ extension DimensionValues {
         }
     }
 
+    /// Whether `makeRoom` has left an empty part to its sweep, so that a retry may find room.
+    func mayFreeParts(of whole: Leaderboard) -> Bool {
+        guard !sweeps.isEmpty, shard.mayWrite(revision: 3) else { return false }
+        return shard.partNumbers(of: whole).contains { number in
+            guard sweeps[number] != nil, case .resident(let part)? = shard.leaderboards[number] else { return false }
+            return part.allTime.count == 0
+        }
+    }
+
     func missing(toFree part: Leaderboard) -> [MissingPiece] {
         guard part.allTime.count == 0 else { return [] }
         let seasons = part.hasPlayers ? part.seasonsWorthLoading(toFree: 1) : []

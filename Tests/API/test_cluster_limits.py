@@ -177,7 +177,8 @@ class ClusterLimits(unittest.TestCase):
 
     def test_a_storage_share_holds_through_all_nodes(self) -> None:
         key, player = self.project("shares", {"entries": 200}), token("ann", project="shares")
-        self.assertEqual(self.request(0, key, "/v1/leaderboards", {"id": "laps", "dimensions": [{"name": "track", "of": "run"}]}).status, 201)
+        laps = {"id": "laps", "dimensions": [{"name": "track", "of": "run"}]}
+        self.assertEqual(self.request(0, key, "/v1/leaderboards", laps).status, 201)
         lap = {"leaderboard": "laps", "user": "ann", "score": 1}
         self.assertEqual(self.statuses(60, lambda n: self.request(n, player, "/v1/scores/update", lap | {"dimensions": {"track": str(n)}})),
                          {200: 49, 403: 11})

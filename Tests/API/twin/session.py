@@ -82,6 +82,9 @@ class Session:
         tokens = {"player_tokens": {"keys": [signer], "offline_seconds_max": OFFLINE_AGE.seconds}} if has_tokens else {}
         names = {"unique": self.seed % 2 == 1, "blocked_words": ["admin"]}
         administer(f"PATCH /projects/{project}/settings", {"history": self.history, "names": names, **tokens, **SIGN_IN})
+        if self.server.has_small_limits:
+            # The model has no storage shares, which a guest reaches only there.
+            administer(f"PATCH /projects/{project}/settings", {"fair_shares": False})
         self.publishable_key = administer(f"POST /projects/{project}/keys", {"name": "game", "scopes": ["publishable"]})["key"]
         self.key = administer(f"POST /projects/{project}/keys", {"name": "twin", "scopes": ["read", "write", "admin"]})["key"]
         self.log.append((f"history={self.history}", None))

@@ -11,6 +11,7 @@ struct SharedTableTests {
     init() {
         var settings = ShardSettings()
         (settings.uploadCountMax, settings.keyAccountCountMax) = (8, 2)
+        settings.leaderboardCountMax = 2
         harness = Examples.harness(settings: settings)
         _ = harness.create(LeaderboardKey(project: "q", id: "a"), LeaderboardDefinition(columns: [Examples.column()]))
         harness.commit()
@@ -35,6 +36,13 @@ struct SharedTableTests {
         let keyCount = harness.shard.idempotencyKeys.requests.count
         #expect([harness.shard.uploads.table.count, keyCount] == [1, 0])
         #expect(try harness.replayed().stateHash() == harness.stateHash())
+    }
+
+    @Test("Each project has its own limit of leaderboards")
+    func leaderboards() {
+        let definition = LeaderboardDefinition(columns: [Examples.column()])
+        let keys = [("p", "b"), ("p", "c"), ("q", "b")].map { LeaderboardKey(project: $0, id: $1) }
+        #expect(keys.map { harness.create($0, definition).refusal == nil } == [true, false, true])
     }
 
     @Test("A project that watches many keys doesn't abort another's transaction")

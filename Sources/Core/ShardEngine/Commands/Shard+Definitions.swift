@@ -13,7 +13,7 @@ extension Shard {
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
         try requireSupport(for: definition)
-        try requireRoomForLeaderboard()
+        try requireRoomForLeaderboard(in: key.project)
         try quotas.requireBudget(forLeaderboard: key)
         try quotas.requireNoExcess(in: key.project)
         try reviews.reserveRoom(toTakeOver: key, &record)
@@ -88,9 +88,11 @@ extension Shard {
         if nextNumber >= limit { throw .limitReached(what: "keys that a shard ever had", limit: Int(limit)) }
     }
 
-    package func requireRoomForLeaderboard() throws(Refusal) {
+    /// - Parameter others: how many more keys the command creates
+    package func requireRoomForLeaderboard(in project: String, besides others: Int = 0) throws(Refusal) {
         try requireUnusedNumber()
-        if leaderboards.count < settings.leaderboardCountMax { return }
+        let limit = settings.leaderboardCountMax - others
+        if leaderboards.count < limit || numbers.keyCount(of: project) < limit { return }
         throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
     }
 

@@ -56,9 +56,7 @@ extension Shard {
             if dimensionValues.mayFreeParts(of: whole) { throw .objection(.busy) }
             throw .limitReached(what: "values of dimension \(part.dimension)", limit: settings.partCountMax)
         }
-        if leaderboards.count + others.count >= settings.leaderboardCountMax {
-            throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
-        }
+        try requireRoomForLeaderboard(in: whole.key.project, besides: others.count)
     }
 
     /// Seals the seasons at `instant` that are due, before a run is entered.

@@ -23,6 +23,8 @@ struct LeaderboardIndex: ~Copyable {
     private var table = SlotTable()
     /// Numbers of all projects that have ever had a key here.
     private var projects: [String: UInt32] = [:]
+    /// By those numbers.
+    private var keyCounts: [Int] = []
     private var byID = RankForest()
     private var byHash = RankForest()
     private(set) var trash = TrashIndex()
@@ -33,6 +35,8 @@ struct LeaderboardIndex: ~Copyable {
         entries.capacity * MemoryLayout<Entry?>.stride + freeSlots.capacity * 4 + table.memoryBytes
             + byID.memoryBytes + byHash.memoryBytes + projects.capacity * 32
     }
+
+    func keyCount(of project: String) -> Int { projects[project].map { keyCounts[Int($0)] } ?? 0 }
 
     /// The number of a key. O(1).
     subscript(key: LeaderboardKey) -> UInt32? { slot(of: key).flatMap { entries[Int($0)]?.number } }
@@ -62,6 +66,8 @@ struct LeaderboardIndex: ~Copyable {
     mutating func insert(_ key: LeaderboardKey, _ kind: KeyKind, number: UInt32) {
         remove(key)
         let project = self.number(ofProject: key.project)
+        while keyCounts.count <= Int(project) { keyCounts.append(0) }
+        keyCounts[Int(project)] += 1
         let slot = freeSlots.popLast() ?? UInt32(entries.count)
         if Int(slot) == entries.count { entries.append(nil) }
         entries[Int(slot)] = Entry(key: key, number: number, project: project)
@@ -86,6 +92,7 @@ struct LeaderboardIndex: ~Copyable {
         guard let slot = slot(of: key) else { return }
         table.remove(slot, hash: key.tableHash)
         trash.remove(key, number: entries[Int(slot)]!.number)
+        keyCounts[Int(entries[Int(slot)]!.project)] -= 1
         byID.remove(slot)
         byHash.remove(slot)
         entries[Int(slot)] = nil

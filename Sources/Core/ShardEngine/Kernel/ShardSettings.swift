@@ -15,7 +15,7 @@ package struct ShardSettings: Hashable, Sendable {
     package var futureTolerance: Duration = .seconds(5 * 60)
     /// How long a season stays open if its first score arrives after its end.
     package var backfillGrace: Duration = .seconds(24 * 60 * 60)
-    /// Maximum number of leaderboards in a shard.
+    /// Maximum number of one project's leaderboards in a shard.
     package var leaderboardCountMax = 1 << 20
     /// A backfill opens no more seasons while a window has this many open ones.
     package var openSeasonCountMax = WindowDefinition.openSeasonCountMax

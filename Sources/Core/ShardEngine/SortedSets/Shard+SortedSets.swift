@@ -155,7 +155,7 @@ extension Shard {
         keyspace.deleteIfExpired(key, into: &record)
         // The key belongs to a part, which `sortedSet` hides.
         if numbers[key] != nil { throw .leaderboardExists }
-        try requireRoomForLeaderboard()
+        try requireRoomForLeaderboard(in: key.project)
         adoptions.watchLeader(of: key, at: record.time)
         adoptions.announce(.created, of: key, &record)
         return SortedSet(leaderboard: define(key, .plainSet, seed: seed, into: &record))

@@ -138,7 +138,7 @@ extension CommandRunner {
             return try shard.values.requireRoom(
                 forValue: key, growingBy: part.isMoved ? 0 : staged.storedBytes + byteCount - old)
         }
-        try shard.requireRoomForLeaderboard()
+        try shard.requireRoomForLeaderboard(in: key.project)
         if part.isMoved { return }
         try shard.quotas.requireBudget(
             toReplace: shard.sortedSet(key, at: now), withMembers: contents.fields.count,

@@ -86,7 +86,7 @@ extension CommandRunner {
         try item(name)?.requirePlain()
         if !isMoved, !entries.isEmpty {
             do throws(Refusal) {
-                if !shard.contains(key) { try shard.requireRoomForLeaderboard() }
+                if !shard.contains(key) { try shard.requireRoomForLeaderboard(in: key.project) }
                 try shard.quotas.requireBudget(
                     toReplace: set(name), withMembers: entries.count, nameByteCount: byteCount, of: key)
             } catch {

@@ -35,7 +35,7 @@ package struct RedisValues {
     package func requireRoom(forValue key: LeaderboardKey, growingBy byteCount: Int) throws(Refusal) {
         var growth = Holdings(storedBytes: max(byteCount, 0))
         if shard.numbers[key.valueStore] == nil {
-            try shard.requireRoomForLeaderboard()
+            try shard.requireRoomForLeaderboard(in: key.project)
             growth.storedBytes += StoredBytes.ofLeaderboard(key.valueStore)
         }
         if growth.storedBytes > 0 { try shard.account(of: key.project).require(growth) }

@@ -90,7 +90,7 @@ package struct PartialRestore {
             !batch.keys.contains(where: { shard.holds.bars($0) }),
             hasStagedFields(of: parcel, in: batch.keys[0].project, at: record.time)
         else { throw .objection(.busy) }
-        try shard.requireRoomForLeaderboard()
+        try shard.requireRoomForLeaderboard(in: batch.keys[0].project)
         let present = survey(batch, at: record.time)
         guard present.isComplete, present.fingerprint == commit.fingerprint else { return .newCommitments }
         if batch.isDefined { try shard.reviews.reserveRoom(toTakeOver: batch.keys[0], &record) }

@@ -53,7 +53,7 @@ extension PartialRestore {
         let hidden = key.hidden(.restored, page.label.number)
         let count: Int = shard.values.value(hidden, at: record.time)?.count ?? 0
         guard count == page.offset else { throw .objection(.busy) }
-        try shard.requireRoomForLeaderboard()
+        try shard.requireRoomForLeaderboard(in: key.project)
         shard.values.change(hidden, .putFields(page.kind, page.fields), seed: seed, into: &record)
         shard.values.change(
             hidden, .setDeadline(record.time.advanced(by: StagedFields.lifetime)), seed: seed, into: &record)

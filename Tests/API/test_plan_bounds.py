@@ -113,8 +113,8 @@ class InSQLite(unittest.TestCase):
         self.assertIn("Score events: up to", self.page("/p/flood/history"))
         self.assertRegex(self.page("/p/flood/plan"), "(?s)Event history.*Live streams")
         self.assertIn("plan's limit", self.ask(f"PUT /v1/leaderboards/xp/strikes/{early['id']}?user=early")["detail"])
-        self.assertNotIn("code", self.ask("POST /v1/leaderboards/xp/replay", {"columns": [{"operator": "best"}]}))
-        eventually(lambda: "earlier scores are missing" in str(self.ask("GET /v1/leaderboards/xp/replay")))
+        replay = self.ask("POST /v1/leaderboards/xp/replays", {"columns": [{"operator": "best"}]})
+        eventually(lambda: "earlier scores are missing" in str(self.ask(f"GET /v1/leaderboards/xp/replays/{replay['id']}")))
 
     def test_an_erasure_frees_history_that_was_measured(self) -> None:
         self.found("erasure")
@@ -194,8 +194,8 @@ class InSQLite(unittest.TestCase):
         self.assertEqual(self.ask(f"POST /keys/{key['id']}/rotate", {})["code"], "plan_limit")
         self.assertIn("key", self.ask(f"POST /keys/{key['id']}/rotate", {"overlap_seconds": 0}))
         self.assertEqual([
-            self.count_until_refused("POST /projects/churn/keys", KEY, "DELETE /keys/{}"),
-            self.count_until_refused(f"POST /members/{self.owner}/tokens", {"name": "t"}, "DELETE /tokens/{}"),
+            self.count_until_refused("POST /projects/churn/keys", KEY, "POST /keys/{}/revoke"),
+            self.count_until_refused(f"POST /members/{self.owner}/tokens", {"name": "t"}, "POST /tokens/{}/revoke"),
             self.count_until_refused("POST /tenants/churn/members", {}, "DELETE /members/{}"),
             self.count_until_refused("POST /tenants/churn/projects", {"name": "p"}, "DELETE /projects/{}"),
         ], [199, 99, 150, 4])

@@ -2,6 +2,9 @@ package import Leaderboards
 
 /// The history's part in erasing players, purging deleted projects and keeping projects within their plans.
 package protocol PurgeableHistory: Sendable {
+    /// A number for each project that changes with its events and scores, including those that aren't events.
+    func activityMarks() async throws(FeedError) -> [String: Int64]
+
     /// The bytes of each part. A large history that was never measured takes several calls to be counted in full.
     func sizes(of project: String) async throws(FeedError) -> [HistoryPart: Int]
 

@@ -19,8 +19,8 @@ package struct HistoryTrimmer: Sendable {
     }
 
     fileprivate struct Check {
-        /// What the last check has seen. The place is nil if it hasn't finished.
-        var place: EventPlace?
+        /// What the last check has seen. The mark is nil if it hasn't finished.
+        var mark: Int64?
         var quota: Quota?
         var at = ContinuousClock.now
         var pause = Duration.zero
@@ -47,27 +47,27 @@ package struct HistoryTrimmer: Sendable {
         let limited = customers.filter {
             $0.quota.historyLimit != nil && !$0.project.isDeleted && share.includes($0.project.id.text)
         }
-        let places = limited.isEmpty ? [:] : try await history.lastEventPlaces()
+        let marks = limited.isEmpty ? [:] : try await history.activityMarks()
         let before = exchange(&progress, with: Progress()).checks
         for (_, project, quota) in limited {
             let id = project.id.text
-            let place = places[id] ?? .start
-            var check = before[id] ?? Check(place: .start, quota: quota)
-            // Deliveries, and the analytics of a project that keeps no events, grow without moving its place.
-            let growsUnseen = !project.settings.endpoints.isEmpty || project.settings.history == .nothing
+            let mark = marks[id] ?? 0
+            var check = before[id] ?? Check(mark: 0, quota: quota)
+            // Deliveries grow without changing the mark.
+            let growsUnseen = !project.settings.endpoints.isEmpty
             let elapsed = check.at.duration(to: .now)
-            if check.quota != quota || elapsed >= .seconds(growsUnseen ? 60 : 3600) { check.place = nil }
-            if check.place != place, elapsed >= check.pause || check.quota != quota {
+            if check.quota != quota || elapsed >= .seconds(growsUnseen ? 60 : 3600) { check.mark = nil }
+            if check.mark != mark, elapsed >= check.pause || check.quota != quota {
                 check.quota = quota
-                await bulkhead.run(for: "project \(id)") { try await run(&check, of: id, quota, upTo: place, at: now) }
+                await bulkhead.run(for: "project \(id)") { try await run(&check, of: id, quota, upTo: mark, at: now) }
             }
-            if check.place != place { progress.isPending = true }
+            if check.mark != mark { progress.isPending = true }
             progress.checks[id] = check
         }
     }
 
     private func run(
-        _ check: inout Check, of project: String, _ quota: Quota, upTo place: EventPlace, at now: Timestamp
+        _ check: inout Check, of project: String, _ quota: Quota, upTo mark: Int64, at now: Timestamp
     )
         async throws
     {
@@ -77,9 +77,9 @@ package struct HistoryTrimmer: Sendable {
         for part in HistoryPart.allCases { share.charge(sizes[part] ?? 0, to: part) }
         let (used, limit) = (share.total, share.capacity)
         let seconds = quota.graceEnd == nil ? min(60, share.free / Self.bytesPerSecond) : 60
-        (check.place, check.pause) = (place, max(.seconds(seconds), check.at.duration(to: .now) * 10))
+        (check.mark, check.pause) = (mark, max(.seconds(seconds), check.at.duration(to: .now) * 10))
         if share.free < 0, quota.graceEnd == nil {
-            check.place = nil
+            check.mark = nil
             // With room to spare, so that trims are rare.
             share.capacity -= limit / 8
             while share.free < 0, let part = share.heaviest { share.release(1 + used / 256, of: part) }

@@ -24,6 +24,15 @@ struct VolumeSize {
 }
 
 extension SQLHistory {
+    package func activityMarks() async throws(FeedError) -> [String: Int64] {
+        let statement = """
+            SELECT project, turn FROM history_projects UNION ALL SELECT project, as_of FROM history_counted
+            UNION ALL SELECT project, position FROM history_counted
+            """
+        let marks = try await select(statement) { row throws(SQLError) in try (row.text(), row.integer()) }
+        return Dictionary(marks, uniquingKeysWith: &+)
+    }
+
     package func sizes(of project: String) async throws(FeedError) -> [HistoryPart: Int] {
         var events = try await read(for: project) { (connection) throws(SQLError) in
             try connection.measureEvents(of: project, stores: false)
@@ -42,9 +51,7 @@ extension SQLHistory {
                 let statement = "SELECT COALESCE(SUM(\(rows.size)), 0) FROM \(rows.table.name) WHERE \(rows.condition)"
                 sizes[part] = Int(try connection.integer(statement, .text(project)) ?? 0)
             }
-            let correction = try connection.integer(
-                "SELECT row_bytes FROM history_sizes WHERE project = $1 AND volume = 0", .text(project))
-            sizes[.players] = max(0, try connection.newPlayerBytes(of: project) + Int(correction ?? 0))
+            sizes[.players] = try connection.playerBytes(of: project).kept
             return sizes
         }
     }
@@ -86,10 +93,11 @@ extension SQLConnection {
         }
     }
 
-    /// The size of all players that a project has ever had.
-    func newPlayerBytes(of project: String) throws(SQLError) -> Int {
+    /// The size of all players that a project has had, and of those that no trim has found gone.
+    func playerBytes(of project: String) throws(SQLError) -> (ever: Int, kept: Int) {
         let statement = "SELECT COALESCE(SUM(new_players), 0) FROM history_days WHERE project = $1"
-        return playerSize * Int(try integer(statement, .text(project)) ?? 0)
+        let ever = playerSize * Int(try integer(statement, .text(project)) ?? 0)
+        return (ever, max(0, ever + (try sizes(of: project)[0]?.rowBytes ?? 0)))
     }
 
     /// Deletes rows of events, and subtracts those that were measured.

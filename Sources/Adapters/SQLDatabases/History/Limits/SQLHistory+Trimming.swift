@@ -31,12 +31,15 @@ extension SQLHistory {
     ///
     /// - Parameter now: nil in a purge, which leaves nothing behind
     func removePlayers(of project: String, freeing byteCount: Int, notingAt now: Timestamp?) async throws(FeedError) {
-        let (ever, size) = try await read(for: project) { (connection) throws(SQLError) in
-            (try connection.newPlayerBytes(of: project), connection.playerSize)
+        let (bytes, size) = try await read(for: project) { (connection) throws(SQLError) in
+            (try connection.playerBytes(of: project), connection.playerSize)
         }
-        if ever == 0 { return }
-        var (rest, keptCount) = (byteCount / size + 1, 0)
-        for sparesRegulars in now == nil ? [false] : [true, false] where rest > 0 {
+        if bytes.ever == 0 { return }
+        let countMax = max(0, bytes.kept - byteCount) / size
+        var keptCount = Int.max
+        // The first pass only counts, because the size includes erased players.
+        for pass in (countMax == 0 ? 2 : 0)...2 where keptCount > countMax {
+            var rest = pass == 0 ? 0 : keptCount - countMax
             var next: String? = ""
             keptCount = 0
             while let start = next {
@@ -44,7 +47,7 @@ extension SQLHistory {
                 let page = try await read(for: project) { (connection) throws(SQLError) in
                     try connection.players(of: project, after: start)
                 }
-                let gone = page.players.filter { !(sparesRegulars && $0.isRegular) }.prefix(rest).map(\.digest)
+                let gone = page.players.filter { pass == 2 || !$0.isRegular }.prefix(rest).map(\.digest)
                 (next, rest, keptCount) = (page.end, rest - gone.count, keptCount + page.players.count - gone.count)
                 if gone.isEmpty { continue }
                 try await write(for: project) { (connection) throws(SQLError) in
@@ -57,7 +60,7 @@ extension SQLHistory {
             }
         }
         if now == nil { return }
-        let correction = VolumeSize(rowBytes: keptCount * size - ever).values(project, 0)
+        let correction = VolumeSize(rowBytes: keptCount * size - bytes.ever).values(project, 0)
         try await write(for: project) { (connection) throws(SQLError) in
             try VolumeSize.table.merge([correction], connection)
         }

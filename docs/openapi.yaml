@@ -517,6 +517,7 @@ paths:
         - $ref: "#/components/parameters/query_from_rank"
         - $ref: "#/components/parameters/query_user"
         - $ref: "#/components/parameters/query_ticket"
+        - $ref: "#/components/parameters/query_radius-live"
         - $ref: "#/components/parameters/query_last_event_id"
       responses:
         "200": {$ref: "#/components/responses/Stream"}
@@ -525,6 +526,7 @@ paths:
     get:
       operationId: watchLeaderboards
       summary: Stream up to 20 rankings over one connection.
+      description: Give either `subscription`, or `board` with parameters that apply to all of its leaderboards.
       security: [{apiKey: []}, {bearer: []}, {ticket: []}]
       parameters:
         - $ref: "#/components/parameters/query_window"
@@ -536,6 +538,8 @@ paths:
         - $ref: "#/components/parameters/query_max_age_ms"
         - $ref: "#/components/parameters/query_stale_if_error_ms"
         - $ref: "#/components/parameters/query_board"
+        - $ref: "#/components/parameters/query_subscription"
+        - $ref: "#/components/parameters/query_radius-live"
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_from_rank"
         - $ref: "#/components/parameters/query_user"
@@ -878,6 +882,54 @@ paths:
       description: With the guest's session token, the code lasts ten minutes. With a key that has the `admin` scope for all leaderboards, it lasts 24 hours.
       responses:
         "201": {description: The code replaces the previous one and works once., content: {application/json: {schema: {$ref: "#/components/schemas/TransferCode"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/blocked:
+    get:
+      operationId: listBlocks
+      summary: List the blocked players, in no particular order.
+      description: Requires the `admin` scope for all leaderboards.
+      parameters:
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/BlockList"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/blocked/{user}:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    put:
+      operationId: blockUser
+      summary: Refuse a player's tokens, streams and sign-ins, in place of any earlier block.
+      description: Requires the `admin` scope for all leaderboards. A project can block up to 10,000 players.
+      parameters:
+        - $ref: "#/components/parameters/query_seconds-block"
+      responses:
+        "204": {description: The player is blocked. Other nodes follow within 2 seconds.}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: unblockUser
+      summary: End a player's block.
+      description: Requires the `admin` scope for all leaderboards.
+      responses:
+        "204": {description: The player isn't blocked.}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/source:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: listSourceGuests
+      summary: List the guests who signed in from the same address as a guest in the last 7 days.
+      description: Requires the `admin` scope for all leaderboards.
+      responses:
+        "200": {description: "Up to 200 guests, including this one. Empty if the player has no source.", content: {application/json: {schema: {$ref: "#/components/schemas/SourceGuests"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: moderateSource
+      summary: Hide, show, block or unblock all guests from a guest's source.
+      description: Requires the `admin` scope for all leaderboards. Retry if the request fails.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SourceAction"}}}}
+      responses:
+        "200": {description: The guests to whom it applied., content: {application/json: {schema: {$ref: "#/components/schemas/ModeratedGuests"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/players/{user}/devices:
     parameters:
@@ -1417,7 +1469,10 @@ components:
     Signature: {name: Laurel-Signature, in: header, description: "`t=seconds,n=nonce,v1=HMAC-SHA256`. Needed if the project requires signed scores.", schema: {type: string}}
     query_limit: {name: limit, in: query, description: "The page size: 1 to 1000 entries (default 10), 1 to 100 leaderboards (default 100), or 1 to 1000 events (default 100).", schema: {type: integer, minimum: 1, maximum: 1000}}
     query_cursor: {name: cursor, in: query, description: The `next` or `prev` value from a page of the same list., schema: {type: string}}
-    query_board: {name: board, in: query, required: true, description: "1 to 20 leaderboards, for example `board=race&board=cup`.", schema: {type: array, minItems: 1, maxItems: 20, items: {$ref: "#/components/schemas/ID"}}}
+    query_subscription: {name: subscription, in: query, description: "1 to 20 different rankings. Each is a query with one `board` and this route's other parameters, such as `board=race&window=daily&limit=5`, percent-encoded as a whole. Only `ticket` may accompany them.", schema: {type: array, minItems: 1, maxItems: 20, items: {type: string}}}
+    query_radius-live: {name: radius, in: query, description: "Streams this many entries on each side of `user`, or of the token's player. Excludes `limit` and `from_rank`.", schema: {type: integer, minimum: 0, maximum: 50}}
+    query_seconds-block: {name: seconds, in: query, description: "How long the block lasts. Without it, the block is permanent.", schema: {type: integer, minimum: 1, maximum: 315360000}}
+    query_board: {name: board, in: query, description: "1 to 20 leaderboards, for example `board=race&board=cup`.", schema: {type: array, minItems: 1, maxItems: 20, items: {$ref: "#/components/schemas/ID"}}}
     query_dry_run: {name: dry_run, in: query, description: "If true, validates the definition and returns it with all defaults, without creating the leaderboard.", schema: {type: boolean, default: false}}
     query_prefix: {name: prefix, in: query, required: true, description: "The beginning of a name or an ID, up to 255 bytes.", schema: {type: string, minLength: 1, maxLength: 255}}
     query_force: {name: force, in: query, description: "If true, a strike proceeds with the known scores instead of failing with `history_incomplete`, and a name overrides blocked words and resets. Requires the `admin` scope.", schema: {type: boolean, default: false}}
@@ -1473,7 +1528,7 @@ components:
     IfMatch: {name: If-Match, in: header, description: "The ETag of the version to update or delete, a list of ETags, or *.", schema: {type: string}}
   responses:
     Stream:
-      description: An event stream. Pages are sent as unnamed events, alongside `me` and `overtaken` events.
+      description: An event stream. Pages are sent as unnamed events, alongside `me` and `overtaken` events. The events of a subscription repeat its text in `subscription`. One that can't be served gets a single `refused` event, with `status`, `code` and `detail`.
       content:
         text/event-stream: {schema: {type: string}}
     Problem:
@@ -2162,6 +2217,53 @@ components:
         method: {type: string, enum: [guest, transfer_code, login], description: How it signed in.}
         signed_in_at: {type: [string, "null"], format: date-time, description: Null for the first device.}
         signed_out: {type: boolean}
+    BlockList:
+      type: object
+      required: [blocks, next]
+      properties:
+        blocks:
+          type: array
+          items:
+            type: object
+            required: [user, since, until]
+            properties:
+              user: {$ref: "#/components/schemas/User"}
+              since: {type: string, format: date-time}
+              until: {type: [string, "null"], format: date-time, description: Null for a permanent block.}
+        next: {type: [string, "null"]}
+    SourceGuests:
+      type: object
+      required: [guests]
+      properties:
+        guests:
+          type: array
+          description: Newest first.
+          items:
+            type: object
+            required: [user, signed_in_at, blocked]
+            properties:
+              user: {$ref: "#/components/schemas/User"}
+              signed_in_at: {type: string, format: date-time}
+              blocked: {type: boolean}
+    SourceAction:
+      type: object
+      required: [action]
+      additionalProperties: false
+      properties:
+        action: {type: string, enum: [hide, show, block, unblock]}
+        seconds: {type: [integer, "null"], minimum: 1, maximum: 315360000, description: "Only for `block`, which is otherwise permanent."}
+    ModeratedGuests:
+      type: object
+      required: [users]
+      properties:
+        users: {type: array, items: {$ref: "#/components/schemas/User"}}
+    ExportedMark:
+      type: object
+      required: [since, until]
+      properties:
+        hash: {type: string, description: "For a source, the keyed hash of the address."}
+        since: {type: string, format: date-time}
+        until: {type: [string, "null"], format: date-time}
     DeviceList:
       type: object
       required: [user, devices]
@@ -2210,6 +2312,8 @@ components:
         accounts: {type: array, items: {type: string}, description: "A guest's linked accounts, if any."}
         devices: {type: array, items: {$ref: "#/components/schemas/Device"}, description: "The player's stored devices, if any."}
         linked_to: {type: string, description: "For a linked account, the guest who has its data."}
+        block: {$ref: "#/components/schemas/ExportedMark"}
+        source: {$ref: "#/components/schemas/ExportedMark"}
         banned: {type: boolean, description: Whether the user is hidden across the project.}
         leaderboards: {type: array, items: {$ref: "#/components/schemas/ExportedLeaderboard"}}
         attachments: {type: array, items: {$ref: "#/components/schemas/ExportedAttachment"}, description: Present if any of the entries has one.}

@@ -34,6 +34,13 @@ export class Laurel<Given extends Options = Options> extends Core {
   rotateDeviceKey(): Promise<void>
   /** Signs out the devices that haven't renewed since the last rotation. */
   retireDeviceKeys(): Promise<void>
+  /** Refuses a player's requests and sign-ins, permanently by default. This and the next three calls need the `admin` scope. */
+  block(user: string, seconds?: number): Promise<void>
+  unblock(user: string): Promise<void>
+  /** The guests who recently signed in from the same address as this one, newest first. */
+  sourceGuests(user: string): Promise<{ user: string; signedInAt: string; blocked: boolean }[]>
+  /** Acts on all of those guests, and returns their IDs. */
+  moderateSource(user: string, action: 'hide' | 'show' | 'block' | 'unblock', seconds?: number): Promise<string[]>
   profile(user?: string): Promise<Player>
   setName(name: string | null, user?: string): Promise<Player>
   /** Clears the player's own name. For another user it needs the admin scope, and blocks that name for them. */

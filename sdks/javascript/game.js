@@ -71,6 +71,26 @@ export class Laurel extends internals.Laurel {
     await this.request('POST', `/v1/players/${segment(user)}/sign-out`, { device })
   }
 
+  /** @param {string} user @param {number} [seconds] */
+  async block(user, seconds) {
+    await this.request('PUT', `/v1/blocked/${segment(user)}?${search(/** @type {Fields} */ ({ seconds }))}`)
+  }
+
+  /** @param {string} user */
+  async unblock(user) {
+    await this.request('DELETE', `/v1/blocked/${segment(user)}`)
+  }
+
+  /** @param {string} user */
+  async sourceGuests(user) {
+    return convert(await this.request('GET', `/v1/players/${segment(user)}/source`)).guests
+  }
+
+  /** @param {string} user @param {string} action @param {number} [seconds] */
+  async moderateSource(user, action, seconds) {
+    return (await this.request('POST', `/v1/players/${segment(user)}/source`, { action, seconds })).users
+  }
+
   async rotateDeviceKey() {
     await this.request('POST', '/v1/device-keys/rotate')
   }

@@ -245,6 +245,24 @@ Devices:
   retireDeviceKeys:
     javascript: await laurel.retireDeviceKeys()
     python: laurel.retire_device_keys()
+Blocks:
+  blockUser:
+    query: seconds=3600
+    javascript: await laurel.block('ann', 3600)
+    python: laurel.block("ann", 3600)
+  listBlocks:
+  unblockUser:
+    javascript: await laurel.unblock('ann')
+    python: laurel.unblock("ann")
+  listSourceGuests:
+    path: /v1/players/GUEST_ID/source
+    javascript: const guests = await laurel.sourceGuests('GUEST_ID')
+    python: guests = laurel.source_guests("GUEST_ID")
+  moderateSource:
+    path: /v1/players/GUEST_ID/source
+    body: {action: hide}
+    javascript: await laurel.moderateSource('GUEST_ID', 'hide')
+    python: laurel.moderate_source("GUEST_ID", "hide")
 Adopted sorted sets:
   adoptSets:
     path: /v1/adoptions/lb:*

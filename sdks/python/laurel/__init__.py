@@ -1,6 +1,6 @@
 """Client of the Laurel leaderboard server: `Laurel` blocks, `AsyncLaurel` is for asyncio."""
 
-from ._account import Device, Player, TransferCode
+from ._account import Device, Player, SourceGuest, TransferCode
 from ._blocking import Laurel, Leaderboard, Page, Queue
 from ._client import AsyncLaurel
 from ._contests import Column, Definition, Group, Groups, Season, Seasons, Standing, Tournament
@@ -18,6 +18,6 @@ __all__ = [
     "AsyncLaurel", "AsyncLeaderboard", "AsyncPage", "AsyncQueue", "Bucket", "Column", "Definition", "Device", "DirectoryStore", "Distance",
     "Entry", "EntryChange", "ErasedPlace", "ErasedPlaces", "FieldError", "Group", "Groups", "Laurel", "LaurelError", "Leaderboard", "Mark",
     "Page", "Place", "Placing", "Player", "Queue", "QueueOptions", "Queued", "Ranks", "RecordedScore", "Score", "ScorePage", "ScorePlace",
-    "ScoreRange", "Season", "SeasonResult", "Seasons", "Standing", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament", "TransferCode",
-    "Update", "WindowPlace", "Winner", "Winners", "player_token",
+    "ScoreRange", "Season", "SeasonResult", "Seasons", "SourceGuest", "Standing", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament",
+    "TransferCode", "Update", "WindowPlace", "Winner", "Winners", "player_token",
 ]

@@ -43,6 +43,13 @@ class Device:
     signed_out: bool
 
 
+@dataclass(frozen=True)
+class SourceGuest:
+    user: str
+    signed_in_at: datetime
+    blocked: bool
+
+
 def proof_of(login: Mapping[str, object]) -> Document:
     proof = {name: value for name, value in login.items() if value is not None}
     # An empty proof would create a guest.

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Self, TypeVar, Unpack
 
-from ._account import AccountLogin, Device, Login, Player, TransferCode
+from ._account import AccountLogin, Device, Login, Player, SourceGuest, TransferCode
 from ._client import AsyncLaurel
 from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournament
 from ._errors import LaurelError
@@ -104,6 +104,22 @@ class Laurel:
     def sign_out_device(self, user: str, device: str) -> None:
         """Ends the secret and tokens of a device, or of `all`. Needs the admin scope."""
         wait(self._client.sign_out_device(user, device))
+
+    def block(self, user: str, seconds: int | None = None) -> None:
+        """Refuses a player's requests and sign-ins, permanently by default. Needs the admin scope."""
+        wait(self._client.block(user, seconds))
+
+    def unblock(self, user: str) -> None:
+        """Ends a player's block. Needs the admin scope."""
+        wait(self._client.unblock(user))
+
+    def source_guests(self, user: str) -> list[SourceGuest]:
+        """The guests who recently signed in from the same address as this one, newest first. Needs the admin scope."""
+        return wait(self._client.source_guests(user))
+
+    def moderate_source(self, user: str, action: str, seconds: int | None = None) -> list[str]:
+        """Applies hide, show, block or unblock to all of `source_guests`, and returns their IDs. Needs the admin scope."""
+        return wait(self._client.moderate_source(user, action, seconds))
 
     def rotate_device_key(self) -> None:
         """Devices get a new secret when they renew their token. Needs the admin scope."""

@@ -1,9 +1,10 @@
 """The client for asyncio."""
 
 from collections.abc import AsyncGenerator, Mapping, Sequence
+from datetime import datetime
 from typing import Any, Self, Unpack
 
-from ._account import AccountLogin, Device, Login, Player, TransferCode, proof_of
+from ._account import AccountLogin, Device, Login, Player, SourceGuest, TransferCode, proof_of
 from ._errors import LaurelError, error_of
 from ._leaderboard import AsyncLeaderboard
 from ._queue import AsyncQueue, QueueOptions
@@ -60,6 +61,24 @@ class AsyncLaurel:
     async def sign_out_device(self, user: str, device: str) -> None:
         """Ends the secret and tokens of a device, or of `all`. Needs the admin scope."""
         await self.request("POST", f"{self._player(user)}/sign-out", {"device": device})
+
+    async def block(self, user: str, seconds: int | None = None) -> None:
+        """Refuses a player's requests and sign-ins, permanently by default. Needs the admin scope."""
+        await self.request("PUT", f"/v1/blocked/{segment(user)}" + ("" if seconds is None else f"?seconds={seconds}"))
+
+    async def unblock(self, user: str) -> None:
+        """Ends a player's block. Needs the admin scope."""
+        await self.request("DELETE", f"/v1/blocked/{segment(user)}")
+
+    async def source_guests(self, user: str) -> list[SourceGuest]:
+        """The guests who recently signed in from the same address as this one, newest first. Needs the admin scope."""
+        answer = await self.request("GET", f"{self._player(user)}/source")
+        return [SourceGuest(row["user"], datetime.fromisoformat(row["signed_in_at"]), row["blocked"]) for row in answer["guests"]]
+
+    async def moderate_source(self, user: str, action: str, seconds: int | None = None) -> list[str]:
+        """Applies hide, show, block or unblock to all of `source_guests`, and returns their IDs. Needs the admin scope."""
+        body = {"action": action, **({} if seconds is None else {"seconds": seconds})}
+        return list((await self.request("POST", f"{self._player(user)}/source", body))["users"])
 
     async def rotate_device_key(self) -> None:
         """Devices get a new secret when they renew their token. Needs the admin scope."""

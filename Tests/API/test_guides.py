@@ -45,6 +45,9 @@ class Guides(NodeTest):
     def test_devices(self) -> None:
         self.follow("devices", 3, "run")
 
+    def test_blocks(self) -> None:
+        self.follow("blocks", 1, "run")
+
     def test_strikes(self) -> None:
         self.follow("strikes", 4, "run")
 

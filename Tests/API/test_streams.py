@@ -5,6 +5,7 @@ import json
 import time
 import urllib.request
 from collections.abc import Iterator
+from urllib.parse import urlencode
 
 from players import SIGNER, PlayerTest, player
 from stage import PATIENCE, Document, eventually
@@ -16,6 +17,10 @@ def documents(answer: http.client.HTTPResponse) -> Iterator[Document]:
         assert time.monotonic() < end, "the stream goes on"
         if line.startswith(b"data: "):
             yield json.loads(line[6:])
+
+
+def subscribed(*queries: str) -> str:
+    return "/v1/live?" + urlencode([("subscription", query) for query in queries])
 
 
 class Streams(PlayerTest):
@@ -98,3 +103,51 @@ class Streams(PlayerTest):
         self.assertEqual((ann["rank"], bob), (1, None))
         with urllib.request.urlopen(f"http://127.0.0.1:{self.node.port}/b/open?user=bob", timeout=PATIENCE) as page:
             self.assertRegex(page.read().decode(), "bob</bdi> isn.t on it")
+
+    def test_one_connection_carries_any_views_of_a_leaderboard(self) -> None:
+        def wait_for(*pages: str) -> None:
+            while ["".join(entry["user"] for entry in seen[view].get("entries", [{"user": "?"}])) for view in views] != list(pages):
+                event = next(stream)
+                seen[event["subscription"]] |= event
+
+        self.create("mix", windows=[{"name": "day", "every": "day"}], dimensions=["clan"], now="2031-03-03T12:00:00Z")
+        self.submit("mix", "a", 9)
+        self.node.on("mix", "POST /clock", seconds=86400)
+        self.submit("mix", "b", 7, dimensions={"clan": "é&"})
+        self.submit("mix", "c", 5)
+        views = [f"board=mix&{rest}" for rest in ("limit=1&user=c", "window=day", "dimension=clan:%C3%A9%26", "radius=1", "limit=10", "")]
+        refused = {"board=none": "unknown_leaderboard", "board=mix&radius=1&limit=1": "invalid_parameter", "size=1": "unknown_parameter",
+                   "board=" + "x" * 513: "invalid_parameter"}
+        seen: dict[str, Document] = {view: {} for view in [*refused, *views]}
+        stream = self.watch(subscribed(*seen), player("d"))
+        wait_for("a", "bc", "b", "", "abc", "abc")
+        self.assertEqual({view: event["code"] for view, event in seen.items() if "code" in event}, refused)
+        self.assertEqual(seen[views[0]]["me"]["user"], "c")
+        self.node.on("mix", "PUT /hidden/d")
+        self.submit("mix", "d", 6)
+        wait_for("a", "bdc", "b", "bdc", "abdc", "abdc")
+        self.assertEqual(next(self.watch(subscribed("board=mix&radius=1&user=d"), player("a")))["entries"], [])
+        self.assertEqual([event["status"] for event in self.watch(subscribed("board=none"), player("a"))], [404])
+        for path in (subscribed(*views, *views), subscribed(*views) + "&limit=1", subscribed(*map(str, range(21)))):
+            self.assertEqual(self.node.ask("GET", path)["code"], "invalid_parameter")
+
+    def test_players_and_visitors_get_a_share_and_secret_keys_a_reserve(self) -> None:
+        def hold(host: int, key: str = "") -> int:
+            """Opens streams until one is refused."""
+            for count in range(11):
+                connection = http.client.HTTPConnection("127.0.0.1", self.node.port, PATIENCE, (f"127.0.0.{host}", 0))
+                self.addCleanup(connection.close)
+                connection.request("GET", "/v1/live?board=laps" if key else "/b/laps/live", headers={"X-Api-Key": key})
+                if (answer := self.enterContext(connection.getresponse())).status != 200:
+                    self.assertEqual(json.load(answer)["code"], "too_many_streams")
+                    return count
+            raise AssertionError("no stream was refused")
+
+        self.node.administer("POST", "/tenants", {"id": "studio", "name": "Studio", "plan": "free"})
+        self.node.administer("POST", "/tenants/studio/projects", {"id": "racer", "name": "Racer"})
+        secret, publishable = self.node.make_key("racer", "read", "admin"), self.node.make_key("racer", "publishable")
+        self.node.ask("POST", "/v1/leaderboards", {"id": "laps"}, key=secret)
+        self.node.administer("PATCH", "/projects/racer/settings", {"public_boards": [{"slug": "laps", "leaderboard": "laps"}]})
+        guest = self.node.ask("POST", "/v1/sessions", {}, key=publishable)["token"]
+        self.assertEqual([hold(2, guest), hold(3, guest), hold(2), hold(3, publishable), hold(4), hold(5), hold(6)], [2, 0, 2, 2, 1, 1, 0])
+        self.assertEqual(hold(2, secret), 2)

@@ -32,7 +32,7 @@ OUTCOMES = [
     "score during an exchange", "leaderboard.undelete", "leaderboard.restore",
     "claimed with a session", "self-erasure", "hold outlasted an erasure", "place freed", "place given back", "erasure interrupted",
     "linked", "linked again", "unlinked", "named by a linked ID", "moderated by a linked ID", "ban followed a link",
-    "player.transfer-code", "player.sign-out", "device-key.retire", "secret replaced",
+    "player.transfer-code", "player.sign-out", "device-key.retire", "secret replaced", "player_blocked",
     "line accepted", "line rejected", "line skipped", "snapshot read", "strike in a snapshot", "score rolled back",
     "reward.upgraded", "review replaced", "unseen breach not kept",
     "submit_twice", "claim_twice", "redeem_twice", "submit_during_ban", "link_during_ban", "score stopped by an erasure"]

@@ -135,6 +135,13 @@ extension Route: CustomTestStringConvertible {
         Row(
             method: .post, path: "/v1/players/ann/sign-out", needs: .admin, body: #"{"device":"first"}"#, success: 404,
             foreign: "unknown_device"),
+        Row(method: .get, path: "/v1/blocked", needs: .admin, foreign: ""),
+        Row(method: .put, path: "/v1/blocked/ann", needs: .admin, success: 204, foreign: ""),
+        Row(method: .delete, path: "/v1/blocked/ann", needs: .admin, success: 204, foreign: ""),
+        Row(method: .get, path: "/v1/players/ann/source", needs: .admin, foreign: ""),
+        Row(
+            method: .post, path: "/v1/players/ann/source", needs: .admin, body: #"{"action":"hide"}"#, success: 404,
+            foreign: "unknown_user"),
         Row(method: .get, path: "/v1/device-keys", needs: .admin, foreign: ""),
         Row(method: .post, path: "/v1/device-keys/rotate", needs: .admin, foreign: ""),
         Row(method: .post, path: "/v1/device-keys/retire", needs: .admin, foreign: ""),

@@ -37,7 +37,7 @@ import Testing
             } else if let method = line.wholeMatch(of: /\ {4}(get|post|patch|delete|put|head):/) {
                 operation = "\(method.1.uppercased()) \(path)"
                 described[operation] = []
-            } else if let parameter = line.firstMatch(of: /\$ref: "#\/components\/parameters\/query_(\w+)"/) {
+            } else if let parameter = line.firstMatch(of: /\$ref: "#\/components\/parameters\/query_(\w+)/) {
                 described[operation]!.append(String(parameter.1))
             }
         }

@@ -42,7 +42,8 @@ extension FakeService {
         case is ReceiptQuestion, is ResultQuestion, is ErasedPlacesQuestion, is RewardQuestion, is GroupQuestion:
             throw await noContest(in: question.key)
         case is ProfileQuestion, is ProfileSearchQuestion, is ReviewsQuestion, is ReviewedBoardsQuestion,
-            is SigningKeyQuestion, is DevicesQuestion, is TrashQuestion, is AdoptionsQuestion, is AccountQuestion,
+            is SigningKeyQuestion, is DevicesQuestion, is MarksQuestion, is TrashQuestion, is AdoptionsQuestion,
+            is AccountQuestion,
             is LinksQuestion, is PresenceQuestion:
             return try answerFromShard(question)
         case let question as ReviewRulesQuestion:
@@ -104,7 +105,8 @@ extension FakeService {
                 _ = try? applyToShard(CreationRequest(change.key, definition))
             }
             return try applyToShard(change)
-        case is SigningKeyRequest, is DeviceKeyRequest, is DeviceRequest, is BanCausesRequest:
+        case is SigningKeyRequest, is DeviceKeyRequest, is DeviceRequest, is BlockRequest, is SourceRequest,
+            is BanCausesRequest:
             return try applyToShard(change)
         case is TrashErasureRequest, is RestoreStepRequest: return try applyToShard(change)
         case is FenceRequest, is ErasureProgressRequest: return try applyToShard(change)

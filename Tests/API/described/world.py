@@ -43,6 +43,7 @@ WORDS: dict[str, list[Any]] = {
     "score": ["5", "5,2", "-1.5"], "ranks": ["1,2", "3"], "percents": ["10,50", "0.1"], "scores": ["9,2"], "at_least": ["1"],
     "type": ["score.changed", "reward.claimed,group.changed", "season.opened,season.closed", "entry.removed,user.erased,user.hidden",
              "season.settled,reward.upgraded,score.struck,score.restored"],
+    "subscription": ["board=race&window=weekly", "board=cup&radius=1&user=ann", "board=none"],
     "Idempotency-Key": [f"k{number}" for number in range(30)],
     "If-Match": ["*", '"1"', 'W/"2"'], "If-None-Match": ["*", '"1"'], "cursor": [], "ticket": [], "replay": [], "review": [],
 }
@@ -78,6 +79,8 @@ class World:
         elif name in ("linkAccount", "createTransferCode"):
             request.headers["Authorization"] = f"Bearer {self.guest['token']}"
             request.target = request.target.replace("/ann/", f"/{self.guest['user']}/")
+        elif name in ("listSourceGuests", "moderateSource"):
+            request.target = request.target.replace("/ann/", f"/{self.guest['user']}/")
         elif name in ("listDevices", "signOutDevice"):
             request.target = request.target.replace("/ann/", f"/{LOST_GUEST}/")
 
@@ -96,6 +99,9 @@ class World:
         self.stage.ask("DELETE", "/v1/leaderboards/fresh")
         for user in self.stage.ask("GET", "/v1/hidden?limit=1000")["users"]:
             self.stage.ask("DELETE", f"/v1/hidden/{quote(user, safe='')}")
+        for block in self.stage.ask("GET", "/v1/blocked?limit=1000")["blocks"]:
+            self.stage.ask("DELETE", f"/v1/blocked/{quote(block['user'], safe='')}")
+        self.change("PUT", "/v1/blocked/nobody?seconds=86400")
         self.change("PUT", "/v1/adoptions/plain:*", {"rules": [{"rule": "jump", "factor": 1000}]})
         for name in BOARDS:
             self.renew_board(name)

@@ -90,7 +90,8 @@ class DashboardPages:
                   for action in sorted(CLAIM_ACTIONS)]
         forms.append(Form("POST", f"{self.home}/player", {"do": "reset-name", "user": PLAYER}))
         forms += [Form("POST", f"{self.home}/player", {"user": LOST_GUEST, **fields})
-                  for fields in ({"do": "transfer-code"}, {"do": "sign-out", "device": "first"})]
+                  for fields in ({"do": "transfer-code"}, {"do": "sign-out", "device": "first"}, {"do": "unblock"})]
+        forms.append(Form("POST", f"{self.home}/player", {"do": "source", "user": self.project.make_guest(), "all": "unblock"}))
         forms += [Form("POST", f"{self.home}/protection", {"do": "share"})]
         # A page may be out of date, so each leaderboard also gets the forms of the others.
         forms += [Form("POST", form.path.replace(own.id, board.id), form.fields)

@@ -85,6 +85,11 @@ class Project:
         self.require("PUT", "/v1/leaderboards/watched/rules", {"rules": [{"rule": "beyond", "score": 100}]})
         return str(eventually(find)[0]["id"])
 
+    def make_guest(self) -> str:
+        return str(self.node.public.require(self.make_key("publishable")["key"], "POST", "/v1/sessions", {})["user"])
+
     def lift_bans(self) -> None:
+        for block in self.require("GET", "/v1/blocked?limit=1000")["blocks"]:
+            self.require("DELETE", f"/v1/blocked/{quote(block['user'], safe='')}")
         for user in self.require("GET", "/v1/hidden?limit=1000")["users"]:
             self.require("DELETE", f"/v1/hidden/{quote(user, safe='')}")

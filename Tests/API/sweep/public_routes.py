@@ -25,12 +25,14 @@ SCOPES = {
               "setName"},
     "admin": {"listHidden", "listHiddenEverywhere", "getRules", "listReviews", "listReplays", "getReplay", "getResult", "listScores",
               "listErasedPlaces",
-              "listStrikes", "exportUser", "listDeletedLeaderboards", "listAdoptions", "listDevices", "listDeviceKeys"}}
+              "listStrikes", "exportUser", "listDeletedLeaderboards", "listAdoptions", "listDevices", "listDeviceKeys",
+              "listBlocks", "listSourceGuests"}}
 # A key for some leaderboards gets a filtered response from the first group, and is refused by the second.
 FILTERED = {"listLeaderboards", "listEvents", "exportEvents", "listReviews", "makeTicket", "getProfile"}
 PROJECT_WIDE = {"listHiddenEverywhere", "hideUserEverywhere", "showUserEverywhere", "eraseUser", "exportUser", "listDeletedLeaderboards",
                 "searchProfiles", "setName", "setNames", "resetName", "listAdoptions", "adoptSets", "releaseSets", "createTransferCode",
-                "listDevices", "signOutDevice", "listDeviceKeys", "rotateDeviceKey", "retireDeviceKeys"}
+                "listDevices", "signOutDevice", "listDeviceKeys", "rotateDeviceKey", "retireDeviceKeys",
+                "listBlocks", "blockUser", "unblockUser", "listSourceGuests", "moderateSource"}
 FOR_PUBLISHABLE_KEYS = {
     "describeLeaderboard", "top", "rank", "around", "ranks", "placeOfScore", "range", "histogram", "tiers", "distribution",
     "listSeasons", "listResets", "listGroups", "getGroup", "getAttachment", "watchLeaderboard", "watchLeaderboards", "makeTicket",
@@ -144,6 +146,13 @@ class PublicRoutes:
                 extra = {BODY: {"id_token": id_token("sweep", self.project.id)}}
             case "createTransferCode" | "listDevices" | "signOutDevice":
                 known |= {"user": LOST_GUEST, "device": "first"}
+            case "blockUser":
+                # Blocking the sweep's own player would change what their tokens get.
+                known["user"] = LOST_GUEST
+            case "listSourceGuests" | "moderateSource":
+                known |= {"user": next(each.player for each in self.credentials if each.is_session), "action": "hide"}
+            case "watchLeaderboards":
+                extra = {"board": board.id}
             case "decideReview":
                 known["id"] = self.review
             case "getReceipt":

@@ -50,6 +50,10 @@ class Accounts:
     """The players who have lost all their devices at some time, to support or to an erasure."""
     gone: set[str] = field(default_factory=set)
     """The erased players who have neither signed in nor been signed out since."""
+    with_source: set[str] = field(default_factory=set)
+    """The guests who have signed in since their last erasure. All have the same address."""
+    outcasts: set[str] = field(default_factory=set)
+    """The blocked players. They don't play, so their blocks can last through crashes and restores."""
     keys: range = range(1)
     """Those of device secrets that haven't been retired."""
 
@@ -59,8 +63,12 @@ class Accounts:
     def logins(self, user: str) -> list[str]:
         return [login for login, player in self.players.items() if player == user]
 
+    def accepts(self, device: Device) -> bool:
+        """Whether its tokens are valid."""
+        return not device.has_ended and self.player(device.login or device.user) == device.user
+
     def device(self, user: str) -> Device | None:
-        return next((device for device in reversed(self.devices) if device.user == user and not device.has_ended), None)
+        return next((device for device in reversed(self.devices) if device.user == user and self.accepts(device)), None)
 
     def causes(self, user: str, bans: Bans) -> set[str]:
         return {user, *self.logins(user)} & (bans - bans.passed_on)
@@ -87,6 +95,7 @@ class Accounts:
     def erase(self, user: str, scopes: list[Bans], *, by_player: bool) -> None:
         self.sign_out(user)
         self.gone.add(user)
+        self.with_source.discard(user)
         if not by_player:
             for login in [user, *self.logins(user)]:
                 self.unlink(login, scopes)

@@ -72,7 +72,7 @@ class ConcurrentSteps(GuestSteps, ContestSteps):
 
     def submit_during_erasure(self) -> None:
         """An erasure ends the session, so each score that counts came before it."""
-        if (device := self.some_device()).has_ended or device.user not in self.users:
+        if not self.accounts.accepts(device := self.some_device()) or device.user not in self.users:
             return
         self.user = device.user
         by_player, request = self.chance.random() < 0.5 and self.may_scan(self.user), self.prepare_erasure()

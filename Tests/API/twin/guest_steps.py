@@ -30,7 +30,7 @@ class GuestSteps(ErasureSteps):
         return self.chance.choices(devices, [1 if device.has_ended else 4 for device in devices])[0]
 
     def refusal(self, device: Device, *, for_guests: bool = False) -> Document:
-        if device.has_ended:
+        if not self.accounts.accepts(device):
             return {"code": "invalid_api_key"}
         return {"code": "not_a_guest"} if for_guests and not is_guest(device.user) else {}
 
@@ -46,6 +46,7 @@ class GuestSteps(ErasureSteps):
     def add_device(self, session: Document, login: str | None = None) -> None:
         if "token" in session:
             self.accounts.gone.discard(session["user"])
+            self.accounts.with_source.update(filter(is_guest, [session["user"]]))
             self.accounts.devices.append(Device(
                 session["user"], session.get("device", ""), [session["token"]], session["device_secret"], login, self.accounts.keys[-1]))
 
@@ -184,6 +185,28 @@ class GuestSteps(ErasureSteps):
             device.has_ended = True
         listed = [{"id": each.id, "signed_out": each.has_ended} for each in self.accounts.devices if each.user == user and each.is_listed]
         self.check(f"GET /v1/players/{user}/devices", lambda: {"user": user, "devices": listed})
+
+    def block(self) -> None:
+        """Blocks a player or all guests, tries a request, and ends the block."""
+        accounts, device = self.accounts, self.some_device()
+        user, source = device.user, f"/v1/players/{device.user}/source"
+        guests = sorted(accounts.with_source) if user in accounts.with_source else []
+        self.compare(source, {"users": sorted(each["user"] for each in self.ask(f"GET {source}")["guests"])}, {"users": guests})
+        by_source = bool(guests) and self.chance.random() < 0.5
+        for action, method in [("block", "PUT"), ("unblock", "DELETE")]:
+            if by_source:
+                self.check(f"POST {source}", dict, {"action": action})
+            else:
+                self.check(f"{method} /v1/blocked/{self.chance.choice([user, *accounts.logins(user)])}", dict)
+            self.audited[f"player.{action}"] += len(guests) if by_source else 1
+            if action == "block" and accounts.accepts(device):
+                request = self.chance.choice(["GET /top", f"DELETE /v1/users/{user}", f"POST /v1/players/{user}/transfer-codes"])
+                self.check(request, lambda: {"code": "player_blocked"}, key=device.token)
+        self.check(f"PUT /v1/blocked/outcast-{len(accounts.outcasts)}", dict)
+        accounts.outcasts.add(f"outcast-{len(accounts.outcasts)}")
+        self.audited["player.block"] += 1
+        blocked = sorted(each["user"] for each in self.pages("GET /v1/blocked", "blocks"))
+        self.compare("GET /v1/blocked", {"users": blocked}, {"users": sorted(accounts.outcasts)})
 
     def change_device_keys(self) -> None:
         keys = self.accounts.keys

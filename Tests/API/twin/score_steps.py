@@ -85,7 +85,7 @@ class ScoreSteps(Checks):
         if not self.sent:
             return
         request, key, body, first, player = self.chance.choice(self.sent)
-        if any(device.has_ended and player in device.tokens for device in self.accounts.devices):
+        if any(not self.accounts.accepts(device) and player in device.tokens for device in self.accounts.devices):
             self.check(request, lambda: {"code": "invalid_api_key"}, body, once=key, key=player)
             return
         results = [result | {"replayed": True} for result in first.get("results", [first])]

@@ -230,7 +230,7 @@ extension RealProcess {
                     "/player?user=cheat", "/player", "/review", "/review/rules", "/review/rules/race", "/hidden",
                     "/connections", "/connections?login=steam", "/connections/\(endpoint.id)?event=\(endpoint.event)",
                     "/players", "/plan", "/plan/\(month)", "/new", "/name", "/members", "/history", "/deleted",
-                    "/adoptions", "/protection", "/device-keys",
+                    "/adoptions", "/protection", "/device-keys", "/blocked",
                     "/player?user=_guest%3A5d0c7a52-93be-4f0e-8c41-7be2a61f03d9",
                 ].map { "/p/default" + $0 }
                 let names = Self.names.map {

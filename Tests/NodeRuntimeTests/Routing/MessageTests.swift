@@ -227,7 +227,7 @@ struct MessageTests {
                 "review-list", "review-decide", "review-import", "review-boards", "review-keep", "inherit-attachment",
                 "strikes", "watch-scores", "strike",
                 "purge-project", "player-data", "account", "account-change", "signing-key", "adopt-signing-key",
-                "devices", "device-change", "device-key-change",
+                "devices", "device-change", "device-key-change", "marks", "block", "guest-source", "revocations",
                 "links", "presence", "moderated-keys", "ban-causes", "relink",
                 "listed-for-player", "adopt-sets", "adopted-sets", "hiding-causes", "hiding-heirs", "hiding-update",
                 "season-result",

@@ -197,6 +197,7 @@ extension TestProject {
             account: players.accounts.accountState(of: user, in: name),
             profile: players.profiles.profileData(of: user, in: name),
             isBanned: players.bans.bannedUsers(of: name, after: nil, limit: 9).contains(user))
+        export.marks = [.block, .source].compactMap { players.accounts.mark($0, of: user, in: name, at: now) }
         for harness in cluster.all {
             let live = listedKeys.filter(harness.shard.contains)
             let deleted = harness.shard.trash.deletedLeaderboards(of: name, at: now).map(\.trashKey)

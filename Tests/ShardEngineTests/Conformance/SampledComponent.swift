@@ -50,7 +50,9 @@ extension IdempotencyKeys: SampledComponent {
 }
 
 extension PlayerAccounts: SampledComponent {
-    static var samples: [any StateSample] { [AccountSample(), DeviceSample(), DeviceKeySample()] }
+    static var samples: [any StateSample] {
+        [AccountSample(), DeviceSample(), DeviceKeySample(), MarkSample(kind: .block), MarkSample(kind: .source)]
+    }
 }
 
 extension Profiles: SampledComponent {

@@ -56,6 +56,7 @@ struct PlayerExport {
     var account: AccountState
     var profile: ProfileData
     var isBanned: Bool
+    var marks: [PlayerMark] = []
 
     var rows: [PlayerData.Row] { leaderboards.flatMap(\.rows) }
 }

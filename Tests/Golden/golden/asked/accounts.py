@@ -86,8 +86,10 @@ def guest() -> Iterator[Step]:
     yield http("POST /v1/sessions", "a guest who loses their device", "publishable", json={}, save={"lost": "json.user"}, loose=True)
     yield http("POST /v1/players/{{lost}}/sign-out", key="indie-key", json={"device": "first"})
     for request in ("GET /v1/players/{{lost}}/devices", "POST /v1/device-keys/retire", "POST /v1/device-keys/rotate",
-                    "GET /v1/device-keys"):  # fmt: skip
+                    "GET /v1/device-keys", "PUT /v1/blocked/{{lost}}", "DELETE /v1/blocked/nobody", "GET /v1/blocked",
+                    "GET /v1/players/{{lost}}/source"):  # fmt: skip
         yield http(request, key="indie-key", loose=True)
+    yield http("POST /v1/players/{{lost}}/source", key="indie-key", json={"action": "show"}, loose=True)
 
 
 def adopted_set() -> Iterator[Step]:

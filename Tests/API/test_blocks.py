@@ -24,7 +24,8 @@ class Blocks(PlayerTest):
             self.node.ask("DELETE", f"/v1/blocked/{user}")
 
     def connect(self, host: int = 1) -> http.client.HTTPConnection:
-        return self.enterContext(contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port, PATIENCE, (f"127.0.0.{host}", 0))))
+        connection = http.client.HTTPConnection("127.0.0.1", self.node.port, PATIENCE, (f"127.0.0.{host}", 0))
+        return self.enterContext(contextlib.closing(connection))
 
     def get(self, path: str, key: str) -> http.client.HTTPResponse:
         (connection := self.connect()).request("GET", path, headers={"Authorization": f"Bearer {key}"} if key else {})
@@ -98,7 +99,8 @@ class Blocks(PlayerTest):
         self.addCleanup(self.configure, rate=None, fair_shares=True)
         self.configure(rate={"requests": 20, "seconds": 86400, "burst": 20}, fair_shares=False)
         before = remaining()
-        self.assertEqual(self.errors(guest["user"], guest["token"]) | {self.sign_in(device_secret=guest["device_secret"])["code"]}, {BLOCKED})
+        self.assertEqual(self.errors(guest["user"], guest["token"]), {BLOCKED})
+        self.assertEqual(self.sign_in(device_secret=guest["device_secret"])["code"], BLOCKED)
         self.assertEqual(remaining(), before - 1)
 
     def test_a_timed_block_ends_and_the_list_has_pages(self) -> None:

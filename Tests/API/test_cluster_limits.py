@@ -152,6 +152,26 @@ class ClusterLimits(unittest.TestCase):
         key = self.project("crowd")
         self.assertEqual(self.statuses(9, lambda node: self.request(node, key, LIVE, address="127.0.0.3")), {200: 5, 429: 4})
 
+    def test_shares_of_streams(self) -> None:
+        key = self.project("viewers", {"streams": 10})
+
+        def opened(user: str, address: str) -> int:
+            keys = [token(user.format(number), project="viewers") for number in range(6)]
+            return [self.request(node, each, LIVE, address=address.format(node + 1)).status for node, each in enumerate(keys)].count(200)
+
+        self.assertEqual([opened("ann", "127.0.2.{}"), opened("pupil-{}", "127.0.3.1"), opened("other-{}", "127.0.4.{}")], [2, 4, 2])
+        self.assertEqual(self.statuses(3, lambda node: self.request(node, key, LIVE)), {200: 2, 429: 1})
+
+    def test_a_block_reaches_every_node(self) -> None:
+        key, ann = self.project("blocks"), token("ann", project="blocks")
+        moderator = self.enterContext(contextlib.closing(Client(self.nodes.ports[0], key)))
+        streams = [self.request(node, ann, LIVE) for node in range(2)]
+        moderator.ask("PUT /v1/blocked/ann")
+        self.assertTrue(all(b"entries" in stream.read() for stream in streams))
+        self.assertEqual(self.statuses(3, lambda node: self.request(node, ann, TOP)), {403: 3})
+        moderator.ask("DELETE /v1/blocked/ann")
+        eventually(lambda: all(self.request(node, ann, TOP).status == 200 for node in NODES))
+
     def test_a_ticket_works_once(self) -> None:
         ticket = json.load(self.request(2, self.project("tickets"), "/v1/live/tickets", {}))["ticket"]
         self.assertEqual(self.statuses(6, lambda node: self.request(node, None, f"{LIVE}?ticket={ticket}")), {200: 1, 401: 5})

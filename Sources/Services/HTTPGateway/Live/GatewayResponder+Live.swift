@@ -74,7 +74,8 @@ extension GatewayResponder {
             countMax: gatekeeper.streamCountMax(of: caller.project), user: try query.user() ?? caller.userName,
             lastEvent: nil, expiresAt: caller.expiresAt,
             mayStay: { [gatekeeper, request = inquiry.access] in
-                gatekeeper.stillAdmits(request, as: caller.userName, to: ids)
+                await gatekeeper.revocation(of: caller) == nil
+                    && gatekeeper.stillAdmits(request, as: caller.userName, to: ids)
             })
         visitor.hasShare = caller.hasShares
         visitor.site = inquiry.context.client?.site.description

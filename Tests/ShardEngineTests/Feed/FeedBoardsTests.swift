@@ -38,4 +38,14 @@ struct FeedBoardsTests {
         boards.forgetIfMany()
         #expect(!boards.isKnown(1))
     }
+
+    @Test("Replaced definitions aren't kept")
+    func replaced() {
+        var boards = FeedBoards()
+        for version in 0...UInt32(FeedBoards.definitionCountMax) {
+            boards.learn(1, board(1, version: version))
+            boards.forgetIfMany()
+            #expect(boards.isKnown(1))
+        }
+    }
 }

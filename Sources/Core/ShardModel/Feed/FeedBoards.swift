@@ -80,6 +80,8 @@ package struct FeedBoards: Sendable {
 
     package mutating func forgetIfMany() {
         if known.count > Self.countMax || forms.count > Self.definitionCountMax { (known, forms) = ([:], []) }
+        // Replaced definitions, for which nobody pays.
+        if forms.count > known.count { forms = Set(known.values.compactMap { $0?.form }) }
     }
 
     package func isKnown(_ number: UInt32) -> Bool { known[number] != nil }

@@ -119,14 +119,14 @@ class ClusterLimits(unittest.TestCase):
         self.assert_admits(10, lambda node: self.request(node, key, TOP, address="127.0.0.2"))
 
     def test_a_flooding_player_leaves_the_others_their_share(self) -> None:
-        key = self.project("shares", {"rate": daily(30)})
-        vandal = token("vandal", project="shares")
+        key = self.project("flood", {"rate": daily(30)})
+        vandal = token("vandal", project="flood")
         self.assertEqual(self.statuses(40, lambda _: self.request(0, vandal, TOP)).keys(), {200, 429})
         # A node learns the pool's level from its first report, and lets the player overdraw until it finds them heavy.
         self.assertLess(self.statuses(120, lambda node: self.request(node, vandal, TOP))[200], 60)
         for node in NODES:
             score = {"leaderboard": "race", "user": "ann", "score": 1}
-            self.assertEqual(self.request(node, token("ann", project="shares"), "/v1/scores/update", score, "127.0.0.2").status, 200)
+            self.assertEqual(self.request(node, token("ann", project="flood"), "/v1/scores/update", score, "127.0.0.2").status, 200)
             self.assertEqual([self.request(node, each, TOP).status for each in (key, vandal)], [200, 429])
 
     def test_new_guests(self) -> None:

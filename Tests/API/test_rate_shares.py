@@ -109,9 +109,10 @@ class RateShares(unittest.TestCase):
 
     def test_the_month_is_shared_and_follows_the_plan(self) -> None:
         self.open_game("month", {"requests_per_month": 5000})
-        self.assertEqual([self.submit("vandal", 100), self.submit("vandal")], [200, 429])
+        used = 1 + 50 * next(each for each in range(100) if self.submit("vandal", 50) != 200)
+        self.assertIn(used, range(100, 502))
         self.assertIn('"user"', self.headers["RateLimit"])
-        used = 101 + 50 * next(each for each in range(100) if self.submit(f"fresh-{each}", 50) != 200)
+        used += 50 * next(each for each in range(100) if self.submit(f"fresh-{each}", 50) != 200)
         self.assertIn('"address"', self.headers["RateLimit"])
         left = 4750 - used
         self.assertGreater(left, 250)

@@ -104,8 +104,9 @@ package struct MonthShare: Sendable {
     package static func allowed(of limit: Int64, used: Int64, elapsed: Double) -> MonthShare {
         let least = assured(of: max(limit, used))
         let lead = Double(used) - Double(limit) * (0.05 + 0.75 * elapsed)
+        guard lead > 0 else { return MonthShare(address: .infinity, player: max(least.player, Double(limit) / 10)) }
         let left = 0.9 * Double(limit) - Double(used)
-        return MonthShare(address: lead > 0 ? least.address * max(1, left / lead) : .infinity, player: least.player)
+        return MonthShare(address: least.address * max(1, left / lead), player: least.player)
     }
 
     package func fits(_ share: MonthShare) -> Bool { address <= share.address && player <= share.player }

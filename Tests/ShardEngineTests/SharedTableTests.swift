@@ -38,6 +38,20 @@ struct SharedTableTests {
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 
+    @Test("A hard plan limits the bytes of idempotency keys")
+    func idempotencyKeys() throws {
+        harness.shard.quotas.setBudgets { _ in Budget(PlanLimits(storedBytesMax: 1 << 20)) }
+        for round in 0..<200 where harness.shard.idempotencyKeys.archive["p"]?.evictedCount ?? 0 == 0 {
+            let entrants = (0..<1000).map { Entrant(user: "ann", score: [.integer(1)], requestKey: "\(round)-\($0)") }
+            _ = try harness.submit(SubmissionBatch(entrants))
+            harness.commit()
+        }
+        let archived = try #require(harness.shard.idempotencyKeys.archive["p"])
+        #expect(archived.evictedCount > 0)
+        #expect(archived.byteCount > IdempotencyKeys.planByteCountMin / 2)
+        #expect(try harness.replayed().stateHash() == harness.stateHash())
+    }
+
     @Test("Each project has its own limit of leaderboards")
     func leaderboards() {
         let definition = LeaderboardDefinition(columns: [Examples.column()])

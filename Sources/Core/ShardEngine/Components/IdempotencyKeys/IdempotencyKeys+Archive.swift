@@ -5,14 +5,23 @@ import ShardModel
 extension IdempotencyKeys {
     /// A shard with fewer keys keeps them in its `RequestTable`, which all versions read.
     private static let tableCountMax = 64
+    /// A hard plan allows as many bytes of keys in a shard as it has stored bytes, but at least these.
+    static let planByteCountMin = 4 << 20
 
     /// Call this before a keyed submission is logged.
     func prepareArchive(for key: UnsafeRawBufferPointer, in leaderboard: Leaderboard, into record: inout RecordBuilder)
     {
+        if leaderboard.account?.allowance.isCapped == true { keepWithinPlan(of: leaderboard, into: &record) }
         guard archive.byteCountMax != shard.settings.requestByteCountMax,
             archive.isInUse || requests.count >= Self.tableCountMax || isKeptForTrash(key, of: leaderboard.key.project)
         else { return }
         changeArchive(.limit(byteCount: shard.settings.requestByteCountMax), into: &record)
+    }
+
+    private func keepWithinPlan(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        let limit = max(leaderboard.account?.allowance.limits.storedBytesMax ?? .max, Self.planByteCountMin)
+        guard archive[leaderboard.key.project]?.byteCount ?? 0 > limit, shard.mayWrite(revision: 3) else { return }
+        changeArchive(.evict(project: leaderboard.key.project, byteCount: limit), into: &record)
     }
 
     /// The table has one answer for a key, and a deleted leaderboard needs its own when it returns.
@@ -34,6 +43,9 @@ extension IdempotencyKeys {
             shard.checkpoints.pendingRetirements += StoredPiece.requests(
                 archive.projects.removeValue(forKey: project)?.serials ?? [])
         case .expire: break
+        case .evict(let project, let byteCount):
+            archive[project]?.evict(beyond: byteCount, at: shard.time)
+            archive.nextExpiry = min(archive.nextExpiry, archive[project]?.nextExpiry ?? .never)
         case .purgeRecent(let project): requests.removeAll(withPrefix: Array(project.utf8) + [0])
         }
     }

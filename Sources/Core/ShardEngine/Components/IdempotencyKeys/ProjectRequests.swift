@@ -134,7 +134,7 @@ final class ProjectRequests {
         runs.append(Run(pages: (number + 1 - index.pageCount)..<(number + 1), index: index, scopes: scopes))
     }
 
-    private func evict(beyond byteCountMax: Int, at now: Timestamp) {
+    func evict(beyond byteCountMax: Int, at now: Timestamp) {
         while byteCount > byteCountMax {
             let page = pages[evictedCount]
             incompleteUntil = max(incompleteUntil, page.expiresAt)

@@ -6,6 +6,7 @@ import ShardModel
 ///   2   run project
 ///   3   nothing
 ///   4   run project
+///   5   run project, varint bytes
 enum RequestArchiveOperation: LoggedOperation {
     var tag: OperationTag { .requestArchive }
     /// Sets each project's limit. From the first one on, new request keys go to the archive.
@@ -16,6 +17,8 @@ enum RequestArchiveOperation: LoggedOperation {
     case expire
     /// Drops a deleted project's keys from the `RequestTable`.
     case purgeRecent(project: String)
+    /// Evicts a project's oldest keys, down to what its plan allows.
+    case evict(project: String, byteCount: Int)
 
     func write(to writer: inout ByteWriter) {
         switch self {
@@ -25,6 +28,9 @@ enum RequestArchiveOperation: LoggedOperation {
         case .purge(let project): writer.write(case: 2, .text(project))
         case .expire: writer.write(case: 3)
         case .purgeRecent(let project): writer.write(case: 4, .text(project))
+        case .evict(let project, let byteCount):
+            writer.write(case: 5, .text(project))
+            writer.writeVarint(UInt64(byteCount))
         }
     }
 
@@ -34,6 +40,7 @@ enum RequestArchiveOperation: LoggedOperation {
         case 2: self = .purge(project: try reader.readString())
         case 3: self = .expire
         case 4: self = .purgeRecent(project: try reader.readString())
+        case 5: self = .evict(project: try reader.readString(), byteCount: try reader.readCount(atMost: .max))
         default: throw .invalid("kind of change to request keys")
         }
     }

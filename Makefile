@@ -52,7 +52,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: bench-http bench-device bench-tls bench-tenants bench-filter bench-leaderboards bench-launch backup-tools bench-backup
 .PHONY: bench-log-reads bench-names bench-follow bench-neighbours dead-disks bench-tenfold bench-all bench-cluster bench-redis
 .PHONY: gossip-curves cluster load torture twin test-large-writes twin-cluster torture-webhooks torture-analytics drill fuzz
-.PHONY: fuzz-node fuzz-lua clean help-more
+.PHONY: fuzz-node fuzz-lua spoilsports clean help-more
 
 # Prints the targets whose line matches an awk pattern, with their comments. Three hashes mark the everyday ones.
 list = awk -F ':.*\#\# ' '/^[a-z-]+:.*\#\# / && $(1) { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -222,6 +222,11 @@ bench-launch: programs ## Run a launch day with every feature on (ARGS="--rate 1
 	.ci/install python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
 	.ci/build --product laurel-load
 	TEST_PROGRAMS=$(CURDIR)/.build-release/release $(python) loadtest/launch/launch_day.py $(ARGS)
+
+spoilsports: programs ## Play a free game with 200 honest guests and 20 spoilsports for ten minutes (ARGS=--cluster)
+	.ci/install python3 python3-jsonschema python3-yaml $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
+	.ci/build --product laurel-load
+	TEST_PROGRAMS=$(CURDIR)/.build-release/release $(python) loadtest/launch/spoilsports.py $(ARGS)
 
 backup-tools: programs
 	.ci/install python3

@@ -1,5 +1,6 @@
 """Trials for the operations of both OpenAPI files, with a secret key or an owner's token, and as a guest where guests are allowed."""
 
+import contextlib
 import itertools
 from collections.abc import Iterator
 from datetime import UTC, datetime
@@ -22,6 +23,7 @@ from sweep.credentials import Credential
 from sweep.public_routes import expected_access
 
 from leaks.judge import Trial
+from leaks.node import DAY
 from leaks.tenants import CHANCE, RefusedError, Tenant, accepted, fresh
 
 # The operations that precede each repetition, with the same values. Creating and removing must leave nothing behind.
@@ -80,10 +82,19 @@ class Repetition:
     def run(self) -> None:
         first = FIRST.get(self.name, [])
         self.tenant.once((*first, self.field, self.user) if first else (), lambda: [self.send(name) for name in first])
-        for name in [*BEFORE.get(self.name, []), self.name]:
-            self.send(name)
         operation = self.table[self.name]
+        for name in [*BEFORE.get(self.name, []), self.name]:
+            try:
+                self.send(name)
+            except RefusedError as error:
+                # A limit on scores doesn't bound what works without them.
+                if error.is_limit and name == "submitScores" != self.name:
+                    with contextlib.suppress(RefusedError, KeyError):
+                        self.ask(self.arguments(operation).plain(), self.own_secret)
+                raise
         texts = [each["name"] for each in operation.parameters if "string" in parts(each["schema"])[0].get("type", "")]
+        # Unknown leaderboards fill a cache, whose allowance only one operation should need.
+        texts = [name for name in texts if name != "id" or self.name == "top"]
         if texts and not stores(operation):
             # Mostly refused, which must not leave anything either.
             self.ask(self.arguments(operation).request({texts[next(SERIALS) % len(texts)]: fresh()}, {}), self.own_secret)
@@ -165,6 +176,10 @@ class Repetition:
                 extra = {"window": "weekly", "season": known["season"]}
             case "listRewards" | "getResult" | "listErasedPlaces" | "listResets":
                 extra = {"window": "weekly"}
+            case "watchLeaderboards":
+                extra = {"board": self.board}
+            case "moderateSource":
+                extra = {BODY: {"action": "hide"}}
             case "tiers":
                 extra = {"ranks": f"1,{next(SERIALS)}"}
             case "setClock" | "fill":
@@ -199,8 +214,14 @@ def public_trials() -> Iterator[Trial]:
             for field in SCORE_FIELDS.get(name, [""]):
                 title = name + f" with {field}" * bool(field) + " as a guest" * is_guest
                 yield Trial(title, partial(repeat, operation, is_guest, field), stores(operation))
+    yield Trial("a day of play", play_for_a_day, stores=True)
     for name in ("user", "unknown"):
         yield Trial(f"public page with {name}", partial(open_public_page, name), stores=False)
+
+
+def play_for_a_day(tenant: Tenant) -> None:
+    tenant.require("POST", "/v1/scores/update", {"leaderboard": tenant.board("watched"), "user": "bob", "score": 1})
+    tenant.node.advance(DAY)
 
 
 def open_public_page(parameter: str, tenant: Tenant) -> None:

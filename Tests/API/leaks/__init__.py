@@ -1,0 +1,1 @@
+"""Repeats every operation with fresh values, and compares what the node keeps with what the tenant pays for."""

@@ -1,0 +1,132 @@
+"""A node whose clock the test moves, and whose memory and disk it measures to the byte. `probe.c` is the node's half."""
+
+import contextlib
+import os
+import re
+import socket
+import sqlite3
+import struct
+import tempfile
+import threading
+import time
+from collections import Counter
+from http.server import HTTPServer
+from pathlib import Path
+
+from described.requests import Request
+from laureld import PATIENCE, SMALL_SEGMENTS, Laureld, on_free_ports
+from sweep.clients import HTTPClient, RedisClient, Response
+from sweep.listeners import Listeners, Receiver
+
+ADVANCE, FIRE_TIMERS, HEAP_BYTES, CHECKPOINT_BYTES = range(4)
+HOUR, DAY = 3600, 86400
+# The kernel's memory for an open file or socket, at least.
+DESCRIPTOR_BYTES = 1024
+
+
+class PatientClient(HTTPClient):
+    """Moves the clock past a rate limit, which slows growth but doesn't end it."""
+
+    def __init__(self, node: "Node", listener: str) -> None:
+        super().__init__(node.laureld.port(listener))
+        self.node = node
+
+    def send(self, request: Request, headers: dict[str, str]) -> Response:
+        for _ in range(20):
+            if (response := super().send(request, headers)).status not in (429, 503):
+                break
+            self.node.advance(max(60, int(response.headers.get("retry-after", HOUR))))
+        return response
+
+
+class Node(Listeners):
+    def __init__(self, stack: contextlib.ExitStack, library: Path, *settings: str) -> None:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="laurel-leaks-")))
+        with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as listener:
+            listener.bind(str(folder / "probe"))
+            listener.listen()
+            listener.settimeout(PATIENCE)
+            # With one shard, all tenants share its tables.
+            self.laureld = stack.enter_context(Laureld(
+                folder, *on_free_ports("http", "admin", "redis"), SMALL_SEGMENTS, "shards=1", "webhook-allow=127.0.0.1",
+                "login-allow=127.0.0.1", "http-idle-seconds=3600", "stuck-seconds=3600", *settings,
+                environment=os.environ | {"LD_PRELOAD": str(library), "LEAK_PROBE": "probe"}))
+            self.probe = stack.enter_context(listener.accept()[0])
+        self.public, self.admin = PatientClient(self, "http"), PatientClient(self, "admin")
+        self.operator, self.process = self.laureld.secret("operator.key"), f"/proc/{self.laureld.process.pid}"
+        self.connections: dict[str, RedisClient] = {}
+        stack.callback(self.disconnect)
+        self.databases = [stack.enter_context(contextlib.closing(sqlite3.connect(f"file:{path}?mode=ro", PATIENCE, uri=True)))
+                          for path in self.laureld.data.glob("*.sqlite")]
+        receiver = stack.enter_context(HTTPServer(("127.0.0.1", 0), Receiver))
+        threading.Thread(target=receiver.serve_forever, daemon=True).start()
+        stack.callback(receiver.shutdown)
+        self.webhook_url = f"http://127.0.0.1:{receiver.server_port}/"
+        self.seconds_ahead = 0
+
+    def redis(self, credential: str) -> contextlib.closing[RedisClient]:
+        return contextlib.closing(RedisClient(self.laureld.port("redis"), credential))
+
+    def connection(self, credential: str) -> RedisClient:
+        if credential not in self.connections:
+            self.connections[credential] = RedisClient(self.laureld.port("redis"), credential)
+        return self.connections[credential]
+
+    def disconnect(self) -> None:
+        self.public.close()
+        self.admin.close()
+        while self.connections:
+            self.connections.popitem()[1].close()
+
+    def ask(self, command: int, argument: int = 0) -> int:
+        self.probe.send(struct.pack("qq", command, argument))
+        return int(struct.unpack("q", self.probe.recv(8))[0])
+
+    @property
+    def now(self) -> int:
+        return int(time.time()) + self.seconds_ahead
+
+    def tick(self, seconds: int) -> None:
+        """Refills the rate limits, without waiting for jobs."""
+        self.seconds_ahead = self.ask(ADVANCE, seconds)
+
+    def advance(self, seconds: int) -> None:
+        """Runs the jobs that become due. Idle connections would time out, so it closes them first."""
+        if seconds >= 60:
+            self.disconnect()
+        self.tick(seconds)
+        self.ask(FIRE_TIMERS)
+        self.rest()
+
+    def rest(self) -> int:
+        """Waits until no thread runs or waits for a core or the disk. Returns the live heap bytes."""
+        def is_asleep(thread: str) -> bool:
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError), open(f"{self.process}/task/{thread}/stat", "rb", 0) as stat:
+                return b") S " in stat.read(64)
+            return False
+
+        deadline, before = time.monotonic() + PATIENCE, self.ask(HEAP_BYTES)
+        while time.monotonic() < deadline:
+            time.sleep(0.002)
+            if self.ask(HEAP_BYTES) == before and all(map(is_asleep, os.listdir(f"{self.process}/task"))) and self.ask(HEAP_BYTES) == before:
+                return before
+            before = self.ask(HEAP_BYTES)
+        raise AssertionError("the node never comes to rest")
+
+    def measure(self) -> Counter[str]:
+        """Bytes by their place, an hour later. In three steps, the history catches up, jobs clean up and a checkpoint follows."""
+        for seconds in (61, HOUR, 61):
+            self.advance(seconds)
+        sizes = Counter(heap=self.rest(), checkpoints=self.ask(CHECKPOINT_BYTES))
+        for file in os.scandir(f"{self.process}/fd"):
+            with contextlib.suppress(FileNotFoundError):
+                sizes["descriptors"] += 0 if "/checkpoints/" in os.readlink(file) else DESCRIPTOR_BYTES
+        for database in self.databases:
+            tables = dict(database.execute("SELECT name, tbl_name FROM sqlite_schema"))
+            for name, size in database.execute("SELECT name, payload FROM dbstat WHERE aggregate = 1"):
+                sizes[re.sub(r"_\d+$", "", tables.get(name, name))] += size
+        for folder, _, names in os.walk(self.laureld.data):
+            for name in [] if folder.endswith("/checkpoints") else names:
+                with contextlib.suppress(FileNotFoundError):
+                    sizes["files"] += 0 if ".sqlite" in name else os.stat(f"{folder}/{name}").st_size
+        return sizes

@@ -1,0 +1,54 @@
+"""What the leak test doesn't try or doesn't count, and why. Keys are patterns for whole names of trials, forms or jobs."""
+
+# Tables that grow without a charge. docs/internals/payers.md has their bounds.
+BOUNDED_TABLES = {
+    "audit_log": "Trimmed to the plan's number of entries, which a test of its own reaches.",
+    "anomaly_states": "One row per key or project, which appears hours after its first use.",
+    **dict.fromkeys(("usage_counters", "billing_days", "billing_key_days"), "Accounting: a few rows a day, whatever the project does."),
+}
+# Bytes a repetition, for bounds that take thousands of repetitions to reach. Growth beyond them still fails.
+ALLOWANCES = {
+    r"(delete|purge)Leaderboard|top.*|(start|drop|adopt|undo)Replay|.* do=replay": (
+        400, "KnownBoards has 1,024 slots, and FeedBoards forgets beyond 4,096 leaderboards."),
+    r"redis .* on a key|(removeEntry|eraseUser) with track.*": (200, "FeedBoards forgets beyond 4,096 leaderboards."),
+    r"redis .* on (new keys|keys that stay)": (400, "KeyCache has a fixed size."),
+    r"(createSession|linkAccount|signOutDevice|eraseUser).*": (600, "AccountCache has 65,536 entries."),
+    r"(setName|resetName|createTransferCode|r\w+DeviceKey|(un)?blockUser).*|.* do=rotate": (64, "RenameJournal has 4,096 steps."),
+    r"hideUserEverywhere|.*/player do=hide": (250, "A project has at most 10,000 bans."),
+}
+# Days after which the data must be gone. Until then it has a limit of its own.
+EXPIRING = {
+    r"(submit|upload).* with key.*": (2, "Idempotency keys and the progress of uploads."),
+    r"admin (inviteMember|revokeInvitation)|.* do=invite|POST /(sign-up|forgot)": (42, "Links, and the IDs of sent mail."),
+}
+UNTRIED = {
+    r"upgradeClaim|do=(upgrade-claim|free-place|keep-place)": "Changes a claim or a place, at most once for each prize.",
+    r"admin (\w+Statement|openPortal)|do=portal|POST /(p/\*/plan/change|stripe/webhook)": "Needs a paid plan.",
+    r"admin deleteTenant": "Succeeds once.",
+    r"redis object\|freq.*": "Always fails.",
+    r"POST /(customers.*|service)|do=(drain|recover)": "Only the operator may.",
+    r"admin endSession|POST /(sign-out|p/\*/members/\*)|do=end-sessions?": "Ends sessions or tokens, as `admin revokeToken` does.",
+    r"POST /(account.*|verify|sign-in/code)|do=(password|verify|switch|enable|renew|disable)": "Rewrites the caller's account or session.",
+    r"POST /(reset|join|enter)": "Uses up a link. The operations that make links are tried.",
+}
+# Forms that pages offer only once or in a special state, with the trial that repeats their use case.
+SAME_AS = {
+    "do=end": "endSeason", "do=delete": "deleteLeaderboard", "do=advance": "setClock", "do=strike": "strikeScore",
+    "do=restore": "restoreScore", "do=(change|allow-build|move-event)": "changeLeaderboard", "do=adopt-replay": "adoptReplay",
+    "do=drop-replay": "dropReplay", "do=undo-replay": "undoReplay", "do=confirm-result": "confirmResult", "do=release": "releaseSets",
+    r"POST /p/\*/review|do=(keep|reopen)": "decideReview", r"POST /p/\*/deleted|do=undelete": "undeleteLeaderboard",
+    "do=remove": "admin removeMember",
+    "do=show": "showUser", "do=unblock": "unblockUser", "do=source": "moderateSource", "do=sign-out": "signOutDevice",
+    "do=transfer-code": "createTransferCode", "do=retire": "retireDeviceKeys", "do=revoke": "admin revokeKey",
+    "do=(add-login|remove-login|remove-origin|unpublish|share|allow)": "admin changeSettings", "do=withdraw": "admin revokeInvitation",
+    "do=(resume|skip)": "admin resumeEndpoint", "do=retry": "admin retryDelivery", "do=retry-failed": "admin replayEvents",
+    "POST /deleted-projects": "admin undeleteProject",
+}
+# All jobs run before each measurement. These trials give them work.
+JOBS = {
+    "score erasure|erasure recovery|audit redaction": "eraseUser with track", "score review": "decideReview", "re-ranking": "adoptReplay",
+    "distribution sampling|billing|history (backpressure|trimming|repair)": "a day of play", "mail delivery": "admin inviteMember",
+    "transaction recovery": "submitAtomically with key", "purging": "admin purgeProject", "record trimming": "admin revokeKey",
+    "subscription maintenance": "admin changeSubscription",
+}
+OPERATOR_JOBS = {"name resolution", "reloading the regions file", "reading operator orders", "the demo", "history polling"}

@@ -113,7 +113,7 @@ class InSQLite(unittest.TestCase):
         self.assertIn("Score events: up to", self.page("/p/flood/history"))
         self.assertRegex(self.page("/p/flood/plan"), "(?s)Event history.*Live streams")
         self.assertIn("plan's limit", self.ask(f"PUT /v1/leaderboards/xp/strikes/{early['id']}?user=early")["detail"])
-        replay = self.ask("POST /v1/leaderboards/xp/replays", {"columns": [{"operator": "best"}]})
+        replay = self.ask("POST /v1/leaderboards/xp/replays", {"columns": [{"name": "score", "operator": "best"}]})
         eventually(lambda: "earlier scores are missing" in str(self.ask(f"GET /v1/leaderboards/xp/replays/{replay['id']}")))
 
     def test_an_erasure_frees_history_that_was_measured(self) -> None:
@@ -184,7 +184,7 @@ class InSQLite(unittest.TestCase):
                 return number
             for each in undoing:
                 self.assertNotIn("code", self.ask(each.format(record["id"])))
-        self.fail(f"{request} is never refused")
+        raise AssertionError(f"{request} is never refused")
 
     def test_records_are_bounded_and_freed(self) -> None:
         self.found("churn", projects=2, stored_bytes=1 << 20)
@@ -204,7 +204,8 @@ class InSQLite(unittest.TestCase):
             "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000) INSERT INTO audit_log"
             " SELECT value + i, 0, 'key k', 'leaderboard.change', 'xp', 'churn', '', '' FROM n, revision_counter",
             "UPDATE revision_counter SET value = value + 5000",
-            "INSERT INTO accounts (id, email, created_at, verified, recovery_codes, revision) VALUES ('acc_1', '1-0@example.com', 0, 1, '', 1)",
+            "INSERT INTO accounts (id, email, created_at, verified, recovery_codes, revision)"
+            " VALUES ('acc_1', '1-0@example.com', 0, 1, '', 1)",
             *(f"UPDATE {table} SET revoked_at = revoked_at - {8 * DAY}" for table in ("api_keys", "member_tokens")),
         ):
             self.sql("control", statement)
@@ -212,7 +213,8 @@ class InSQLite(unittest.TestCase):
         eventually(lambda: int(self.sql("control", "SELECT COUNT(*) FROM audit_log WHERE tenant = 'churn'")) <= 1024)
         actions = [entry["action"] for entry in self.ask("GET /audit?limit=1000")["items"]]
         self.assertEqual([actions[0], actions[-1], actions.count("project.delete")], ["audit.trim", "tenant.create", 4])
-        ended = ("api_keys WHERE revoked_at > 0", "member_tokens WHERE revoked_at > 0", "members WHERE removed = 1", "accounts WHERE email <> id")
+        ended = ("api_keys WHERE revoked_at > 0", "member_tokens WHERE revoked_at > 0", "members WHERE removed = 1",
+                 "accounts WHERE email <> id")
         self.assertEqual([self.sql("control", f"SELECT COUNT(*) FROM {rows}") for rows in ended], ["100", "20", "50", "0"])
         self.assertIn("key", self.ask("POST /projects/churn/keys", KEY))
         self.assertEqual(self.count_until_refused("POST /tenants/churn/members", {}), 49)

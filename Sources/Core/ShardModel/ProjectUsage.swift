@@ -119,7 +119,7 @@ package struct PlanLimits: Hashable, Sendable {
     package var storedBytesMax: Int?
     /// Whether entries and stored bytes may grow beyond their limits. New leaderboards are refused then.
     package var isSoft = false
-    /// Whether a hard limit on entries or stored bytes is waived while the project exceeds it.
+    /// Whether a hard limit on entries or stored bytes is raised while the project exceeds it.
     package var isInGrace = false
     /// The limit of requests a month, if it is reached.
     package var usedUpRequests: Int?

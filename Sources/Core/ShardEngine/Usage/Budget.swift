@@ -9,8 +9,11 @@ package struct Budget: Hashable, Sendable {
         self.limits = limits
         self.used = used
         guard limits.isInGrace, !limits.isSoft else { return }
-        if used.entries > limits.entriesMax ?? .max { self.limits.entriesMax = nil }
-        if used.storedBytes > limits.storedBytesMax ?? .max { self.limits.storedBytesMax = nil }
+        // Raised rather than lifted, because a project can also get over its limit by a burst.
+        if let limit = limits.entriesMax, used.entries > limit { self.limits.entriesMax = max(4 * limit, 100_000) }
+        if let limit = limits.storedBytesMax, used.storedBytes > limit {
+            self.limits.storedBytesMax = max(4 * limit, 100 << 20)
+        }
     }
 }
 

@@ -132,6 +132,9 @@ class Blocks(PlayerTest):
         for action, hidden, blocked in [("hide", users, []), ("block", users, users), ("show", [], users), ("unblock", [], [])]:
             self.assertCountEqual(self.node.ask("POST", f"/v1/players/{users[1]}/source", {"action": action})["users"], users)
             self.assertEqual((self.node.ask("GET", "/v1/hidden")["users"], self.blocked()), (sorted(hidden), set(blocked)))
+        self.block(users[0])
+        self.node.ask("POST", f"/v1/players/{users[0]}/source", {"action": "block", "seconds": 3600})
+        self.assertEqual({each["user"] for each in self.node.ask("GET", "/v1/blocked")["blocks"] if each["until"]}, set(users[1:]))
         mistakes = [("ann", {"action": "hide"}), (other, {"action": "ban"}), (other, {"action": "hide", "seconds": 5})]
         self.assertEqual([self.node.ask("POST", f"/v1/players/{user}/source", body)["code"] for user, body in mistakes],
                          ["unknown_user", "invalid_value", "invalid_value"])

@@ -62,15 +62,23 @@ extension LeaderboardActions {
     package func apply(_ action: SourceAction, toSourceOf user: [UInt8], seconds: Int?, by principal: Principal)
         async throws -> [[UInt8]]
     {
-        let users = try await guests(fromSourceOf: user, by: principal).map(\.source.user)
+        try principal.authorizeAllLeaderboards()
+        let marks = try await service.marks(of: .source, user, in: principal.project.text)
+        let users = marks.reversed().filter { $0.kind == .source }.map(\.user)
         if users.isEmpty { throw SessionError.unknownSource }
         do throws(Denial) { try await gatekeeper.charge(guestCount: users.count, in: principal.project) } catch {
             if principal.caller != nil { throw error }
             throw ServiceError.unavailable("too many guests were moderated just now", retryAfter: 10)
         }
+        // Blocking all for a time must not shorten anybody's block.
+        var spared: Set<[UInt8]> = []
+        if action == .block, let seconds {
+            let end = clock.now().advanced(by: .seconds(seconds))
+            spared = Set(marks.filter { $0.kind == .block && $0.holds(at: end) }.map(\.user))
+        }
         for batch in users.chunks(of: 16) {
             try await withThrowingTaskGroup(of: Void.self) { group in
-                for guest in batch {
+                for guest in batch where !spared.contains(guest) {
                     group.addTask {
                         switch action {
                         case .hide, .show: try await setBanned(action == .hide, user: guest, by: principal)

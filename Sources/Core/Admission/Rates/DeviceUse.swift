@@ -47,7 +47,9 @@ package struct DeviceUse: Sendable {
         attempts.players.decay(memory: memory, now: now)
         let burst = Double(limit.burst)
         let address = attempts.addresses.add(request.cost, to: request.address) / burst
-        let player = request.player.map { attempts.players.add(request.cost, to: $0) / burst } ?? address
+        // Without a token, the address stands for the player. Sign-ins count less, since a classroom's come at once.
+        let anonymous = request.kind == .signIn ? address / 3 : address
+        let player = request.player.map { attempts.players.add(request.cost, to: $0) / burst } ?? anonymous
         // The first part ranks the players of a heavy address, such as a proxy.
         let (anywhere, atLightAddress): (Double, Double) =
             switch request.kind {

@@ -86,7 +86,7 @@ class StorageShares(NodeTest):
         self.assertEqual(self.until_refused(lambda n: self.play(1, lap("single", n)), "plan_limit", "32 new entries"), 31)
         self.assertEqual(self.flood(2, "batch", range(50)), 31)
         lines = "\n".join(json.dumps(lap("upload", n)) for n in range(50))
-        self.assertEqual(self.act(3, "upload", "POST /scores/bulk", lines)["failed"], 19)
+        self.assertEqual(self.act(3, "upload", "POST /scores/bulk", lines)["rejected"], 19)
         # Only one leaderboard grows: once that which decides, once that which promises.
         for host, (grows, stays) in enumerate(itertools.permutations(["laps", "other"]), 4):
             pairs = [[lap(grows, n, leaderboard=grows), lap(grows, 0, leaderboard=stays)] for n in range(32)]

@@ -32,8 +32,10 @@ struct HoldingsExchange: PeerHandler, Service {
     func run() async {
         // Its clock stands still so that it skips no slow node: the calls are concurrent.
         let bulkhead = Bulkhead("fetching quota usage", logger: logger, uptime: { .zero })
+        // This one skips a node that keeps timing out, because writes are waiting.
+        let announcing = Bulkhead("announcing quota usage", logger: logger)
         try? await cancelWhenGracefulShutdown {
-            async let _ = node.announceHoldings { await announce($0, bulkhead) }
+            async let _ = node.announceHoldings { await announce($0, announcing) }
             defer { node.shareQuotas(withPeers: 0) }
             while true {
                 var cursors: [UInt64: HoldingsCursor] = [:]
@@ -48,13 +50,13 @@ struct HoldingsExchange: PeerHandler, Service {
 
     private var peers: [UInt64] { membership.shardNodes.map(\.id.number).filter { $0 != node.configuration.node } }
 
-    /// Writes are waiting, so a slow node is left to learn it from the counts.
+    /// A node that misses it learns from the counts.
     private func announce(_ changes: HoldingsChanges, _ bulkhead: Bulkhead) async -> [HoldingsChanges] {
         let request = changes.encoded
         let responses = await peers.concurrentMap { peer -> HoldingsChanges? in
             await bulkhead.run(for: "node \(peer)") {
                 try HoldingsChanges.decode(
-                    await links.call(Self.announcement, request, to: peer, within: .milliseconds(500)))
+                    await links.call(Self.announcement, request, to: peer, within: .seconds(1)))
             }
         }
         return responses.compactMap(\.self)

@@ -11,7 +11,7 @@ package struct ServerMetrics: Sendable {
     }
 
     init(of server: Target) throws(HarnessError) {
-        let (status, text) = try Question(server, seconds: 10).http("GET", "/metrics")
+        let (status, text) = try Question(server, seconds: 60).http("GET", "/metrics")
         guard status == 200 else {
             throw HarnessError(
                 "\(server.address)/metrics answers \(status): is it the address of the setting telemetry?")

@@ -131,6 +131,28 @@ class ListenerLimits(SecureTest):
         self.node.process.terminate()
         self.assertEqual(self.node.process.wait(PATIENCE), 0)
 
+    def test_streams_and_tls_connections_can_be_replaced(self) -> None:
+        self.serve(NEVER_IDLE, "http-connections-max=2")
+        held = [self.client().connection, self.open(self.context("http/1.1"))]
+        self.curl("/v1/leaderboards/race", "--fail", "--interface", "127.0.0.2")
+        for client in held:
+            client.close()
+        self.start(NEVER_IDLE, "http-connections-max=24")
+        head = f" HTTP/1.1\r\nHost: localhost\r\nX-Api-Key: {self.key}\r\n\r\n"
+        streams = [self.send("http") for _ in range(24)]
+        for stream in streams:
+            # Enough requests to move the socket to io_uring.
+            for _ in range(4):
+                stream.sendall(f"GET /v1/leaderboards/race/top{head}".encode())
+                self.assertEqual(status(stream), 200)
+            stream.sendall(f"GET /v1/leaderboards/race/live{head}".encode())
+            self.assertRegex(stream.recv(9999), b"^HTTP/1.1 200 ")
+        self.assertEqual(status(self.get("http", source="127.0.0.2")), 200)
+        deadline = time.monotonic() + PATIENCE
+        with contextlib.suppress(ConnectionResetError):
+            while select.select(streams, [], [], PATIENCE)[0][0].recv(9999):
+                self.assertLess(time.monotonic(), deadline)
+
     def test_a_tenant_gets_a_redis_connection_from_a_heavier_one_and_a_stranger_does_not(self) -> None:
         self.start("redis-connections-max=4")
         tenant = self.ask("POST", "/admin/v1/tenants", {"name": "Other"})["id"]

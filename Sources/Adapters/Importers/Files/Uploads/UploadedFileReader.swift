@@ -7,6 +7,8 @@ import Synchronization
 
 /// Reads the dashboard's uploads as `laurel import` would, off the event loops and one at a time for each project.
 package final class UploadedFileReader: ScoreFileReader {
+    /// Bounds the memory of the files that wait.
+    private static let projectCountMax = 64
     private static let threads: NIOThreadPool = {
         let pool = NIOThreadPool(numberOfThreads: 2)
         pool.start()
@@ -22,7 +24,7 @@ package final class UploadedFileReader: ScoreFileReader {
         var unread = ScoreFile()
         unread.problem = "Another file is being read. Try again in a moment."
         let project = board.key.project
-        guard busyProjects.withLock({ $0.insert(project).inserted }) else {
+        guard busyProjects.withLock({ $0.count < Self.projectCountMax && $0.insert(project).inserted }) else {
             return unread
         }
         defer { busyProjects.withLock { _ = $0.remove(project) } }

@@ -104,7 +104,10 @@ final class GatewayResponder: Sendable {
                     caller.note(errors: 1)
                     track(problem, of: caller, from: context.client)
                 }
-                if Problem(answering: error)?.code.status == 429 { gatekeeper.refund(scope, to: caller) }
+                let code = Problem(answering: error)?.code
+                if code == .playerBlocked || (code?.status == 429 && caller.hasShares) {
+                    gatekeeper.refund(scope, to: caller)
+                }
                 throw error
             }
             if let figures { response.headers.append(figures) }

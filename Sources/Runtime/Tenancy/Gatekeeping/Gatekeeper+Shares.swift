@@ -82,9 +82,8 @@ extension Gatekeeper {
         return nil
     }
 
-    /// Takes a device's request off the bill, when a limit has refused it after its admission.
+    /// Takes a device's request off the bill, when a limit or a block has refused it after its admission.
     package func refund(_ scope: Scopes, to caller: Caller) {
-        guard caller.hasShares else { return }
         let state = caller.state
         _ = state.month.add(-1, atMost: .max, at: clock.now())
         state.served.count(requests: -1)

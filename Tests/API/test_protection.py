@@ -1,5 +1,6 @@
 """A studio sees who floods its game and stops them, and pages are charged without locking anybody out."""
 
+import base64
 import contextlib
 import http.client
 import itertools
@@ -11,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+import stage
 from laureld import PATIENCE, PROGRAMS, SMALL_SEGMENTS, Laureld, on_free_ports
 from sweep.clients import Response, bearer
 from visitors import Visitor
@@ -98,6 +100,15 @@ class Protection(unittest.TestCase):
         self.assertEqual([self.send("POST /v1/scores/update", *player).status for player in players], [403, 401, 401])
         self.assertEqual(self.report("players", "user", "refused"), [[blocked, 1]])
 
+    def test_a_player_who_only_reads_can_be_blocked(self) -> None:
+        key = {"algorithm": "HS256", "material": base64.b64encode(b"s" * 32).decode()}
+        self.admin("PATCH", "settings", {"player_tokens": {"keys": [key]}})
+        read = ("GET /v1/leaderboards/race/top", stage.token("reader", project=self.game, secret="s" * 32))
+        self.assertEqual(self.send(*read).status, 200)
+        self.owner.submit(f"/p/{self.game}/player?user=reader", do="block")
+        self.assertEqual(self.send(*read).code, "player_blocked")
+        self.assertEqual(self.report("players", "user", "requests", "refused"), [["reader", 2, 1]])
+
     def test_a_viewer_sees_no_callers_address_and_changes_nothing(self) -> None:
         self.guest()
         viewer = self.member("viewer")
@@ -116,7 +127,7 @@ class Protection(unittest.TestCase):
         self.assertEqual(self.report("refusals", "code", "count"), [["address_denied", 2]])
         self.owner.submit(self.page, do="allow")
         self.assertEqual(statuses(), {200})
-        self.assertEqual(self.owner.submit(self.page, do="deny", address="nowhere").status, 422)
+        self.assertEqual(self.owner.post(self.page, do="deny", address="nowhere").status, 422)
         for verb, code, status in (("deny", 0, 403), ("allow", 0, 200), ("allow", 3, 200)):
             self.assertEqual((self.laurel("protection", verb, self.game, FLOODER).returncode, statuses()), (code, {status}))
 

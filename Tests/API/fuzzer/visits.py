@@ -30,5 +30,7 @@ def make(chance: random.Random, temper: Temper, boards: list[str], offered: list
               for name, value in form.fields.items()}
     # The node would connect to the address that a form names.
     fields |= {name: "«dead_end»" for name in fields if "url" in name}
+    if fields.get("address") == "127.0.0.1":
+        fields["address"] = "192.0.2.1"  # Denying its own would end the game.
     route = route_of(form.path, PAGES) if form.path.startswith(HOME) else "public page"
     return Visit(f"{form.method} {route}", form.method, form.path, fields)

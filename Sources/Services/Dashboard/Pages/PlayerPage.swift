@@ -9,6 +9,7 @@ import Leaderboards
 import NodeCalls
 import PageParts
 import ShardModel
+import Tenancy
 import UseCases
 
 /// Shows a player's ranks and events, and bans or erases the player.
@@ -73,7 +74,9 @@ struct PlayerPage: DashboardPage {
             let names = await context.actions.names.names(of: [bytes], in: context.project.id.text)
             if names.isEmpty, context.query["done"] != "reset-name" {
                 let search = try await FindPlayerPage(searching: name, context)
-                let isKnown = search.matches.contains { $0.user == bytes }
+                // A player who only reads has left no other trace, and may need blocking.
+                let heavy = await context.admin.hooks.traffic(context.project.id).players
+                let isKnown = search.matches.contains { $0.user == bytes } || heavy.contains { $0.name == bytes }
                 if !isKnown, !isPartial || !search.matches.isEmpty { return search }
             }
         }

@@ -101,7 +101,7 @@ class World:
             self.stage.ask("DELETE", f"/v1/hidden/{quote(user, safe='')}")
         for block in self.stage.ask("GET", "/v1/blocked?limit=1000")["blocks"]:
             self.stage.ask("DELETE", f"/v1/blocked/{quote(block['user'], safe='')}")
-        self.change("PUT", "/v1/blocked/nobody?seconds=86400")
+        self.stage.ask("PUT", "/v1/blocked/nobody?seconds=86400")
         self.change("PUT", "/v1/adoptions/plain:*", {"rules": [{"rule": "jump", "factor": 1000}]})
         for name in BOARDS:
             self.renew_board(name)

@@ -1,6 +1,5 @@
 """A studio sees who floods its game and stops them, and pages are charged without locking anybody out."""
 
-import base64
 import contextlib
 import http.client
 import itertools
@@ -101,9 +100,8 @@ class Protection(unittest.TestCase):
         self.assertEqual(self.report("players", "user", "refused"), [[blocked, 1]])
 
     def test_a_player_who_only_reads_can_be_blocked(self) -> None:
-        key = {"algorithm": "HS256", "material": base64.b64encode(b"s" * 32).decode()}
-        self.admin("PATCH", "settings", {"player_tokens": {"keys": [key]}})
-        read = ("GET /v1/leaderboards/race/top", stage.token("reader", project=self.game, secret="s" * 32))
+        self.admin("PATCH", "settings", {"player_tokens": stage.SIGNING_KEYS})
+        read = ("GET /v1/leaderboards/race/top", stage.token("reader", project=self.game))
         self.assertEqual(self.send(*read).status, 200)
         self.owner.submit(f"/p/{self.game}/player?user=reader", do="block")
         self.assertEqual(self.send(*read).code, "player_blocked")

@@ -31,7 +31,9 @@ class DimensionValues(Stage):
     def test_values_count_while_something_has_them_and_are_then_freed(self) -> None:
         self.create("race", SUM | {"dimensions": ["clan"], "windows": [{"name": "year", "every": "year"}]})
         self.send(dimensions={"clan": "owls"})
-        self.assertNotIn("code", self.ask("POST", "/v1/leaderboards/race/seasons/end?window=year"))
+        self.ask("POST", "/v1/leaderboards/race/seasons/end?window=year")
+        path = "/v1/leaderboards/race/seasons?window=year"
+        closed = eventually(lambda: [each["season"] for each in self.ask("GET", path)["seasons"] if each["final"]])
         self.send(dimensions={"clan": "bats"})
         self.invent("clan", 300)
         # The last value is in use, and those before it leave gaps.
@@ -39,7 +41,7 @@ class DimensionValues(Stage):
         self.send("cheat", dimensions={"clan": "cats"})
         eventually(lambda: self.stored_bytes() < 2000)
         self.assertEqual([self.users(f"dimension=clan:{clan}") for clan in ("bats", "cats", "junk-0")], [["ann"], ["cheat"], []])
-        self.assertEqual(self.users("window=year&season=previous&dimension=clan:owls"), ["ann"])
+        self.assertEqual(self.users(f"window=year&season={closed[0]}&dimension=clan:owls"), ["ann"])
         self.verify()
 
     def test_removing_a_player_frees_their_tracks_at_once(self) -> None:
@@ -85,7 +87,7 @@ class DimensionValues(Stage):
 
     def test_uploads_count_once_beyond_the_projects_share_of_the_table(self) -> None:
         self.create("race", {"columns": [{"type": "integer", "operator": "sum", "max": 10}]})
-        uploads = [("0", user, token(user)) for user in ("ann", "bob")] + [(str(n), "server", self.key) for n in range(140)]
+        uploads = [("own", user, token(user)) for user in ("ann", "bob")] + [(str(n), "server", self.key) for n in range(140)]
         for name, user, key in uploads:
             self.assertEqual(self.upload(name, user, [1, 100], key), [1, 1, 0], name)
         self.ask("PATCH", "/v1/leaderboards/race", SUM)

@@ -10,7 +10,7 @@ from sweep.dashboard_routes import ACTIONS, PAGES, PARAMETERS, SOURCES, TARGETS,
 from sweep.html_forms import Form, Page
 
 from leaks.judge import Trial
-from leaks.tenants import CHANCE, RefusedError, Tenant, accepted, fresh
+from leaks.tenants import CHANCE, RefusedError, Tenant, fresh
 
 OUTSIDE = (SOURCES / "Route.swift").read_text().split("static let all = [")[0]
 OPEN = (SOURCES / "OpenRoute.swift").read_text()
@@ -77,7 +77,7 @@ def submit(route: str, name: str, tenant: Tenant) -> None:
         if response.status < 400:
             return
         reason = " ".join(re.findall(r'role="alert">(.*?)</(?:p|div)>', response.text, re.DOTALL))
-        if is_limit := response.status == 403 or bool(re.search("(?i)at most|up to|too many", reason)):
+        if is_limit := response.status == 403 or bool(re.search("(?i)at most|up to|too many|must be from 0 to", reason)):
             break
         del tenant.made[name]
     raise RefusedError(f"{response.status} {reason}", is_limit=is_limit)
@@ -86,5 +86,5 @@ def submit(route: str, name: str, tenant: Tenant) -> None:
 def dashboard_trials(tenant: Tenant) -> Iterator[Trial]:
     for route in ROUTES:
         yield Trial(f"GET {route}", partial(open_page, route), stores=False)
-    for name, route in {name: route for route in ROUTES for name in forms_on(route, tenant)}.items():
+    for name, route in {form: page for page in ROUTES for form in forms_on(page, tenant)}.items():
         yield Trial(name, partial(submit, route, name), stores=True)

@@ -105,10 +105,10 @@ class Node(Listeners):
                 return b") S " in stat.read(64)
             return False
 
-        deadline, before = time.monotonic() + PATIENCE, self.ask(HEAP_BYTES)
+        deadline, before, pause = time.monotonic() + PATIENCE, self.ask(HEAP_BYTES), 0.002
         while time.monotonic() < deadline:
-            time.sleep(0.002)
-            if self.ask(HEAP_BYTES) == before and all(map(is_asleep, os.listdir(f"{self.process}/task"))) and self.ask(HEAP_BYTES) == before:
+            time.sleep(pause := min(0.05, pause * 1.5))
+            if all(map(is_asleep, os.listdir(f"{self.process}/task"))) and self.ask(HEAP_BYTES) == before:
                 return before
             before = self.ask(HEAP_BYTES)
         raise AssertionError("the node never comes to rest")

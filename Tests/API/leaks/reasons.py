@@ -8,13 +8,14 @@ BOUNDED_TABLES = {
 }
 # Bytes a repetition, for bounds that take thousands of repetitions to reach. Growth beyond them still fails.
 ALLOWANCES = {
-    r"(delete|purge)Leaderboard|top.*|(start|drop|adopt|undo)Replay|.* do=replay": (
-        400, "KnownBoards has 1,024 slots, and FeedBoards forgets beyond 4,096 leaderboards."),
+    r"(delete|purge)Leaderboard|top.*": (400, "KnownBoards has 1,024 slots, and FeedBoards forgets beyond 4,096 leaderboards."),
+    r"(start|drop|adopt|undo)Replay|.* do=replay": (1000, "Each draft is a leaderboard. FeedBoards forgets beyond 512 definitions."),
+    r"eraseUser.*|.* do=forget": (300, "A project's list of erasures has at most a million entries. Erasures are never refused."),
     r"redis .* on a key|(removeEntry|eraseUser) with track.*": (200, "FeedBoards forgets beyond 4,096 leaderboards."),
     r"redis .* on (new keys|keys that stay)": (400, "KeyCache has a fixed size."),
-    r"(createSession|linkAccount|signOutDevice|eraseUser).*": (600, "AccountCache has 65,536 entries."),
+    r"(createSession|linkAccount|signOutDevice|moderateSource|eraseUser).*": (600, "AccountCache has 65,536 entries."),
     r"(setName|resetName|createTransferCode|r\w+DeviceKey|(un)?blockUser).*|.* do=rotate": (64, "RenameJournal has 4,096 steps."),
-    r"hideUserEverywhere|.*/player do=hide": (250, "A project has at most 10,000 bans."),
+    r"hideUserEverywhere|moderateSource|.*/player do=hide": (250, "A project has at most 10,000 bans."),
 }
 # Days after which the data must be gone. Until then it has a limit of its own.
 EXPIRING = {

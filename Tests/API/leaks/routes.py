@@ -131,6 +131,9 @@ class Repetition:
         else:
             usual = "laps" if self.field == "track" else "plain" if "Replay" in name or self.field else "contest"
             self.board = tenant.board({"decideReview": "watched", "confirmResult": "held"}.get(name, usual))
+            if self.field == "clan":
+                # A small leaderboard is folded when idle, which would hide the memory of its rankings.
+                tenant.once("crowd", partial(tenant.require, "POST", f"/v1/leaderboards/{self.board}/fill?players=70"))
         return {"id": self.board, "leaderboard": self.board, "board": self.board, "user": self.user, "users": [PLAYER, fresh()],
                 "slug": lambda: tenant.slug, "group": fresh() if stores(PUBLIC[name]) else "owls", "score": "25", "key": self.key,
                 "rules": [{"rule": "beyond", "score": next(SERIALS)}], "pattern": f"{fresh()}:*", "name": partial(fresh, 20),

@@ -23,6 +23,8 @@ export interface Options {
   timeoutMs?: number
   /** For all tries together. Default 30,000. */
   deadlineMs?: number
+  /** The pause between polls of a live board that gets no stream. Default 10,000. */
+  pollMs?: number
   fetch?: typeof fetch
 }
 
@@ -60,9 +62,9 @@ export interface Leaderboard {
   /** Up to 500 users, in the given order, or with `sorted` in that of their ranks. */
   ranks(users: string[], query?: Ranking & { sorted?: boolean }): Promise<{ entries: Entry[]; notFound: string[]; total: number }>
   /**
-   * Calls `onPage` at once and after changes, and reconnects by itself. Returns a function that stops.
+   * Calls `onPage` at once and after changes, from the client's one stream or by polling. Returns a function that stops.
    * An error that ends it goes to `onError`, or else becomes an unhandled rejection.
-   * The reason for each reconnection goes to `onWaiting`, by default `console.warn`.
+   * If polling fails too, the reason goes to `onWaiting`, by default `console.warn`.
    */
   live(query: Omit<Query, 'radius' | 'cursor' | 'signal'>, onPage: (page: Page) => void, onError?: OnError, onWaiting?: OnError): () => void
 }

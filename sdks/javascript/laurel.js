@@ -7,10 +7,11 @@
 /** @typedef {import('./laurel.js').Details} Details */
 /** @typedef {import('./laurel.js').RequestOptions} RequestOptions */
 /** @typedef {(error: any) => void} OnError */
+/** @typedef {{text: string, isStreamed?: boolean, show: (data: object) => void, end: OnError}} Subscription */
 
 const SILENCE_MS = 45_000
 // Refusals that aren't about the score.
-const WAITING = ['address_denied', 'bad_answer', 'missing_scope', 'not_found', 'plan_limit', 'slow_body', 'tenant_suspended']
+const WAITING = ['address_denied', 'bad_answer', 'missing_scope', 'not_found', 'plan_limit', 'player_blocked', 'slow_body', 'tenant_suspended']
 
 export class LaurelError extends Error {
   name = 'LaurelError'
@@ -34,6 +35,15 @@ export class Laurel {
   #closing = new AbortController()
   /** @type {Promise<string> | undefined} */
   #token
+  /** @type {string | undefined} */
+  #player
+  /** @type {Set<Subscription>} */
+  #subscriptions = new Set()
+  // The shared stream. Its backoff outlasts a change of subscriptions.
+  #connection = new AbortController()
+  #isDown = false
+  #failures = 0
+  #retryAt = 0
 
   /** @param {import('./laurel.js').Options} options */
   constructor(options) {
@@ -80,21 +90,16 @@ export class Laurel {
   events(path, onEvent, onError, onWaiting = console.warn) {
     const stop = new AbortController()
     const signals = [this.#closing.signal, stop.signal]
-    const isStopped = () => signals.some(signal => signal.aborted)
     const watch = async () => {
       for (let count = 0; ; count++) {
-        let name = 'page'
         let failure
         try {
-          await this.#attempt(path, { headers: new Headers() }, SILENCE_MS, signals, line => {
-            if (!line) name = 'page'
-            if (line.startsWith('event: ')) name = line.slice(7)
-            if (!line.startsWith('data: ') || isStopped()) return
+          await this.#stream(path, signals, (name, data) => {
             count = 0
-            onEvent(name, JSON.parse(line.slice(6)))
+            onEvent(name, data)
           })
-        } catch (error) {
-          if (!(error instanceof LaurelError && (isPassing(error) || error.code === 'bad_answer'))) throw error
+        } catch (/** @type {any} */ error) {
+          if (!isOffline(error)) throw error
           failure = error
           onWaiting(error)
         }
@@ -102,19 +107,131 @@ export class Laurel {
       }
     }
     watch().catch(error => {
-      if (isStopped()) return
+      if (signals.some(signal => signal.aborted)) return
       if (!onError) throw error
       onError(error)
     })
     return () => stop.abort()
   }
 
+  // Takes a ranking from the shared stream, and polls while that doesn't carry it.
+  /** @param {string} board @param {Query} query @param {(page: any) => void} onPage @param {OnError} [onError] @param {OnError} onWaiting */
+  subscribe(board, query, onPage, onError, onWaiting = console.warn) {
+    const { signal, abort } = scope([this.#closing.signal])
+    /** @type {any} */
+    let page = {}
+    let shown = ''
+    let idle = 0
+    const stop = () => {
+      abort()
+      if (this.#subscriptions.delete(subscription)) this.#connect()
+    }
+    /** @type {Subscription} */
+    const subscription = {
+      text: `${search({ ...query, board })}`,
+      show(data) {
+        page = { ...page, ...data }
+        const text = JSON.stringify([page.entries, page.me, page.total, page.season, page.season_over])
+        if (!page.entries || text === shown || signal.aborted) return
+        shown = text
+        idle = 0
+        try {
+          // A copy, because convert changes its argument.
+          onPage(convert(JSON.parse(JSON.stringify(page))))
+        } catch (error) {
+          subscription.end(error)
+        }
+      },
+      async end(error) {
+        if (signal.aborted) return
+        stop()
+        if (!onError) throw error
+        onError(error)
+      },
+    }
+    const poll = async () => {
+      // A proxy that buffers never fails, so the stream gets two seconds.
+      for (let count = 0; count < 40 && !shown && !this.#isDown; count++) await sleep(50, [signal])
+      for (;;) {
+        let failure
+        if (subscription.isStreamed || (shown && globalThis.document?.hidden)) idle = 0
+        else try {
+          // Unlike a stream, `top` has `me` only for a named user.
+          const user = query.user ?? /** @type {any} */ (this).user ?? this.#player
+          const data = await this.request('GET', `/v1/leaderboards/${segment(board)}/top?${search({ ...query, user })}`, undefined, { signal })
+          if (!subscription.isStreamed) subscription.show({ leaderboard: board, ...data })
+        } catch (/** @type {any} */ error) {
+          if (!isOffline(error)) throw error
+          failure = error
+          if (!subscription.isStreamed) {
+            shown = ''
+            onWaiting(error)
+          }
+        }
+        const polled = [...this.#subscriptions].filter(each => !each.isStreamed).length
+        const ms = (this.#options.pollMs ?? 10_000) * Math.max(Math.min(++idle, 3), polled / 3)
+        await sleep(0.75 * ms + backoff(ms / 2, 0, ms, failure), [signal])
+      }
+    }
+    this.#subscriptions.add(subscription)
+    this.#connect()
+    poll().catch(subscription.end)
+    return stop
+  }
+
   close() {
     this.#closing.abort()
   }
 
+  async #connect() {
+    this.#connection.abort()
+    const signals = [this.#closing.signal, (this.#connection = new AbortController()).signal]
+    const all = [...this.#subscriptions]
+    const pairs = [...new Set(all.map(each => `subscription=${encodeURIComponent(each.text)}`))].slice(0, 20)
+    while (pairs.join('&').length > 7000) pairs.pop()
+    while (all.length) {
+      for (const each of all) each.isStreamed = false
+      // Changes that come together cause one reconnection.
+      const start = Math.max(performance.now() + 50, this.#retryAt)
+      let failure
+      try {
+        await sleep(start - performance.now(), signals)
+        await this.#stream(`/v1/live?${pairs.join('&')}`, signals, (name, { subscription, ...data }) => {
+          this.#isDown = false
+          for (const each of all.filter(each => each.text === subscription)) {
+            if (name === 'refused') each.end(Object.assign(new LaurelError(data.code, data.detail), { status: data.status }))
+            if (name === 'page') each.isStreamed = this.#connection.signal === signals[1]
+            if (name === 'page' || name === 'me') each.show(data)
+          }
+        })
+      } catch (/** @type {any} */ error) {
+        failure = error
+      }
+      if (signals.some(signal => signal.aborted)) return
+      // Polling finds out whether any other error concerns a ranking.
+      if (failure?.code === 'player_blocked' || (failure?.status === 401 && !isOffline(failure))) {
+        for (const each of all) each.end(failure)
+        return
+      }
+      this.#isDown = true
+      if (performance.now() - start > 60_000) this.#failures = 0
+      this.#retryAt = performance.now() + backoff(5 * (this.#options.delayMs ?? 200), this.#failures++, 120_000, failure)
+    }
+  }
+
+  /** @param {string} path @param {AbortSignal[]} signals @param {(name: string, data: any) => void} onEvent */
+  #stream(path, signals, onEvent) {
+    let name = 'page'
+    return this.#attempt(path, { headers: new Headers() }, SILENCE_MS, signals, line => {
+      if (!line) name = 'page'
+      if (line.startsWith('event: ')) name = line.slice(7)
+      if (line.startsWith('data: ') && !signals.some(signal => signal.aborted)) onEvent(name, JSON.parse(line.slice(6)))
+    })
+  }
+
   #setProject(token = '') {
-    const { url, key, queue, project = projectOf(token) } = this.#options
+    const { url, key, queue, project = claimsOf(token)?.prj } = this.#options
+    this.#player = claimsOf(token)?.sub
     queue?.store?.setProject?.(url.split('/')[2], project, key?.trim().slice(-6))
     this.queue?.run()
     return token
@@ -204,12 +321,7 @@ export class Leaderboard {
 
   /** @param {Query} query @param {(page: any) => void} onPage @param {OnError} [onError] @param {OnError} [onWaiting] */
   live(query, onPage, onError, onWaiting) {
-    let board = {}
-    return this.#laurel.events(this.#path('live', query), (name, data) => {
-      if (name !== 'page' && name !== 'me') return
-      board = { ...board, ...convert(data) }
-      if ('entries' in board) onPage(this.#page(board, query))
-    }, onError, onWaiting)
+    return this.#laurel.subscribe(this.id, { ...query }, page => onPage(this.#page(page, query)), onError, onWaiting)
   }
 
   /** @param {any} page @param {Query} query */
@@ -403,10 +515,11 @@ export const browserStore = player => {
   }
 }
 
-/** @param {string} token @returns {string | undefined} */
-function projectOf(token) {
+/** @param {string} token @returns {{prj?: string, sub?: string} | undefined} */
+function claimsOf(token) {
   try {
-    return JSON.parse(atob(token.split('.')[1].replace(/-/g, '+').replace(/_/g, '/'))).prj
+    const bytes = atob(token.split('.')[1].replace(/-/g, '+').replace(/_/g, '/'))
+    return JSON.parse(new TextDecoder().decode(Uint8Array.from(bytes, byte => byte.charCodeAt(0))))
   } catch {
     return undefined
   }
@@ -500,6 +613,8 @@ async function sleep(ms, signals) {
 const backoff = (ms, count, max, error) => 1000 * (error?.retryAfter ?? 0) + Math.random() * Math.min(max, ms * 2 ** count)
 /** @param {LaurelError} error */
 export const isPassing = error => [0, 429, 502, 503, 504].includes(error.status)
+/** @param {unknown} error */
+const isOffline = error => error instanceof LaurelError && (isPassing(error) || error.code === 'bad_answer')
 /** @param {LaurelError} error */
 const isFinal = ({ status, code }) => status >= 400 && status < 500 && status !== 401 && status !== 429 && !WAITING.includes(code)
 /** @param {object} query */

@@ -103,6 +103,19 @@ class Blocks(PlayerTest):
         self.assertEqual(self.sign_in(device_secret=guest["device_secret"])["code"], BLOCKED)
         self.assertEqual(remaining(), before - 1)
 
+    def test_refused_requests_are_not_billed(self) -> None:
+        def billed() -> int:
+            """A restart stores the counts."""
+            self.node.restart(orderly=True)
+            return int(self.node.laureld.administer("GET", "/projects/play/usage")["total"]["requests"])
+
+        session = self.sign_in(id_token=(login := id_token("max", "play")))
+        self.block(session["user"])
+        before = billed()
+        refusals = {self.sign_in(id_token=login)["code"], self.sign_in(device_secret=session["device_secret"])["code"]}
+        self.assertEqual((refusals | self.errors(session["user"], session["token"]), self.blocked()), ({BLOCKED}, {session["user"]}))
+        self.assertEqual(billed(), before + 1)
+
     def test_a_timed_block_ends_and_the_list_has_pages(self) -> None:
         for user in ("cid", "dan?seconds=3600", "eve", "eve?seconds=1"):
             self.block(user)

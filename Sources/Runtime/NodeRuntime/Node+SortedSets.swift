@@ -67,15 +67,17 @@ extension ShardActor {
         loading keys: [LeaderboardKey], changing: Bool,
         _ body: (Shard, inout RecordBuilder, _ seed: UInt64) -> Value
     ) async throws(ServiceError) -> Value {
-        if let project = keys.first?.project { try await turn(of: project, cost: keys.count) }
+        let project = keys.first?.project ?? ""
+        if !keys.isEmpty { try await turn(of: project, cost: keys.count) }
         while true {
-            if changing { try admitWrite() } else { try await admitRead() }
+            if changing { try admitWrite() } else { try await admitRead(of: project) }
             guard let missing = keys.lazy.map({ self.shard.missing(for: $0) }).first(where: { !$0.isEmpty }) else {
                 break
             }
             try await load(missing)
         }
         for key in keys { try expect(key) }
+        try admitWaiter(of: project, takesRoom: changing)
         let seed = nextSeed()
         return try await write { shard, record in body(shard, &record, seed) }.value
     }

@@ -11,7 +11,7 @@ package struct NodeConfiguration: Sendable {
     package var hotReads = 0
     /// Greatest size of commands that wait in one shard for the log; further ones get 503.
     package var pendingBytesMax = RecordRoom().pendingByteCountMax
-    /// Greatest number of requests that wait in one shard; further ones get 503.
+    /// Greatest number of requests that wait in one shard; further ones get 503. Projects share the second half.
     package var waitersMax = 20_000
     /// How many commands of a project a shard runs before other projects have their turn…
     package var turnQuantum = 2048

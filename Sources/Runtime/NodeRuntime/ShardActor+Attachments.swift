@@ -14,6 +14,7 @@ extension ShardActor {
         while true {
             await outlastAnnouncement(of: project)
             try admitWrite()
+            try admitWaiter(of: project, takesRoom: false)
             if commits.openByteCount > shard.settings.records.attachmentStartMax, !mayAnswer(after: commits.open) {
                 _ = try await durable(commits.open)
                 continue

@@ -36,6 +36,7 @@ extension ShardActor {
             try admitWrite()
         }
         try expect(change.key)
+        try admitWaiter(of: change.key.project)
         if let request = change as? RestoreStepRequest { try expectKeys(of: request) }
         if change is TrashErasureRequest || change is AdoptionRequest { try expectNoneLeaving(change.key.project) }
         if let request = change as? UserRequest {
@@ -78,7 +79,7 @@ extension ShardActor {
     private func describeStored(
         _ key: LeaderboardKey
     ) async throws(ServiceError) -> Positioned<LeaderboardDescription>? {
-        try await admitRead()
+        try await admitRead(of: key.project)
         guard case .leaderboard(let stored)? = shard.missing(for: key).first, stored.key == key, stored.deadline == nil
         else { return nil }
         let loader = environment.loader(of: id)

@@ -49,6 +49,7 @@ extension ShardActor {
             try admitWrite()
         }
         try expect(place, of: project) { batch.names(in: project, at: indices, $0) }
+        try admitWaiter(of: project)
         return try await write { shard, record in
             shard.submit(prepared, at: indices, project: project, upload: upload, into: &record)
         }
@@ -123,13 +124,13 @@ extension ShardActor {
     {
         while true {
             var isServed = true
-            let shown = try await show(at: place) { shard in
+            let shown = try await show(at: place, for: project) { shard in
                 isServed = place == nil || serves(project)
                 return shard.values.missingStore(of: project).isEmpty ? body(shard) : nil
             }
             guard isServed else { throw .divided }
             if let value = shown.value { return value }
-            try await admitRead()
+            try await admitRead(of: project)
             try await load(shard.values.missingStore(of: project))
         }
     }
@@ -137,14 +138,15 @@ extension ShardActor {
     /// Returns something about the whole shard, once everything that it reflects is durable.
     ///
     /// - Parameter place: the keys that the caller takes it to have
-    func show<Value: Sendable>(at place: ShardPlace? = nil, _ body: (Shard) -> Value) async throws(ServiceError)
+    func show<Value: Sendable>(at place: ShardPlace? = nil, for project: String = "", _ body: (Shard) -> Value)
+        async throws(ServiceError)
         -> Positioned<Value>
     {
         while true {
-            try await admitRead()
+            try await admitRead(of: project)
             if let place, !has(place) || place.separationCount != separationCount { throw .divided }
             let value = body(shard)
-            if let position = try await shown(fresh(commits.newest)) {
+            if let position = try await shown(fresh(commits.newest), to: project) {
                 return Positioned(value, at: position)
             }
         }
@@ -154,7 +156,7 @@ extension ShardActor {
     func prepareRead(_ key: LeaderboardKey, _ board: BoardSelector) async throws(ServiceError) -> Timestamp {
         while true {
             await outlastHold(on: key)
-            try await admitRead()
+            try await admitRead(of: key.project)
             let now = environment.clock.now()
             let missing = shard.missing(for: key, board, now: now)
             if missing.isEmpty { return now }
@@ -164,9 +166,11 @@ extension ShardActor {
 
     /// Waits until the records that an answer shows are durable. Nil if they were dropped from memory instead: the
     /// caller looks again.
-    private func shown(_ record: UInt64, _ patience: Duration? = nil) async throws(ServiceError) -> LogPosition? {
+    private func shown(_ record: UInt64, to project: String, _ patience: Duration? = nil) async throws(ServiceError)
+        -> LogPosition?
+    {
         if record > commits.durable {
-            if commits.waiters.count >= environment.configuration.waitersMax { throw .overloaded(retryAfter: 1) }
+            try admitWaiter(of: project, takesRoom: false)
             if isLogSilent { throw silence }
         }
         do {
@@ -196,7 +200,9 @@ extension ShardActor {
         do { result = .success(try body(shard)) } catch { result = .failure(error) }
         var position = tail.position ?? .start
         if !relaxed {
-            guard let durable = try await shown(fresh(lastChange(of: key)), patience) else { return nil }
+            guard let durable = try await shown(fresh(lastChange(of: key)), to: key.project, patience) else {
+                return nil
+            }
             position = durable
         }
         do { return Positioned(try result.get(), at: position) } catch { throw .refused(error) }

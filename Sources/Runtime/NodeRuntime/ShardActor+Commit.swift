@@ -183,6 +183,7 @@ extension ShardActor {
     /// Gives the answers that wait for a record up to this one.
     func answerWaiters(upTo record: UInt64, _ result: Result<LogPosition, ServiceError>) {
         let due = commits.takeWaiters(upTo: record)
+        logShares.reset()
         for waiter in due { waiter.answer(result) }
         commits.reuse(consume due)
     }
@@ -272,6 +273,7 @@ extension ShardActor {
     private func endReload() {
         transition(.reloaded)
         (damagedGeneration, overflow) = (nil, nil)
+        reloadShares.reset()
         for waiter in exchange(&reloadWaiters, with: []) { waiter.resume() }
     }
 }

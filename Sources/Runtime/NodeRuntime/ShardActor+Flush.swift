@@ -13,6 +13,7 @@ extension ShardActor {
         while true {
             await outlastHold(on: LeaderboardKey(project: project, id: LeaderboardKey.valueStoreID))
             try admitWrite()
+            try admitWaiter(of: project, takesRoom: false)
             guard has(place), serves(project) else { throw .divided }
             try expectNoneLeaving(project)
             if database != nil, case let store = shard.values.missingStore(of: project), !store.isEmpty {

@@ -41,6 +41,10 @@ extension ShardActor: @preconcurrency WorkReceiver {
         do throws(ServiceError) {
             if isChanging { try admitWrite() } else { try admitReadNow() }
             try expect(place, of: work.project) { work.touches($0) }
+            // A crossing must be able to finish, and pipelines share the room in the backlog.
+            if isChanging {
+                try admitWaiter(of: work.holder == nil ? work.project : nil, takesRoom: work.pipelinedCount == 0)
+            }
         } catch {
             return work.finish(.failure(error))
         }
@@ -57,8 +61,12 @@ extension ShardActor: @preconcurrency WorkReceiver {
         if !shard.holds.isEmpty { scheduleLook() }
         defer { if !parking.isEmpty { resumeParked() } }
         if mayAnswer(after: number) || !work.waitsForLog { return work.finish(.success(tail.position ?? .start)) }
-        if work.looksAt != nil, commits.waiters.count >= environment.configuration.waitersMax {
-            return work.finish(.failure(.overloaded(retryAfter: 1)))
+        do throws(ServiceError) {
+            if !isChanging, work.looksAt != nil || work.holder == nil {
+                try admitWaiter(of: work.project, takesRoom: false)
+            }
+        } catch {
+            return work.finish(.failure(error))
         }
         answer(.work(work), after: number, isBulk: joinsBulkLoad(work))
     }
@@ -101,7 +109,7 @@ extension ShardActor: @preconcurrency WorkReceiver {
 
     private func wait(for missing: [MissingPiece], then work: any ShardWork, at place: ShardPlace) async {
         do throws(ServiceError) {
-            try await admitRead()
+            try await admitRead(of: work.project)
             try await load(missing)
         } catch {
             return work.finish(.failure(error))

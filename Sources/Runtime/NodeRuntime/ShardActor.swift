@@ -53,6 +53,7 @@ actor ShardActor {
 
     /// Commands on their way to the log, and the answers that wait for them.
     var commits: CommitQueue
+    var logShares = WaiterShares()
     var bulk = BulkState()
     var backlog: WriteBacklog?
     /// Set while the open record may enter the log only together with records of other shards.
@@ -100,6 +101,7 @@ actor ShardActor {
     /// Wakes `run` when it waits for the end of a checkpoint.
     var checkpointEnd: CheckedContinuation<Void, Never>?
     var reloadWaiters: [CheckedContinuation<Void, Never>] = []
+    var reloadShares = WaiterShares()
     /// The newest checkpoint, if it is damaged: `run` then goes back to the one before.
     var damagedGeneration: UInt64?
     /// The error of a step that overflowed its record. Memory still has its changes, so `run` reads the shard again.
@@ -195,9 +197,11 @@ actor ShardActor {
     }
 
     /// Waits until the shard isn't reloading. Throws if it can't be read.
-    func admitRead() async throws(ServiceError) {
+    /// - Parameter project: empty for a question about the whole shard
+    func admitRead(of project: String = "") async throws(ServiceError) {
         while state.isReloading {
-            if reloadWaiters.count >= environment.configuration.waitersMax { throw .overloaded(retryAfter: 1) }
+            let free = environment.configuration.waitersMax - reloadWaiters.count
+            if free <= reloadWaiters.count { try reloadShares.take(for: project, free: free) }
             await withCheckedContinuation { reloadWaiters.append($0) }
         }
         try admitReadNow()

@@ -25,7 +25,7 @@ struct ChatMessenger: Messenger {
         else { return .unsent("The event can't be written as a chat message.", isFinal: true) }
         let rewritten = Message(
             url: service.url(for: message.url), headers: message.headers.filter { $0.name != "webhook-signature" },
-            body: service.body(saying: text))
+            body: service.body(saying: text), project: message.project)
         let response = try await base.send(rewritten)
         return service.interpreting(response, at: clock.now())
     }

@@ -176,7 +176,8 @@ final class EndpointPost: Sendable {
                     ("content-type", "application/json"), ("user-agent", "Laurel"), ("webhook-id", delivery.event),
                     ("webhook-timestamp", String(now.milliseconds / 1000)),
                     ("webhook-signature", signatures.joined(separator: " ")),
-                ], body: body, chat: ChatService(endpoint.format).map { (service: $0, leaderboard: leaderboard) }))
+                ], body: body, chat: ChatService(endpoint.format).map { (service: $0, leaderboard: leaderboard) },
+                project: key.project))
     }
 
     private func finish(_ sending: DeliveryQueue.Sending, _ answer: Answer, at now: Timestamp, jitter: Double) {

@@ -23,6 +23,7 @@ struct HTTPMessenger: Messenger {
         var request = OutgoingRequest("POST", address.encodedText, policy: policy, timeout: timeout)
         request.headers = message.headers
         request.body = message.body
+        request.payer = message.project
         request.responseByteCountMax = Self.answerByteCountMax
         do {
             let response = try await client.send(request)

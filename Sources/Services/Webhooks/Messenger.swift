@@ -12,4 +12,5 @@ struct Message: Sendable {
     var body: [UInt8]
     /// Set if the endpoint is a chat channel.
     var chat: (service: ChatService, leaderboard: LeaderboardKey)?
+    var project: String?
 }

@@ -142,7 +142,10 @@ package struct WebhookSender: Service {
         let now = clock.now()
         for post in round.posts(concernedBy: overview, isComplete: mark == nil, wanted, at: now) {
             let (project, inbox) = (post.key.project, round.inbox)
-            let isCrowded = inbox.senders.withLock { !$0.admits(EndpointPost.senderCountMax, for: project) }
+            // Enough slow endpoints fill the share, so a project with few requests doesn't depend on it.
+            let isCrowded = inbox.senders.withLock {
+                $0[project] >= EndpointPost.senderCountMax && !$0.admits(EndpointPost.senderCountMax, for: project)
+            }
             let need = post.need(
                 overview.endpoints[post.key], end: round.ends[project] ?? .start, at: now, isCrowded: isCrowded)
             inbox.senders.withLock { $0.charge(need.senderCount, to: project) }

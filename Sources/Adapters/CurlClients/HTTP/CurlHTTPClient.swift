@@ -26,8 +26,8 @@ package struct CurlHTTPClient: HTTPClient {
         /// For webhook endpoints and identity providers.
         package static func thirdParties(trust: OutboundTrust) -> Self {
             var configuration = Self(trust: trust)
-            // Each webhook endpoint has a far lower limit, so a slow one leaves connections to others on its host.
-            configuration.connectionCountMax = 1024
+            // Callers limit each project's requests. With a limit here, tenants on one host would wait for each other.
+            configuration.connectionCountMax = .max
             // Many servers close a connection that is idle for five seconds.
             configuration.keepAliveSeconds = 4
             // A handshake takes milliseconds of CPU, for which the thread's other origins wait.

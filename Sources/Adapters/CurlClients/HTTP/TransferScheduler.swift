@@ -1,5 +1,6 @@
 import Admission
 import AsyncIO
+import Leaderboards
 
 /// Takes each transfer through its origin's queue, the address policy and its attempts, and enforces its timeouts.
 ///
@@ -15,6 +16,8 @@ final class TransferScheduler {
         /// Replaced with the addresses, because a resumed session skips the check of the certificate's chain and expiry.
         var sessions: SessionCache?
         var isResolving = false
+        /// Pays for the running lookup, which may outlast its requests.
+        var payer: String?
         var waiting: [Transfer] = []
         var runningCount = 0
 
@@ -42,13 +45,13 @@ final class TransferScheduler {
     /// The origins whose queues may be able to move.
     private var changed: [Origin] = []
     private var unresolved: [Origin] = []
-    private var lookupCount = 0
+    private var lookups = FairShare<String?>(capacity: lookupCountMax)
     private var now = ContinuousClock.now
     private var nextCheck = ContinuousClock.now
 
     init(_ configuration: CurlHTTPClient.Configuration) { self.configuration = configuration }
 
-    var isIdle: Bool { transfers.isEmpty && lookupCount == 0 }
+    var isIdle: Bool { transfers.isEmpty && lookups.total == 0 }
 
     /// Returns the latest time for the next step.
     func step(_ commands: [TransferLoop.Command], in pool: ConnectionPool, at now: ContinuousClock.Instant)
@@ -78,8 +81,10 @@ final class TransferScheduler {
         case .cancel(let transfer):
             end(transfer, .cancelled)
         case .resolved(let name, let addresses):
-            lookupCount -= 1
-            if let origin = origins[name] { update(origin, with: addresses, in: pool) }
+            // An origin stays while it is resolving.
+            guard let origin = origins[name] else { return }
+            lookups.release(of: origin.payer)
+            update(origin, with: addresses, in: pool)
         }
     }
 
@@ -97,15 +102,22 @@ final class TransferScheduler {
                 unresolved.append(origin)
             }
         }
-        while lookupCount < Self.lookupCountMax, !unresolved.isEmpty {
-            let origin = unresolved.removeFirst()
-            if !origin.waiting.isEmpty, lookUp(origin.server) {
-                lookupCount += 1
+        for origin in exchange(&unresolved, with: []) {
+            let admitted = origin.waiting.first { mayLookUp(for: $0.request.payer) }
+            if admitted == nil, !origin.waiting.isEmpty {
+                unresolved.append(origin)
+            } else if let admitted, lookUp(origin.server) {
+                origin.payer = admitted.request.payer
+                lookups.charge(to: origin.payer)
             } else {
                 origin.isResolving = false
                 for transfer in origin.waiting { end(transfer, .outOfResources) }
             }
         }
+    }
+
+    private func mayLookUp(for payer: String?) -> Bool {
+        payer == nil ? lookups.free > 0 : lookups.admits(for: payer)
     }
 
     private func update(_ origin: Origin, with addresses: [IPAddress], in pool: ConnectionPool) {

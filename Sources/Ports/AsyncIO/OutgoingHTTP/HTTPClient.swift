@@ -16,6 +16,8 @@ package struct OutgoingRequest: Sendable {
     package var headers: [(name: String, value: String)] = []
     package var body: [UInt8] = []
     package var responseByteCountMax = 1 << 20
+    /// The project that chose the host, and pays for its lookup.
+    package var payer: String?
 
     /// From the call to the response's last byte.
     package var timeout: Duration

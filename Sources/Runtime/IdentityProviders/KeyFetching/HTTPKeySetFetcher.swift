@@ -14,9 +14,10 @@ package struct HTTPKeySetFetcher: KeySetFetcher {
 
     package func fetch(_ url: KeySetURL, byteCountMax: Int) async throws -> [UInt8] {
         let text = WebAddress(url.text)?.encodedText ?? url.text
-        let request = OutgoingRequest(
+        var request = OutgoingRequest(
             json: url.query.map { "\(text)?\($0)" } ?? text, policy: AddressPolicy(allowing: url.mayConnect),
             timeout: timeout, byteCountMax: byteCountMax)
+        request.payer = url.payer
         do {
             let response = try await client.send(request)
             guard response.status == 200 else { throw KeySetFetchError.status(response.status) }

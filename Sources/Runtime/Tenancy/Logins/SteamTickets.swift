@@ -32,7 +32,7 @@ struct SteamTickets: Sendable {
         guard !ticket.isEmpty, ticket.utf8.count <= Self.digitCountMax, ticket.utf8.count.isMultiple(of: 2),
             ticket.allSatisfy({ $0.isASCII && $0.isHexDigit })
         else { throw .refused("A Steam ticket is at most 2560 bytes in hexadecimal.") }
-        let response = try await ask(ticket, settings, project.state, address?.site)
+        let response = try await ask(ticket, settings, project, address?.site)
         if let error = response.error {
             throw .refused("Steam refused the ticket: \(AccessRefusal.excerpt(error.errordesc)).")
         }
@@ -44,11 +44,13 @@ struct SteamTickets: Sendable {
     }
 
     private func ask(
-        _ ticket: String, _ settings: SteamSettings, _ state: ProjectState, _ site: UInt64?
+        _ ticket: String, _ settings: SteamSettings, _ project: ProjectAccess, _ site: UInt64?
     ) async throws(LoginFailure) -> Answer.Response {
+        let state = project.state
         guard var url = KeySetURL(settings.url ?? SteamSettings.defaultURL, privateRanges: privateRanges) else {
             throw unavailable("This server's login-allow setting doesn't include steam.url.", state)
         }
+        url.payer = project.project.id.text
         // The settings only allow characters that need no escaping.
         url.query = "key=\(settings.webAPIKey)&appid=\(settings.appID)&ticket=\(ticket)&identity=\(settings.identity)"
         let now = clock.uptime().nanoseconds

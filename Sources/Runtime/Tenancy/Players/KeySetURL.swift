@@ -7,6 +7,8 @@ package struct KeySetURL: Hashable, Sendable {
     private let privateRanges: [AddressRange]
     /// An encoded query to append. It is kept out of `text`, because it can be long and secret.
     package var query: String?
+    /// The project that pays for the lookup of the host.
+    package var payer: String?
 
     package static let ports = [443, 8443]
 

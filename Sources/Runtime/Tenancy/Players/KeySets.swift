@@ -111,6 +111,9 @@ final class KeySets: Sendable {
     }
 
     private func fetch(_ url: KeySetURL, for project: String) async {
+        var url = url
+        // Other projects may rely on a set that has keys, so it must not wait for this one's lookups.
+        if version(of: url.text) ?? 0 == 0 { url.payer = project }
         let tried = clock.uptime().nanoseconds
         var body: [UInt8] = []
         var keys: [String: VerifyingKey]?

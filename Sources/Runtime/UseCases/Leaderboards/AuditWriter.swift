@@ -23,6 +23,7 @@ package final class AuditWriter: Service {
         /// Counts the entries that this process has queued.
         var tenants = FairShare<TenantID?>(capacity: .max)
         var redactions: [Redaction] = []
+        var redactingTenants = FairShare<TenantID>(capacity: .max)
         var repeats: [(redaction: Redaction, due: ContinuousClock.Instant)] = []
         /// How many entries at the front are from the spool, and may have been stored before the restart.
         var uncheckedCount = 0
@@ -113,12 +114,21 @@ package final class AuditWriter: Service {
     }
 
     func enqueue(_ redaction: Redaction) {
-        state.withLock { $0.redactions.count < capacity ? $0.redactions.append(redaction) : log(.redaction(redaction)) }
+        state.withLock { state in
+            guard admitsRedaction(of: redaction.tenant, state) else { return log(.redaction(redaction)) }
+            state.redactingTenants.charge(to: redaction.tenant)
+            state.redactions.append(redaction)
+        }
         timerStarts.continuation.yield()
     }
 
-    func isRedactionPending(for player: String) -> Bool {
-        state.withLock { $0.redactions.contains { $0.player == player } || $0.redactions.count >= capacity }
+    func isRedactionPending(for player: String, of tenant: TenantID) -> Bool {
+        state.withLock { $0.redactions.contains { $0.player == player } || !admitsRedaction(of: tenant, $0) }
+    }
+
+    private func admitsRedaction(of tenant: TenantID, _ state: State) -> Bool {
+        let (held, free) = (state.redactingTenants[tenant], capacity - state.redactions.count)
+        return FairShare<TenantID>.admits(held: held, free: free, factor: 4)
     }
 
     /// Waits until what is queued now is stored, for 2 s at most. While writes fail or hang, spools it instead.
@@ -184,6 +194,7 @@ package final class AuditWriter: Service {
                 try await apply(redaction)
                 state.withLock {
                     $0.repeats.append(($0.redactions.removeFirst(), now + Self.repeatDelay))
+                    $0.redactingTenants.release(of: redaction.tenant)
                     $0.written.redactions += 1
                 }
             }

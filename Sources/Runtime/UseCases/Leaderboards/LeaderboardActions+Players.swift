@@ -70,7 +70,7 @@ extension LeaderboardActions {
         }
         // Without a `user.erased` event, nothing would repeat the redaction after a crash.
         if kind == .complete, result.last == nil, store == nil || !gatekeeper.keepsEvents(of: principal.project),
-            audit?.isRedactionPending(for: EventDocument.text(of: user)) == true
+            audit?.isRedactionPending(for: EventDocument.text(of: user), of: principal.tenant) == true
         {
             throw ServiceError.unavailable("the audit log may still name the player; repeat the erasure", retryAfter: 5)
         }

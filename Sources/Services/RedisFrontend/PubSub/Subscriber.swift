@@ -82,7 +82,8 @@ final class Subscriber: Sendable {
         let (isQueued, wake) = state.withLock { state -> (Bool, (@Sendable () -> Void)?) in
             guard !state.hasOverflowed, state.topics.contains(topic) else { return (false, nil) }
             state.byteCount += message.byteCount
-            guard state.byteCount <= Self.backlogByteCountMax, message.memory != nil || state.backlog.isEmpty else {
+            let limit = message.memory == nil ? RedisConnection.unchargedByteCount : Self.backlogByteCountMax
+            guard state.byteCount <= limit else {
                 (state.hasOverflowed, state.backlog) = (true, CircularBuffer())
                 return (false, state.wake)
             }

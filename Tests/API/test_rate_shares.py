@@ -79,6 +79,14 @@ class RateShares(unittest.TestCase):
             self.assertEqual(self.send(self.public, "/v1/sessions", {}, "192.0.2.30"), 200)
             self.assertEqual(self.send(self.body["token"], UPDATE, score(self.body["user"]), "192.0.2.30"), 200)
 
+    def test_light_readers_pass_when_scores_have_drained_the_pool(self) -> None:
+        for name, settings in ("reserve", {}), ("reserve-own", {"user_rate": RATE}):
+            self.open_game(name, {"rate": RATE}, **settings)
+            self.assertEqual({self.submit(f"fresh-{each}", 25, f"198.51.100.{each}") for each in range(20)}, {200})
+            self.assertIn(self.flood(self.token("vandal")), range(90, 100))
+            self.assertEqual({self.send(self.token(f"pupil-{each}"), address="192.0.2.30") for each in range(30)}, {200})
+            self.assertIn('"project";r=0;', self.headers["RateLimit"])
+
     def test_each_score_counts_on_every_route(self) -> None:
         self.open_game("routes", {"rate": RATE})
         scores = [score("ann")] * 10

@@ -3,17 +3,29 @@ import Testing
 
 @Suite("Fair shares of the rate and the month")
 struct DeviceUseTests {
-    @Test("A flood costs no honest score, even at its start, and the rate holds", arguments: [1, 3], [100, 400, 2000])
+    @Test("A flood costs no honest score and hardly a read, and the rates hold", arguments: [1, 3], [100, 400, 2000])
     func flood(nodeCount: Int, perSecond: Int) {
-        for sizes in [[1], [1, 10, 50]] {
+        for (sizes, readPercent) in [([1], 0), ([1], 33), ([1], 100), ([1, 10, 50], 33)] {
             var game = FloodedGame(nodeCount: nodeCount, seed: perSecond)
-            game.play(seconds: 90, floodPerSecond: perSecond, batchSizes: sizes)
+            game.play(seconds: 90, floodPerSecond: perSecond, batchSizes: sizes, readPercent: readPercent)
             #expect(game.refusedScoreCount == 0)
             #expect(70 * 50..<90 * 50 + 2400 ~= game.admittedCount)
-            // Scores that come hardly faster than a classroom's go before reads.
-            if perSecond / nodeCount >= 400 || sizes.count > 1 { #expect(game.reads.admitted > game.reads.sent / 2) }
+            #expect(game.reserveCount < 70 * 50 + 2400)
+            #expect(percent(game.homeReads) == 100)
+            #expect(percent(game.classroomReads) >= 98)
         }
     }
+
+    @Test("Twenty addresses that send as much as a classroom cost it no score, and few reads", arguments: [33, 67])
+    func lookalikes(readPercent: Int) {
+        var game = FloodedGame(nodeCount: 3, seed: 75)
+        game.play(seconds: 600, floodPerSecond: 75, batchSizes: [1], readPercent: readPercent)
+        #expect(game.refusedScoreCount == 0)
+        #expect(percent(game.homeReads) == 100)
+        #expect(percent(game.classroomReads) >= 85)
+    }
+
+    private func percent(_ reads: [Bool]) -> Int { 100 * reads.count { $0 } / reads.count }
 
     @Test("Without shares, the flood costs most honest scores")
     func canary() {

@@ -6,10 +6,13 @@ import TestSupport
 struct FloodedGame {
     /// The canary: every request may use the plain burst.
     var treatsAllAlike = false
+    /// By the pool, and by the reserve.
     private(set) var admittedCount = 0
+    private(set) var reserveCount = 0
     private(set) var refusedScoreCount = 0
-    /// Of honest guests in the last 20 s.
-    private(set) var reads = (sent: 0, admitted: 0)
+    /// Of honest guests during the flood. Each polls about every 10 s.
+    private(set) var homeReads: [Bool] = []
+    private(set) var classroomReads: [Bool] = []
 
     private let limit = try! RateLimit(requests: 50, per: .seconds(1), burst: 100)
     private let pool = try! RateLimit(requests: 50, per: .seconds(1), burst: 100 * DeviceUse.poolBursts)
@@ -24,15 +27,13 @@ struct FloodedGame {
         random = SplitMix64(seed: UInt64(seed))
     }
 
-    mutating func play(seconds: Int, floodPerSecond: Int, batchSizes: [Int]) {
+    mutating func play(seconds: Int, floodPerSecond: Int, batchSizes: [Int], readPercent: Int = 33) {
         for step in 0..<100 * seconds {
             now = now.advanced(by: .milliseconds(10))
-            if random.below(10) == 0, !sendHonest(.write) { refusedScoreCount += 1 }
-            if random.below(4) == 0, case let isAdmitted = sendHonest(.read), step >= 100 * (seconds - 20) {
-                reads = (reads.sent + 1, reads.admitted + (isAdmitted ? 1 : 0))
-            }
-            for _ in 0..<floodPerSecond / 100 where step >= 2000 {
-                let (guest, isRead) = (1000 + random.below(1200), random.below(3) == 0)
+            if random.below(10) == 0, !sendHonest(.write, as: random.below(200)) { refusedScoreCount += 1 }
+            if random.below(5) == 0 { poll(as: random.below(200), isCounted: step >= 2000) }
+            for _ in step * floodPerSecond / 100..<(step + 1) * floodPerSecond / 100 where step >= 2000 {
+                let (guest, isRead) = (1000 + random.below(1200), random.below(100) < readPercent)
                 let cost = isRead ? 1 : batchSizes[random.below(batchSizes.count)]
                 _ = send(isRead ? .read : .write, cost: cost, from: 1000 + guest % 20, as: guest)
             }
@@ -40,9 +41,14 @@ struct FloodedGame {
         }
     }
 
-    private mutating func sendHonest(_ kind: DeviceRequest.Kind) -> Bool {
-        let guest = random.below(200)
-        return send(kind, cost: 1, from: guest < 30 ? 0 : guest, as: guest)
+    private mutating func poll(as guest: Int, isCounted: Bool) {
+        let isAdmitted = sendHonest(.read, as: guest)
+        guard isCounted else { return }
+        if guest < 30 { classroomReads.append(isAdmitted) } else { homeReads.append(isAdmitted) }
+    }
+
+    private mutating func sendHonest(_ kind: DeviceRequest.Kind, as guest: Int) -> Bool {
+        send(kind, cost: 1, from: guest < 30 ? 0 : guest, as: guest)
     }
 
     private mutating func send(_ kind: DeviceRequest.Kind, cost: Int, from address: Int, as guest: Int) -> Bool {
@@ -51,11 +57,23 @@ struct FloodedGame {
         let depth =
             treatsAllAlike
             ? limit.burst : nodes[node].use.depth(for: request, under: limit, isInCluster: nodes.count > 1, now: now)
-        let claim = RateClaim(RateIdentity(1), pool, cost: cost)
+        if draw(RateClaim(RateIdentity(1), pool, cost: cost), depth: depth, at: node) {
+            admittedCount += cost
+            return true
+        }
+        let reserve = nodes[node].use.reserveDepth(for: request, under: limit, isInCluster: nodes.count > 1)
+        guard !treatsAllAlike, reserve > 0, draw(RateClaim(RateIdentity(2), pool, cost: cost), depth: reserve, at: node)
+        else {
+            return false
+        }
+        reserveCount += cost
+        return true
+    }
+
+    private mutating func draw(_ claim: RateClaim, depth: Int, at node: Int) -> Bool {
         let decision =
             nodes.count == 1
             ? table.draw(claim, depth: depth, now: now) : nodes[node].shares.draw(claim, depth: depth, now: now)
-        if decision.isAllowed { admittedCount += cost }
         return decision.isAllowed
     }
 

@@ -24,7 +24,8 @@ package struct DeviceRequest: Sendable {
 /// Divides a project's rate and month among its players and addresses (docs/internals/control-plane.md).
 ///
 /// All devices draw on one pool that refills at the project's rate. The less a caller has asked for lately, the deeper
-/// they may draw. So heavy callers are refused first, but get whatever the others leave.
+/// they may draw. So heavy callers are refused first, but get whatever the others leave. Light callers whom the pool
+/// refuses draw on a reserve of the same size, which is mostly for reads.
 package struct DeviceUse: Sendable {
     /// The deepest draw, in bursts.
     package static let poolBursts = 24
@@ -61,6 +62,20 @@ package struct DeviceUse: Sendable {
         let weight = isInCluster ? 2 * address : address
         let overdraft = anywhere + atLightAddress / (1 + 16 * weight * weight)
         return limit.burst + Int(burst * max(0, 1 - player) * overdraft)
+    }
+
+    /// How many requests the reserve may lack after an attempt that `depth` has counted. 0 for a heavy caller.
+    package mutating func reserveDepth(for request: DeviceRequest, under limit: RateLimit, isInCluster: Bool) -> Int {
+        let (burst, factor) = (Double(limit.burst), isInCluster ? 2.0 : 1)
+        let address = attempts.addresses.add(0, to: request.address) / burst
+        // The pool can't tell a classroom's scores from a flood that is hardly faster, so both get the reserve.
+        let isLightScore = request.kind == .write && request.cost == 1 && factor * address < 0.25
+        guard request.kind == .read || isLightScore else { return 0 }
+        // Otherwise an address could fill the pool with scores and still read as a classroom does.
+        let bothKinds = address + attempts.addresses.add(0, to: ~request.address) / burst
+        let player = request.player.map { attempts.players.add(0, to: $0) / burst } ?? address
+        let weight = max(player, factor * (isLightScore ? address : bothKinds) / 1.5)
+        return Int(burst * Double(Self.poolBursts) * max(0, 1 - weight))
     }
 
     /// Counts a request as admitted. Returns the use of about the last two weeks.

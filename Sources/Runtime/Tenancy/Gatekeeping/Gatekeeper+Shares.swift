@@ -10,6 +10,8 @@ struct DevicePool: Sendable {
     private let pool: RateClaim
     /// Pays for what a batch has beyond half a burst. In the pool, such a batch would never fit, or block everybody.
     private let overflow: RateClaim
+    /// Pays for light callers whom the pool refuses.
+    private let reserve: RateClaim
 
     init?(_ limit: RateLimit, of project: ProjectID) {
         let seconds = Int(limit.period.components.seconds)
@@ -20,12 +22,14 @@ struct DevicePool: Sendable {
             return rate.limit.map { RateClaim(LimitHasher().identity(.project, name), $0) }
         }
         guard let pool = claim("pool", seconds: seconds, burst: DeviceUse.poolBursts * limit.burst),
+            let reserve = claim("reserve", seconds: seconds, burst: DeviceUse.poolBursts * limit.burst),
             let overflow = claim("overflow", seconds: 10 * seconds, burst: 1000)
         else { return nil }
-        (self.limit, self.pool, self.overflow) = (limit, pool, overflow)
+        (self.limit, self.pool, self.overflow, self.reserve) = (limit, pool, overflow, reserve)
     }
 
     func claim(_ cost: Int) -> RateClaim { RateClaim(pool.identity, pool.limit, cost: cost) }
+    func reserveClaim(_ cost: Int) -> RateClaim { RateClaim(reserve.identity, reserve.limit, cost: cost) }
     func overflowClaim(_ cost: Int) -> RateClaim { RateClaim(overflow.identity, overflow.limit, cost: cost) }
 
     /// Reports the project's own rate, without the overdraft.
@@ -54,7 +58,7 @@ extension Gatekeeper {
         guard subjects.hasOwnLimits else { return settle(turn, after: .success(nil), in: project) }
         // A flood that the pool refuses neither drains the other limits nor takes places in their table.
         if let pool = project.pool {
-            let decision = draw(pool.claim(request.cost), depth: turn.depth, charges: false, turn.time)
+            let decision = draw(turn, pool, of: project, charges: false)
             if !decision.isAllowed { return settle(turn, after: pool.result(decision), in: project) }
         }
         if let charged = charge(subjects, cost: request.cost) { return settle(turn, after: charged, in: project) }
@@ -124,7 +128,7 @@ extension Gatekeeper {
     func settle(_ turn: DeviceTurn, after others: RateCharge, in project: ProjectAccess) -> RateCharge {
         var result = turn.denial.map(RateCharge.failure) ?? others
         if case .success(let other) = result, let pool = project.pool {
-            result = pool.result(draw(pool.claim(turn.request.cost), depth: turn.depth, turn.time))
+            result = pool.result(draw(turn, pool, of: project, charges: true))
             if let other, case .success(let own?) = result, other.remaining <= own.remaining { result = others }
         }
         if case .failure = result { project.state.devices.withLock { $0.discount(turn.request) } }
@@ -143,6 +147,20 @@ extension Gatekeeper {
                 subject: isPlayer ? .user : .address,
                 limit: Rate(requests: count, seconds: DeviceUse.monthMemorySeconds, burst: count), remaining: 0,
                 untilFullNanoseconds: 0, retryAfterNanoseconds: 600_000_000_000))
+    }
+
+    @inline(__always)
+    private func draw(_ turn: DeviceTurn, _ pool: DevicePool, of project: ProjectAccess, charges: Bool) -> RateDecision
+    {
+        var decision = draw(pool.claim(turn.request.cost), depth: turn.depth, charges: charges, turn.time)
+        if decision.isAllowed { return decision }
+        let depth = project.state.devices.withLock {
+            $0.reserveDepth(for: turn.request, under: pool.limit, isInCluster: cluster != nil)
+        }
+        if depth > 0, draw(pool.reserveClaim(turn.request.cost), depth: depth, charges: charges, turn.time).isAllowed {
+            decision.verdict = .allowed
+        }
+        return decision
     }
 
     private func draw(batch turn: DeviceTurn, _ pool: DevicePool) -> RateDecision {

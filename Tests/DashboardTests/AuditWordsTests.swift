@@ -11,7 +11,7 @@ import Testing
         var actions: Set<String> = []
         let action = /"([a-z-]+\.(?:[a-z_-]+|\\\([^"]*))"/
         let runtime = ["Runtime/UseCases", "Runtime/AdminUseCases", "Runtime/Jobs"]
-        for folder in runtime + ["Services/Dashboard", "Assembly", "Executables"] {
+        for folder in runtime + ["Adapters/ControlDatabase", "Services/Dashboard", "Assembly", "Executables"] {
             let root = Self.sources + "/" + folder
             for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
                 let isChange = ["Accounts/", "Decisions/", "Administration/", "Leaderboards/", "Sessions/"].contains {

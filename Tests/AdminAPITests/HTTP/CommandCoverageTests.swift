@@ -46,10 +46,11 @@ struct CommandSource {
     private func source() throws -> CommandSource {
         let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
             .deletingLastPathComponent().deletingLastPathComponent()
-        let files = try ["Commands", "Backups"].flatMap { name in
+        var files = try ["Commands", "Backups"].flatMap { name in
             let folder = root.appending(path: "Sources/Executables/laurel/\(name)")
             return try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)
         }
+        files.append(root.appending(path: "Sources/Executables/laurel/Doctor/ServiceChecks.swift"))
         return CommandSource(try files.map { try String(contentsOf: $0, encoding: .utf8) }.joined(separator: "\n"))
     }
 

@@ -86,7 +86,8 @@ struct ServiceChecks {
 
     private mutating func checkPlans(_ client: AdminClient) async throws {
         let offers = try await client.send(.get, "offers", expecting: "items")[list: "items"]
-        let open = try await offers.isEmpty ? [client.send(.get, "plans/free", expecting: "quota")] : offers
+        let open =
+            try await offers.isEmpty ? [client.send(.get, "plans/\(escaped("free"))", expecting: "quota")] : offers
         for plan in open where plan[field: "quota"][flag: "soft"] && plan[text: "currency"] == nil {
             let id = plan[text: "plan"] ?? plan[cell: "id"]
             findings.append(

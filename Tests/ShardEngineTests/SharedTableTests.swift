@@ -11,7 +11,7 @@ struct SharedTableTests {
     init() {
         var settings = ShardSettings()
         (settings.uploadCountMax, settings.keyAccountCountMax) = (8, 2)
-        settings.leaderboardCountMax = 2
+        (settings.leaderboardCountMax, settings.requestByteCountMax) = (2, 64 << 20)
         harness = Examples.harness(settings: settings)
         _ = harness.create(LeaderboardKey(project: "q", id: "a"), LeaderboardDefinition(columns: [Examples.column()]))
         harness.commit()
@@ -38,7 +38,7 @@ struct SharedTableTests {
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 
-    @Test("A hard plan limits the bytes of idempotency keys")
+    @Test("A hard plan limits the bytes of idempotency keys, but not below a part of the node's limit")
     func idempotencyKeys() throws {
         harness.shard.quotas.setBudgets { _ in Budget(PlanLimits(storedBytesMax: 1 << 20)) }
         for round in 0..<200 where harness.shard.idempotencyKeys.archive["p"]?.evictedCount ?? 0 == 0 {
@@ -48,7 +48,7 @@ struct SharedTableTests {
         }
         let archived = try #require(harness.shard.idempotencyKeys.archive["p"])
         #expect(archived.evictedCount > 0)
-        #expect(archived.byteCount > IdempotencyKeys.planByteCountMin / 2)
+        #expect(abs(archived.byteCount - (2 << 20)) < 256 << 10)
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 

@@ -5,8 +5,6 @@ import ShardModel
 extension IdempotencyKeys {
     /// A shard with fewer keys keeps them in its `RequestTable`, which all versions read.
     private static let tableCountMax = 64
-    /// A hard plan allows as many bytes of keys in a shard as it has stored bytes, but at least these.
-    static let planByteCountMin = 4 << 20
 
     /// Call this before a keyed submission is logged.
     func prepareArchive(for key: UnsafeRawBufferPointer, in leaderboard: Leaderboard, into record: inout RecordBuilder)
@@ -18,8 +16,10 @@ extension IdempotencyKeys {
         changeArchive(.limit(byteCount: shard.settings.requestByteCountMax), into: &record)
     }
 
+    /// The default floor holds a free plan's month of scores, so guests can't evict the keys that others' retries need.
     private func keepWithinPlan(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        let limit = max(leaderboard.account?.allowance.limits.storedBytesMax ?? .max, Self.planByteCountMin)
+        let floor = shard.settings.requestByteCountMax / 32
+        let limit = max(leaderboard.account?.allowance.limits.storedBytesMax ?? .max, floor)
         guard archive[leaderboard.key.project]?.byteCount ?? 0 > limit, shard.mayWrite(revision: 3) else { return }
         changeArchive(.evict(project: leaderboard.key.project, byteCount: limit), into: &record)
     }

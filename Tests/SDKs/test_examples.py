@@ -166,9 +166,11 @@ class Documents(Reader):
                 with Child(*command, str(index), env=self.environment) as child:
                     if route.endswith("/live"):
                         child.line("ann")
+                        # A live board polls if its stream is slow to start.
+                        seen = eventually(lambda: [each for each in self.proxy.seen if "/live" in each.path and each.status])[-1]
                     else:
                         child.end()
-                seen = self.proxy.seen[-1]
+                        seen = self.proxy.seen[-1]
                 pattern = rf"^{method} {re.sub(r'{[a-z]+}', '[^/]+', route)}(\?\S*)? 20\d$"
                 self.assertRegex(f"{seen.method} {seen.path} {seen.status}", pattern, language)
 

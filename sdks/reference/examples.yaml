@@ -81,14 +81,14 @@ Score queries:
 Live boards:
   watchLeaderboard:
     query: limit=3
+  watchLeaderboards:
+    query: subscription=board%3Drace%26limit%3D3
     javascript: "const stop = race.live({ limit: 3 }, page => console.log(page.entries[0]?.user))"
     python: |
       for page in race.live(limit=3):
           print(page.entries)
     csharp: 'await race.LiveAsync(page => { foreach (var entry in page.Entries) Console.WriteLine(entry.User); }, limit: 3);'
     swift: 'for try await page in race.live(limit: 3) { print(page.entries) }'
-  watchLeaderboards:
-    query: board=race
   makeTicket:
   watchPublicBoard:
 Replays:

@@ -92,7 +92,9 @@ extension Crossing {
             last[piece.arguments[at]] = piece.derived(.mset, piece.arguments[at], piece.arguments[at + 1])
         }
         let pieces = last.values.sorted { $0.keys[0] < $1.keys[0] }
-        if !hasBegun, let failure = try await admit(strings: pieces) { return failure }
+        // After a lost hold, some keys may be set already.
+        let isAdmitted = hasBegun || admittedStrings.contains(number(index, .giving))
+        if !isAdmitted, let failure = try await admit(strings: pieces) { return failure }
         admittedStrings.insert(number(index, .giving))
         let replies = try await run(pieces, number(index, .giving))
         return replies.first(where: \.isErrorReply) ?? ByteBuffer(replying: 1)

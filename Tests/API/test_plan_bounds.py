@@ -86,10 +86,11 @@ class InSQLite(unittest.TestCase):
         self.server.administer(f"PATCH /plans/{self.name}", {"quota": quota})
 
     def test_plans_that_cost_nothing_are_hard_or_reported(self) -> None:
-        administer, token = self.server.administer, (self.server.data(0) / "operator.key").read_text().strip()
+        administer, file = self.server.administer, self.server.data(0) / "operator.key"
+        token = file.read_text().strip()
 
         def laurel(*words: str) -> str:
-            return subprocess.run([PROGRAMS / "laurel", *words, f"--admin=127.0.0.1:{self.server.admin}", f"--token={token}"],
+            return subprocess.run([PROGRAMS / "laurel", *words, "--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{file}"],
                                   capture_output=True, text=True, check=False, timeout=PATIENCE).stdout
 
         self.assertRegex(laurel("plans", "list"), r"(?ims)soft$.*^free [^\n]* no$.*^studio [^\n]* yes$")
@@ -113,7 +114,8 @@ class InSQLite(unittest.TestCase):
         self.assertIn("Score events: up to", self.page("/p/flood/history"))
         self.assertRegex(self.page("/p/flood/plan"), "(?s)Event history.*Live streams")
         self.assertIn("plan's limit", self.ask(f"PUT /v1/leaderboards/xp/strikes/{early['id']}?user=early")["detail"])
-        replay = self.ask("POST /v1/leaderboards/xp/replays", {"columns": [{"name": "score", "operator": "best"}]})
+        replay = self.ask("POST /v1/leaderboards/xp/replays", {"columns": [SUM["columns"][0] | {"operator": "best"}]})
+        self.assertIn("id", replay)
         eventually(lambda: "earlier scores are missing" in str(self.ask(f"GET /v1/leaderboards/xp/replays/{replay['id']}")))
 
     def test_an_erasure_frees_history_that_was_measured(self) -> None:
@@ -139,16 +141,20 @@ class InSQLite(unittest.TestCase):
         before = [self.sql("history", count) for count in counts]
         self.found("parts")
         self.submit([f"u{number}" for number in range(50)])
-        eventually(lambda: self.scores("u49") and self.sql("history", "SELECT day FROM history_spreads WHERE project = 'parts'"))
+        eventually(lambda: self.scores("u49"))
+        self.sql("history", "INSERT INTO history_spreads VALUES ('parts', 'xp', 1, 1, '1')")
         for state in ("waiting", "failed"):
             self.sql("history", "INSERT INTO history_deliveries (project, endpoint, event, type, leaderboard, queued_at, state, attempts)"
                                 f" VALUES ('parts', 'end', '{state}', 'season.closed', 'xp', 1, '{state}', 1)")
             self.sql("history", f"INSERT INTO history_attempts VALUES ('parts', 'end', '{state}', 1, 500, 1, NULL, 'sorry')")
         self.limit(history_bytes=0)
+        # Today's distribution may be sampled at any time.
+        self.ask("DELETE /v1/leaderboards/xp")
         eventually(lambda: self.size() == 0)
         self.assertEqual(self.trimmed(), {"scores", "events", "deliveries", "waiting_deliveries", "analytics", "distributions", "players"})
         self.assertEqual([self.sql("history", count) for count in counts], before)
         self.limit(history_bytes=None)
+        self.ask("POST /v1/leaderboards", {"id": "xp", **SUM})
         self.submit(["again"] * 200)
         eventually(lambda: self.scores("again"))
 
@@ -172,8 +178,9 @@ class InSQLite(unittest.TestCase):
         self.assertIn("You can stay over the limit until", self.page("/p/older/plan"))
         self.sql("control", f"UPDATE grace_period SET since = since - {30 * DAY}")
         self.sql("control", f"UPDATE projects SET created_at = created_at - {30 * DAY} WHERE id = 'older'")
-        self.server.restart()
+        (self.server.restore if self.kind is Standalone else self.server.restart)()
         eventually(lambda: not is_accepted(next(users)) and self.trimmed())
+        self.assertIn("trimmed", self.server.administer("GET /projects/newer/feed"))
 
     def count_until_refused(self, request: str, body: Document, *undoing: str) -> int:
         """`undoing` has the requests that end each new record."""

@@ -48,6 +48,7 @@ extension Shard {
         throws(Refusal)
     {
         let now = leaderboard.time(at: record.time)
+        if leaderboard.form.hasSnapshots, leaderboard.exceedsPlan { dropSurplusSnapshots(of: leaderboard, &record) }
         guard leaderboard.form.hasSnapshots || closingOthers, let next = leaderboard.nextClosing, next <= now else {
             return
         }
@@ -59,6 +60,17 @@ extension Shard {
         }
     }
 
+    /// A lower `snapshots` usually applies at the next closing, but a project that exceeds its plan has none.
+    private func dropSurplusSnapshots(of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        var run = ClosingRun()
+        for window in leaderboard.form.definition.windows {
+            guard let kept = window.snapshotsKept else { continue }
+            let closed = leaderboard.closedCells(of: window.name)
+            guard closed.count > kept, let latest = closed.last else { continue }
+            _ = dropSeasons(after: leaderboard.seasonSlots.cells[latest], of: leaderboard, &run, into: &record)
+        }
+    }
+
     /// The season of `window` at `at`, if it has to be opened. Late scores for a closed season still count elsewhere;
     /// only older record formats refuse them.
     func seasonToOpen(
@@ -67,7 +79,7 @@ extension Shard {
         if window.snapshotsKept != nil {
             // Of the past, nothing is known any more, and a very large ranking would take too long to copy.
             guard leaderboard.index(ofSeasonAt: now, window: window.name) == nil,
-                leaderboard.allTime.count <= LeaderboardDescription.snapshotEntryCountMax
+                leaderboard.allTime.count <= LeaderboardDescription.snapshotEntryCountMax, !leaderboard.exceedsPlan
             else { return nil }
             return leaderboard.season(of: window, at: now)
         }
@@ -147,5 +159,9 @@ extension Shard {
         }
         changed(leaderboard)
     }
+}
 
+extension Leaderboard {
+    /// Whether its project is above a hard limit on entries or bytes. A snapshot that is due can't be refused.
+    fileprivate var exceedsPlan: Bool { account?.admits(entries: 0, storedBytes: 0) == false }
 }

@@ -79,7 +79,7 @@ extension Quota {
         let used = usage.current
         return [(Meter.requests, requestsPerMonth), (.entries, entries), (.storedBytes, storedBytes)].compactMap {
             meter, limit in
-            let percents = meter == .requests && isSoft != true ? [80, 95, 100] : [80, 100]
+            let percents = isSoft == true ? [80, 100] : [80, meter == .requests ? 95 : 90, 100]
             return limit.map { Consumption(meter, used: used[meter], of: $0, percents: percents) }
         }
     }

@@ -19,6 +19,9 @@ struct Warning {
             page = "plan"
         case .limitReached:
             let stops = notice.data["stops"] == .boolean(true)
+            let remedy =
+                notice.string("meter") == "requests"
+                ? "Change your plan, or wait for the next month (UTC)." : "Delete some data, or change your plan."
             let consequence =
                 switch (notice.string("meter") == "history_bytes", notice.text("grace_until")) {
                 case (true, let end?): "From \(end) on, its oldest history is dropped. Rankings aren't affected."
@@ -27,9 +30,10 @@ struct Warning {
                     "More of its data counts since an upgrade. Your game keeps running until \(end). "
                         + "Free some space or change your plan by then."
                 case (false, nil) where percent == 95:
-                    "With fair shares, the rest is for secret keys, and players' requests are refused. Change your plan."
-                case (false, nil) where stops:
-                    "Requests that exceed the limit are refused. Change your plan to raise it."
+                    "With fair shares, the rest is for secret keys, and players' requests are refused. \(remedy)"
+                case (false, nil) where percent == 90:
+                    "With fair shares, players' new entries are refused between 90% and 95%. \(remedy)"
+                case (false, nil) where stops: "Requests that exceed the limit are refused. \(remedy)"
                 case (false, nil): "Your game keeps running beyond the limit."
                 }
             subject = "\(project) has reached \(percent)% of a plan limit"

@@ -68,7 +68,7 @@ struct PlanPage: SimplePage {
             Share(name: "Projects in your studio", used: use["projects"] ?? 0, included: quota.projects),
         ]
         let limits = landmark(
-            "limits", "Limits of \(project.name)", "\(grace)\(table(shares))\(choice(quota, project))")
+            "limits", "Limits of \(project.name)", "\(grace)\(table(shares))\(remedy(shares))\(choice(quota, project))")
         let statements = table(self.statements)
         guard let statement = account.statement, let before else {
             let rule: HTML? = shares.contains { $0.included != nil } ? "\(Self.rule(quota, project))" : nil
@@ -102,6 +102,14 @@ struct PlanPage: SimplePage {
 
     static func grace(until end: Timestamp) -> String {
         "More of your data counts since an upgrade. You can stay over the limit until \(Words.date(end))."
+    }
+
+    private func remedy(_ shares: [Share]) -> HTML? {
+        guard shares.contains(where: { $0.noun != nil && $0.part >= 0.8 }) else { return nil }
+        return """
+            <p>To make room, delete <a href="\(home)/leaderboards">leaderboards</a> or players, or keep fewer seasons and snapshots. Requests reset on the first of each month (UTC).
+            For higher limits, \(hasOffers ? "change your plan" : "ask the operator of this service").</p>
+            """
     }
 
     private var currentPlan: HTML? {
@@ -154,9 +162,12 @@ struct PlanPage: SimplePage {
         if !quota.limitsPlaying {
             return "However much they play, your players can keep playing."
         }
-        return quota.letsPlay(project)
-            ? "At a limit your players can keep playing. Only new leaderboards and keys are refused."
-            : "At a limit, further requests or new entries are refused."
+        if quota.letsPlay(project) {
+            return "At a limit your players can keep playing. Only new leaderboards and keys are refused."
+        }
+        let reserve = " Players’ devices stop at 90% to 95%, because fair shares keep the rest for secret keys."
+        return "At a limit, further requests or new entries are refused, and snapshots pause."
+            + (project.settings.hasFairShares ? reserve : "")
     }
 }
 

@@ -168,6 +168,23 @@ struct CrossingTests {
         }
     }
 
+    @Test("An MSET sets all keys or none if the plan fills while its holds have lapsed", arguments: ["MSET", "MSETNX"])
+    func lapsedStrings(command: String) async throws {
+        let text = String(repeating: "x", count: 1200)
+        for steps in 0... {
+            let shards = MortalShards(count: 3)
+            shards.change(beside: "b1") { shard, _, _ in
+                shard.quotas.follow(budgets: { _ in Budget(PlanLimits(storedBytesMax: 2400)) }, tallies: nil)
+            }
+            let wasInterrupted = try await shards.run(interruptedAfter: steps, by: "SET other1 \(text)") {
+                try await shards.transaction(["\(command) a0 1 b1 \(text)"])
+            }
+            let count = ["a0", "b1"].count { shards.contents[$0] != nil }
+            #expect(count == 2 || (count == 0 && wasInterrupted), "after \(steps) steps")
+            if !wasInterrupted { break }
+        }
+    }
+
     @Test("A command that has failed isn't tried again on what later ones have left")
     func failedPiece() async throws {
         for steps in 0... {

@@ -147,6 +147,7 @@ class DefinitionForms(Stage):
             self.assertEqual(self.scores(board), {"ann": 40 if board == "time-trial" else 110})
             self.assertEqual(self.stored(board)["windows"][0]["timezone"], "Asia/Tokyo")
             self.assertEqual(self.stored(board)["max_attachment_bytes"], 65536)
+        self.assertEqual(self.stored("clan-war")["columns"][0].get("min"), 0)
 
     def test_rewards_follow_a_renamed_window_and_can_be_moved_and_removed(self) -> None:
         self.open(LEAGUE)

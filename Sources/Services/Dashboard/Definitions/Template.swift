@@ -46,6 +46,8 @@ enum Template: String, CaseIterable {
             var clans = GroupRule(dimension: "clan")
             (clans.top, clans.switchesNextSeason) = (10, true)
             (definition.columns[0].operator, definition.dimensions) = (.sum, [clans.dimension])
+            // Anybody can join a rival clan, and must not be able to take its points away.
+            definition.columns[0].minimum = .integer(0)
             definition.contest.groups = [clans]
         }
         definition.title = about.title

@@ -103,6 +103,13 @@ class Blocks(PlayerTest):
         self.assertEqual(self.sign_in(device_secret=guest["device_secret"])["code"], BLOCKED)
         self.assertEqual(remaining(), before - 1)
 
+    def test_refused_renewals_count_for_their_address(self) -> None:
+        guest = self.sign_in()
+        self.block(guest["user"])
+        self.assertEqual({self.sign_in(77, device_secret=guest["device_secret"])["code"] for _ in range(5)}, {BLOCKED})
+        addresses = self.node.laureld.administer("GET", "/projects/play/protection")["addresses"]
+        self.assertEqual([each["refused"] for each in addresses if each["address"] == "127.0.0.77"], [5])
+
     def test_refused_requests_are_not_billed(self) -> None:
         def billed() -> int:
             """A restart stores the counts."""

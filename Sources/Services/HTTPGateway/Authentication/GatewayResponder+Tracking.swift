@@ -18,10 +18,14 @@ extension GatewayResponder {
             gatekeeper.track(requests: 1, of: caller, from: access.address)
             return (caller, figures)
         } catch {
-            if error.isRefusal, let project = gatekeeper.track(denied: access, namesPlayer: error.code.status != 401) {
-                track(error, in: project)
-            }
+            track(error, denying: access)
             throw error
+        }
+    }
+
+    func track(_ problem: Problem, denying access: AccessRequest) {
+        if problem.isRefusal, let project = gatekeeper.track(denied: access, namesPlayer: problem.code.status != 401) {
+            track(problem, in: project)
         }
     }
 

@@ -33,7 +33,10 @@ extension GatewayResponder {
         guard let body, body.readableBytes <= proofByteCountMax,
             case .deviceSecret(let secret)? = try? utf8(body).withUnsafeReadableBytes({ try readSignInProof($0) })
         else { return }
-        if let denial = await gatekeeper.denial(ofDeviceSecret: secret, access) { throw Problem(denial) }
+        guard let denial = await gatekeeper.denial(ofDeviceSecret: secret, access) else { return }
+        let problem = Problem(denial)
+        track(problem, denying: access)
+        throw problem
     }
 
     func linkLogin(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {

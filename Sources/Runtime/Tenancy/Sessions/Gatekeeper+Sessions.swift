@@ -61,6 +61,9 @@ extension Gatekeeper {
     // Exports and erasures visit every leaderboard.
     private static let scanRateOfPlayer = Rate(requests: 5, seconds: 3600, burst: 5)
     private static let scanRateOfProject = Rate(requests: 60, seconds: 60, burst: 30)
+    // With fair shares, a reserve pays for a site's first few when others have used up the project's.
+    private static let scanReserveOfSite = Rate(requests: 2, seconds: 3600, burst: 2)
+    private static let scanReserveOfProject = Rate(requests: 10, seconds: 60, burst: 60)
 
     /// Charges all limits of an action or none. Each action is counted separately.
     package func charge(_ action: SessionAction, by caller: Caller, from address: IPAddress?) async throws(Denial) {
@@ -74,10 +77,20 @@ extension Gatekeeper {
         // With the rate in the identity, raising it helps at once.
         let counter = "\(name) \(rate.requests) \(rate.seconds)"
         add(.address, hasher.identity(of: address, in: counter), rate)
-        if action == .export || action == .erase {
-            add(.user, hasher.identity(.user, "\(name) \(caller.user ?? "")"), Self.scanRateOfPlayer)
-            add(.project, hasher.identity(.project, name), Self.scanRateOfProject)
+        let isScan = action == .export || action == .erase
+        if isScan { add(.user, hasher.identity(.user, "\(name) \(caller.user ?? "")"), Self.scanRateOfPlayer) }
+        let (own, site) = (claims, address?.site ?? 0)
+        if address?.isV4 == false, directory.project(caller.project)?.sharesRequests == true {
+            // One subscriber can have 65,536 networks. The factor keeps a single one from using up the site's limit.
+            let twice = Rate(requests: 2 * rate.requests, seconds: rate.seconds, burst: 2 * rate.burst)
+            add(.address, hasher.identity(.address, "\(counter) site \(site)"), twice)
         }
-        _ = try await acquire(claims).get()
+        if isScan { add(.project, hasher.identity(.project, name), Self.scanRateOfProject) }
+        guard case .failure(let denial) = await acquire(claims) else { return }
+        guard isScan, caller.hasShares else { throw denial }
+        claims = own
+        add(.address, hasher.identity(.address, "\(name) reserve \(site)"), Self.scanReserveOfSite)
+        add(.project, hasher.identity(.project, "\(name) reserve"), Self.scanReserveOfProject)
+        if case .failure = await acquire(claims) { throw denial }
     }
 }

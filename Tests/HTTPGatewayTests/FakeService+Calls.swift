@@ -43,8 +43,7 @@ extension FakeService {
             throw await noContest(in: question.key)
         case is ProfileQuestion, is ProfileSearchQuestion, is ReviewsQuestion, is ReviewedBoardsQuestion,
             is SigningKeyQuestion, is DevicesQuestion, is MarksQuestion, is TrashQuestion, is AdoptionsQuestion,
-            is AccountQuestion,
-            is LinksQuestion, is PresenceQuestion:
+            is AccountQuestion, is LinksQuestion, is PresenceQuestion, is ModeratedKeysQuestion:
             return try answerFromShard(question)
         case let question as ReviewRulesQuestion:
             answer = (try? answerFromShard(question)) ?? Positioned([[ReviewRule]](), at: .start)

@@ -59,8 +59,9 @@ struct AddressTests {
         }
     }
 
-    @Test("Hanging lookups delay no other host until they reach their limit")
-    func lookups() async throws {
+    @Test("Hanging lookups delay no other host until they reach their limit or their payer's", arguments: [nil, "p"])
+    func lookups(payer: String?) async throws {
+        let countMax = TransferScheduler.lookupCountMax / (payer == nil ? 1 : 2)
         let server = try TestServer()
         defer { server.end() }
         let (gate, started) = (DispatchGroup(), AsyncStream.makeStream(of: Void.self))
@@ -76,13 +77,18 @@ struct AddressTests {
         }
         var tasks: [Task<OutgoingError?, Never>] = []
         var starts = started.stream.makeAsyncIterator()
-        for number in 1...TransferScheduler.lookupCountMax {
-            if number == TransferScheduler.lookupCountMax { #expect(await client.failure(server.request("/")) == nil) }
-            tasks.append(Task { await client.failure(server.request("/", host: "slow\(number).localhost")) })
+        for number in 1...countMax {
+            if number == countMax { #expect(await client.failure(server.request("/")) == nil) }
+            let slow = server.request("/", host: "slow\(number).localhost") { $0.payer = payer }
+            tasks.append(Task { await client.failure(slow) })
             await starts.next()
         }
-        let late = server.request("/", host: "late.localhost") { $0.timeout = .milliseconds(100) }
+        let late = server.request("/", host: "late.localhost") { ($0.timeout, $0.payer) = (.milliseconds(100), payer) }
         #expect(await client.failure(late) == .timeout)
+        if payer != nil {
+            let neighbour = server.request("/", host: "late.localhost") { $0.payer = "q" }
+            #expect(await client.failure(neighbour) == nil)
+        }
         for task in tasks {
             task.cancel()
             #expect(await task.value == .cancelled)

@@ -73,6 +73,24 @@ struct AuditTests {
         #expect(log.lines.count == 1 && log.text.contains("key key_1 player.forget"))
     }
 
+    @Test("A tenant leaves room in both queues, and gets its share back")
+    func shares() async {
+        let writer = AuditWriter(store: store, capacity: 10, logger: log.logger)
+        let (now, time) = (ContinuousClock.now, Timestamp(seconds: 1))
+        for _ in 0..<2 {
+            for name in Array(repeating: "heavy", count: 20) + ["light"] {
+                let (tenant, project) = (TenantID(unchecked: name), ProjectID(unchecked: name))
+                writer.enqueue(.init(note: AuditNote(actor: "", action: "ban", target: name, tenant: tenant), at: time))
+                writer.enqueue(.init(player: name, project: project, tenant: tenant, requestID: "", at: time))
+            }
+            #expect(writer.isRedactionPending(for: "dropped", of: TenantID(unchecked: "heavy")))
+            #expect(!writer.isRedactionPending(for: "other", of: TenantID(unchecked: "light")))
+            #expect(await writer.write(now: now))
+        }
+        let counts = Dictionary(grouping: store.lines) { $0 }.mapValues(\.count)
+        #expect(counts == ["ban heavy": 16, "ban light": 2, "redact heavy": 16, "redact light": 2])
+    }
+
     @Test("At shutdown the queue is written, or else logged without the player's id", arguments: [true, false])
     func shutdown(isReachable: Bool) async throws {
         store.isReachable.withLock { $0 = isReachable }

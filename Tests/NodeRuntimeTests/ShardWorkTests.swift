@@ -109,6 +109,26 @@ struct ShardWorkTests {
         }
     }
 
+    @Test("a project that floods a slow log leaves room for its neighbour", arguments: [true, false])
+    func neighbours(isLimitedByBytes: Bool) async throws {
+        let place = NodePlace()
+        if isLimitedByBytes { place.configuration.pendingBytesMax = 4000 } else { place.configuration.waitersMax = 40 }
+        let other = LeaderboardKey(project: "q", id: "a")
+        try await place.run { node async throws in
+            for round in 0..<2 {
+                place.log.step()
+                let first = node.start(.enter("first-\(round)"))
+                await place.log.arrival()
+                let flood = (0..<500).map { node.start(.enter("user-\(round)-\($0)")) }
+                let neighbour = node.start(.enter("ann-\(round)"), other)
+                #expect(await flood[499].end() == .overloaded(retryAfter: 1))
+                try await node.catchUp(other)
+                place.log.run()
+                for work in [first, flood[25], neighbour] { #expect(await work.end() == nil) }
+            }
+        }
+    }
+
     @Test("too many bytes on their way refuse a change as well, and let reads through")
     func bytes() async throws {
         let place = NodePlace()

@@ -125,6 +125,26 @@ final class WebhookSenderTests: Sendable {
         #expect(receiver.take() == ids(1301...1302))
     }
 
+    @Test("When all requests are taken, only a project that has many is slowed down", arguments: ["p", "q"])
+    func shares(heavy: String) async throws {
+        _ = makeEndpoint()
+        for record: UInt64 in 1...8 { try await happen(record...record, "race-\(record)") }
+        var round = WebhookSender.Round()
+        round.inbox.senders.withLock { $0.charge(512, to: heavy) }
+        var peak = 0
+        for _ in 0..<20 {
+            var works: [WebhookSender.Work] = []
+            try await sender().look(&round) { works.append($0) }
+            peak = max(peak, round.inbox.senders.withLock { $0.total } - 512)
+            for work in works { await work() }
+        }
+        let (left, payers) = (
+            round.inbox.senders.withLock { $0.total }, receiver.state.withLock { $0.messages.map(\.project) }
+        )
+        #expect(peak == (heavy == "p" ? 1 : 8))
+        #expect(left == 512 && payers == Array(repeating: "p", count: 8))
+    }
+
     @Test("Deliveries are removed after seven days, also if no endpoint is left")
     func cleaning() async throws {
         let key = makeEndpoint()

@@ -87,6 +87,21 @@ class RateShares(unittest.TestCase):
             self.assertEqual({self.send(self.token(f"pupil-{each}"), address="192.0.2.30") for each in range(30)}, {200})
             self.assertIn('"project";r=0;', self.headers["RateLimit"])
 
+    def test_the_networks_of_one_site_share_a_limit_of_new_guests(self) -> None:
+        self.open_game("site", {"rate": RATE}, sessions={"guest_rate": RATE | {"burst": 1}})
+        found = [self.send(self.public, "/v1/sessions", {}, f"2001:db8:{network}::1") for network in ("0:1", "0:1", "0:2", "0:3", "1:1")]
+        self.assertEqual(found, [200, 429, 200, 429, 200])
+
+    def test_others_cannot_use_up_a_players_export(self) -> None:
+        def export(address: str) -> int:
+            self.assertEqual(self.send(self.public, "/v1/sessions", {}, address), 200)
+            return self.send(self.body["token"], f"/v1/users/{self.body['user']}/export", address=address)
+
+        generous = RATE | {"burst": 1000}
+        self.open_game("exports", {}, sessions={"guest_rate": generous, "account_rate": generous})
+        self.assertIn(429, (export("192.0.2.1") for _ in range(200)))
+        self.assertEqual([export(f"198.51.100.{each}") for each in range(3)], [200] * 3)
+
     def test_each_score_counts_on_every_route(self) -> None:
         self.open_game("routes", {"rate": RATE})
         scores = [score("ann")] * 10

@@ -132,7 +132,7 @@ class Driver(Child):
     """
 
     def __init__(self, client: str, options: Document, **more: Any) -> None:
-        usual = {"delay": 2, "timeout": PATIENCE * 1000, "deadline": PATIENCE * 1000, "automatic": False}
+        usual = {"delay": 2, "poll": 100, "timeout": PATIENCE * 1000, "deadline": PATIENCE * 1000, "automatic": False}
         super().__init__(*driver_command(client), json.dumps(usual | options), **more)
         self.events: list[Document] = []
 

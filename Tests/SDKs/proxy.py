@@ -6,10 +6,12 @@ lose      its answer is lost
 cut       its answer ends half way, or a stream after its first page
 delay     the request reaches the node only after the client has given up
 slow      the request takes 0.2 s to reach the node
-older     the node refuses `age_ms` as an unknown field, as earlier releases do
+buffer    nothing is passed on, until the client gives up
+older     the node refuses `age_ms` and `subscription` as unknown, as earlier releases do
 portal    a login page answers
 redirect  it is sent elsewhere
 502       an error page with this status; "429 60" has a Retry-After too
+403:code  Laurel's error with this status and code
 """
 
 import contextlib
@@ -83,7 +85,7 @@ class Handler(BaseHTTPRequestHandler):
         fault = self.server.faults.pop(0) if self.server.faults else self.server.otherwise(seen)
         self.close_connection = fault != "pass" or not self.server.keeps_connections
         try:
-            if fault == "delay":
+            if fault in ("delay", "buffer"):
                 select.select([self.connection], [], [])
             if fault == "slow":
                 time.sleep(0.2)
@@ -92,7 +94,10 @@ class Handler(BaseHTTPRequestHandler):
             elif fault in ("pass", "lose", "cut", "delay", "slow", "older"):
                 with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.node, timeout=120)) as node:
                     self.forward(node, seen, fault)
-            elif fault != "drop":
+            elif ":" in fault:
+                body = b'{"code":"%s","detail":"No."}' % fault[4:].encode()
+                self.answer(int(fault[:3]), [("Content-Type", "application/problem+json"), ("Content-Length", str(len(body)))], body)
+            elif fault not in ("drop", "buffer"):
                 status, *wait = {"portal": "200", "redirect": "307"}.get(fault, fault).split()
                 headers = [("Content-Type", "text/html"), ("Content-Length", "9"), ("Location", "/healthz")]
                 self.answer(int(status), headers + [("Retry-After", seconds) for seconds in wait], b"<p>No</p>")
@@ -101,6 +106,8 @@ class Handler(BaseHTTPRequestHandler):
 
     def forward(self, node: http.client.HTTPConnection, seen: Seen, fault: str) -> None:
         path = re.sub(r"[^/?]+", lambda step: self.server.names.get(step[0], step[0]), self.path)
+        if fault == "older":
+            path = path.replace("subscription=", "unknown=")
         body = seen.body
         for name, value in self.server.names.items():
             body = body.replace(name.encode(), value.encode())

@@ -44,6 +44,11 @@ class Rules(Results):
                              {"call": "flush", "handled": ["sent ann", "sent bob"]},
                              {"call": "rank", "user": "bob", "expect": {"attachment_bytes": None}}], "scores": {"ann": 1, "bob": 1}})
 
+    def test_live_boards_beyond_twenty_are_polled(self) -> None:
+        self.play({"steps": [*({"call": "live", "limit": limit} for limit in range(2, 22)),
+                             {"call": "live", "limit": 1, "others": {"ann": 2, "bob": 1}, "hear": {"entries": ["1 ann 2"], "total": 2}},
+                             {"others": {"bob": 2}, "hear": {"entries": ["1 bob 3"]}, "subscriptions": [20]}]})
+
     def play(self, case: Document) -> None:
         self.renew_proxy()
         self.create("race", case.get("race", SUM))
@@ -82,6 +87,10 @@ class Rules(Results):
         self.proxy.faults += step.get("faults", [])
         if "network" in step:
             self.proxy.otherwise = lambda _: str(step["network"])
+        if "streams" in step:
+            self.proxy.otherwise = lambda seen: str(step["streams"]) if "/live" in seen.path else "pass"
+        for user, is_blocked in step.get("blocked", {}).items():
+            self.block(user, is_blocked)
         if "admin" in step:
             self.assertNotIn("code", self.ask("POST", step["admin"]))
         for user, score in step.get("others", {}).items():
@@ -102,13 +111,24 @@ class Rules(Results):
             driver.events.clear()
         if "hear" in step:
             driver.hear(step["hear"])
-        if step.get("call") == "stop":
-            eventually(self.is_unwatched)
+        if "subscriptions" in step:
+            eventually(lambda: self.subscriptions() == step["subscriptions"])
+        if "quiet" in step:
+            # Several polls long. A slow machine can only make this pass.
+            before = len(self.proxy.seen)
+            time.sleep(0.5)
+            self.assertEqual([seen.path for seen in self.proxy.seen[before:] if step["quiet"] in seen.path], [])
 
-    def is_unwatched(self) -> bool:
+    def subscriptions(self) -> list[int]:
+        """How many each open connection carries."""
         # The proxy notices that a client has left when it has something for it.
-        self.submit("race", "ann", 1)
-        return not any(seen.is_open for seen in self.proxy.seen)
+        self.submit("race", f"passer-by{time.monotonic_ns()}", 0)
+        return [seen.path.count("subscription=") * (seen.status == 200) for seen in self.proxy.seen if seen.is_open]
+
+    def block(self, user: str, is_blocked: bool) -> None:
+        self.ask("PUT" if is_blocked else "DELETE", f"/v1/blocked/{user}")
+        headers = {"Authorization": f"Bearer {token(user)}"}
+        eventually(lambda: (self.ask("GET", "/v1/leaderboards", None, headers).get("code") == "player_blocked") == is_blocked)
 
     def age_records(self, hours: int) -> None:
         for record in self.store.glob("0*"):

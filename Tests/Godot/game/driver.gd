@@ -3,14 +3,14 @@ extends "console.gd"
 
 var laurel := LaurelClient.new()
 var page: LaurelPage
-var live: LaurelLive
+var watched: Array[LaurelLive] = []
 
 
 func _ready() -> void:
 	var given := Wire.parse_object(OS.get_cmdline_user_args()[1])
 	for option: String in pick(given, ["url", "key", "publishable_key", "project", "tries"]):
 		laurel.set(option, given[option])
-	for option: String in ["delay", "timeout", "deadline"]:
+	for option: String in ["delay", "timeout", "deadline", "poll"]:
 		laurel.set(option, given[option] / 1000.0)
 	laurel.directory = given.store
 	laurel.submit_secret = given.get("secret", "")
@@ -82,7 +82,7 @@ func perform(step: Dictionary) -> Variant:
 		"request": return await laurel.request(step.method, step.path, step.get("body"), step.get("headers", {}))
 		"player_token": return LaurelToken.create(user, "default", "k", step.secret, 60, {"lb": ["race"]})
 		"live": watch(board.live(query))
-		"stop": live.stop()
+		"stop": watched.pop_back().stop()
 		_: return await board.call(step["call"], query)
 	return null
 
@@ -135,8 +135,8 @@ func describe(kind: String, it: Variant) -> Dictionary:
 	return {"count": laurel.queue.count}
 
 
-func watch(stream: LaurelLive) -> void:
-	live = stream
+func watch(live: LaurelLive) -> void:
+	watched.append(live)
 	live.page_changed.connect(func(newest: LaurelPage) -> void: tell("page", rows(newest)))
 	live.waiting.connect(func(error: LaurelError) -> void: tell("reconnecting", problem(error)))
 	live.ended.connect(func(error: LaurelError) -> void: tell("ended", problem(error)))

@@ -12,7 +12,7 @@ static class Driver
 {
     static LaurelClient laurel;
     static Page page;
-    static readonly CancellationTokenSource stop = new CancellationTokenSource();
+    static readonly Stack<CancellationTokenSource> stops = new Stack<CancellationTokenSource>();
 
     static void Main(string[] arguments)
     {
@@ -60,7 +60,7 @@ static class Driver
         {
             Key = given.At<string>("key"), Secret = given.At<string>("secret"), Queue = queue,
             PublishableKey = given.At<string>("publishable_key"), Project = given.At<string>("project"),
-            Delay = given.Span("delay"), Timeout = given.Span("timeout"), Deadline = given.Span("deadline"),
+            Delay = given.Span("delay"), Timeout = given.Span("timeout"), Deadline = given.Span("deadline"), Poll = given.Span("poll"),
         };
         options.Tries = (int)(given.At<long?>("tries") ?? options.Tries);
         var transport = new WatchedTransport(options.Transport);
@@ -147,8 +147,8 @@ static class Driver
                 var headers = step.At<Document>("headers")?.ToDictionary(pair => pair.Key, pair => (string)pair.Value);
                 var answer = await laurel.RequestAsync(step.At<string>("method"), step.At<string>("path"), step.At<object>("body"), headers);
                 return new Document { ["answer"] = answer };
-            case "live": Watch(board, limit, user, step.At<bool>("report")); break;
-            case "stop": stop.Cancel(); break;
+            case "live": Watch(board, limit, user, ranking, step.At<bool>("report")); break;
+            case "stop": stops.Pop().Cancel(); break;
             case "enqueue": laurel.Queue.Submit(board.Id, user, scores, details); break;
             case "flush": await laurel.Queue.FlushAsync(); break;
         }
@@ -220,10 +220,11 @@ static class Driver
         return null;
     }
 
-    static async void Watch(Leaderboard board, int limit, string user, bool reports)
+    static async void Watch(Leaderboard board, int limit, string user, Ranking ranking, bool reports)
     {
+        stops.Push(new CancellationTokenSource());
         Action<LaurelException> report = error => Tell("reconnecting", Problem(error));
-        try { await board.LiveAsync(live => Tell("page", Rows(live)), limit, user: user, cancel: stop.Token, onWaiting: reports ? report : null); }
+        try { await board.LiveAsync(live => Tell("page", Rows(live)), limit, 1, user, ranking, stops.Peek().Token, reports ? report : null); }
         catch (LaurelException error) { Tell("ended", Problem(error)); }
     }
 }

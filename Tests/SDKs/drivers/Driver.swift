@@ -58,6 +58,7 @@ func client(_ given: JSON) throws -> Laurel {
     options.delay = .milliseconds(given["delay"].int!)
     options.timeout = .milliseconds(given["timeout"].int!)
     options.deadline = .milliseconds(given["deadline"].int!)
+    options.poll = .milliseconds(given["poll"].int!)
     options.project = given["project"].string
     if let secret = given["secret"].string { options.sign = { hmac($0, secret) } }
     var queue = ScoreQueue.Options(
@@ -84,7 +85,7 @@ func client(_ given: JSON) throws -> Laurel {
 struct Driver {
     let laurel: Laurel
     var page: Page?
-    var watching: Task<Void, any Error>?
+    var watching: [Task<Void, any Error>] = []
 
     mutating func call(_ step: JSON) async throws -> JSON {
         let (board, user, limit) = (
@@ -165,9 +166,9 @@ struct Driver {
                 headers: step["headers"].object?.mapValues { $0.string! } ?? [:])
             return ["answer": answer]
         case "live":
-            watching = Task {
+            let task = Task {
                 do {
-                    let pages = board.live(limit: limit, user: user) {
+                    let pages = board.live(limit: limit, user: user, in: ranking) {
                         if step["report"] == true { say(["error": .string($0.code)], event: "reconnecting") }
                     }
                     for try await page in pages { say(try rows(page), event: "page") }
@@ -175,7 +176,8 @@ struct Driver {
                     say(try problem(error), event: "ended")
                 }
             }
-        case "stop": watching?.cancel()
+            watching.append(task)
+        case "stop": watching.popLast()?.cancel()
         case "enqueue":
             try await laurel.queue!.submit(
                 to: board.id, user: user, scores: scores, at: at, metadata: metadata, dimensions: dimensions,

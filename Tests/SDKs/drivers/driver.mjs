@@ -26,7 +26,7 @@ const options = JSON.parse(process.argv[2])
 const laurel = new Laurel({
   url: options.url, key: options.key, secret: options.secret, tries: options.tries,
   publishableKey: options.publishable_key, project: options.project,
-  delayMs: options.delay, timeoutMs: options.timeout, deadlineMs: options.deadline,
+  delayMs: options.delay, timeoutMs: options.timeout, deadlineMs: options.deadline, pollMs: options.poll,
   token: options.tokens && (() => options.tokens.shift() || Promise.reject(new Error('no token'))),
   queue: {
     store: directoryStore(options.store),
@@ -39,7 +39,8 @@ const laurel = new Laurel({
 })
 /** @type {import('laurel-client/node').Page | null} */
 let page = null
-let stop = () => {}
+/** @type {(() => void)[]} */
+const stops = []
 
 /** @param {any} step */
 async function call(step) {
@@ -140,10 +141,11 @@ async function call(step) {
     case 'together': return { ranks: await Promise.all(Array.from({ length: 5 }, async () => (await board.submit(user, 1)).rank)) }
     case 'request': return { answer: await laurel.request(step.method, step.path, step.body, { headers: step.headers }) }
     case 'live':
-      stop = board.live({ limit, user }, live => say({ event: 'page', ...rows(live) }), error => say({ event: 'ended', ...problem(error) }),
-        error => step.report && say({ event: 'reconnecting', ...problem(error) }))
+      stops.push(board.live({ limit, user, window }, live => say({ event: 'page', ...rows(live) }),
+        error => say({ event: 'ended', ...problem(error) }),
+        error => step.report && say({ event: 'reconnecting', ...problem(error) })))
       break
-    case 'stop': stop(); break
+    case 'stop': stops.pop()?.(); break
     case 'enqueue': laurel.queue.submit(step.board, user, scores, details); break
     case 'flush': await laurel.queue.flush()
   }

@@ -106,7 +106,7 @@ async def use(function: Callable[..., Any], *arguments: object, **keywords: obje
 class Driver:
     def __init__(self, given: Document) -> None:
         options = pick(given, "key", "publishable_key", "project", "secret", "tries")
-        options |= {name: given[name] / 1000 for name in ("delay", "timeout", "deadline")}
+        options |= {name: given[name] / 1000 for name in ("delay", "timeout", "deadline", "poll")}
         if "tokens" in given:
             options["token"] = lambda: given["tokens"].pop(0) or given["no token"]
         queue = QueueOptions(
@@ -115,7 +115,7 @@ class Driver:
             on_refused=lambda item, error: say(event=f"refused {user_of(item)} {error.code}"))
         self.laurel: Laurel | AsyncLaurel = (AsyncLaurel if IS_ASYNC else Laurel)(given["url"], queue=queue, **options)
         self.page: Page | AsyncPage | None = None
-        self.stop: Callable[[], object] = lambda: None
+        self.stops: list[Callable[[], object]] = []
 
     async def call(self, step: Document) -> Document:
         board, user = self.laurel.leaderboard(step["board"]), step.get("user")
@@ -126,7 +126,7 @@ class Driver:
             details["at"] = datetime.fromtimestamp(step["at"] / 1000, UTC)
         if "attachment" in step:
             details["attachment"] = base64.b64decode(step["attachment"])
-        live = pick(step, "limit", "user")
+        live = pick(step, "limit", "user", "window")
         live["on_waiting"] = lambda error: say(event="reconnecting", **problem(error)) if "report" in step else None
         match step["call"]:
             case "submit":
@@ -155,11 +155,12 @@ class Driver:
             case "request":
                 return {"answer": await use(self.laurel.request, step["method"], step["path"], step.get("body"), step.get("headers"))}
             case "live" if IS_ASYNC:
-                self.stop = asyncio.create_task(self.watch(board.live(**live))).cancel
+                self.stops.append(asyncio.create_task(self.watch(board.live(**live))).cancel)
             case "live":
-                threading.Thread(target=self.block, args=[board.live(**live)], daemon=True).start()
+                self.stops.append((stopped := threading.Event()).set)
+                threading.Thread(target=self.block, args=[board.live(**live), stopped], daemon=True).start()
             case "stop":
-                self.stop()
+                self.stops.pop()()
             case "enqueue":
                 await use(self.laurel.queue.submit, step["board"], user, scores, **details)
             case "flush":
@@ -202,9 +203,7 @@ class Driver:
         except LaurelError as error:
             say(event="ended", **problem(error))
 
-    def block(self, pages: Any) -> None:
-        stopped = threading.Event()
-        self.stop = stopped.set
+    def block(self, pages: Any, stopped: threading.Event) -> None:
         try:
             for page in pages:
                 if stopped.is_set():

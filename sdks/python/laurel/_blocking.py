@@ -217,7 +217,7 @@ class Leaderboard:
         return wait(self._board.ranks(users, by_rank=by_rank, **query))
 
     def live(self, *, on_waiting: OnWaiting | None = None, **query: Unpack[Query]) -> Generator[Page, None, None]:
-        """Yields the page at once and after changes, and reconnects by itself. `on_waiting` gets the reason, which is otherwise logged."""
+        """Yields the newest page at once and after changes. If stream and polling fail, `on_waiting` or else the log gets the reason."""
         return (Page.of(page) for page in iterate(self._board.live(on_waiting=aside(on_waiting) if on_waiting else None, **query)))
 
     def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:

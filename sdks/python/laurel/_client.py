@@ -7,6 +7,7 @@ from typing import Any, Self, Unpack
 from ._account import AccountLogin, Device, Login, Player, SourceGuest, TransferCode, proof_of
 from ._errors import LaurelError, error_of
 from ._leaderboard import AsyncLeaderboard
+from ._live import LiveBoards
 from ._queue import AsyncQueue, QueueOptions
 from ._session import OnWaiting, Options, Session
 from ._values import Document, Place, Update, moment, search, segment, submission
@@ -19,6 +20,7 @@ class AsyncLaurel:
         if queue:
             options.setdefault("store", queue.store)
         self._session = Session(url, options)
+        self._live = LiveBoards(self._session)
         self._account = self._session.account
         self._queue = AsyncQueue(self._session, queue) if queue else None
 
@@ -29,7 +31,7 @@ class AsyncLaurel:
         return self._queue
 
     def leaderboard(self, name: str, /) -> AsyncLeaderboard:
-        return AsyncLeaderboard(self._session, name)
+        return AsyncLeaderboard(self._session, self._live, name)
 
     @property
     def user(self) -> str | None:

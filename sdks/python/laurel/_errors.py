@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 # Refusals that aren't about the score.
-WAITING = {"address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "slow_body", "tenant_suspended"}
+WAITING = {"address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "player_blocked", "slow_body", "tenant_suspended"}
 
 
 @dataclass(frozen=True)
@@ -47,6 +47,10 @@ def error_of(problem: Mapping[str, Any], status: int, headers: Mapping[str, str]
 
 def is_passing(error: LaurelError) -> bool:
     return error.status in (0, 429, 502, 503, 504)
+
+
+def is_offline(error: LaurelError) -> bool:
+    return is_passing(error) or error.code == "bad_answer"
 
 
 def is_final(error: LaurelError) -> bool:

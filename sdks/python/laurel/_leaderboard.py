@@ -8,6 +8,7 @@ from typing import Any, Unpack
 
 from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournament
 from ._errors import LaurelError
+from ._live import LiveBoards
 from ._results import ErasedPlaces, SeasonQuery, SeasonResult, Winner, Winners
 from ._session import OnWaiting, Session
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
@@ -46,8 +47,8 @@ class AsyncPage(Rows):
 
 
 class AsyncLeaderboard:
-    def __init__(self, session: Session, name: str) -> None:
-        self._session, self.id = session, name
+    def __init__(self, session: Session, live: LiveBoards, name: str) -> None:
+        self._session, self._live, self.id = session, live, name
 
     async def submit(self, user: str, score: Scores, *, key: str | None = None, **details: Unpack[Details]) -> Place:
         """Returns when the score is durable. `key` is the idempotency key, by default a random one."""
@@ -74,12 +75,14 @@ class AsyncLeaderboard:
         return Ranks([Entry.of(row) for row in answer["entries"]], answer["not_found"], answer["total"])
 
     async def live(self, *, on_waiting: OnWaiting | None = None, **query: Unpack[Query]) -> AsyncGenerator[AsyncPage, None]:
-        """Yields the page at once and after changes, and reconnects by itself. `on_waiting` gets the reason, which is otherwise logged."""
-        board: Document = {}
-        async with aclosing(self._session.events(self._path("live", query), on_waiting)) as events:
-            async for name, data in events:
-                if name in ("page", "me") and "entries" in (board := board | data):
-                    yield self._page(board, query)
+        """Yields the newest page at once and after changes. If stream and polling fail, `on_waiting` or else the log gets the reason."""
+        def read() -> Awaitable[Document]:
+            # Unlike a stream, `top` has `me` only for a named user.
+            return self._read("top", {**query, "user": query.get("user") or self._session.player})
+
+        async with aclosing(self._live.pages(search({**query, "board": self.id}), read, on_waiting)) as pages:
+            async for page in pages:
+                yield self._page(page, query)
 
     async def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
         """None if the user has no entry, or the entry has no attachment."""

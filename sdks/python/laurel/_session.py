@@ -1,6 +1,7 @@
 """Requests by the rules of docs/reference/sdks.md: credentials, timeouts, retries and streams."""
 
 import asyncio
+import base64
 import hmac
 import json
 import logging
@@ -9,11 +10,11 @@ import secrets
 import ssl
 import time
 from collections.abc import AsyncGenerator, Awaitable, Callable, Iterator, Mapping
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, aclosing, contextmanager
 from typing import Any, TypedDict
 
 from ._account import SESSIONS, Account
-from ._errors import LaurelError, backoff, error_of, is_passing
+from ._errors import LaurelError, backoff, error_of, is_offline, is_passing
 from ._http import FAILURES, Connection, Pool
 from ._store import Store
 from ._values import Place, call, parse
@@ -34,6 +35,7 @@ class Options(TypedDict, total=False):
     delay: float  # The longest pause before the first retry, doubled for each further one. Default 0.2 seconds.
     timeout: float  # For each try. Default 10 seconds.
     deadline: float  # For all tries together. Default 30 seconds.
+    poll: float  # The pause between polls of a live board that gets no stream. Default 10 seconds.
     ssl_context: ssl.SSLContext
 
 
@@ -51,8 +53,17 @@ class Session:
         self._url, self._options = url, options
         self.pool = Pool(url, options.get("ssl_context"))
         self.delay = options.get("delay", 0.2)
+        self.poll = options.get("poll", 10)
         self._token = options.get("key", "")
         self._renewing = asyncio.Lock()
+
+    @property
+    def player(self) -> str | None:
+        """The signed-in player, or the user of the token."""
+        try:
+            return self.account.user or str(json.loads(base64.urlsafe_b64decode(self._token.split(".")[1] + "=="))["sub"])
+        except (LookupError, TypeError, ValueError):
+            return None
 
     async def submit(self, body: str, key: str | None, sent_at: float = 0) -> Place:
         answer = await self.request("POST", "/v1/scores/update", body, key=key, sent_at=sent_at)
@@ -97,28 +108,36 @@ class Session:
     async def events(self, path: str, on_waiting: OnWaiting | None) -> AsyncGenerator[tuple[str, Any], None]:
         count = 0
         while True:
-            name, rest, failure = "page", b"", None
+            failure = None
             try:
-                with self._timed(), ExitStack() as stack:
-                    async with asyncio.timeout(SILENCE_SECONDS):
-                        connection = await self._open(stack, "GET", path, {}, b"")
-                        if connection.status != 200:
-                            await self._answer(connection)
-                    while part := await self._read(connection, SILENCE_SECONDS):
-                        *lines, rest = (rest + part).split(b"\n")
-                        for line in lines:
-                            if line.startswith(b"event: "):
-                                name = line[7:].decode()
-                            elif line.startswith(b"data: "):
-                                yield name, json.loads(line[6:])
-                                name, count = "page", 0
+                async with aclosing(self.stream(path)) as events:
+                    async for event in events:
+                        yield event
+                        count = 0
             except LaurelError as error:
-                if not is_passing(error) and error.code != "bad_answer":
+                if not is_offline(error):
                     raise
                 failure = error
                 await call(on_waiting or log_reconnection, error)
             await asyncio.sleep(backoff(5 * self.delay, count, 30, failure))
             count += 1
+
+    async def stream(self, path: str) -> AsyncGenerator[tuple[str, Any], None]:
+        """The events of one connection."""
+        name, rest = "page", b""
+        with self._timed(), ExitStack() as stack:
+            async with asyncio.timeout(SILENCE_SECONDS):
+                connection = await self._open(stack, "GET", path, {}, b"")
+                if connection.status != 200:
+                    await self._answer(connection)
+            while part := await self._read(connection, SILENCE_SECONDS):
+                *lines, rest = (rest + part).split(b"\n")
+                for line in lines:
+                    if line.startswith(b"event: "):
+                        name = line[7:].decode()
+                    elif line.startswith(b"data: "):
+                        yield name, json.loads(line[6:])
+                        name = "page"
 
     async def _open(self, stack: ExitStack, method: str, path: str, fields: dict[str, str], content: bytes) -> Connection:
         """Sends a request, and once more with a new token if the server refuses the old one."""

@@ -27,7 +27,7 @@ namespace Laurel
         {
             var request = new HttpRequestMessage(new HttpMethod(method), url) { Content = body == null ? null : new ByteArrayContent(body) };
 #if !NETCOREAPP
-            // The default is two connections, and each live board keeps one.
+            // The default is two connections, and each stream keeps one.
             var server = ServicePointManager.FindServicePoint(request.RequestUri);
             server.ConnectionLimit = Math.Max(server.ConnectionLimit, 64);
             server.UseNagleAlgorithm = false;

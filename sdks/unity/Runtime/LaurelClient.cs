@@ -27,6 +27,8 @@ namespace Laurel
         public TimeSpan Timeout = TimeSpan.FromSeconds(10);
         /// <summary>For all tries together.</summary>
         public TimeSpan Deadline = TimeSpan.FromSeconds(30);
+        /// <summary>The pause between polls of a live board that gets no stream.</summary>
+        public TimeSpan Poll = TimeSpan.FromSeconds(10);
 #if UNITY_5_3_OR_NEWER
         public ITransport Transport = new UnityTransport();
 #else
@@ -61,7 +63,7 @@ namespace Laurel
 
         /// <summary>Follows any live route until it is cancelled. Events are named page, me or overtaken. Not in WebGL.</summary>
         public Task EventsAsync(string path, Action<string, object> onEvent, CancellationToken cancel = default(CancellationToken)) =>
-            session.WatchAsync(path, null, onEvent, null, cancel);
+            session.WatchAsync(path, onEvent, cancel);
 
         /// <summary>Ends requests, live boards and the queue's work. Queued scores stay in their store.</summary>
         public void Dispose() => session.Closing.Cancel();

@@ -21,7 +21,7 @@ namespace Laurel
     {
         // Refusals that aren't about the score.
         static readonly string[] Waiting =
-            { "address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "slow_body", "tenant_suspended" };
+            { "address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "player_blocked", "slow_body", "tenant_suspended" };
 
         /// <summary>One of docs/reference/errors.md, or network, timeout, no_token, not_signed_in, bad_answer, queue_full.</summary>
         public string Code { get; }
@@ -59,6 +59,7 @@ namespace Laurel
         }
 
         internal bool IsPassing => Status == 0 || Status == 429 || (Status >= 502 && Status <= 504);
+        internal bool IsOffline => IsPassing || Code == "bad_answer";
 
         /// <summary>Whether it settles a queued score.</summary>
         internal bool IsFinal => !IsFromRenewal && Status >= 400 && Status < 500 && Status != 401 && Status != 429 && !Waiting.Contains(Code);

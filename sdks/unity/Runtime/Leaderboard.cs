@@ -104,21 +104,18 @@ namespace Laurel
         }
 
         /// <summary>
-        /// Calls onPage at once and after changes. After a failed connection, it calls onWaiting and reconnects. Ends without an error
-        /// when it is cancelled.
+        /// Calls onPage at once and after changes. If both the shared stream and polling fail, it calls onWaiting and retries.
+        /// Ends without an error when it is cancelled.
         /// </summary>
         public Task LiveAsync(
             Action<Page> onPage, int limit = 10, long fromRank = 1, string user = null, Ranking ranking = null,
             CancellationToken cancel = default(CancellationToken), Action<LaurelException> onWaiting = null)
         {
             string query = Query(ranking) + Pair("limit", limit) + Pair("user", user), first = query + Pair("from_rank", fromRank);
-            var board = new Dictionary<string, object>();
-            return session.WatchAsync(Path("live", first), Path("top", first), (name, data) =>
-            {
-                if (name != "page" && name != "me") return;
-                foreach (var member in (Dictionary<string, object>)data) board[member.Key] = member.Value;
-                if (board.ContainsKey("entries")) onPage(PageOf(board, query));
-            }, onWaiting, cancel);
+            // Unlike a stream, top has "me" only for a named user.
+            Func<string> top = () => Path("top", first + Pair("user", user == null ? session.Player : null));
+            return session.Live.FollowAsync(
+                "board=" + Uri.EscapeDataString(Id) + first, top, page => onPage(PageOf(page, query)), onWaiting ?? Session.LogReconnection, cancel);
         }
 
         /// <summary>Needs the admin scope. With a user, returns only their place.</summary>

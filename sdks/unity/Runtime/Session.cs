@@ -12,11 +12,11 @@ namespace Laurel
     {
         // The server speaks at least every 15 seconds.
         static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(45);
-        static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
         public readonly CancellationTokenSource Closing = new CancellationTokenSource();
         /// <summary>Null without a publishable key.</summary>
         public readonly Account Account;
+        public readonly LiveBoards Live;
         readonly string url;
         readonly LaurelOptions options;
         readonly Random random = new Random(Guid.NewGuid().GetHashCode());
@@ -29,11 +29,26 @@ namespace Laurel
                 throw new ArgumentException("url must begin with http:// or https://");
             this.url = url.TrimEnd('/');
             this.options = options;
+            Live = new LiveBoards(this, options);
             if (options.PublishableKey == null) return;
             if (options.Key != null || options.Token != null) throw new ArgumentException("PublishableKey excludes Key and Token.");
             var store = options.Store ?? options.Queue?.Store;
             if (store == null) throw new ArgumentException("PublishableKey needs a Store or a Queue.");
             Account = new Account(this, store);
+        }
+
+        /// <summary>The signed-in player, or the user of the token.</summary>
+        public string Player
+        {
+            get
+            {
+                var last = token;
+                var parts = last?.Status == TaskStatus.RanToCompletion ? last.Result?.Split('.') : null;
+                if (parts == null || parts.Length != 3) return Account?.User;
+                var claims = parts[1].Replace('-', '+').Replace('_', '/').PadRight((parts[1].Length + 3) / 4 * 4, '=');
+                try { return Fields.Parse(Encoding.UTF8.GetString(Convert.FromBase64String(claims))).Text("sub"); }
+                catch (FormatException) { return null; }
+            }
         }
 
         public async Task<Place> SubmitAsync(string body, string key, long sentAt, CancellationToken cancel)
@@ -65,10 +80,14 @@ namespace Laurel
             }
         }
 
-        /// <summary>Follows a stream, or polls a page where there are none. Returns when it is cancelled.</summary>
-        public async Task WatchAsync(string stream, string page, Action<string, object> onEvent, Action<LaurelException> onWaiting, CancellationToken cancel)
+        /// <summary>The events of one connection.</summary>
+        public Task StreamAsync(string path, Action<string, object> onEvent, CancellationToken cancel) =>
+            AttemptAsync(new Request("GET", path), new Body(onEvent), SilenceMax, cancel);
+
+        /// <summary>Follows a stream. Returns when it is cancelled.</summary>
+        public async Task WatchAsync(string path, Action<string, object> onEvent, CancellationToken cancel)
         {
-            if (page == null && !options.Transport.CanStream) throw new NotSupportedException("This platform has no streams. Use LiveAsync.");
+            if (!options.Transport.CanStream) throw new NotSupportedException("This platform has no streams. Use LiveAsync.");
             var count = 0;
             Action<string, object> take = (name, data) =>
             {
@@ -79,19 +98,14 @@ namespace Laurel
             {
                 while (true)
                 {
-                    var pause = PollInterval;
-                    try
-                    {
-                        if (options.Transport.CanStream) await AttemptAsync(new Request("GET", stream), new Body(take), SilenceMax, cancel);
-                        else take("page", await RequestAsync(new Request("GET", page), 0, cancel));
-                    }
+                    LaurelException failure = null;
+                    try { await StreamAsync(path, take, cancel); }
                     catch (LaurelException error)
                     {
-                        if (!error.IsPassing && error.Code != "bad_answer") throw;
-                        (onWaiting ?? LogReconnection)(error);
-                        pause = LongBackoff(count++, error);
+                        if (!error.IsOffline) throw;
+                        LogReconnection(failure = error);
                     }
-                    await DelayAsync(pause, cancel);
+                    await DelayAsync(LongBackoff(count++, failure), cancel);
                 }
             }
             catch (OperationCanceledException) { }
@@ -105,7 +119,7 @@ namespace Laurel
 
         public TimeSpan LongBackoff(int count, Exception error) => Backoff(5, count, 30, error as LaurelException);
 
-        static void LogReconnection(LaurelException error)
+        public static void LogReconnection(LaurelException error)
         {
 #if UNITY_5_3_OR_NEWER
             UnityEngine.Debug.LogWarning("Laurel is reconnecting: " + error.Message);
@@ -114,9 +128,12 @@ namespace Laurel
 #endif
         }
 
-        TimeSpan Backoff(int factor, int count, double secondsMax, LaurelException error)
+        public TimeSpan Backoff(int factor, int count, double secondsMax, LaurelException error) =>
+            Jitter(Math.Min(secondsMax, factor * options.Delay.TotalSeconds * (1 << Math.Min(count, 30))), error);
+
+        /// <summary>A random part of the seconds, plus Retry-After.</summary>
+        public TimeSpan Jitter(double seconds, LaurelException error)
         {
-            var seconds = Math.Min(secondsMax, factor * options.Delay.TotalSeconds * (1 << Math.Min(count, 30)));
             lock (gate) return (error?.RetryAfter ?? TimeSpan.Zero) + TimeSpan.FromSeconds(seconds * random.NextDouble());
         }
 

@@ -9,6 +9,7 @@ extends Node
 signal player_changed
 
 const _Account := preload("internal/account.gd")
+const _LiveBoards := preload("internal/live_boards.gd")
 const _Session := preload("internal/session.gd")
 const _Store := preload("internal/store.gd")
 const _Wire := preload("internal/wire.gd")
@@ -37,6 +38,8 @@ var delay := 0.2
 var timeout := 10.0
 ## Seconds for all attempts together.
 var deadline := 30.0
+## Seconds between polls of a live board that gets no stream.
+var poll := 10.0
 
 var queue := LaurelQueue.new()
 ## The signed-in player's ID, or "". It is read from the directory, so it is known offline too.
@@ -46,6 +49,7 @@ var user: String:
 
 var _session := _Session.new(self)
 var _account := _Account.new(self)
+var _live_boards := _LiveBoards.new(self)
 var _store: _Store:
 	get:
 		return _Store.new(directory)
@@ -55,7 +59,7 @@ var _leaderboards := {}
 
 func _init() -> void:
 	queue._client = self
-	for part: Node in [_session, _account, queue]:
+	for part: Node in [_session, _account, _live_boards, queue]:
 		add_child(part, false, INTERNAL_MODE_FRONT)
 
 

@@ -4,8 +4,8 @@ extends RefCounted
 
 # Refusals that aren't about the score.
 const _WAITING: Array[String] = [
-	"address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "slow_body",
-	"tenant_suspended",
+	"address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "player_blocked",
+	"slow_body", "tenant_suspended",
 ]
 
 ## One of docs/reference/errors.md, or network, timeout, no_token, not_signed_in, bad_answer,

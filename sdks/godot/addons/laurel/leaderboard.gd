@@ -58,9 +58,11 @@ func ranks(users: PackedStringArray, query := {}) -> LaurelEntry.List:
 
 ## Follows the page of [method top]. Connect [signal LaurelLive.page_changed].
 func live(query := {}) -> LaurelLive:
-	var stream := _client.events(_path("/live", query))
+	var stream := LaurelLive.new()
 	stream._board = self
 	stream._query = query.duplicate()
+	stream._subscription = _Wire.query(query.merged({"board": id})).substr(1)
+	_client._live_boards.follow(stream)
 	return stream
 
 

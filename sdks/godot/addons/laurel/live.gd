@@ -1,24 +1,29 @@
 class_name LaurelLive
 extends RefCounted
-## A stream of updates. It reconnects by itself until you call [method stop].
+## A stream of updates. It reconnects or polls by itself until you call [method stop].
 
 ## Emitted at once and after each change.
 signal page_changed(page: LaurelPage)
-## Every raw event: "page", "me" or "overtaken".
+## Every raw event: "page", "me" or "overtaken". A poll counts as "page".
 signal event_received(name: String, data: Dictionary)
-## The connection failed, and will be retried.
+## No updates arrive at the moment, and it keeps trying.
 signal waiting(error: LaurelError)
 ## The server refused the stream.
 signal ended(error: LaurelError)
 
 const _Wire := preload("internal/wire.gd")
 const _NEWLINE := 10
+const _CONTENT := ["entries", "me", "total", "season", "season_over"]
 
 var is_stopped := false
 
 var _board: LaurelLeaderboard
 var _query: Dictionary
+var _subscription := ""
+var _is_streamed := false
+var _idle_polls := 0
 var _page := {}
+var _shown := []
 var _unread := PackedByteArray()
 var _event := "page"
 var _failures := 0
@@ -40,21 +45,25 @@ func _receive(bytes: PackedByteArray) -> void:
 		elif line.begins_with("event: "):
 			_event = line.substr(7)
 		elif line.begins_with("data: "):
-			_dispatch(_Wire.parse_object(line.substr(6)))
+			_dispatch(_event, _Wire.parse_object(line.substr(6)))
 
 
-func _dispatch(data: Dictionary) -> void:
+func _dispatch(event: String, data: Dictionary) -> void:
 	_failures = 0
-	event_received.emit(_event, data)
-	if _board and _event in ["page", "me"]:
+	event_received.emit(event, data)
+	if _board and event in ["page", "me"]:
 		_page.merge(data, true)
-		if "entries" in _page:
+		var content := _CONTENT.map(func(member: String) -> Variant: return _page.get(member))
+		if "entries" in _page and content != _shown:
+			_shown = content
+			_idle_polls = 0
 			var page: LaurelPage = LaurelPage.new()._read(_page.duplicate())
 			page_changed.emit(page._bind(_board, _query))
 
 
 func _report(error: LaurelError) -> void:
 	_unread.clear()
+	_shown = []
 	_event = "page"
 	_failures += 1
 	is_stopped = not error._is_offline()

@@ -10,6 +10,8 @@ public final class Laurel: Sendable {
         public var timeout = Duration.seconds(10)
         /// For all tries together.
         public var deadline = Duration.seconds(30)
+        /// The pause between polls of a live board that gets no stream.
+        public var poll = Duration.seconds(10)
         /// If the project wants scores signed: returns the HMAC-SHA256 of a message under its submit secret.
         public var sign: (@Sendable (Data) -> Data)?
         /// The project's ID, for tokens without a `prj` claim.
@@ -21,6 +23,7 @@ public final class Laurel: Sendable {
     /// Nil unless the client was made with one.
     public let queue: ScoreQueue?
     let session: Session
+    private let liveBoards: LiveBoards
 
     /// - Parameters:
     ///   - url: such as `https://scores.example`, without `/v1`
@@ -32,6 +35,7 @@ public final class Laurel: Sendable {
     ) {
         let session = Session(url: url, credential: Credential(key: key, fetch: token), options: options)
         self.session = session
+        liveBoards = LiveBoards(session)
         self.queue = queue.map { ScoreQueue(session, $0) }
     }
 
@@ -45,10 +49,13 @@ public final class Laurel: Sendable {
         var session = Session(url: url, credential: Credential(key: publishableKey, fetch: nil), options: options)
         session.account = Account(anonymous: session, store: store)
         self.session = session
+        liveBoards = LiveBoards(session)
         self.queue = queue.map { ScoreQueue(session, $0) }
     }
 
-    public func leaderboard(_ id: String) -> Leaderboard { Leaderboard(id: id, session: session) }
+    public func leaderboard(_ id: String) -> Leaderboard {
+        Leaderboard(id: id, session: session, liveBoards: liveBoards)
+    }
 
     /// Calls any route. A string is sent as it is. Returns JSON as the server wrote it, the text of an export,
     /// an attachment in base64, or null.

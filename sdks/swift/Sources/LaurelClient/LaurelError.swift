@@ -53,6 +53,7 @@ public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConverti
     static let notSignedIn = Self("not_signed_in", "Sign in first. That needs a client with a publishable key.")
 
     var isPassing: Bool { [0, 429, 502, 503, 504].contains(status) }
+    var isOffline: Bool { isPassing || code == "bad_answer" }
 
     /// Whether it settles a queued score.
     var isFinal: Bool {
@@ -61,7 +62,8 @@ public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConverti
 
     /// Refusals that aren't about the score.
     private static let waiting: Set = [
-        "address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "slow_body", "tenant_suspended",
+        "address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "player_blocked", "slow_body",
+        "tenant_suspended",
     ]
 }
 

@@ -28,6 +28,7 @@ typealias Query = [(name: String, value: String?)]
 public struct Leaderboard: Sendable {
     public let id: String
     let session: Session
+    let liveBoards: LiveBoards
 
     /// Returns when the score is durable.
     ///
@@ -96,9 +97,9 @@ public struct Leaderboard: Sendable {
         return try await Ranks(session.request(Request("POST", path("ranks", query), body: body.text())))
     }
 
-    /// Yields the page at once and after changes, and reconnects by itself. A slow reader gets the newest one.
+    /// Yields the page at once and after changes, from the shared stream or by polling. A slow reader gets the newest one.
     ///
-    /// - Parameter onWaiting: called with the reason for each failed connection, which is otherwise logged
+    /// - Parameter onWaiting: called with the reason if polling fails too. By default it is logged.
     public func live(
         limit: Int = 10, fromRank: Int = 1, user: String? = nil, in ranking: Ranking = Ranking(),
         onWaiting: (@Sendable (LaurelError) -> Void)? = nil
@@ -107,13 +108,15 @@ public struct Leaderboard: Sendable {
     {
         let query = ranking.query + [("limit", "\(limit)"), ("user", user)]
         return AsyncThrowingStream(keeping: 1) { yield in
-            var board: [String: JSON] = [:]
-            let stream = path("live", query + [("from_rank", "\(fromRank)")])
-            try await session.watch(stream, onWaiting: onWaiting) { name, data in
-                guard name == "page" || name == "me" else { return }
-                board.merge(data.object ?? [:]) { $1 }
-                if board["entries"] != nil { yield(try page(.object(board), query)) }
+            let first: Query = query + [("from_rank", "\(fromRank)")]
+            let pages = await liveBoards.pages(
+                of: String(queryString(first + [("board", id)]).dropFirst()), onWaiting: onWaiting
+            ) {
+                // Unlike a stream, `top` has `me` only for a named user.
+                let player = user == nil ? try await session.player() : nil
+                return try await read("top", first + [("user", player)])
             }
+            for try await json in pages { yield(try page(json, query)) }
         }
     }
 

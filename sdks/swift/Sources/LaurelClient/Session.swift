@@ -59,34 +59,43 @@ struct Session: Sendable {
         while true {
             var failure: LaurelError?
             do {
-                _ = try await attempt(Request("GET", path)) { received in
-                    while let end = received.range(of: Data("\n\n".utf8)) {
-                        var name = "page"
-                        for line in received[..<end.lowerBound].split(separator: UInt8(ascii: "\n")) {
-                            if line.starts(with: "event: ".utf8) {
-                                name = String(decoding: line.dropFirst(7), as: UTF8.self)
-                            }
-                            guard line.starts(with: "data: ".utf8) else { continue }
-                            count = 0
-                            try take(name, JSON(parsing: Data(line.dropFirst(6))))
-                        }
-                        received = Data(received[end.upperBound...])
-                    }
+                try await stream(path) { name, data in
+                    count = 0
+                    try take(name, data)
                 }
-            } catch let error as LaurelError where error.isPassing || error.code == "bad_answer" {
+            } catch let error as LaurelError where error.isOffline {
                 failure = error
-                if let onWaiting { onWaiting(error) } else { NSLog("%@", "Laurel is reconnecting: \(error)") }
+                if let onWaiting { onWaiting(error) } else { logReconnection(error) }
             }
             try await Task.sleep(for: backoff(options.delay * 5, count, atMost: .seconds(30), after: failure))
             count += 1
         }
     }
 
+    /// The events of one connection.
+    func stream(_ path: String, _ take: (_ name: String, _ data: JSON) async throws -> Void) async throws {
+        _ = try await attempt(Request("GET", path)) { received in
+            while let end = received.range(of: Data("\n\n".utf8)) {
+                var name = "page"
+                for line in received[..<end.lowerBound].split(separator: UInt8(ascii: "\n")) {
+                    if line.starts(with: "event: ".utf8) { name = String(decoding: line.dropFirst(7), as: UTF8.self) }
+                    if line.starts(with: "data: ".utf8) { try await take(name, JSON(parsing: Data(line.dropFirst(6)))) }
+                }
+                received = Data(received[end.upperBound...])
+            }
+        }
+    }
+
+    /// The signed-in player, or the user of the token.
+    func player() async throws -> String? {
+        if let account { try account.stored()["user"].string } else { await credential.subject }
+    }
+
     /// Sends a request, and once more with a new token if the server refuses the old one.
     ///
     /// - Parameter consume: may take bytes from the body while it arrives
-    private func attempt(_ request: Request, refused: String? = nil, consume: (inout Data) throws -> Void) async throws
-        -> JSON
+    private func attempt(_ request: Request, refused: String? = nil, consume: (inout Data) async throws -> Void)
+        async throws -> JSON
     {
         guard let address = URL(string: url.trimmingCharacters(in: ["/"]) + request.path),
             ["http", "https"].contains(address.scheme)
@@ -110,7 +119,7 @@ struct Session: Sendable {
             switch part {
             case .body(let bytes):
                 body += bytes
-                try consume(&body)
+                try await consume(&body)
             case .end(let head) where head.status == 401 && canRenew && JSON(parsing: body)["code"] != "login_refused":
                 return try await attempt(request, refused: token, consume: consume)
             case .end(let head): return try answer(head, body)
@@ -134,6 +143,8 @@ struct Session: Sendable {
         throw LaurelError(problem: json, head)
     }
 }
+
+func logReconnection(_ error: LaurelError) { NSLog("%@", "Laurel is reconnecting: \(error)") }
 
 func randomKey() -> String { hex((0..<16).map { _ in UInt8.random(in: 0...255) }) }
 

@@ -43,7 +43,7 @@ final class Transport: Sendable {
         let configuration = URLSessionConfiguration.ephemeral
         configuration.urlCache = nil
         configuration.httpShouldSetCookies = false
-        // Each live board keeps one.
+        // Each stream keeps one.
         configuration.httpMaximumConnectionsPerHost = 64
         session = URLSession(configuration: configuration, delegate: delegate, delegateQueue: nil)
     }

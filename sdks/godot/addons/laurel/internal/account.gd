@@ -164,3 +164,13 @@ func _exchange(proof: Dictionary, tries: int) -> LaurelPlayer:
 func _save(user: String, player_name: String, secret: String) -> LaurelError:
 	var record := {"user": user, "name": player_name, "device_secret": secret}
 	return null if record == stored().json else _client._store.write(RECORD, Wire.stringify(record))
+
+
+## The user of the game's own token, the signed-in player, or "".
+func acting_user() -> String:
+	var token := _client.key if _client.key or _bearer == null else _bearer.text
+	if token.get_slice_count(".") != 3 or not (_client.key or _client.fetch_token.is_valid()):
+		return stored().user
+	var claims := token.get_slice(".", 1).replace("-", "+").replace("_", "/")
+	claims += "=".repeat(posmod(-claims.length(), 4))
+	return str(Wire.parse_object(Marshalls.base64_to_utf8(claims)).get("sub", ""))

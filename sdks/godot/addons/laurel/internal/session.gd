@@ -38,6 +38,8 @@ class Request:
 	## The Unix time of the first attempt in milliseconds, or 0.
 	var sent_at := 0
 	var stream: LaurelLive
+	## The live board that the request ends with.
+	var poller: LaurelLive
 
 	func _init(verb: String, target: String, json: Variant = null, fields := {}) -> void:
 		method = verb
@@ -101,7 +103,7 @@ func send(request: Request) -> LaurelResponse:
 		error.idempotency_key = request.key()
 		var pause := _backoff(_client.delay, count, 5.0, error)
 		var again := error.is_retryable() if request.is_repeatable() else error.status == 429
-		if not again or count + 1 == tries or clock() + pause >= end:
+		if not again or count + 1 == tries or clock() + pause >= end or _is_dropped(request):
 			break
 		await _sleep(pause)
 	return response
@@ -109,16 +111,21 @@ func send(request: Request) -> LaurelResponse:
 
 ## Follows server-sent events until the stream is stopped or refused.
 func watch(path: String, stream: LaurelLive) -> void:
-	var request := Request.new("GET", path)
-	request.stream = stream
 	# Lets the caller connect the signals.
 	await next_frame()
 	while _is_wanted(stream):
-		var error := (await _attempt(request, clock() + SILENCE_SECONDS_MAX)).error
+		var error := await listen(path, stream)
 		if _is_wanted(stream):
 			stream._report(error)
 		if _is_wanted(stream):
 			await back_off(stream._failures - 1, error)
+
+
+## Passes on the events of one connection, and returns why it ended.
+func listen(path: String, stream: LaurelLive) -> LaurelError:
+	var request := Request.new("GET", path)
+	request.stream = stream
+	return (await _attempt(request, clock() + SILENCE_SECONDS_MAX)).error
 
 
 ## The pause between the attempts of a stream or the queue.
@@ -143,7 +150,8 @@ func _sleep(seconds: float) -> void:
 
 
 func _backoff(delay: float, count: int, longest: float, error: LaurelError) -> float:
-	return error.retry_after + _random.randf() * minf(longest, delay * (1 << mini(count, 30)))
+	var asked := error.retry_after if error else 0
+	return asked + _random.randf() * minf(longest, delay * (1 << mini(count, 30)))
 
 
 # Sends a request, and once more with a new token if the server refuses the old one.
@@ -176,7 +184,7 @@ func _exchange(request: Request, credential: String, end: float) -> LaurelRespon
 	var http := _connection(url)
 	var path := url.get_string(4) + request.path
 	var transport := Transport.new(http, request.method, path, headers, request.body)
-	while request.stream == null or _is_wanted(request.stream):
+	while not _is_dropped(request):
 		transport.advance()
 		if request.stream and _is_event_stream(transport) and transport.body:
 			end = clock() + SILENCE_SECONDS_MAX
@@ -227,6 +235,11 @@ func _headers(request: Request, credential: String) -> Dictionary:
 
 func _is_wanted(stream: LaurelLive) -> bool:
 	return not stream.is_stopped and not is_closed
+
+
+func _is_dropped(request: Request) -> bool:
+	var live := request.stream if request.stream else request.poller
+	return live != null and not _is_wanted(live)
 
 
 func _is_event_stream(transport: Transport) -> bool:

@@ -252,6 +252,17 @@ class Warnings(MailTest):
         self.check_budgets()
         self.assertRegex(self.box.take(OWNER, "100% of a plan limit").text, "1 of 1 entries.*are refused")
 
+    def test_they_hear_where_devices_stop_and_what_to_do(self) -> None:
+        self.administer("POST", "/plans", id="tiny", name="Tiny", quota={"entries": 10})
+        self.administer("PUT", "/tenants/default/plan", plan="tiny")
+        self.ask("POST", "/v1/leaderboards", {"id": "race"})
+        self.ask("POST", "/v1/scores/update", {"updates": [{"leaderboard": "race", "user": user, "score": 1} for user in "abcdefghi"]})
+        self.check_budgets()
+        visitor = Visitor(self.ports["admin"])
+        visitor.post("/sign-in", token=(self.folder / "laurel-data/operator.key").read_text().strip())
+        self.assertRegex(visitor.get("/p/default/plan").text, "(?s)devices stop at 90%.*To make room.*ask the operator")
+        self.assertRegex(self.box.take(OWNER, "90% of a plan limit").text, "new entries are refused.*Delete some data")
+
     def test_they_hear_of_a_paused_webhook(self) -> None:
         class Gone(http.server.BaseHTTPRequestHandler):
             def do_POST(self) -> None:

@@ -11,6 +11,7 @@ from restartable import JSON, NodeTest
 from stage import PATIENCE, SIGNING_KEYS, Document, eventually, token
 
 TRACK = {"name": "track", "of": "run"}
+DAILY: Document = {"name": "day", "every": "day"}
 CLASSROOM = 100
 
 
@@ -136,3 +137,65 @@ class StorageShares(NodeTest):
         transfer = f"POST /players/{guest['user']}/transfer-codes"
         self.assertEqual(self.send(1, guest["token"], transfer)["code"], "plan_limit")
         self.assertNotIn("detail", self.send(CLASSROOM, guest["token"], transfer))
+
+
+class Copies(NodeTest):
+    """Snapshots and replays add entries that no score has asked for."""
+
+    def setUp(self) -> None:
+        self.project = name = f"game-{next(StorageShares.numbers)}"
+        self.node.administer("POST", "/plans", {"id": name, "name": name, "quota": {"entries": 35}})
+        self.node.administer("POST", "/tenants", {"id": name, "name": name, "plan": name})
+        self.node.administer("POST", f"/tenants/{name}/projects", {"id": name, "name": name, "environment": "test"})
+        self.node.key = self.node.make_key(name, "read", "write", "admin")
+        self.points = itertools.count()
+
+    def play(self, days: int) -> None:
+        for _ in range(days):
+            for user in "abcdefghij":
+                self.assertNotIn("code", self.submit("xp", user, next(self.points)))
+            self.node.on("xp", "POST /clock", seconds=86400)
+
+    def entries(self) -> int:
+        return int(self.node.administer("GET", f"/projects/{self.project}/usage", {})["now"]["entries"])
+
+    def begin_replay(self, windows: list[Document]) -> None:
+        self.replay = "/replays/" + self.node.on("xp", "POST /replays", {"windows": windows})["id"]
+        self.reach("ready")
+
+    def reach(self, state: str) -> str:
+        """Returns the replay's problem."""
+        eventually(lambda: self.node.on("xp", f"GET {self.replay}")["state"] == state)
+        return str(self.node.on("xp", f"GET {self.replay}")["problem"])
+
+    def test_snapshots_pause_above_the_plan_until_fewer_are_kept(self) -> None:
+        self.create("xp", windows=[DAILY | {"snapshots": 100}])
+        self.play(6)
+        self.assertEqual(self.entries(), 40)
+        self.assertNotIn("code", self.node.on("xp", "PATCH", {"windows": [DAILY | {"snapshots": 1}]}))
+        self.play(1)
+        self.node.restart(orderly=False)
+        self.assertEqual((self.entries(), self.scores("xp", window="day", season="previous")), (20, self.scores("xp")))
+
+    def test_an_adoption_must_fit(self) -> None:
+        self.create("xp")
+        self.play(3)
+        self.begin_replay([DAILY])
+        self.node.on("xp", f"POST {self.replay}/adopt")
+        self.assertIn("plan's 35 entries", self.reach("failed"))
+        self.assertEqual(self.entries(), 10)
+
+    def test_a_draft_ends_when_it_outgrows_the_plan(self) -> None:
+        self.create("xp")
+        self.begin_replay([DAILY])
+        self.play(8)
+        self.assertIn("plan's 35 entries", self.reach("failed"))
+
+    def test_so_does_the_copy_for_an_undo(self) -> None:
+        self.create("xp", windows=[DAILY])
+        self.begin_replay([])
+        self.node.on("xp", f"POST {self.replay}/adopt")
+        self.reach("adopted")
+        self.play(8)
+        self.assertIn("outgrown the plan", self.reach("failed"))
+        self.assertEqual(self.entries(), 10)

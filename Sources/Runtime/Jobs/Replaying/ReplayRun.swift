@@ -129,8 +129,10 @@ struct ReplayRun {
             } else if let wanted = status.wanted {
                 guard let next = try await provide(wanted, status) else { return false }
                 status = next
+            } else if let next = try await replayer.service.perform(.advance, of: replay) {
+                status = next
             } else {
-                status = try await perform(.advance)
+                throw Failure(problem: "The replay's copy of the rankings is gone. It may have outgrown the plan.")
             }
             if !status.isReady { try await Task.sleep(for: begun.duration(to: .now) * Self.restFactor) }
         } while ContinuousClock.now < deadline && !Task.isCancelled
@@ -188,6 +190,7 @@ extension Refusal {
         switch self {
         case .unknownLeaderboard: "The leaderboard was deleted."
         case .invalidDefinition(let problems): problems.map(\.message).joined(separator: " ")
+        case .planLimit(let what, let limit): "The rankings would exceed the plan's \(limit) \(what)."
         default: ServiceError.refused(self).text
         }
     }

@@ -23,6 +23,11 @@ extension Drafts {
     package func advanceDraft(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
         let leaderboard = try shard.resident(key, at: record.time)
         guard let draft = leaderboard.draft else { return }
+        if leaderboard.isDraftOversized {
+            // A refusal fails the replay with its reason, but would leave an adopted one in place.
+            if !draft.state.isAdopted { try leaderboard.account?.require(leaderboard.draftGrowth) }
+            return try dropDraft(of: key, into: &record)
+        }
         guard let fill = draft.fill else { return try beginFill(of: leaderboard, into: &record) }
         if fill.horizon == nil { fill.setMark(mark(leaderboard, into: &record)) }
         let recount = Recount(leaderboard, draft, legacy: legacyDraft(of: leaderboard), at: record.time)

@@ -107,7 +107,8 @@ package struct Drafts {
         leaderboard.lastUse = max(now, shard.time)
         var status = DraftStatus(rules: leaderboard.definition.merging(draft.state.rules, since: draft.state.base))
         (status.isAdopted, status.usesHistory) = (draft.state.isAdopted, draft.state.usesHistory)
-        status.isReady = leaderboard.isDraftReady
+        // The job then calls `advanceDraft`, which ends an oversized draft.
+        status.isReady = leaderboard.isDraftReady && !leaderboard.isDraftOversized
         if status.isReady { draft.isInUse = false }
         status.conflict = leaderboard.conflict(with: draft)
         status.counts = draft.state.isFilled ? draft.state.counts : draft.fill?.counts ?? DraftCounts()
@@ -127,6 +128,7 @@ package struct Drafts {
         guard let draft = leaderboard.draft, draft.state.isAdopted != isAdopted, leaderboard.isDraftReady,
             leaderboard.conflict(with: draft) == nil, now < leaderboard.nextClosing ?? .never
         else { return }
+        if isAdopted { try leaderboard.account?.require(leaderboard.draftGrowth) }
         let current = leaderboard.definition
         var new = current.merging(draft.state.rules, since: draft.state.base)
         if current.expiry.idleDays == nil, new.expiry.idleDays != nil { new.expiry.idleSince = now.day }
@@ -214,6 +216,20 @@ extension Leaderboard {
     }
 
     var isDraftReady: Bool { draft?.state.isFilled == true && users(in: Note.staleUsers, limit: 1).isEmpty }
+
+    /// What an exchange adds to the project's holdings, apart from metadata.
+    var draftGrowth: Holdings {
+        var count = draftIndex(of: nil) == nil ? 0 : -allTime.count
+        for slot in exchangedSlots { count += (slot.isDraft ? 1 : -1) * (slot.board?.count ?? slot.entryCount) }
+        return Holdings(entries: count, storedBytes: count * rules.entryBytes)
+    }
+
+    /// Whether an exchange would add more than twice a hard plan. A draft isn't charged, but grows with its own windows.
+    var isDraftOversized: Bool {
+        guard let allowance = account?.allowance, allowance.isCapped else { return false }
+        let (growth, limits) = (draftGrowth, allowance.limits)
+        return growth.entries / 2 > limits.entriesMax ?? .max || growth.storedBytes / 2 > limits.storedBytesMax ?? .max
+    }
 
     /// Why the draft can't be exchanged.
     fileprivate func conflict(with draft: Draft) -> String? {

@@ -182,6 +182,14 @@ class InSQLite(unittest.TestCase):
         eventually(lambda: not is_accepted(next(users)) and self.trimmed())
         self.assertIn("trimmed", self.server.administer("GET /projects/newer/feed"))
 
+    def test_the_grace_period_applies_as_soon_as_a_project_is_over(self) -> None:
+        self.found("jump", stored_bytes=1000)
+        self.submit(["ann"])
+        self.sql("control", "DELETE FROM grace_period")
+        self.server.restart()
+        # Longer metadata isn't refused, like data that starts to count.
+        self.submit(["ann", "bob", "cid"], size=400)
+
     def count_until_refused(self, request: str, body: Document, *undoing: str) -> int:
         """`undoing` has the requests that end each new record."""
         for number in range(300):

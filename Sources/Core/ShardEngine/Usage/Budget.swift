@@ -14,6 +14,8 @@ package struct Budget: Hashable, Sendable {
         if let limit = limits.storedBytesMax, used.storedBytes > limit {
             self.limits.storedBytesMax = max(4 * limit, 100 << 20)
         }
+        // Limits are raised only once.
+        if self.limits != limits { self.limits.isInGrace = false }
     }
 }
 
@@ -112,9 +114,17 @@ extension UsageAccount {
             && holdings.storedBytes <= ceiling.storedBytes - storedBytes
     }
 
+    /// Older data starts to count in the middle of a step, long before the next budget arrives.
+    private func beginGraceIfOver() {
+        let used = charged.combined(with: allowance.elsewhere, +).combined(with: projectTotal, max)
+        let budget = Budget(allowance.limits, used: used)
+        if budget.limits != allowance.limits { allowance = Allowance(budget, own: charged) }
+    }
+
     /// Throws if the plan has no room for this growth. Anything that doesn't grow is allowed, even above the limit.
     func require(_ growth: Holdings) throws(Refusal) {
         let fits = admits(entries: max(0, growth.entries), storedBytes: max(0, growth.storedBytes))
+        if !fits, allowance.limits.isInGrace { beginGraceIfOver() }
         let ceiling = fits || tally?.isOutdated() != true ? ceiling : allowance.ceiling
         let (limits, holdings) = (allowance.limits, charged)
         if growth.leaderboards > 0, holdings.leaderboards > ceiling.leaderboards - growth.leaderboards {

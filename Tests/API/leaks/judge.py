@@ -21,6 +21,8 @@ FACTOR = 3
 OVERDRAFT = 10
 WARM_UP = 2
 ROUNDS = [24, 48, 96, 192, 384, 768]
+# A group's first round often still meets code that runs for the first time.
+GROUP_ROUNDS = [24, 24, 48, 96]
 # The sensitivity: bytes that a round and each of its repetitions may leave unpaid. Sleeping tasks cause the noise.
 NOISE_BYTES, TOLERANCE_BYTES = 2048, 16
 GROUP_SIZE = 10
@@ -95,7 +97,7 @@ class Judge:
         for trial in group:
             trial.repeat(tenant)
         self.repeat(group, tenant, WARM_UP)
-        counts, is_at_limit = ROUNDS[:None if len(group) == 1 else 3], False
+        counts, is_at_limit = ROUNDS if len(group) == 1 else GROUP_ROUNDS, False
         before, used_before = self.measure(group, tenant), tenant.usage()
         while counts:
             count, *counts = counts

@@ -43,7 +43,7 @@ SAME_AS = {
     "do=transfer-code": "createTransferCode", "do=retire": "retireDeviceKeys", "do=revoke": "admin revokeKey",
     "do=(add-login|remove-login|remove-origin|unpublish|share|allow)": "admin changeSettings", "do=withdraw": "admin revokeInvitation",
     "do=(resume|skip)": "admin resumeEndpoint", "do=retry": "admin retryDelivery", "do=retry-failed": "admin replayEvents",
-    "POST /deleted-projects": "admin undeleteProject",
+    "POST /deleted-projects": "admin undeleteProject", r"POST /p/\*/plan": "admin setBudgets",
 }
 # All jobs run before each measurement. These trials give them work.
 JOBS = {

@@ -80,8 +80,8 @@ class Repetition:
         self.known = self.public_values() if self.table is PUBLIC else self.admin_values()
 
     def run(self) -> None:
-        first = FIRST.get(self.name, [])
-        self.tenant.once((*first, self.field, self.user) if first else (), lambda: [self.send(name) for name in first])
+        for name in FIRST.get(self.name, []):
+            self.tenant.once((name, self.field, self.user), partial(self.send, name))
         operation = self.table[self.name]
         for name in [*BEFORE.get(self.name, []), self.name]:
             try:
@@ -216,7 +216,8 @@ def public_trials() -> Iterator[Trial]:
         for is_guest in [False] * (name not in GUEST_ONLY) + [True] * is_for_guests(operation):
             for field in SCORE_FIELDS.get(name, [""]):
                 title = name + f" with {field}" * bool(field) + " as a guest" * is_guest
-                yield Trial(title, partial(repeat, operation, is_guest, field), stores(operation))
+                # Waiting for the rate limit of exports takes hours, which a group would pay for.
+                yield Trial(title, partial(repeat, operation, is_guest, field), stores(operation) or name == "exportUser")
     yield Trial("a day of play", play_for_a_day, stores=True)
     for name in ("user", "unknown"):
         yield Trial(f"public page with {name}", partial(open_public_page, name), stores=False)

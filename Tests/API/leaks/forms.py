@@ -77,7 +77,7 @@ def submit(route: str, name: str, tenant: Tenant) -> None:
         if response.status < 400:
             return
         reason = " ".join(re.findall(r'role="alert">(.*?)</(?:p|div)>', response.text, re.DOTALL))
-        if is_limit := response.status == 403 or bool(re.search("(?i)at most|up to|too many|must be from 0 to", reason)):
+        if is_limit := response.status == 403 or bool(re.search("(?i)at most|up to|too many|must be from 0 to|one first", reason)):
             break
         del tenant.made[name]
     raise RefusedError(f"{response.status} {reason}", is_limit=is_limit)

@@ -101,31 +101,29 @@ class Judge:
         before, used_before = self.measure(group, tenant), tenant.usage()
         while counts:
             count, *counts = counts
-            is_refused = self.repeat(group, tenant, count)
+            self.repeat(group, tenant, count)
             after, used = self.measure(group, tenant), tenant.usage()
             result = Round(count, after - before, used - used_before if len(group) == 1 else Counter())
             if ONLY:
                 print(f"{group[0].name} (of {len(group)}) {result}", flush=True)
             if result.unpaid <= NOISE_BYTES + count * (TOLERANCE_BYTES + sum(trial.amount(ALLOWANCES) for trial in group)):
                 return self.neighbour_fault(group)
-            if not is_at_limit and len(group) == 1 and (is_refused or (count > ROUNDS[0] and self.skip_to_limit(tenant, result, used))):
+            if not is_at_limit and len(group) == 1 and (
+                    tenant.has_met_limit or (count > ROUNDS[0] and self.skip_to_limit(tenant, result, used))):
                 counts, is_at_limit = ROUNDS, True
             before, used_before = after, used
         return str(result) + " beyond its limit" * is_at_limit
 
-    def repeat(self, group: list[Trial], tenant: Tenant, count: int) -> bool:
-        """Returns whether a limit was reached."""
-        is_refused = False
+    def repeat(self, group: list[Trial], tenant: Tenant, count: int) -> None:
         for trial in group:
             for _ in range(count):
                 self.node.tick(1)
                 try:
                     trial.repeat(tenant)
                 except RefusedError as error:
-                    if not error.is_limit:
+                    if not error.is_limit and not tenant.has_met_limit:
                         raise
-                    is_refused = True
-        return is_refused
+                    tenant.has_met_limit = True
 
     def measure(self, group: list[Trial], tenant: Tenant) -> Counter[str]:
         if days := max(trial.amount(EXPIRING) for trial in group):

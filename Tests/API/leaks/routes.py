@@ -110,7 +110,7 @@ class Repetition:
                 response = accepted(self.ask(self.arguments(self.table[name]).plain(), secret))
                 break
             except RefusedError as error:
-                if error.is_limit or not attempts_left:
+                if error.is_limit or self.tenant.has_met_limit or not attempts_left:
                     raise
                 self.tenant.node.advance(5)
         if name in RESULTS:

@@ -35,7 +35,7 @@ class RefusedError(Exception):
 def accepted(response: Response) -> Response:
     """Batches and uploads report refusals inside a 200."""
     is_limit = any(f'"code":"{code}"' in response.text for code in ("plan_limit", "limit_reached"))
-    is_limit |= response.status == 409 and "at most" in response.text
+    is_limit |= response.status == 409 and ("at most" in response.text or "one first" in response.text)
     if response.status >= 400 or is_limit:
         raise RefusedError(str(response), is_limit=is_limit)
     return response
@@ -51,6 +51,8 @@ class Tenant(Project):
         node.administer("POST", f"/tenants/{self.id}/projects", {"id": self.id, "name": self.id, "environment": self.environment})
         self.key = self.make_key(*SCOPES)["key"]
         self.made: dict[object, Any] = {}
+        # From then on, a request may also fail because an earlier one was refused.
+        self.has_met_limit = False
 
     def once(self, name: object, make: Callable[[], Any]) -> Any:
         if name not in self.made:

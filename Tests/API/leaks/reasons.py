@@ -14,11 +14,13 @@ ALLOWANCES = {
     r"redis .* on a key|(removeEntry|eraseUser) with track.*": (200, "FeedBoards forgets beyond 4,096 leaderboards."),
     r"redis .* on (new keys|keys that stay)": (400, "KeyCache has a fixed size."),
     r"(createSession|linkAccount|signOutDevice|moderateSource|eraseUser).*": (600, "AccountCache has 65,536 entries."),
-    r"(setName|resetName|createTransferCode|r\w+DeviceKey|(un)?blockUser).*|.* do=rotate": (64, "RenameJournal has 4,096 steps."),
+    r"(setName|resetName|createTransferCode|r\w+DeviceKey|(un)?blockUser).*|.* do=(rotate|block)": (
+        128, "RenameJournal has 4,096 steps."),
     r"hideUserEverywhere|moderateSource|.*/player do=hide": (250, "A project has at most 10,000 bans."),
 }
 # Days after which the data must be gone. Until then it has a limit of its own.
 EXPIRING = {
+    r".* do=block": (2, "The form blocks for a time."),
     r"(submit|upload).* with key.*": (2, "Idempotency keys and the progress of uploads."),
     r"admin (inviteMember|revokeInvitation)|.* do=invite|POST /(sign-up|forgot)": (42, "Links, and the IDs of sent mail."),
 }

@@ -103,6 +103,21 @@ class StorageShares(NodeTest):
         self.assertTrue(self.play(1, lap("p0", 0, score=2, metadata={"car": "red"}))["accepted"])
         self.fill(range(180, 190))
 
+    def test_empty_backfilled_seasons_are_limited(self) -> None:
+        self.game(stored_bytes=4 << 20)
+        self.create("past", dimensions=[TRACK], windows=[DAILY | {"name": f"day{number}"} for number in range(8)])
+
+        def backfill(track: int) -> Document:
+            # The first score keeps the track in use, and opens running seasons.
+            self.assertNotIn("code", self.submit("past", "ann", 1, dimensions={"track": str(track)}))
+            scores = [lap("bob", track, leaderboard="past", at=f"2020-{month:02}-{day:02}T00:00:00Z")
+                      for month in range(1, 13) for day in range(1, 29)]
+            last = self.node.ask("POST", "/v1/scores/update", {"updates": scores})["results"][-1]
+            self.node.on("past", "DELETE /entries/bob")
+            return dict(last)
+
+        self.assertEqual([backfill(track).get("code") for track in range(3)], [None, "plan_limit", "plan_limit"])
+
     def test_a_player_without_room_for_attachments_still_scores(self) -> None:
         self.game(stored_bytes=4 << 20)
         count = self.until_refused(lambda n: self.play(1, lap("ann", n, 4096)), "limit_reached", "attachments a day from one player")

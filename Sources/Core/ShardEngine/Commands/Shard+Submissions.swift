@@ -214,6 +214,36 @@ extension Shard {
         }
         if !leaderboard.kind.isPart { try quotas.requireBudget(for: operation, in: leaderboard) }
         if leaderboard.form.hasParts { try requireParts(for: operation, of: leaderboard) }
+        if operation.at != now { try requireBudget(forSeasonsOf: operation, in: leaderboard, at: now) }
+    }
+
+    /// A season takes up to 4 KiB even without entries. The calendar bounds their number, except for backfills and test
+    /// clocks, so a hard plan limits those.
+    @inline(never)
+    private func requireBudget(forSeasonsOf operation: SubmissionOperation, in whole: Leaderboard, at time: Timestamp)
+        throws(Refusal)
+    {
+        guard !whole.form.definition.windows.isEmpty, let account = whole.account, account.allowance.isCapped,
+            let bytes = account.allowance.limits.storedBytesMax
+        else { return }
+        let now = whole.time(at: time)
+        let parts = whole.parts(of: operation.attributes).map { number(of: $0, in: whole).map(residentLeaderboard) }
+        let opensSeason = whole.form.definition.windows.contains { window in
+            let at = window.snapshotsKept == nil ? operation.at : now
+            func lacksSeason(_ board: Leaderboard?) -> Bool { board?.index(ofSeasonAt: at, window: window.name) == nil }
+            guard operation.lateSeason(of: window.name) == nil,
+                lacksSeason(whole) || parts.contains(where: lacksSeason),
+                let season = whole.season(of: window, at: at)
+            else { return false }
+            return now != time || window.isFinal(season, at: now)
+        }
+        guard opensSeason else { return }
+        var count = whole.seasons.count
+        for number in partNumbers(of: whole) {
+            if case .resident(let part)? = leaderboards[number] { count += part.seasons.count }
+        }
+        let limit = max(bytes / 4096, LeaderboardDefinition.windowCountMax * WindowDefinition.openSeasonCountMax)
+        if count >= limit { throw .planLimit(what: "seasons of a leaderboard and its run values", limit: limit) }
     }
 
     /// Throws what `play` or `admit` would.

@@ -1,3 +1,5 @@
+import ShardModel
+
 @testable import ShardEngine
 
 /// Every component joins the suite by conforming.

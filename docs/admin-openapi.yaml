@@ -1621,7 +1621,7 @@ components:
       required: [requests, scores, bytes, refused, last_at]
       properties:
         user: {type: string, description: Only for players.}
-        address: {type: string, description: "Only for addresses. With IPv6, a /64."}
+        address: {type: string, description: "Only for addresses. With IPv6, a /48."}
         requests: {type: integer}
         scores: {type: integer, description: Without the refused ones.}
         bytes: {type: integer, description: Of their metadata and attachments.}

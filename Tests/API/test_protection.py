@@ -129,6 +129,14 @@ class Protection(unittest.TestCase):
         for verb, code, status in (("deny", 0, 403), ("allow", 0, 200), ("allow", 3, 200)):
             self.assertEqual((self.laurel("protection", verb, self.game, FLOODER).returncode, statuses()), (code, {status}))
 
+    def test_a_denied_address_loses_its_public_streams(self) -> None:
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port(), PATIENCE, (FLOODER, 0))) as client:
+            client.request("GET", f"/b/{self.game}/live")
+            stream = client.getresponse()
+            self.admin("PATCH", "settings", {"denied_addresses": [FLOODER]})
+            stage.eventually(lambda: self.report("addresses", "refused") != [[0]])
+            self.assertIn(b"entries", stream.read())
+
     def test_the_form_changes_only_what_was_typed(self) -> None:
         before = self.admin("PATCH", "settings", {"key_rate": {"requests": 700, "seconds": 90, "burst": 30}})["settings"]
         for field, text in (("user_rate", "often"), ("user_rate", "1 per 2 days"), ("user_rate", "0 per day"), ("rate", "51 per second")):

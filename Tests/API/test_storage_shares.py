@@ -122,6 +122,7 @@ class StorageShares(NodeTest):
         self.game(stored_bytes=4 << 20)
         count = self.until_refused(lambda n: self.play(1, lap("ann", n, 4096)), "limit_reached", "attachments a day from one player")
         self.assertTrue(200 <= count < 256, count)
+        self.assertRegex(self.play(1, lap("ann", count, 4096))["detail"], r"At most \d\d000 new bytes")
         self.assertNotIn("code", self.play(1, lap("ann", count)))
         self.assertNotIn("code", self.play(1, lap("ann", 0, 4096, score=2)))
         # Replacing a ghost adds nothing.

@@ -25,16 +25,16 @@ struct TrafficTests {
         #expect(counts.count { 2400...2500 ~= $0 } == 5 && counts.count { $0 == 1 } == 123)
     }
 
-    @Test("An IPv6 network is one address, reasons are bounded, and all is forgotten within an hour")
+    @Test("An IPv6 site is one address, reasons are bounded, and all is forgotten within an hour")
     func expiry() throws {
         let traffic = RecentTraffic()
         for host: UInt64 in 1...60 {
-            traffic.add(one, player: [1], address: IPAddress(high: 0x2001_0DB8 << 32, low: host), at: start)
+            traffic.add(one, player: [1], address: IPAddress(high: 0x2001_0DB8 << 32 | host, low: host), at: start)
             traffic.add(TrafficReport.Reason(code: "rate_limited", detail: "\(host)", count: 1, lastAt: start))
         }
         for minute: Int64 in 1...30 { traffic.expire(at: Timestamp(seconds: 60 * minute)) }
         let report = try TrafficReport.decode(traffic.report.encoded)
-        #expect(report.addresses.map(\.name) == [Array("2001:db8::/64".utf8)])
+        #expect(report.addresses.map(\.name) == [Array("2001:db8::/48".utf8)])
         #expect(report.players.map(\.counts.requests) == [60] && report.refusals.count == 50)
         for minute: Int64 in 31...60 { traffic.expire(at: Timestamp(seconds: 60 * minute)) }
         #expect(traffic.report.encoded == TrafficReport().encoded)

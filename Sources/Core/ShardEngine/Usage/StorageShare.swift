@@ -181,9 +181,11 @@ extension Quotas {
 
 extension GrowthLedger.Bound {
     fileprivate func refusal(_ make: (String, Int) -> Refusal, _ what: String) -> Refusal {
-        switch self {
-        case .player(let limit): make("new \(what) a day from one player", limit)
-        case .address(let limit): make("new \(what) a day from one address", limit)
+        // A share changes with each score, and the traffic report has a row for each figure.
+        func twoDigits(_ count: Int) -> Int { count < 100 ? count : 10 * twoDigits(count / 10) }
+        return switch self {
+        case .player(let limit): make("new \(what) a day from one player", twoDigits(limit))
+        case .address(let limit): make("new \(what) a day from one address", twoDigits(limit))
         case .devices(let limit): make("\(what) without a secret key", limit)
         }
     }

@@ -141,7 +141,9 @@ extension Gatekeeper {
         let share = MonthShare.allowed(of: limit, used: month.count(at: now), elapsed: elapsed)
         if use.fits(share) { return nil }
         let isPlayer = use.player > share.player
-        let count = Int(isPlayer ? share.player : share.address)
+        var count = Int(isPlayer ? share.player : share.address)
+        // The share changes with each request, and the traffic report has a row for each figure.
+        if count > 1000 { count -= count % 1000 }
         return .rateLimited(
             RateFigures(
                 subject: isPlayer ? .user : .address,

@@ -36,11 +36,10 @@ extension Gatekeeper {
     package func admitVisit(to id: ProjectID, from address: IPAddress?) throws(VisitRefusal) {
         guard let project = directory.project(id) else { return }
         project.state.recent.add(TrafficReport.Counts(requests: 1), player: nil, address: address, at: clock.now())
-        if let address, project.addresses.deny(address) { throw refuseVisit(to: id, from: address, isDenied: true) }
         try chargeVisit(1, "views", to: id, from: address) { min(max(10 * $0, 500), 50_000) }
     }
 
-    /// Charges for a public page that isn't cached.
+    /// Charges for a public page that isn't cached. With no units, it only refuses a denied address.
     package func admitRendering(units: Int, in id: ProjectID, for address: IPAddress?) throws(VisitRefusal) {
         try chargeVisit(units, "renderings", to: id, from: address) { min(max($0, 50), 500) }
     }
@@ -58,7 +57,9 @@ extension Gatekeeper {
     private func chargeVisit(
         _ cost: Int, _ kind: String, to id: ProjectID, from address: IPAddress?, perSecond: (Int) -> Int
     ) throws(VisitRefusal) {
-        guard let plan = directory.quota(of: id)?.rate, plan.isValid else { return }
+        guard let project = directory.project(id) else { return }
+        if let address, project.addresses.deny(address) { throw refuseVisit(to: id, from: address, isDenied: true) }
+        guard cost > 0, let plan = project.quota.rate, plan.isValid else { return }
         let (rate, name, now) = (perSecond(plan.requests / plan.seconds), "\(id.text) \(kind)", clock.uptime())
         guard let whole = Rate(requests: rate, seconds: 1, burst: 2 * Self.floodCount * rate).limit,
             let share = Rate(requests: rate, seconds: Self.floodCount, burst: rate).limit

@@ -60,7 +60,7 @@ struct HeavyCallers: Sendable {
             switch name {
             case nil: return nil
             case .player(let id): bytes = id
-            case .address(let address): bytes = Array((address.description + (address.isV4 ? "" : "/64")).utf8)
+            case .address(let address): bytes = Array((address.description + (address.isV4 ? "" : "/48")).utf8)
             }
             return TrafficReport.Row(name: bytes, counts: place.counts, lastAt: place.lastAt)
         }

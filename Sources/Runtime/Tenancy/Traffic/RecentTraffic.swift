@@ -31,7 +31,9 @@ final class RecentTraffic: Sendable {
     func add(_ counts: TrafficReport.Counts, player: [UInt8]?, address: IPAddress?, at now: Timestamp) {
         state.withLock { state in
             if let player { state.current.players.add(counts, for: .player(player), at: now) }
-            if let address { state.current.addresses.add(counts, for: .address(address.limited), at: now) }
+            guard let address else { return }
+            let site = address.isV4 ? address : IPAddress(high: address.high & ~0xFFFF, low: 0)
+            state.current.addresses.add(counts, for: .address(site), at: now)
         }
     }
 

@@ -50,8 +50,9 @@ extension GatewayResponder {
         var visitor = LiveBoards.Visitor(
             project: ranking.key.project, address: context.client?.limited.description,
             countMax: gatekeeper.streamCountMax(of: ranking.project), user: user, lastEvent: nil,
-            mayStay: {
+            mayStay: { [gatekeeper, address = context.client] in
                 do {
+                    try gatekeeper.admitRendering(units: 0, in: ranking.project, for: address)
                     let present = try await site.ranking(of: slug)
                     return present?.key == ranking.key && present?.window == ranking.window
                         && present?.dimension == ranking.dimension
@@ -59,7 +60,7 @@ extension GatewayResponder {
                     return false
                 } catch {
                     // An outage sends nobody away.
-                    return true
+                    return !(error is VisitRefusal)
                 }
             })
         visitor.hasShare = gatekeeper.sharesStreams(of: ranking.project)

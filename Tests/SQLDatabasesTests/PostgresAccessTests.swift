@@ -57,6 +57,18 @@ struct PostgresAccessTests {
         #expect(!"\(error)".contains(wrong))
     }
 
+    @Test func `A connection keeps a limited number of prepared statements`() async throws {
+        let server = try await TestServer.shared.value
+        let connection = try PostgresConnection(try server.configuration(database: "postgres"))
+        try connection.define("BEGIN READ ONLY")
+        for number in Array(Int64(0)..<2100) + [0] {
+            var row = try connection.run("SELECT CAST(\(number) AS BIGINT)")[0]
+            #expect(try row.integer() == number)
+        }
+        var count = try connection.run("SELECT count(*) FROM pg_prepared_statements")[0]
+        #expect(try count.integer() <= 2048)
+    }
+
     @Test func `A database of another encoding is refused`() async throws {
         let server = try await TestServer.shared.value
         let connection = try PostgresConnection(try server.configuration(database: "postgres"))

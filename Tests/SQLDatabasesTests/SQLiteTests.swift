@@ -25,6 +25,16 @@ struct SQLiteTests {
         withExtendedLifetime(directory) {}
     }
 
+    @Test func `A connection keeps a limited number of prepared statements`() throws {
+        let connection = try SQLiteConnection(path: ":memory:", patienceSeconds: 1)
+        for number in Array(Int64(0)..<2100) + [0] {
+            var row = try connection.run("SELECT \(number)")[0]
+            #expect(try row.integer() == number)
+        }
+        var count = try connection.run("SELECT count(*) FROM sqlite_stmt")[0]
+        #expect(try count.integer() <= 2048)
+    }
+
     @Test func `A commit is synced before it returns, and foreign keys are checked`() async throws {
         try await place().place.with { database in
             let settings = try await database.write { (connection) throws(SQLError) in

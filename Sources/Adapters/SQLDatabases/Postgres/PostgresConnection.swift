@@ -5,8 +5,11 @@ private import Glibc
 ///
 /// Used only on the thread of its session.
 @safe final class PostgresConnection: SQLConnection {
+    /// Each volume of the history has statements of its own, so new ones never stop coming.
+    private static let preparedCountMax = 2048
+
     private let handle: OpaquePointer
-    /// Names of prepared statements, by their text. Bounded by the number of statements in the store.
+    /// Names of prepared statements, by their text.
     private var prepared: [String: String] = [:]
     private var patience: Duration
     /// The connection can't be used any more.
@@ -109,6 +112,10 @@ private import Glibc
 
     private func preparedName(_ statement: String) throws(SQLError) -> String {
         if let name = prepared[statement] { return name }
+        if prepared.count >= Self.preparedCountMax {
+            try define("DEALLOCATE ALL")
+            prepared.removeAll()
+        }
         let name = "s\(prepared.count)"
         _ = try answer { unsafe PQsendPrepare(handle, name, statement, 0, nil) }
         prepared[statement] = name

@@ -2,8 +2,11 @@ internal import CSQLite
 
 /// An open database file. Used only on the thread of its session.
 @safe final class SQLiteConnection: SQLConnection {
+    /// Each volume of the history has statements of its own, so new ones never stop coming.
+    private static let preparedCountMax = 2048
+
     private let handle: OpaquePointer
-    /// Prepared statements, by their text. Bounded by the number of statements in the store.
+    /// Prepared statements, by their text.
     private var prepared: [String: OpaquePointer] = unsafe [:]
 
     /// - Parameter patienceSeconds: how long a statement waits for another process
@@ -113,8 +116,13 @@ internal import CSQLite
         }
     }
 
+    /// The result is valid until the next call.
     func preparedStatement(_ text: String) throws(SQLError) -> OpaquePointer {
         if let statement = unsafe prepared[text] { return unsafe statement }
+        if unsafe prepared.count >= Self.preparedCountMax {
+            unsafe prepared.values.forEach { unsafe sqlite3_finalize($0) }
+            unsafe prepared.removeAll()
+        }
         var made: OpaquePointer?
         let flags = UInt32(SQLITE_PREPARE_PERSISTENT)
         guard unsafe sqlite3_prepare_v3(handle, text, -1, flags, &made, nil) == SQLITE_OK, let made = unsafe made else {

@@ -128,7 +128,7 @@ extension RequestContext {
         if case .member(let id, _, _) = state.administrator {
             state.email = try await admin.member(id, call).email
         }
-        state.menu = try await menu(mayLag: path.count > 1)
+        state.menu = try await menu()
         if path.isEmpty {
             if let first = state.menu.items.first { return .redirect(to: "/p/\(first.id.text)") }
             let deleted = try await DeletedProjectsPage(self).listing
@@ -150,12 +150,14 @@ extension RequestContext {
         return try await isChange ? submit(match) : show(match)
     }
 
-    /// The node's copy needs no decoding, but may lack a project that another node has just created.
-    private func menu(mayLag: Bool) async throws -> AdminPage<Project> {
-        guard mayLag, let directory = admin.hooks.directory else {
+    /// The operator has all projects, so they come from the node's copy. If that can't be refreshed, the database says why.
+    private func menu() async throws -> AdminPage<Project> {
+        guard state.administrator == .operator, let directory = admin.hooks.directory,
+            (try? await directory.refresh()) != nil
+        else {
             return try await projects(of: nil, limit: Self.menuCount)
         }
-        let first = directory.firstProjects(of: try state.administrator.scope(nil), count: Self.menuCount + 1)
+        let first = directory.firstProjects(of: nil, count: Self.menuCount + 1)
         return AdminPage(first, limit: Self.menuCount) { $0.id.text }
     }
 

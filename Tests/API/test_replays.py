@@ -210,6 +210,29 @@ class WithHistory(ReplayTest):
         self.switch("struck", "undo")
         self.assertEqual([self.scores("struck"), self.scores("struck", **FIRST)], [{"ann": 903}] * 2)
 
+    def test_undo_returns_expired_players_to_a_closed_season_after_strikes(self) -> None:
+        self.create("idle", **DAYS, **by("sum"), expire={"idle_days": 1})
+        self.play("idle", ann=[200, 200], bob=[300])
+        self.next_day("idle")
+        self.play("idle", ann=[1], bob=[1])
+        self.replay("idle", **by("best", max=100))
+        self.next_day("idle")
+        self.next_day("idle")
+        self.assertEqual([self.scores("idle"), self.scores("idle", **FIRST)], [{}, {}])
+
+        def strike(method: str, user: str) -> None:
+            scores = eventually(lambda: [one for one in self.node.on("idle", f"GET /scores/{user}")["scores"] if one["score"] > 100])
+            self.assertNotIn("code", self.node.on("idle", f"{method} /strikes/{scores[0]['id']}", user=user))
+
+        strike("PUT", "ann")
+        strike("PUT", "bob")
+        self.switch("idle", "undo")
+        self.assertEqual([self.scores("idle"), self.scores("idle", **FIRST)], [{}, {"ann": 200}])
+        self.switch("idle", "adopt")
+        strike("DELETE", "bob")
+        self.switch("idle", "undo")
+        self.assertEqual([self.scores("idle"), self.scores("idle", **FIRST)], [{}, {"ann": 200, "bob": 300}])
+
     def test_a_season_opened_by_a_restored_score_gets_the_new_rules(self) -> None:
         self.create("restored", now=DAYS["now"], **by("sum"))
         self.play("restored", ann=[1])

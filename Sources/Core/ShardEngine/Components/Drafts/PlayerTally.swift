@@ -77,12 +77,15 @@ struct PlayerTally {
     private mutating func leave(at event: ReplayedEvent, _ recount: Recount) {
         let hasOwnTime = event.kind != .score && event.at != event.arrivedAt
         let time = hasOwnTime ? event.at : recount.leaderboard.time(at: event.arrivedAt)
+        // A test clock may have moved since the event.
+        let isTimeKnown = event.kind == .departure && (hasOwnTime || time == event.arrivedAt)
         for (name, ranking) in rankings {
             if ranking.isImported, event.order <= recount.draft.state.importedOrder { continue }
             if event.kind == .score, rankings[nil]?.witness == nil { continue }
             if event.kind == .removal || ranking.own.map({ !$0.window.isFinal($0.season, at: time) }) == true {
                 rankings[name] = nil
             } else if ranking.own == nil {
+                if isTimeKnown, let name, recount.leaderboard.wasSealed(name, at: time) { continue }
                 rankings[name]?.mayHaveLeft = true
             }
         }
@@ -114,6 +117,13 @@ extension PlayerTally.Ranking {
         guard isImported else { return false }
         if event.order <= state.importedOrder { return true }
         return order == 0 && event.at == event.arrivedAt && entry.map { event.at <= $0.at } == true
+    }
+}
+
+extension Leaderboard {
+    fileprivate func wasSealed(_ name: SeasonName, at time: Timestamp) -> Bool {
+        guard let slot = index(ofSeason: name.id, window: name.window).map({ seasons[$0] }) else { return false }
+        return slot.isClosed && closing(of: slot) <= time
     }
 }
 

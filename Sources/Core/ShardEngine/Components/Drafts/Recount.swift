@@ -119,7 +119,8 @@ struct Recount {
         let keepsEntries = pair.real.scoring.hasSameEntries(as: pair.new.scoring)
         if keepsEntries, !tally.regainsScores, !counted.isImported { return row }
         if !keepsEntries, !draft.state.isFilled, legacy == nil { row.model = nil }
-        if counted.mayHaveLeft, real == nil { return row }
+        // A player leaves both sides at once, so an entry on either shows that they have stayed.
+        if counted.mayHaveLeft, real == nil, !pair.isClosed || pair.new.board.slot(of: member) == nil { return row }
         guard counted.isImported || counted.accounts(for: real) else {
             guard let real else { return row }
             carriedCount += 1

@@ -1,5 +1,7 @@
 """Steps of guests and logins, who play on the same leaderboards as everybody else: sign-in, links, transfers and support."""
 
+from random import Random
+
 from guests import id_token
 from stage import Document
 
@@ -25,9 +27,9 @@ class GuestSteps(ErasureSteps):
         # The game's server can submit for a login that has never signed in.
         self.users += LOGINS[:self.seed % 4 == 3]
 
-    def some_device(self) -> Device:
+    def some_device(self, chance: Random | None = None) -> Device:
         devices = [device for device in self.accounts.devices if device.user not in self.newcomers]
-        return self.chance.choices(devices, [1 if device.has_ended else 4 for device in devices])[0]
+        return (chance or self.chance).choices(devices, [1 if device.has_ended else 4 for device in devices])[0]
 
     def refusal(self, device: Device, *, for_guests: bool = False) -> Document:
         if not self.accounts.accepts(device):
@@ -188,19 +190,20 @@ class GuestSteps(ErasureSteps):
 
     def block(self) -> None:
         """Blocks a player or all guests, tries a request, and ends the block."""
-        accounts, device = self.accounts, self.some_device()
+        self.step = "block"
+        accounts, device = self.accounts, self.some_device(self.blocking)
         user, source = device.user, f"/v1/players/{device.user}/source"
         guests = sorted(accounts.with_source) if user in accounts.with_source else []
         self.compare(source, {"users": sorted(each["user"] for each in self.ask(f"GET {source}")["guests"])}, {"users": guests})
-        by_source = bool(guests) and self.chance.random() < 0.5
+        by_source = bool(guests) and self.blocking.random() < 0.5
         for action, method in [("block", "PUT"), ("unblock", "DELETE")]:
             if by_source:
                 self.check(f"POST {source}", dict, {"action": action})
             else:
-                self.check(f"{method} /v1/blocked/{self.chance.choice([user, *accounts.logins(user)])}", dict)
+                self.check(f"{method} /v1/blocked/{self.blocking.choice([user, *accounts.logins(user)])}", dict)
             self.audited[f"player.{action}"] += len(guests) if by_source else 1
             if action == "block" and accounts.accepts(device):
-                request = self.chance.choice(["GET /top", f"DELETE /v1/users/{user}", f"POST /v1/players/{user}/transfer-codes"])
+                request = self.blocking.choice(["GET /top", f"DELETE /v1/users/{user}", f"POST /v1/players/{user}/transfer-codes"])
                 self.check(request, lambda: {"code": "player_blocked"}, key=device.token)
         self.check(f"PUT /v1/blocked/outcast-{len(accounts.outcasts)}", dict)
         accounts.outcasts.add(f"outcast-{len(accounts.outcasts)}")

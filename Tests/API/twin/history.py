@@ -24,7 +24,7 @@ REWRITES = {"strike", "strike_suspect", "replay", "retry_exchange"}
 LITERAL = ERASURES | BANS | {"export", "link", "read_as_player"}
 # These change no leaderboard.
 UNRANKED = {"read_ranking", "read_rewards", "read_standing", "read_groups", "read_as_player", "log_in", "renew", "offer_code",
-            "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "block", "rename_many"}
+            "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "rename_many"}
 # These can change both leaderboards.
 PROJECT_WIDE = ERASURES | LISTS | {"wait", "end_season", "ban", "ban_by_login", "ban_suspect", "link", "link_during_ban"}
 # These can change the leader more than once.
@@ -74,13 +74,15 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, 
                 self.choose_subject()
                 self.take(self.extras.choices(list(extra), list(extra.values()))[0])
                 self.choose_subject()
+            if self.features >= {"guests", "support"} and self.blocking.random() < 0.02:
+                self.block()
 
     def extra_weights(self) -> dict[Step, float]:
         """How often each of these steps comes for 100 others."""
         optional: dict[str, dict[Step, float]] = {
             "guests": {self.log_in: 1.5, self.renew: 2, self.link: 4, self.offer_code: 1.5, self.redeem_code: 2, self.read_as_player: 1,
                        self.erase_self: 1.5, self.unlink: 0.4, self.ban_by_login: 2},
-            "guests support": {self.issue_code: 0.7, self.sign_out: 1, self.change_device_keys: 1, self.block: 0.7},
+            "guests support": {self.issue_code: 0.7, self.sign_out: 1, self.change_device_keys: 1},
             "guests concurrency": {self.redeem_twice: 0.4, self.link_during_ban: 0.7, self.submit_during_erasure: 0.7},
             "concurrency": {self.submit_twice: 1, self.claim_twice: 1, self.submit_during_ban: 0.3},
             "uploads": {self.upload: 1.5, self.submit_batch: 0.5, self.rename_many: 0.5},

@@ -58,6 +58,8 @@ class Session:
         self.features = {name for name in FEATURES if self.chance.random() < 0.7} - without
         self.extras = Random(f"extras {seed}")
         self.features |= {name for name in EXTRA_FEATURES if self.extras.random() < 0.7} - without
+        self.blocking = Random(f"blocks {seed}")
+        """Chooses blocks, so that they don't affect the other steps."""
         self.history = self.chance.choice(["all", "all", "all", "changes", "changes", "none"])
         self.users = USERS[:self.chance.choice([4, 6, 8])]
         self.project, self.now, self.name, self.user = f"seed-{seed}", START, "race", "ann"

@@ -4,6 +4,7 @@ LEAKS_ONLY='submitScores with clan' runs the trials that match this pattern, and
 """
 
 import contextlib
+import os
 import re
 import tempfile
 import unittest
@@ -31,6 +32,10 @@ class Leaks(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls) -> None:
+        # A node has an event loop for each core, and each allocates a megabyte for its first connection.
+        cores = os.sched_getaffinity(0)
+        cls.addClassCleanup(os.sched_setaffinity, 0, cores)
+        os.sched_setaffinity(0, sorted(cores)[-2:])
         cls.library = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="laurel-probe-")), "probe.so")
         run("cc", "-O2", "-Wall", "-Werror", "-shared", "-fPIC", "-o", cls.library, Path(__file__).with_name("leaks") / "probe.c")
         cls.relay = cls.enterClassContext(MailServer("none")).settings["smtp"]
@@ -78,7 +83,7 @@ class Leaks(unittest.TestCase):
         holders: dict[str, Tenant] = {}
         trials = [Trial("rows", add_plan, True), Trial("lock", monopolise, True), Trial("values", store_elsewhere, False),
                   Trial("sound", lambda tenant: tenant.require("GET", "/v1/leaderboards"), False)]
-        with mock.patch("leaks.judge.ONLY", None):
+        with mock.patch.multiple("leaks.judge", ONLY=None, ROUNDS=[24, 48, 96]):
             faults = self.judge.faults(trials)
         self.assertEqual([fault.split()[0] for fault in faults], ["rows", "lock", "values"], faults)
         for index, words in ((0, r"plans \d{3}"), (1, "another tenant"), (2, r"heap \d{3}"), (2, r"checkpoints \d{3}")):

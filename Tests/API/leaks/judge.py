@@ -14,7 +14,7 @@ from pathlib import Path
 
 from leaks.node import DAY, Node
 from leaks.reasons import ALLOWANCES, BOUNDED_TABLES, EXPIRING
-from leaks.tenants import RefusedError, Tenant
+from leaks.tenants import CHANCE, RefusedError, Tenant
 
 FACTOR = 3
 # A limit counts only if it stops an operation before the node holds this many times the plan's bytes unpaid.
@@ -23,8 +23,10 @@ WARM_UP = 2
 ROUNDS = [24, 48, 96, 192, 384, 768]
 # A group's first round often still meets code that runs for the first time.
 GROUP_ROUNDS = [24, 24, 48, 96]
-# The sensitivity: bytes that a round and each of its repetitions may leave unpaid. Sleeping tasks cause the noise.
+# Bytes that a round and each of its repetitions may leave unpaid. Sleeping tasks cause the noise.
 NOISE_BYTES, TOLERANCE_BYTES = 2048, 16
+# What a first round lets through in each repetition. If the last were stricter, noise in the first would decide the verdict.
+SENSITIVITY_BYTES = TOLERANCE_BYTES + NOISE_BYTES // ROUNDS[0]
 GROUP_SIZE = 10
 # Jobs visit every tenant, so a node's measurements become slower.
 TRIALS_PER_NODE = 12
@@ -93,6 +95,8 @@ class Judge:
         return [f"{group[0].name} {fault}"] if fault else []
 
     def judge(self, group: list[Trial]) -> str | None:
+        # The values don't depend on how many rounds earlier trials took.
+        CHANCE.seed(str([trial.name for trial in group]))
         tenant = self.new_tenant()
         for trial in group:
             trial.repeat(tenant)
@@ -106,7 +110,8 @@ class Judge:
             result = Round(count, after - before, used - used_before if len(group) == 1 else Counter())
             if ONLY:
                 print(f"{group[0].name} (of {len(group)}) {result}", flush=True)
-            if result.unpaid <= NOISE_BYTES + count * (TOLERANCE_BYTES + sum(trial.amount(ALLOWANCES) for trial in group)):
+            tolerance = SENSITIVITY_BYTES if count == ROUNDS[-1] else TOLERANCE_BYTES
+            if result.unpaid <= NOISE_BYTES + count * (tolerance + sum(trial.amount(ALLOWANCES) for trial in group)):
                 return self.neighbour_fault(group)
             if not is_at_limit and len(group) == 1 and (
                     tenant.has_met_limit or (count > ROUNDS[0] and self.skip_to_limit(tenant, result, used))):

@@ -1,6 +1,7 @@
 """A node whose clock the test moves, and whose memory and disk it measures to the byte. `probe.c` is the node's half."""
 
 import contextlib
+import itertools
 import os
 import re
 import socket
@@ -59,10 +60,15 @@ class Node(Listeners):
         self.databases = [stack.enter_context(contextlib.closing(sqlite3.connect(f"file:{path}?mode=ro", PATIENCE, uri=True)))
                           for path in self.laureld.data.glob("*.sqlite")]
         receiver = stack.enter_context(HTTPServer(("127.0.0.1", 0), Receiver))
-        threading.Thread(target=receiver.serve_forever, daemon=True).start()
+        # A connection beyond the default backlog of 5 would wait for a real second.
+        receiver.socket.listen(socket.SOMAXCONN)
+        threading.Thread(target=receiver.serve_forever, args=[0.1], daemon=True).start()
         stack.callback(receiver.shutdown)
         self.webhook_url = f"http://127.0.0.1:{receiver.server_port}/"
         self.seconds_ahead = 0
+        # Weeks and months then end during the same trials, whatever today's date is.
+        days = itertools.count(self.now - self.now % DAY + 2 * DAY, DAY)
+        self.tick(next(day for day in days if time.strftime("%u %d", time.gmtime(day)) == "1 01") + HOUR - self.now)
 
     def redis(self, credential: str) -> contextlib.closing[RedisClient]:
         return contextlib.closing(RedisClient(self.laureld.port("redis"), credential))
@@ -99,16 +105,20 @@ class Node(Listeners):
         self.rest()
 
     def rest(self) -> int:
-        """Waits until no thread runs or waits for a core or the disk. Returns the live heap bytes."""
+        """Waits until no thread runs or waits for a core or the disk, not even in the mail and webhook servers. Returns the heap bytes."""
+        def threads() -> list[str]:
+            servers = [f"/proc/self/task/{each.native_id}" for each in threading.enumerate() if each.daemon]
+            return servers + [each.path for each in os.scandir(f"{self.process}/task")]
+
         def is_asleep(thread: str) -> bool:
-            with contextlib.suppress(FileNotFoundError, ProcessLookupError), open(f"{self.process}/task/{thread}/stat", "rb", 0) as stat:
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError), open(f"{thread}/stat", "rb", 0) as stat:
                 return b") S " in stat.read(64)
             return False
 
         deadline, before, pause = time.monotonic() + PATIENCE, self.ask(HEAP_BYTES), 0.002
         while time.monotonic() < deadline:
             time.sleep(pause := min(0.05, pause * 1.5))
-            if all(map(is_asleep, os.listdir(f"{self.process}/task"))) and self.ask(HEAP_BYTES) == before:
+            if all(map(is_asleep, threads())) and self.ask(HEAP_BYTES) == before:
                 return before
             before = self.ask(HEAP_BYTES)
         raise AssertionError("the node never comes to rest")
@@ -117,14 +127,18 @@ class Node(Listeners):
         """Bytes by their place, an hour later. In three steps, the history catches up, jobs clean up and a checkpoint follows."""
         for seconds in (61, HOUR, 61):
             self.advance(seconds)
-        sizes = Counter(heap=self.rest(), checkpoints=self.ask(CHECKPOINT_BYTES))
+        # A cancelled sleep keeps its task until its deadline.
+        heap = self.rest()
+        self.advance(5)
+        sizes = Counter(heap=min(heap, self.rest()), checkpoints=self.ask(CHECKPOINT_BYTES))
         for file in os.scandir(f"{self.process}/fd"):
             with contextlib.suppress(FileNotFoundError):
                 sizes["descriptors"] += 0 if "/checkpoints/" in os.readlink(file) else DESCRIPTOR_BYTES
         for database in self.databases:
             tables = dict(database.execute("SELECT name, tbl_name FROM sqlite_schema"))
             for name, size in database.execute("SELECT name, payload FROM dbstat WHERE aggregate = 1"):
-                sizes[re.sub(r"_\d+$", "", tables.get(name, name))] += size
+                # Scores move from tails to blocks, which is no growth.
+                sizes[re.sub(r"_\d+$", "", tables.get(name, name)).replace("_tails", "_blocks")] += size
         for folder, _, names in os.walk(self.laureld.data):
             for name in [] if folder.endswith("/checkpoints") else names:
                 with contextlib.suppress(FileNotFoundError):

@@ -14,8 +14,10 @@ ALLOWANCES = {
     r"redis .* on a key|(removeEntry|eraseUser) with track.*": (200, "FeedBoards forgets beyond 4,096 leaderboards."),
     r"redis .* on (new keys|keys that stay)": (400, "KeyCache has a fixed size."),
     r"(createSession|linkAccount|signOutDevice|moderateSource|eraseUser).*": (600, "AccountCache has 65,536 entries."),
-    r"(setName|resetName|createTransferCode|r\w+DeviceKey|(un)?blockUser).*|.* do=(rotate|block)": (
+    r"(setName|resetName|createTransferCode|r\w+DeviceKey|(un)?blockUser|eraseUser).*|.* do=(rotate|block)": (
         128, "RenameJournal has 4,096 steps."),
+    r"redis (eval|eval_ro|script\|load)": (2000, "Each of 32 idle interpreters keeps up to 4 MiB of compiled code."),
+    r"a day of play": (400, "Each volume of the history has its own statements. A connection keeps 2,048."),
     r"hideUserEverywhere|moderateSource|.*/player do=hide": (250, "A project has at most 10,000 bans."),
 }
 # Days after which the data must be gone. Until then it has a limit of its own.

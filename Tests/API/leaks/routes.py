@@ -97,7 +97,7 @@ class Repetition:
         texts = [name for name in texts if name != "id" or self.name == "top"]
         if texts and not stores(operation):
             # Mostly refused, which must not leave anything either.
-            self.ask(self.arguments(operation).request({texts[next(SERIALS) % len(texts)]: fresh()}, {}), self.own_secret)
+            self.ask(self.arguments(operation).request({CHANCE.choice(texts): fresh()}, {}), self.own_secret)
 
     def ask(self, request: Request, secret: str) -> Any:
         return (self.tenant.node.public if self.table is PUBLIC else self.tenant.node.admin).send(request, bearer(secret))

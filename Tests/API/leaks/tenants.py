@@ -73,6 +73,10 @@ class Tenant(Project):
         self.once(("board", name), create)
         return name
 
+    def make_delivery(self, endpoint: str) -> str:
+        self.board("contest")
+        return super().make_delivery(endpoint)
+
     @cached_property
     def slug(self) -> str:
         self.administer("PATCH", "/settings", {"public_boards": [{"slug": self.id, "leaderboard": self.board("contest")}]})

@@ -133,7 +133,8 @@ func multibulk(_ line: String) -> String {
 }
 
 /// A handler between the connection and the channel. Used only on its event loop.
-private final class Wire: ChannelOutboundHandler, @unchecked Sendable {
+private final class Wire: ChannelDuplexHandler, @unchecked Sendable {
+    typealias InboundIn = ByteBuffer
     typealias OutboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
@@ -156,9 +157,17 @@ private final class Wire: ChannelOutboundHandler, @unchecked Sendable {
     }
 
     func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
-        let failed = jammed
-        jammed = []
-        for write in failed { write.fail(ChannelError.ioOnClosedChannel) }
+        failWrites()
         context.close(mode: mode, promise: promise)
+    }
+
+    /// A socket also fails its writes when it is evicted.
+    func channelInactive(context: ChannelHandlerContext) {
+        failWrites()
+        context.fireChannelInactive()
+    }
+
+    private func failWrites() {
+        for write in exchange(&jammed, with: []) { write.fail(ChannelError.ioOnClosedChannel) }
     }
 }

@@ -34,6 +34,7 @@ WRITES = [
     ("DELETE /v1/players/{user}/name", None),
     (f"PUT {BOARD}/hidden/{{user}}", None), (f"DELETE {BOARD}/hidden/{{user}}", None),
     ("PUT /v1/hidden/{user}", None), ("DELETE /v1/hidden/{user}", None), (f"DELETE {BOARD}/entries/{{user}}", None),
+    ("PUT /v1/blocked/{user}", None), ("DELETE /v1/blocked/{user}", None), ("POST /v1/players/{user}/source", {"action": "unblock"}),
     ("POST /v1/players/{user}/sign-out", {"device": "first"}), ("DELETE /v1/users/{user}", None),
 ]
 # These show their player only in a second request, and have tests of their own.

@@ -101,6 +101,12 @@ class Blocks(PlayerTest):
         before = remaining()
         self.assertEqual(self.errors(guest["user"], guest["token"]), {BLOCKED})
         self.assertEqual(self.sign_in(device_secret=guest["device_secret"])["code"], BLOCKED)
+        body = json.dumps({"device_secret": guest["device_secret"]}).encode()
+        headers = {"X-Api-Key": self.key, "Content-Type": "application/json", "Content-Length": str(len(body)), "Expect": "100-continue"}
+        (connection := self.connect()).request("POST", "/v1/sessions", headers=headers)
+        self.assertIn(b" 100 ", connection.sock.recv(1024))
+        connection.send(body)
+        self.assertEqual(json.load(connection.getresponse())["code"], BLOCKED)
         self.assertEqual(remaining(), before - 1)
 
     def test_refused_renewals_count_for_their_address(self) -> None:

@@ -90,8 +90,9 @@ final class GatewayResponder: Sendable {
         context.inFlight?.set(route: match.route.label)
         var response: Response
         if let scope = match.route.scope {
+            var context = context
             let access = try accessRequest(request, match, scope, query, from: context)
-            if scope == .publishable { try await screenRenewal(context.body, access) }
+            if scope == .publishable { try await screenRenewal(request, body: &context.body, access) }
             let (caller, figures) = try await admitAndTrack(access, after: context.handover)
             context.inFlight?.identify(caller)
             context.exchange?.note { ($0.project, $0.keyID) = (caller.project.text, caller.key?.text) }

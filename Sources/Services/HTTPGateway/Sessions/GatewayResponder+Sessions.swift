@@ -2,6 +2,7 @@ import Admission
 import ControlPlane
 import Formats
 import HTTPTypes
+import HummingbirdCore
 import NIOCore
 import NodeCalls
 import Tenancy
@@ -29,7 +30,14 @@ extension GatewayResponder {
     }
 
     /// Throws if a sign-in has the secret of a blocked player. The handler reports whatever is invalid.
-    func screenRenewal(_ body: ByteBuffer?, _ access: AccessRequest) async throws(Problem) {
+    ///
+    /// - Parameter body: receives a short one that didn't arrive with the head
+    func screenRenewal(_ request: Request, body: inout ByteBuffer?, _ access: AccessRequest) async throws {
+        if body == nil, !request.headers.contains(.contentEncoding),
+            let length = request.headers.value(of: .contentLength).flatMap({ Int($0) }), length <= proofByteCountMax
+        {
+            body = try await request.body.collect(upTo: length)
+        }
         guard let body, body.readableBytes <= proofByteCountMax,
             case .deviceSecret(let secret)? = try? utf8(body).withUnsafeReadableBytes({ try readSignInProof($0) })
         else { return }

@@ -92,7 +92,8 @@ let modules: [Target] = [
         "StoragePorts", "Tenancy", "UseCases"),
     target(
         "Sources/Runtime/HTTPServing", "Formats", "HTTPTypes", "HummingbirdCore", "Leaderboards", "Logging", "NIOCore",
-        "NIOHTTP1", "NIOHTTPTypes", "NIOHTTPTypesHTTP1", "NIOPosix", "NIOSSL", "NIOTLS", "NodeCalls", "ServiceLifecycle"),
+        "NIOHTTP1", "NIOHTTPTypes", "NIOHTTPTypesHTTP1", "NIOPosix", "NIOSSL", "NIOTLS", "NodeCalls", "ServiceLifecycle"
+    ),
     target(
         "Sources/Runtime/IdentityProviders", "Admission", "AsyncIO", "Cryptography", "Leaderboards", "PageParts",
         "Tenancy"),

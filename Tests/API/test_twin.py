@@ -73,7 +73,7 @@ class Twin(unittest.TestCase):
         self.assertGreaterEqual(self.play(Batch([147, 306, 369], 300, set(EXTRA_FEATURES))).seen["entry carried over"], 3)
 
     def test_random_histories_with_small_limits(self) -> None:
-        batch = self.play(Batch(list(range(190, 196)), 100, has_small_limits=True))
+        batch = self.play(Batch([*range(190, 196), 994], 100, has_small_limits=True))
         self.assertGreater(batch.seen["atomic beyond a limit"], 0)
 
     def test_histories_that_have_found_faults(self) -> None:

@@ -28,13 +28,15 @@ extension AtomicSubmissions {
             try shard.requireRoom(toOpen: season, of: window, besides: count, in: whole, now: now)
         }
         demand.growth += shard.quotas.growth(by: operation, in: whole)
-        for part in whole.parts(of: operation.attributes) where shard.number(of: part, in: whole) == nil {
+        func isNew(_ part: LeaderboardPart) -> Bool { shard.number(of: part, in: whole) == nil }
+        for part in whole.parts(of: operation.attributes) {
             if demand.parts.contains(where: { $0.dimension == part.dimension && $0.value == part.value }) {
-                demand.growth.storedBytes -= StoredBytes.ofLeaderboard(part.key)
-            } else {
-                try shard.requireRoom(toCreate: part, of: whole, besides: demand.parts)
-                demand.parts.append(part)
+                if isNew(part) { demand.growth.storedBytes -= StoredBytes.ofLeaderboard(part.key) }
+                continue
             }
+            // An earlier score's empty part may have been freed to make room for this one.
+            if isNew(part) { try shard.requireRoom(toCreate: part, of: whole, besides: demand.parts.filter(isNew)) }
+            demand.parts.append(part)
         }
         try whole.account?.require(demand.growth)
         if shard.reviews.wouldHide(operation, in: whole, at: time) {

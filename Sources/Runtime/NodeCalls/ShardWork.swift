@@ -17,6 +17,10 @@ package protocol ShardWork: AnyObject, Sendable {
     /// How many commands of a Redis pipeline it has. Zero for other work.
     var pipelinedCount: Int { get }
 
+    /// Roughly what it adds to the log, if its client should rather retry than wait behind much more of its project.
+    /// Otherwise zero: refusing part of a pipeline would leave a hole in it.
+    var refusableByteCount: Int { get }
+
     /// Accepted age of what it reads; nil if that must be fresh.
     var ageMax: Duration? { get }
 
@@ -59,6 +63,7 @@ package protocol ShardWork: AnyObject, Sendable {
 
 extension ShardWork {
     package var pipelinedCount: Int { 0 }
+    package var refusableByteCount: Int { 0 }
     package var ageMax: Duration? { nil }
     package var looksAt: LeaderboardKey? { nil }
     package var scatteredValue: UInt64? { nil }

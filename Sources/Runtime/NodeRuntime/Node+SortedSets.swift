@@ -70,6 +70,7 @@ extension ShardActor {
         let project = keys.first?.project ?? ""
         if !keys.isEmpty { try await turn(of: project, cost: keys.count) }
         while true {
+            if changing { try await awaitRoom(for: project) }
             if changing { try admitWrite() } else { try await admitRead(of: project) }
             guard let missing = keys.lazy.map({ self.shard.missing(for: $0) }).first(where: { !$0.isEmpty }) else {
                 break
@@ -77,7 +78,7 @@ extension ShardActor {
             try await load(missing)
         }
         for key in keys { try expect(key) }
-        try admitWaiter(of: project, takesRoom: changing)
+        try admitWaiter(of: project)
         let seed = nextSeed()
         return try await write { shard, record in body(shard, &record, seed) }.value
     }

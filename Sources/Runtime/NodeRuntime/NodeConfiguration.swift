@@ -9,7 +9,7 @@ package struct NodeConfiguration: Sendable {
     package var shard = ShardSettings()
     /// With this many reads a second of another node's shard, this one follows it and answers them. 0: never.
     package var hotReads = 0
-    /// Greatest size of commands that wait in one shard for the log; further ones get 503.
+    /// Greatest size of the commands in a shard's open record; further ones wait in its `WriteBacklog`.
     package var pendingBytesMax = RecordRoom().pendingByteCountMax
     /// Greatest number of requests that wait in one shard; further ones get 503. Projects share the second half.
     package var waitersMax = 20_000

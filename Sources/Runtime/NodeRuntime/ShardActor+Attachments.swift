@@ -12,13 +12,10 @@ extension ShardActor {
         let (upload, indices) = (nextSeed(), [0])
         try await turn(of: project, cost: 1 + batch.bytes.count / 4096)
         while true {
+            try await awaitRoom(for: project, .init(cost: 1 + min(batch.bytes.count, bulkBytesMax) / 64))
             await outlastAnnouncement(of: project)
             try admitWrite()
-            try admitWaiter(of: project, takesRoom: false)
-            if commits.openByteCount > shard.settings.records.attachmentStartMax, !mayAnswer(after: commits.open) {
-                _ = try await durable(commits.open)
-                continue
-            }
+            try admitWaiter(of: project)
             let missing = shard.attachments.missing(toAttach: batch, project: project)
             guard missing.isEmpty else {
                 try await load(missing)

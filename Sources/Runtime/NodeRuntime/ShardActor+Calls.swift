@@ -20,6 +20,7 @@ extension ShardActor {
         _ change: Change
     ) async throws(ServiceError) -> Positioned<Change.Answer>? {
         try await turn(of: change.key.project)
+        try await awaitRoom(for: change.key.project)
         await outlastAnnouncement(of: change.key.project)
         await outlastHold(on: change.key)
         if (change as? TransactionStep)?.kind == .prepare { try await yieldToHoldWaiters(of: change.key) }

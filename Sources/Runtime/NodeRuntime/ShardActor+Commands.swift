@@ -33,6 +33,8 @@ extension ShardActor {
     private func submitSome(
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace
     ) async throws(ServiceError) -> Positioned<[SubmissionOutcome]> {
+        let byteCount = batch.loggedByteCount / max(batch.count, 1) * indices.count
+        try await awaitRoom(for: project, .init(cost: indices.count, refusableByteCount: byteCount))
         await outlastAnnouncement(of: project)
         for index in indices where hasHeldKeys {
             await outlastHold(
@@ -170,7 +172,7 @@ extension ShardActor {
         -> LogPosition?
     {
         if record > commits.durable {
-            try admitWaiter(of: project, takesRoom: false)
+            try admitWaiter(of: project)
             if isLogSilent { throw silence }
         }
         do {

@@ -11,9 +11,10 @@ extension ShardActor {
         var kinds = Keyspace.StoredKinds()
         var areValuesLeft = false
         while true {
+            try await awaitRoom(for: project)
             await outlastHold(on: LeaderboardKey(project: project, id: LeaderboardKey.valueStoreID))
             try admitWrite()
-            try admitWaiter(of: project, takesRoom: false)
+            try admitWaiter(of: project)
             guard has(place), serves(project) else { throw .divided }
             try expectNoneLeaving(project)
             if database != nil, case let store = shard.values.missingStore(of: project), !store.isEmpty {

@@ -24,17 +24,9 @@ extension ShardActor {
     /// Throws if the project has its share of the requests that wait for the log.
     ///
     /// - Parameter project: nil if only `admitWrite` limits the request
-    /// - Parameter takesRoom: whether it also needs a share of the last eighth of `pendingBytesMax`, at 256 bytes each
     @inline(__always)
-    func admitWaiter(of project: @autoclosure () -> String?, takesRoom: @autoclosure () -> Bool = true)
-        throws(ServiceError)
-    {
+    func admitWaiter(of project: @autoclosure () -> String?) throws(ServiceError) {
         let free = environment.configuration.waitersMax - commits.waiters.count
-        let room = environment.configuration.pendingBytesMax - commits.openByteCount
-        if room < environment.configuration.pendingBytesMax / 8, takesRoom() {
-            try logShares.take(for: project(), free: min(free, room / 256 + 1))
-        } else if free <= commits.waiters.count {
-            try logShares.take(for: project(), free: free)
-        }
+        if free <= commits.waiters.count { try logShares.take(for: project(), free: free) }
     }
 }

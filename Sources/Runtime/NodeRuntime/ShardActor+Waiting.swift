@@ -21,7 +21,7 @@ extension ShardActor {
         do throws(ServiceError) {
             if work.isGivenUp { throw .stopping }
             try admitWrite()
-            try admitWaiter(of: work.keys.first?.project ?? "", takesRoom: false)
+            try admitWaiter(of: work.keys.first?.project ?? "")
             for key in work.keys { try expect(key) }
         } catch {
             return work.finish(.failure(error))

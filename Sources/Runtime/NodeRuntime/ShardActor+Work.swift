@@ -41,10 +41,8 @@ extension ShardActor: @preconcurrency WorkReceiver {
         do throws(ServiceError) {
             if isChanging { try admitWrite() } else { try admitReadNow() }
             try expect(place, of: work.project) { work.touches($0) }
-            // A crossing must be able to finish, and pipelines share the room in the backlog.
-            if isChanging {
-                try admitWaiter(of: work.holder == nil ? work.project : nil, takesRoom: work.pipelinedCount == 0)
-            }
+            // A crossing must be able to finish.
+            if isChanging { try admitWaiter(of: work.holder == nil ? work.project : nil) }
         } catch {
             return work.finish(.failure(error))
         }
@@ -63,7 +61,7 @@ extension ShardActor: @preconcurrency WorkReceiver {
         if mayAnswer(after: number) || !work.waitsForLog { return work.finish(.success(tail.position ?? .start)) }
         do throws(ServiceError) {
             if !isChanging, work.looksAt != nil || work.holder == nil {
-                try admitWaiter(of: work.project, takesRoom: false)
+                try admitWaiter(of: work.project)
             }
         } catch {
             return work.finish(.failure(error))

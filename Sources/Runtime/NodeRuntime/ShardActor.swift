@@ -32,6 +32,8 @@ actor ShardActor {
     /// Attempts at the current division whose changes couldn't be relayed.
     var relayFailures = 0
     var lentWaiters: [CheckedContinuation<Void, Never>] = []
+    /// The reads among them, by project.
+    var lentShares = FairShare<String>(capacity: 0)
     /// The owner, if it is another node and known.
     var ownerNumber: UInt64? { didSet { noteOwner() } }
     /// The same for code that doesn't run on the shard's event loop; 0 for none.

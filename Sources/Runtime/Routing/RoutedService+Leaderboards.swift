@@ -50,6 +50,8 @@ extension RoutedService: LeaderboardService {
                 } catch { throw doubt.noting(error) }
             } there: { (owner, time) async throws(ServiceError) in
                 let request = SubmissionRequest(project: project, upload: upload, batch: batch)
+                // A large request takes several records, in turns with others. Giving up leaves its outcome unknown.
+                let time = time + .seconds(batch.loggedByteCount / (40 << 10))
                 do throws(ServiceError) {
                     let answers: PeerList<SubmissionAnswer> = try await self.ask(owner, .submit, request, within: time)
                     guard answers.elements.count == batch.count else {

@@ -101,4 +101,7 @@ extension SubmissionBatch {
         }
         return part
     }
+
+    /// An estimate.
+    package var loggedByteCount: Int { bytes.count + 48 * count }
 }

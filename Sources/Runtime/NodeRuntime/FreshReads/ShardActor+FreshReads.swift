@@ -135,7 +135,8 @@ extension ShardActor {
         let missing = work.missing(in: shard)
         guard missing.isEmpty else {
             // For the next reads. The owner reports what can't be loaded.
-            _ = environment.inBackground { _ = try? await self.bring(missing) }
+            _ = environment.inBackground { [project = work.project] in _ = try? await self.bring(missing, for: project)
+            }
             return false
         }
         read(work)

@@ -16,12 +16,13 @@ final class AppendPace: Sendable {
 
     private let state = Mutex(State())
     private let atOnce: Int
+    private let batchCount: Int
 
     /// Bounds the bytes that the connection has to buffer.
     static let batchCountMax = 16
     static let keptFor: Duration = .milliseconds(100)
 
-    init(atOnce: Int = 2) { self.atOnce = atOnce }
+    init(atOnce: Int = 2, batchCount: Int = batchCountMax) { (self.atOnce, self.batchCount) = (atOnce, batchCount) }
 
     var waitingCount: Int { state.withLock { $0.waiting.count } }
 
@@ -50,7 +51,7 @@ final class AppendPace: Sendable {
         let next = state.withLock { state in
             change(&state)
             var next: [(CheckedContinuation<UInt64, Never>, UInt64)] = []
-            let count = state.places.count < atOnce ? min(state.waiting.count, Self.batchCountMax) : 0
+            let count = state.places.count < atOnce ? min(state.waiting.count, batchCount) : 0
             guard count > 0 else { return next }
             for continuation in state.waiting.prefix(count) { next.append((continuation, state.take(at: now))) }
             state.waiting.removeFirst(count)

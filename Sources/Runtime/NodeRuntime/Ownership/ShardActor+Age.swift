@@ -59,14 +59,14 @@ extension ShardActor {
     ) async throws(ServiceError) -> Positioned<Value>? {
         while let age, age <= bound, isReadable(key) {
             if state.isLent {
-                try await waitForReturn()
+                try await waitForReturn(for: key.project)
                 continue
             }
             do throws(ServiceError) { try expect(key) } catch { return nil }
             let now = environment.clock.now()
             let missing = shard.missing(for: key, board, now: now)
             if !missing.isEmpty {
-                guard try await bring(missing) else { return nil }
+                guard try await bring(missing, for: key.project) else { return nil }
                 continue
             }
             do {
@@ -94,18 +94,25 @@ extension ShardActor {
         return !state.isReloading && (role == .follower || !lease.isValid(at: environment.clock.uptime()))
     }
 
-    private func waitForReturn() async throws(ServiceError) {
-        guard lentWaiters.count < environment.configuration.waitersMax else { throw .overloaded(retryAfter: 1) }
+    private func admitLentWaiter(of project: String) throws(ServiceError) {
+        lentShares.capacity = environment.configuration.waitersMax
+        guard lentShares.take(for: project) else { throw .overloaded(retryAfter: 1) }
+    }
+
+    func waitForReturn(for project: String) async throws(ServiceError) {
+        try admitLentWaiter(of: project)
+        defer { lentShares.release(of: project) }
         await waitUntilReturned()
     }
 
     /// Loads pieces into memory. False if they can't be read; the owner deals with that.
-    func bring(_ pieces: [MissingPiece]) async throws(ServiceError) -> Bool {
+    func bring(_ pieces: [MissingPiece], for project: String) async throws(ServiceError) -> Bool {
         guard role == .follower else {
             try await load(pieces)
             return true
         }
-        guard lentWaiters.count < environment.configuration.waitersMax else { throw .overloaded(retryAfter: 1) }
+        try admitLentWaiter(of: project)
+        defer { lentShares.release(of: project) }
         // The thread that applies records also loads pieces.
         await borrow()
         defer { endLending() }
@@ -143,8 +150,8 @@ extension ShardActor {
     private func prepare(_ missing: [MissingPiece], then work: any ShardWork, at place: ShardPlace) async {
         do throws(ServiceError) {
             if missing.isEmpty {
-                try await waitForReturn()
-            } else if try await !bring(missing) {
+                try await waitForReturn(for: work.project)
+            } else if try await !bring(missing, for: work.project) {
                 throw moved
             }
         } catch {

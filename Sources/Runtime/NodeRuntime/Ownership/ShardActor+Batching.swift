@@ -49,20 +49,19 @@ extension ShardActor {
 
     /// Appends the open record with the next bulk batch, or else at the log's pace.
     func appendRecordInTurn() async throws(AppendError) {
-        guard let loads = environment.ownership?.bulkLoads, let pace = environment.ownership?.pace(of: id) else {
-            return try await appendRecord()
-        }
+        guard let ownership = environment.ownership else { return try await appendRecord() }
         let (clock, load) = (environment.clock, mayDelay ? bulk.load : nil)
         defer { load?.delay.withLock { $0.leave(at: BulkLoad.now) } }
         let isDelayed = load?.enter(self) ?? false
         if isDelayed { await withUnsafeContinuation { bulk.delay = $0 } }
+        let pace = ownership.pace(of: id, isLarge: commits.openByteCount >= BulkState.byteCountMax)
         let ticket = isDelayed && mayDelay ? nil : await pace.enter(at: clock.uptime())
         defer { if let ticket { pace.leave(ticket, at: clock.uptime()) } }
         guard commits.hasRecord else { return }
         let (start, isBulk) = (BulkLoad.now, commits.isBulk)
         try await appendRecord()
         // The history gets the record by reading it back, which must not wait for another project's bulk load.
-        if !isBulk, let position = tail.position { environment.ownership?.log(of: id).hurry(through: position) }
-        loads.noteAppend(taking: BulkLoad.now - start, for: load)
+        if !isBulk, let position = tail.position { ownership.log(of: id).hurry(through: position) }
+        ownership.bulkLoads.noteAppend(taking: BulkLoad.now - start, for: load)
     }
 }

@@ -10,7 +10,8 @@ struct SharedOwnership: Sendable {
     let terms: LeaseTerms
     let exchange: CheckpointExchange
     let orders: (any ClusterOrders)?
-    /// One for each log.
+    /// Two for each log. Large records have their own, so that a small one never waits for their places, and finds only
+    /// a few of them ahead of it in the stream.
     let paces: [AppendPace]
     let bulkLoads = BulkLoads()
     let revision = ClusterRevision()
@@ -18,7 +19,7 @@ struct SharedOwnership: Sendable {
     init(_ cluster: NodeCluster, store: any CheckpointStore, me: NodeID) {
         (logs, terms, orders) = (cluster.logs, cluster.terms, cluster.orders)
         exchange = CheckpointExchange(cluster, store: store, me: me)
-        paces = logs.map { _ in AppendPace() }
+        paces = logs.flatMap { _ in [AppendPace(), AppendPace(batchCount: 3)] }
     }
 
     func group(of shard: ShardID) -> Int { Int(shard.number) % logs.count }
@@ -30,7 +31,7 @@ struct SharedOwnership: Sendable {
     }
 
     func losses(of shard: ShardID) -> AcceptedLosses { orders?.current().losses[shard] ?? AcceptedLosses() }
-    func pace(of shard: ShardID) -> AppendPace { paces[Int(shard.number) % logs.count] }
+    func pace(of shard: ShardID, isLarge: Bool) -> AppendPace { paces[2 * group(of: shard) + (isLarge ? 1 : 0)] }
 }
 
 extension ShardEnvironment {

@@ -9,8 +9,7 @@ import Telemetry
 extension Exchange: ShardWork {
     var project: String { key.project }
     var cost: Int { kind == .score ? score.batch.submissions.count : read.cost }
-    /// The rest of a list waits for room in a record, instead of being refused.
-    var pipelinedCount: Int { score.earlierAnswers.isEmpty ? 0 : cost }
+    var refusableByteCount: Int { score.earlierAnswers.isEmpty ? score.batch.loggedByteCount : 0 }
     var isChanging: Bool { kind == .score }
     var looksAt: LeaderboardKey? { kind == .score ? nil : key }
 

@@ -288,9 +288,6 @@ struct Updates {
 }
 
 extension SubmissionBatch {
-    /// An estimate.
-    var loggedByteCount: Int { bytes.count + 48 * count }
-
     mutating func appendText(_ text: String) -> Submission.Slice {
         let slice = Submission.Slice(offset: bytes.count, count: text.utf8.count)
         bytes.append(contentsOf: text.utf8)

@@ -5,8 +5,7 @@ package import ShardModel
 extension RecordRoom {
     /// How much of an attachment one step logs.
     var attachmentPartByteCount: Int { byteCountMax / 16 * 3 }
-    /// An attachment waits for the next record if the current one is larger. So attachments alone never reach
-    /// `pendingByteCountMax`, at which other requests are refused.
+    /// Inheriting attachments waits for the next record if the current one is larger.
     package var attachmentStartMax: Int { byteCountMax / 16 }
 }
 

@@ -5,6 +5,7 @@ extension Instrument {
     package static let webhookDuration = Instrument(.webhookDuration)
     package static let databaseDuration = Instrument(.databaseDuration)
     package static let appendDuration = Instrument(.appendDuration)
+    package static let syncDuration = Instrument(.syncDuration)
     package static let redisBatches = Instrument(.requests)
     package static let redisFailures = Instrument(.failures)
     private static let dropped = Dictionary(uniqueKeysWithValues: Signal.allCases.map { ($0, Instrument(.dropped)) })
@@ -18,7 +19,8 @@ extension Instrument {
         let api = http.points.filter { $0.attributes.contains { $0.name == "http.route" && $0.text.hasPrefix("/v1/") } }
         let (requests, attempts) = (counts(api), counts(hooks.points))
         return [
-            http, httpActive.family, hooks, databaseDuration.family, appendDuration.family,
+            http, httpActive.family, hooks, databaseDuration.family, appendDuration.family, syncDuration.family,
+            SlowLog.shared.longestSteps,
             MetricFamily(.requests, by: "protocol", [("http", requests.all), ("redis", redisBatches.total)]),
             MetricFamily(.failures, by: "protocol", [("http", requests.failed), ("redis", redisFailures.total)]),
             MetricFamily(

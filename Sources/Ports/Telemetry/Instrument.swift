@@ -61,10 +61,12 @@ package struct Stopwatch: Sendable {
 
     package init?() {
         guard Instrument.areOn else { return nil }
-        start = Self.nanoseconds(CLOCK_MONOTONIC)
+        start = Self.uptime
     }
 
-    package var seconds: Double { Double(Self.nanoseconds(CLOCK_MONOTONIC) - start) / 1e9 }
+    package var seconds: Double { Double(Self.uptime - start) / 1e9 }
+
+    static var uptime: UInt64 { nanoseconds(CLOCK_MONOTONIC) }
 
     /// Nanoseconds since 1970.
     package static var now: UInt64 { nanoseconds(CLOCK_REALTIME) }

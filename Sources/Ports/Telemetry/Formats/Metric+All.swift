@@ -1,4 +1,4 @@
-/// Every metric. docs/reference/metrics.md lists them with their attributes, which a test checks. At most 24 begin with `laurel`.
+/// Every metric. docs/reference/metrics.md lists them with their attributes, which a test checks.
 extension Metric {
     package static let httpDuration = Metric(
         "http.server.request.duration", .histogram, .seconds, "Time from a request to the beginning of its answer.")
@@ -17,6 +17,8 @@ extension Metric {
     package static let ready = Metric("laurel.ready", .gauge, .none, "1 if the node serves.")
     package static let stuckThreads = Metric(
         "laurel.stuck.threads", .gauge, .none, "Event loops and tasks that are stuck.")
+    package static let longestStep = Metric(
+        "laurel.loop.longest_step", .gauge, .seconds, "Longest step of an event loop in the last minute.")
     package static let requests = Metric(
         "laurel.requests", .counter, .none, "Requests to the HTTP API, and batches of Redis commands that ran together."
     )
@@ -26,6 +28,9 @@ extension Metric {
         "laurel.submissions", .counter, .none, "Scores of the whole cluster. One node reports them.")
     package static let appendDuration = Metric(
         "laurel.log.append.duration", .histogram, .seconds, "Time until the log has made a record durable.")
+    package static let syncDuration = Metric(
+        "laurel.log.sync.duration", .histogram, .seconds, "Time to write and sync a group of records to the local log.")
+    package static let writtenBytes = Metric("laurel.disk.written", .counter, .bytes, "Bytes written to disk.")
     package static let logBytes = Metric(
         "laurel.log", .gauge, .bytes, "Size of a cluster's stream, or what is used of the node's disk.")
     package static let logLimit = Metric("laurel.log.limit", .gauge, .bytes, "The size at which it is full.")

@@ -4,6 +4,7 @@
 #include <stdint.h>
 
 #include "CRequests.h"
+#include "CSteps.h"
 
 typedef struct {
     int id;

@@ -11,6 +11,9 @@ package protocol ShardWork: AnyObject, Sendable {
     var project: String { get }
     var cost: Int { get }
 
+    /// Its name in the slow log, asked after `run`. Never a key, a member or an argument.
+    var operation: String { get }
+
     /// Whether `run` may change something.
     var isChanging: Bool { get }
 
@@ -62,6 +65,7 @@ package protocol ShardWork: AnyObject, Sendable {
 }
 
 extension ShardWork {
+    package var operation: String { isChanging ? "write" : "read" }
     package var pipelinedCount: Int { 0 }
     package var refusableByteCount: Int { 0 }
     package var ageMax: Duration? { nil }

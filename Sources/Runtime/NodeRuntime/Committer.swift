@@ -2,6 +2,7 @@ internal import Leaderboards
 internal import NIOCore
 internal import StoragePorts
 internal import Synchronization
+internal import Telemetry
 
 /// A shard, as its event loop's `Committer` calls it.
 protocol CommittingShard: AnyObject, Sendable {
@@ -68,6 +69,8 @@ final class Committer: @unchecked Sendable {
     }
 
     private func append() {
+        let timer = OperationTimer()
+        defer { timer.end("seal log records") }
         var index = 0
         while index < ready.count {
             if let append = ready[index].beginAppend() { appends.append(append) }
@@ -79,6 +82,8 @@ final class Committer: @unchecked Sendable {
     }
 
     private func deliver() {
+        let timer = OperationTimer()
+        defer { timer.end("send responses") }
         posted.withLock { swap(&$0, &ended) }
         for (shard, result) in ended { shard.appendEnded(result) }
         ended.removeAll(keepingCapacity: true)

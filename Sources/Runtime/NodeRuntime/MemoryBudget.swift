@@ -2,6 +2,7 @@ internal import Leaderboards
 internal import NIOPosix
 import NodeCalls
 internal import ShardEngine
+internal import Telemetry
 
 extension Housekeeping {
     /// Removes leaderboards from memory while they exceed the budget, the least recently used first.
@@ -40,12 +41,14 @@ extension ShardActor {
     /// Compacts unused leaderboards. Returns the memory that all of them take.
     func settleDown() -> Int {
         if state.isLent { return 0 }
-        shard.settleDown(at: environment.clock.now())
+        SlowLog.measure("compact idle leaderboards") { shard.settleDown(at: environment.clock.now()) }
         return shard.memoryBytes
     }
 
     func evict(byteCount: Int) -> Int {
         if state.isLent || byteCount <= 0 { return 0 }
+        let timer = OperationTimer()
+        defer { timer.end("evict leaderboards") }
         shard.evictSealedSeasons()
         return shard.evict(byteCount: byteCount)
     }

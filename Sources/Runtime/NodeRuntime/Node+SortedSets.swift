@@ -80,6 +80,6 @@ extension ShardActor {
         for key in keys { try expect(key) }
         try admitWaiter(of: project)
         let seed = nextSeed()
-        return try await write { shard, record in body(shard, &record, seed) }.value
+        return try await write("Redis command", project: project) { shard, record in body(shard, &record, seed) }.value
     }
 }

@@ -22,7 +22,9 @@ extension ShardActor {
                 continue
             }
             try expect(place, of: project) { batch.names(in: project, at: indices, $0) }
-            let done: Positioned<(outcome: SubmissionOutcome?, isPutOff: Bool)> = try await write { shard, record in
+            let done: Positioned<(outcome: SubmissionOutcome?, isPutOff: Bool)> = try await write(
+                "submit attachment", project: project
+            ) { shard, record in
                 let outcome = shard.attachments.submitWithAttachment(
                     batch, project: project, upload: upload, into: &record)
                 return (outcome, record.isPutOff)

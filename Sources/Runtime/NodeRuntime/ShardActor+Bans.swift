@@ -80,7 +80,7 @@ extension ShardActor {
         leaderSearches[project]?.leaderboards[key] = nil
         do throws(ServiceError) {
             try expect(key)
-            _ = try await write { shard, record throws(Refusal) in
+            _ = try await write("announce leaders", project: project) { shard, record throws(Refusal) in
                 try shard.bans.announceLeaders(of: key, sinceBans: former, into: &record)
             }
         } catch {

@@ -2,6 +2,7 @@ import Leaderboards
 import NodeCalls
 import ShardEngine
 import ShardModel
+import Telemetry
 
 // How any call about a leaderboard runs on its shard.
 extension ShardActor {
@@ -45,7 +46,8 @@ extension ShardActor {
             deferLeaders(of: affected, request)
         }
         let clock = environment.clock
-        let done: Positioned<Change.Answer?> = try await write { shard, record throws(Refusal) in
+        let done: Positioned<Change.Answer?> = try await write(Change.operation.rawValue, project: change.key.project) {
+            shard, record throws(Refusal) in
             do throws(Refusal) {
                 return try change.apply(to: shard, into: &record) { clock.randomNumber() }
             } catch {
@@ -71,7 +73,9 @@ extension ShardActor {
         }
         if let requestKey = question.lookedUpKey { try await load(requestKey: requestKey, of: question.key) }
         return try await answer(question.key, question.board, options) { shard, now throws(Refusal) in
-            try question.answer(from: shard, at: now)
+            let timer = OperationTimer()
+            defer { timer.end(Question.operation.rawValue, project: question.key.project) }
+            return try question.answer(from: shard, at: now)
         }
     }
 

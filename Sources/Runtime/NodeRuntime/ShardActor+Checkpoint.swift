@@ -7,6 +7,7 @@ import NodeCalls
 import ShardEngine
 internal import ShardModel
 internal import StoragePorts
+internal import Telemetry
 
 /// The checkpoints of a shard, and how much has happened since.
 struct CheckpointProgress {
@@ -71,7 +72,7 @@ extension ShardActor {
         }
         isTakingCheckpoint = true
         defer {
-            shard.restAll()
+            SlowLog.measure("end checkpoint") { shard.restAll() }
             endCheckpoint()
         }
         guard let position = await startCheckpoint() else { return false }
@@ -124,6 +125,8 @@ extension ShardActor {
     }
 
     func beginCheckpoint(at position: LogPosition, number: UInt64, hash: ChainHash) {
+        let timer = OperationTimer()
+        defer { timer.end("begin checkpoint") }
         shard.beginCheckpoint(
             generation: (checkpoint.generations.last ?? 0) + 1, position: position, number: number, hash: hash,
             epoch: tail.epoch)
@@ -151,7 +154,8 @@ extension ShardActor {
             var batch = CheckpointBatch()
             while !batch.isFull {
                 if pieces.isEmpty {
-                    pieces = shard.takePieces(byteCount: environment.configuration.checkpointSliceBytes).reversed()
+                    let byteCount = environment.configuration.checkpointSliceBytes
+                    pieces = SlowLog.measure("checkpoint") { shard.takePieces(byteCount: byteCount) }.reversed()
                 }
                 if pieces.isEmpty { break }
                 while !batch.isFull, let (piece, bytes) = pieces.popLast() {
@@ -180,7 +184,7 @@ extension ShardActor {
     private static let restMax = TimeAmount.milliseconds(500)
 
     private func storeManifests() async throws(CheckpointStoreError) {
-        let (manifest, leaderboards, removals) = shard.finishCheckpoint()
+        let (manifest, leaderboards, removals) = SlowLog.measure("end checkpoint") { shard.finishCheckpoint() }
         var batch = CheckpointBatch()
         for (piece, bytes) in leaderboards {
             batch.write(bytes, to: CheckpointKey(piece, of: id))
@@ -191,12 +195,14 @@ extension ShardActor {
             }
         }
         environment.ownership?.exchange.shelf.forget(id, manifest.generation)
-        batch.write(manifest.encoded(), to: CheckpointKey(manifest: manifest.generation, of: id))
+        batch.write(
+            SlowLog.measure("end checkpoint") { manifest.encoded() },
+            to: CheckpointKey(manifest: manifest.generation, of: id))
         if checkpoint.generations.count > 1 {
             batch.remove(CheckpointKey(manifest: checkpoint.generations[0], of: id))
         }
         try await commit(batch)
-        shard.completeCheckpoint()
+        SlowLog.measure("end checkpoint") { shard.completeCheckpoint() }
         checkpoint.generations.append(manifest.generation)
         if checkpoint.generations.count > 2 { checkpoint.generations.removeFirst() }
         checkpoint.previousPosition = checkpoint.lastPosition

@@ -110,9 +110,9 @@ extension ShardActor {
     }
 
     func appendRecord() async throws(AppendError) {
-        guard let record = sealRecord() else { return }
+        guard let record = SlowLog.measure("seal log records", { sealRecord() }) else { return }
         try await append(record.encoded, epoch: tail.epoch, tiedBy: tie.take())
-        settle(record)
+        SlowLog.measure("send responses") { settle(record) }
     }
 
     /// Closes the open record, to be appended. Nil if there is nothing to append. The caller takes `tie` with it.

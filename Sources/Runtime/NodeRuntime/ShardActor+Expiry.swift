@@ -20,7 +20,7 @@ extension ShardActor {
             }
             guard mayDoOwnWork else { return }
             let lists = pieces
-            let deleted = try await write { shard, record in
+            let deleted = try await write("expire keys") { shard, record in
                 shard.keyspace.deleteExpired(numbers, stored: lists, into: &record)
             }
             if deleted.value == 0 { return }

@@ -22,7 +22,7 @@ extension ShardActor {
                 continue
             }
             if areValuesLeft, let database {
-                areValuesLeft = try await write { shard, record in
+                areValuesLeft = try await write("flush", project: project) { shard, record in
                     !shard.keyspace.removeValues(of: project, database: database, into: &record)
                 }.value
                 continue
@@ -34,7 +34,7 @@ extension ShardActor {
                 continue
             }
             let known = kinds
-            let isAll = try await write { shard, record in
+            let isAll = try await write("flush", project: project) { shard, record in
                 shard.keyspace.deletePlainSets(of: project, database: database, known, into: &record)
             }
             if isAll.value { return }

@@ -1,4 +1,5 @@
 internal import NIOCore
+internal import Telemetry
 
 extension [ShardActor] {
     /// Calls `body` on each shard, and returns the results in the order of the shards.
@@ -38,6 +39,8 @@ extension ShardActor {
         _ places: ArraySlice<Int>, of shards: [ShardActor], _ body: @Sendable (isolated ShardActor) -> Value
     ) -> [Value] {
         let deadline = NIODeadline.now() + .milliseconds(1)
+        let timer = OperationTimer()
+        defer { timer.end("housekeeping") }
         var values: [Value] = []
         values.reserveCapacity(places.count)
         for place in places {

@@ -6,6 +6,7 @@ internal import NIOPosix
 import NodeCalls
 internal import ShardEngine
 internal import StoragePorts
+internal import Telemetry
 
 extension ShardActor {
     /// Loads pieces into memory. Commands for other leaderboards go on meanwhile. If a piece is being loaded already,
@@ -57,7 +58,8 @@ extension ShardActor {
         let loader = environment.loader(of: id)
         switch piece {
         case .leaderboard(let stored):
-            shard.install(try await onThread { () throws(LoadError) in try loader.load(stored) })
+            let loaded = try await onThread { () throws(LoadError) in try loader.load(stored) }
+            SlowLog.measure("load leaderboard", project: stored.key.project) { shard.install(loaded) }
             if role == .owner, !state.isLent { shard.transactions.holdIfInterrupted(afterLoading: stored.key) }
         case .requests(let lookup):
             let fetched = try await onThread { () throws(LoadError) in try loader.fetch(lookup) }

@@ -32,7 +32,7 @@ extension ShardActor {
         guard flushableRequestBytes > 0 else { return }
         isTakingCheckpoint = true
         defer { endCheckpoint() }
-        var writes = shard.idempotencyKeys.beginRequestWrites()
+        var writes = SlowLog.measure("store idempotency keys") { shard.idempotencyKeys.beginRequestWrites() }
         do throws(CheckpointStoreError) {
             while let batch = writes.nextBatch(of: id) {
                 try await commit(batch, isCounted: false)
@@ -50,7 +50,9 @@ extension ShardActor {
 
     func expireRequests() async throws(ServiceError) {
         if hasExpiredRequests {
-            _ = try await write { shard, record in shard.idempotencyKeys.expireRequests(into: &record) }
+            _ = try await write("expire idempotency keys") { shard, record in
+                shard.idempotencyKeys.expireRequests(into: &record)
+            }
         }
     }
 

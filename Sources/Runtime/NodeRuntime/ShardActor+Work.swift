@@ -50,8 +50,10 @@ extension ShardActor: @preconcurrency WorkReceiver {
         if !shard.holds.isEmpty, isBarred(work) { return park(.work(work, place)) }
         if isChanging, environment.quotas.isAnnouncing(work.project) { return park(.work(work, place)) }
         StepInFlight.begin(project: work.project)
+        let timer = OperationTimer()
         let missing = work.missing(in: shard)
         let number = missing.isEmpty ? work.looksAt.map { look(work, at: $0) } ?? carryOut(work) : nil
+        timer.end(work.operation, project: work.project)
         StepInFlight.end()
         guard let number else { return attempt(work, at: place, after: missing) }
         chargeExtraCost(of: work)

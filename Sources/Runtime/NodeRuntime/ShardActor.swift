@@ -9,6 +9,7 @@ internal import ShardEngine
 internal import ShardModel
 internal import StoragePorts
 internal import Synchronization
+internal import Telemetry
 
 /// A shard at work: it takes commands one at a time, lets the log make them durable, and then answers.
 ///
@@ -215,12 +216,14 @@ actor ShardActor {
     }
 
     /// Carries out a command: `body` evaluates it into the open record.
+    /// - Parameter name: for the slow log
     func write<Value: Sendable>(
+        _ name: String = "write", project: String = "",
         _ body: (Shard, inout RecordBuilder) throws(Refusal) -> Value
     ) async throws(ServiceError) -> Positioned<Value> {
         var result: Result<Value, Refusal>?
         var operations = 0..<0
-        let number = step { record in
+        let number = step(name, project: project) { record in
             let first = record.operationCount
             do throws(Refusal) { result = .success(try body(shard, &record)) } catch { result = .failure(error) }
             operations = first..<record.operationCount
@@ -232,6 +235,11 @@ actor ShardActor {
         } catch {
             throw .refused(error)
         }
+    }
+
+    /// A step with a name for the slow log.
+    func step(_ name: String, project: String = "", _ body: (inout RecordBuilder) -> Void) -> UInt64 {
+        SlowLog.measure(name, project: project) { step(body) }
     }
 
     /// Lets `body` evaluate commands into the open record. Returns the number of the record that its answers depend on.

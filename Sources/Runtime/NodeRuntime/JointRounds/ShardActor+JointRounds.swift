@@ -1,6 +1,7 @@
 internal import Leaderboards
 import NodeCalls
 internal import ShardEngine
+internal import Telemetry
 
 /// A shard, as a `JointRound` calls it on its event loop. Unlike `assumeIsolated`, these calls don't allocate.
 protocol VisitedShard: AnyObject {
@@ -73,7 +74,9 @@ extension ShardActor: @preconcurrency VisitedShard {
                 shard.noteTie(tie.number, into: &record)
             }
             for item in visit.items {
+                let timer = OperationTimer()
                 item.part.run(ShardStep(shard: shard, seed: nextSeed(), waiting: nil), into: &record)
+                timer.end("Redis transaction", project: item.part.project)
                 if !waiting.isEmpty { waiting.serve(shard, into: &record) }
             }
         }

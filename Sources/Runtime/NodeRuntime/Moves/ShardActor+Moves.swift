@@ -30,7 +30,7 @@ extension ShardActor {
             // Memory that was read again has other pieces.
             if shard !== before { throw Self.outOfTurn }
         }
-        let isInTurn = try await write { shard, record in
+        let isInTurn = try await write("move") { shard, record in
             (try? shard.move(operation, preparation, into: &record)) != nil
         }
         guard isInTurn.value else { throw Self.outOfTurn }

@@ -50,10 +50,12 @@ extension ShardActor {
         try await show(at: place) { shard in shard.usage(of: project) }
     }
 
+    /// Billing and metrics ask all shards every few seconds. A former owner's totals are merely behind, which the next
+    /// reading makes up for, so this renews no lease.
     func usageOfAll(at place: ShardPlace? = nil) async throws(ServiceError) -> Positioned<
         [(project: String, usage: ProjectUsage)]
     > {
-        try await show(at: place) { shard in shard.usageOfAll }
+        try await show(at: place, needsLease: false) { shard in shard.usageOfAll }
     }
 
     /// Precondition: at most `countAtOnce` reports.

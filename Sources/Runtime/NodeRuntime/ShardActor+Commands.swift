@@ -140,15 +140,14 @@ extension ShardActor {
     /// Returns something about the whole shard, once everything that it reflects is durable.
     ///
     /// - Parameter place: the keys that the caller takes it to have
-    func show<Value: Sendable>(at place: ShardPlace? = nil, for project: String = "", _ body: (Shard) -> Value)
-        async throws(ServiceError)
-        -> Positioned<Value>
-    {
+    func show<Value: Sendable>(
+        at place: ShardPlace? = nil, for project: String = "", needsLease: Bool = true, _ body: (Shard) -> Value
+    ) async throws(ServiceError) -> Positioned<Value> {
         while true {
             try await admitRead(of: project)
             if let place, !has(place) || place.separationCount != separationCount { throw .divided }
             let value = body(shard)
-            if let position = try await shown(fresh(commits.newest), to: project) {
+            if let position = try await shown(needsLease ? fresh(commits.newest) : commits.newest, to: project) {
                 return Positioned(value, at: position)
             }
         }

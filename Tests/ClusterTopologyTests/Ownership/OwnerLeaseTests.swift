@@ -48,6 +48,18 @@ struct OwnerLeaseTests {
         #expect([unused, early, first, second] == [false, false, true, false])
     }
 
+    @Test("A lone read after a long rest costs one append", arguments: [1, 60])
+    func loneRead(restSeconds: Int) {
+        var lease = owned()
+        let now = end + .seconds(restSeconds)
+        let mayRead = lease.use(at: now)
+        lease.noteRenewalByRead(at: now)
+        lease.beginAppend(at: now)
+        lease.endAppend(isAccepted: true)
+        let renews = lease.takeRenewal(at: now + terms.renewal)
+        #expect(!mayRead && renews == (restSeconds == 1))
+    }
+
     @Test("An owner's content is current while the lease lasts, and ages from its end")
     func ageOfOwner() {
         let lease = owned()

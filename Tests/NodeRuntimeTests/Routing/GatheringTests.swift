@@ -9,6 +9,21 @@ import Testing
 
 @Suite("Questions for all shards", .timeLimit(.minutes(20)))
 struct GatheringTests {
+    @Test("Reading the meters of idle shards appends nothing")
+    func meters() async throws {
+        let place = ClusterPlace()
+        let member = place.member(1)
+        try await place.run([member]) {
+            for key in LeaderboardKey.spread(over: 4) {
+                try await place.pass { await holder(of: key, among: [member]) != nil }
+            }
+            await place.pass(.seconds(10))
+            member.log.beforeAppend.withLock { $0 = { Issue.record("a shard has appended") } }
+            defer { member.log.beforeAppend.withLock { $0 = nil } }
+            #expect(try await member.node.usageOfAll().value.isEmpty)
+        }
+    }
+
     @Test("A list succeeds although the node's own shards take the whole routing time to renew their leases")
     func slowLeases() async throws {
         let place = ClusterPlace()

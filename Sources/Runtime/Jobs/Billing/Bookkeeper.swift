@@ -66,12 +66,7 @@ package struct Bookkeeper: Service {
                 // Shards don't respond while the node starts.
             }
         }
-        job.interval = { memory in
-            guard let share = memory.share else { return Self.firstInterval }
-            // All nodes read at the same moments, so that an idle shard renews its lease only once for them.
-            let elapsed = share.isSpread ? clock.now().milliseconds % (1000 * Self.interval.components.seconds) : 0
-            return Self.interval - .milliseconds(elapsed)
-        }
+        job.interval = { $0.hasRead ? Self.interval : Self.firstInterval }
         job.keepsStateAfterError = true
         await job.run()
         let last = await share()

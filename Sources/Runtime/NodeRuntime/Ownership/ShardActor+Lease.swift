@@ -16,6 +16,7 @@ extension ShardActor {
         if useLease() { return record }
         // A record on its way already doesn't help: the log may have accepted it before the question came.
         appendLease()
+        lease?.noteRenewalByRead(at: environment.clock.uptime())
         return max(record, commits.open)
     }
 

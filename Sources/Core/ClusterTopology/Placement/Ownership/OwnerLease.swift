@@ -51,6 +51,12 @@ package struct OwnerLease: Hashable, Sendable {
         return isValid(at: now)
     }
 
+    /// A read that found no lease appends a record itself. After a long rest it is probably alone, as when a list asks
+    /// every shard, so that record's lease isn't renewed unless it is used again.
+    package mutating func noteRenewalByRead(at now: Duration) {
+        if let end, now >= end + terms.duration { isInUse = false }
+    }
+
     /// Whether the owner should append a record now to renew the lease. True once for each use.
     package mutating func takeRenewal(at now: Duration) -> Bool {
         guard isInUse, end.map({ now >= $0 - terms.usable + terms.renewal }) ?? true else { return false }

@@ -124,8 +124,8 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
             // During an election in the log every owner is cut off. They get more time than a short lease.
             if member.description.reachesLog { leases[member.id] = member.description.lease }
         }
-        var notes: [ShardID: ShardNote] = [:]
         let pieces = known.pieces
+        var notes = [ShardID: ShardNote](minimumCapacity: pieces.count / 2)
         let entries = Dictionary(pieces.compactMap(OwnerEntry.init).map { ($0.shard, $0) }) { $1 }
         for mark in pieces.compactMap(HighWaterMark.init) {
             let entry = entries[mark.shard].flatMap { $0.epoch == mark.epoch ? $0 : nil }

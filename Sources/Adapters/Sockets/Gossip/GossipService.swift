@@ -127,7 +127,8 @@ package actor GossipService: Service {
     package var expectsFailover: Bool { membership?.expectsFailover ?? false }
     /// This node and all present ones.
     package var profiles: [NodeProfile] { membership?.profiles ?? [] }
-    package var pieces: [Piece] { membership?.knownPieces ?? [] }
+    /// In no particular order.
+    package var pieces: [Piece] { membership?.unorderedPieces ?? [] }
 
     // MARK: The socket
 

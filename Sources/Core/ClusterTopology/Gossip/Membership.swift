@@ -129,6 +129,8 @@ package struct Membership: Sendable {
     /// All known facts about shards, ordered by key.
     package var knownPieces: [Piece] { pieces.values.sorted { $0.key < $1.key } }
 
+    package var unorderedPieces: [Piece] { Array(pieces.values) }
+
     package func piece(_ key: Piece.Key) -> Piece? { pieces[key] }
 
     /// This node and all present ones, for placement. Suspects count, since they may refute.

@@ -275,7 +275,7 @@ actor ShardKeeper {
 
     /// The node that has each shard.
     var owners: [ShardID: NodeID] {
-        var owners: [ShardID: NodeID] = [:]
+        var owners = [ShardID: NodeID](minimumCapacity: shards.count)
         for shard in shards { owners[shard.id] = owner(of: shard.id) }
         return owners
     }

@@ -6,8 +6,24 @@ import Synchronization
 /// Callers number their series, so that attributes are made only once. Nothing of a client may be in that number but
 /// what has few values.
 package final class Instrument: Sendable {
+    /// One series in one stripe. A hot path keeps it, and then touches nothing that other threads use.
+    package final class Series: Sendable {
+        fileprivate let point: Mutex<MetricFamily.Point>
+
+        fileprivate init(_ point: MetricFamily.Point) { self.point = Mutex(point) }
+
+        /// - Parameter value: for a histogram, seconds
+        package func add(_ value: Double) {
+            point.withLock { point in
+                point.value += value
+                if point.buckets.isEmpty { return }
+                point.buckets[Metric.bounds.firstIndex { value <= $0 } ?? Metric.bounds.count] += 1
+            }
+        }
+    }
+
     private final class Stripe: Sendable {
-        let points = Mutex<[Int: MetricFamily.Point]>([:])
+        let series = Mutex<[Int: Series]>([:])
     }
 
     private let metric: Metric
@@ -21,24 +37,26 @@ package final class Instrument: Sendable {
 
     init(_ metric: Metric) { self.metric = metric }
 
-    /// - Parameter value: for a histogram, seconds
-    package func add(_ value: Double, to series: Int = 0, _ attributes: @autoclosure () -> [Attribute] = []) {
-        guard Self.areOn else { return }
-        let bucket = metric.kind == .histogram ? Metric.bounds.firstIndex { value <= $0 } ?? Metric.bounds.count : nil
-        func add(to point: inout MetricFamily.Point) {
-            point.value += value
-            if let bucket { point.buckets[bucket] += 1 }
-        }
+    package func add(_ value: Double, to number: Int = 0, _ attributes: @autoclosure () -> [Attribute] = []) {
+        if Self.areOn { series(number, attributes()).add(value) }
+    }
+
+    /// From the caller's stripe, but any thread may use it.
+    package func series(_ number: Int, _ attributes: @autoclosure () -> [Attribute]) -> Series {
         // The highest six bits of a multiplicative hash.
-        stripes[Int((UInt64(pthread_self()) &* 0x9E37_79B9_7F4A_7C15) >> 58)].points.withLock { points in
-            add(to: &points[series, default: empty(attributes())])
+        stripes[Int((UInt64(pthread_self()) &* 0x9E37_79B9_7F4A_7C15) >> 58)].series.withLock { all in
+            if let known = all[number] { return known }
+            let new = Series(empty(attributes()))
+            all[number] = new
+            return new
         }
     }
 
     package var family: MetricFamily {
         var sums: [Int: MetricFamily.Point] = [:]
         for stripe in stripes {
-            sums.merge(stripe.points.withLock { $0 }) { sum, other in
+            let series = stripe.series.withLock { $0 }
+            sums.merge(series.mapValues { $0.point.withLock { $0 } }) { sum, other in
                 var sum = sum
                 sum.value += other.value
                 sum.buckets = zip(sum.buckets, other.buckets).map { $0 + $1 }
@@ -57,7 +75,7 @@ package final class Instrument: Sendable {
 
 /// Measures a duration for an instrument. Nil while instruments are off, so the clock isn't read.
 package struct Stopwatch: Sendable {
-    private let start: UInt64
+    package let start: UInt64
 
     package init?() {
         guard Instrument.areOn else { return nil }

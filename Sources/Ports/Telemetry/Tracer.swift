@@ -20,11 +20,12 @@ package final class Tracer: Sendable {
     /// Of sampled requests, and as many of slow or failed ones. Any client can ask to be traced.
     static let tracesPerSecondMax = 50
 
-    private static let installed = AtomicLazyReference<Tracer>()
+    // `AtomicLazyReference` isn't specialised, and looks up type metadata on each load.
+    private static let installed = Atomic<Unmanaged<Tracer>?>(nil)
 
     /// Nil unless traces are exported.
-    package static var shared: Tracer? { installed.load() }
-    package func install() { _ = Self.installed.storeIfNil(self) }
+    package static var shared: Tracer? { installed.load(ordering: .acquiring)?.takeUnretainedValue() }
+    package func install() { Self.installed.store(.passRetained(self), ordering: .releasing) }
 
     /// The span within which a task works. Nil if it isn't traced.
     @TaskLocal package static var current: TraceContext?
@@ -38,9 +39,13 @@ package final class Tracer: Sendable {
     package init(_ sampling: Sampling) { self.sampling = sampling }
 
     /// The context of a request's span. Nil if it isn't sampled.
-    package func sample(parent: TraceContext?, at now: @autoclosure () -> UInt64 = Stopwatch.now) -> TraceContext? {
+    /// - Parameter seed: differs between requests, and spares threads a shared generator
+    package func sample(
+        parent: TraceContext?, seed: UInt64? = nil, at now: @autoclosure () -> UInt64 = Stopwatch.now
+    ) -> TraceContext? {
+        var generator = SplitMix64(seed: seed ?? random())
         let wish = sampling.followsParent ? parent?.isSampled : nil
-        guard wish ?? (Double(random() >> 11) < sampling.ratio * 0x1p53),
+        guard wish ?? (Double(generator.next() >> 11) < sampling.ratio * 0x1p53),
             count(isSampled: true, at: now()) <= Self.tracesPerSecondMax
         else { return nil }
         return context(in: parent)

@@ -54,6 +54,8 @@ final class Exchange: @unchecked Sendable {
     private lazy var accountCheck = AccountCheck()
     private(set) var client: IPAddress?
     private(set) var watch: RequestWatch?
+    /// By kind of request.
+    private lazy var spareWatches = [RequestWatch?](repeating: nil, count: ShortTarget.Kind.allCases.count)
     /// Nil without an access log.
     private(set) var startTime: NIODeadline?
 
@@ -125,6 +127,10 @@ final class Exchange: @unchecked Sendable {
 
     func reset() {
         inFlight.end()
+        if let watch {
+            watch.stop()
+            spareWatches[kind.rawValue] = watch
+        }
         request.removeAll()
         json.removeAll(keepingAtMost: 16 << 10)
         if kind != .score { read.trim() } else if score.isList { score = ScoreState() }
@@ -155,7 +161,9 @@ final class Exchange: @unchecked Sendable {
 
     private func beginMeasuring() {
         if gateway.configuration.accessLog != nil { startTime = .now() }
-        guard Instrument.areOn else { return }
+        guard let stopwatch = Stopwatch() else { return }
+        swap(&watch, &spareWatches[kind.rawValue])
+        if let watch { return watch.restart(stopwatch, traceparent: request[.traceparent]?.text) }
         watch = RequestWatch.begin(
             request.method.general, traceparent: request[.traceparent]?.text,
             isSecure: gateway.configuration.listener.certificate != nil)
@@ -208,6 +216,8 @@ final class Exchange: @unchecked Sendable {
         var context = GatewayContext(address: peer)
         (context.knownKey, context.watch, context.startTime, context.handover) = (knownKey, watch, startTime, handover)
         (context.body, context.inFlight) = (ByteBuffer(bytes: request.body), inFlight)
+        // The context may outlive the request, so its watch can't be reused.
+        watch = nil
         // With a capture list, the closure would leave the event loop for the global executor.
         let handed = context
         actor.run {

@@ -1,6 +1,6 @@
 /// The target of a request for one of the four routes with a short path. Its parts are still percent-encoded.
 struct ShortTarget {
-    enum Kind {
+    enum Kind: Int, CaseIterable {
         case score, top, rank, around
 
         var route: Route {

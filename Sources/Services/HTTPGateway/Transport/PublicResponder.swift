@@ -42,7 +42,7 @@ final class PublicResponder: Sendable {
         if log != nil { context.exchange?.count(&request, context.body) }
         var response: Response
         if let traced = watch?.context {
-            response = try await Tracer.$current.withValue(traced) { try await encodedResponse(to: request, context) }
+            response = try await encodedResponse(to: request, context, in: traced)
         } else {
             response = try await encodedResponse(to: request, context)
         }
@@ -53,6 +53,17 @@ final class PublicResponder: Sendable {
             log.note(&response, to: request, exchange, client: context.client, since: start)
         }
         return response
+    }
+
+    private func encodedResponse(
+        to request: Request, _ context: GatewayContext, in trace: TraceContext,
+        isolation: isolated (any Actor)? = #isolation
+    ) async throws -> Response {
+        try await Tracer.$current.withValue(trace) {
+            // Unless it captures the actor, the closure leaves the event loop for the global executor.
+            _ = isolation
+            return try await encodedResponse(to: request, context)
+        }
     }
 
     private func encodedResponse(to request: Request, _ context: GatewayContext) async throws -> Response {

@@ -3,7 +3,7 @@ import HTTPTypes
 import Logging
 import Telemetry
 
-/// Measures and traces one request.
+/// Measures and traces one request. The short path reuses it for others of the same route.
 ///
 /// Sendable because only the request's current holder accesses it.
 final class RequestWatch: @unchecked Sendable {
@@ -11,7 +11,11 @@ final class RequestWatch: @unchecked Sendable {
     /// Set from the start if the request is sampled, and at its end if it was slow or failed.
     private(set) var context: TraceContext?
     private var parent: TraceContext?
-    private let stopwatch: Stopwatch
+    private var stopwatch: Stopwatch
+    private var isActive = false
+    private let tracer = Tracer.shared
+    private lazy var activeCount = Instrument.httpActive.series(method, attributes)
+    private var lastDurations: (number: Int, series: Instrument.Series)?
     /// Its place in `methods`.
     private let method: Int
     private let isSecure: Bool
@@ -25,42 +29,53 @@ final class RequestWatch: @unchecked Sendable {
     static func begin(_ method: HTTPRequest.Method, traceparent: @autoclosure () -> String?, isSecure: Bool)
         -> RequestWatch?
     {
-        Stopwatch().map { RequestWatch(method, traceparent, $0, isSecure: isSecure) }
+        guard let stopwatch = Stopwatch() else { return nil }
+        return RequestWatch(method, traceparent, stopwatch, isSecure: isSecure)
     }
 
     private init(_ name: HTTPRequest.Method, _ traceparent: () -> String?, _ stopwatch: Stopwatch, isSecure: Bool) {
         self.stopwatch = stopwatch
         self.isSecure = isSecure
         method = Self.methods.firstIndex(of: name) ?? Self.methods.count
-        if let tracer = Tracer.shared {
-            parent = traceparent().flatMap { TraceContext(traceparent: $0) }
-            context = tracer.sample(parent: parent)
-        }
-        Instrument.httpActive.add(1, to: method, attributes)
+        restart(stopwatch, traceparent: traceparent())
     }
 
     // Also if the connection has ended before the answer.
-    deinit { Instrument.httpActive.add(-1, to: method, attributes) }
+    deinit { stop() }
+
+    /// Precondition: it is stopped.
+    func restart(_ stopwatch: Stopwatch, traceparent: @autoclosure () -> String?) {
+        (self.stopwatch, isActive) = (stopwatch, true)
+        activeCount.add(1)
+        guard let tracer else { return }
+        if let header = traceparent() { parent = TraceContext(traceparent: header) } else { parent = nil }
+        context = tracer.sample(parent: parent, seed: stopwatch.start)
+    }
+
+    func stop() { if exchange(&isActive, with: false) { activeCount.add(-1) } }
 
     var traceID: String? { (context ?? parent)?.traceID }
 
     /// Counts a success that wasn't sampled. Returns false and does nothing if it was so slow that it needs `end`.
     func endWithoutSpan() -> Bool {
         let seconds = stopwatch.seconds
-        if let tracer = Tracer.shared, seconds > tracer.sampling.slowSeconds { return false }
+        if let tracer, seconds > tracer.sampling.slowSeconds { return false }
         count(seconds, status: 200)
         return true
     }
 
     private func count(_ seconds: Double, status: Int) {
-        let series = ((route?.number ?? -1) * 16 + method) * 1000 + status
-        Instrument.httpDuration.add(seconds, to: series, attributes(status))
+        let number = ((route?.number ?? -1) * 16 + method) * 1000 + status
+        if lastDurations?.number != number {
+            lastDurations = (number, Instrument.httpDuration.series(number, attributes(status)))
+        }
+        lastDurations?.series.add(seconds)
     }
 
     func end(_ response: inout Response, _ logger: Logger?) {
         let (seconds, status) = (stopwatch.seconds, response.status.code)
         count(seconds, status: status)
-        guard let tracer = Tracer.shared else { return }
+        guard let tracer else { return }
         // These take their time, or say with 503 what they were asked.
         let isNotable =
             (status >= 500 && route?.template != "/readyz")

@@ -26,5 +26,8 @@ extension Setting {
         number(
             "trace-slow-milliseconds", \.traceSlowMilliseconds, 1...3_600_000, unit: .milliseconds, .node,
             "Requests slower than this get a span even if they weren't sampled, as failed requests do."),
+        number(
+            "slow-log-milliseconds", \.slowLogMilliseconds, 1...3_600_000, unit: .milliseconds, .node,
+            "Steps of an event loop that take at least this long enter the slow log."),
     ]
 }

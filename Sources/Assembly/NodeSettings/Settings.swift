@@ -105,6 +105,7 @@ package struct Settings: Sendable {
     package var otlpURL: String?
     package var traceRatio = 0.01
     package var traceSlowMilliseconds = 250
+    package var slowLogMilliseconds = 25
     /// Addresses of frames for the dashboard.
     package var grafanaPanels: [String] = []
     package var redisConnectionsMax = 10_000

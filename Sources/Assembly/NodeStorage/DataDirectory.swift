@@ -95,9 +95,11 @@ package struct DataDirectory {
 
     /// - Parameter foundations: the points that the first records of a new log continue from, by shard
     package func openLog(
-        _ settings: Settings, foundations: [ShardID: LogFoundation] = [:], _ say: @escaping @Sendable (String) -> Void
+        _ settings: Settings, foundations: [ShardID: LogFoundation] = [:],
+        didSync: (@Sendable (Double) -> Void)? = nil, _ say: @escaping @Sendable (String) -> Void
     ) throws -> SegmentedLog {
         var options = SegmentedLogOptions()
+        options.didSync = didSync
         options.segmentByteCount = settings.logSegmentBytes
         options.writeMethod =
             switch settings.logWriteMethod {

@@ -27,7 +27,7 @@ struct Laurel: AsyncParsableCommand {
             CopyRedis.self, Export.self,
             Sets.self, Reviews.self, Strikes.self, Players.self, DeviceKeys.self, Webhooks.self,
             Backup.self, Restore.self, RestorePart.self,
-            Migrate.self, Dashboard.self, OwnToken.self, Health.self, Doctor.self, Size.self,
+            Migrate.self, Dashboard.self, OwnToken.self, Health.self, Doctor.self, SlowLog.self, Size.self,
         ])
 
     static func main() async {

@@ -16,6 +16,7 @@ import ServiceLifecycle
 import ShardEngine
 import ShardModel
 import StoragePorts
+import Telemetry
 import Tenancy
 
 /// Where a node keeps its records: in files of its own, or in the log that a cluster shares.
@@ -25,7 +26,10 @@ enum Engine {
 
     init(_ context: StartContext, closing closer: inout Closer) async throws {
         guard context.settings.cluster.name != nil else {
-            let log = try context.directory.openLog(context.settings) { context.console.say($0) }
+            let didSync: @Sendable (Double) -> Void = { Instrument.syncDuration.add($0) }
+            let log = try context.directory.openLog(context.settings, didSync: Instrument.areOn ? didSync : nil) {
+                context.console.say($0)
+            }
             closer.add(closedByNode: true) { await log.close() }
             self = .alone(log)
             return

@@ -31,7 +31,8 @@ static bool describe(int folder, int id, laurel_thread *thread) {
     if (!rest || sscanf(rest, ") %c %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %ld %ld", &state, &user, &system) != 3) return false;
     // libdispatch names a worker after the end of its queue's label, such as com.apple.root.default-qos, if it has one.
     bool is_worker = strstr(text, "-qos)") || strstr(text, "(DispatchWorker)");
-    *thread = (laurel_thread){id, state, is_worker, (user + system) * 1000 / sysconf(_SC_CLK_TCK)};
+    *thread = (laurel_thread){id, state, is_worker, (user + system) * 1000 / sysconf(_SC_CLK_TCK), ""};
+    sscanf(text, "%*d (%15[^)]", thread->name);
     return true;
 }
 

@@ -9,6 +9,7 @@ struct ProcessThread {
     /// It may belong to Swift's cooperative pool.
     var isWorker = false
     var processorTime = Duration.zero
+    var name = ""
 
     private static let countMax: Int32 = 4096
     private static let frameCountMax: Int32 = 64
@@ -21,7 +22,8 @@ struct ProcessThread {
         }.map {
             ProcessThread(
                 id: $0.id, state: Unicode.Scalar($0.state), isWorker: $0.is_worker,
-                processorTime: .milliseconds($0.processor_milliseconds))
+                processorTime: .milliseconds($0.processor_milliseconds),
+                name: withUnsafeBytes(of: $0.name) { String(decoding: $0.prefix { $0 != 0 }, as: UTF8.self) })
         }
     }
 

@@ -25,6 +25,8 @@ enum TransferError: Error {
     private var file: (any LogFile)?
     private var offset = 0
     private var isSubmitted = false
+    var didSync: (@Sendable (Double) -> Void)?
+    private var start: ContinuousClock.Instant?
 
     init(ring: (any SubmissionRing)?, ringByteCountMin: Int, syncs: Bool) {
         self.ring = ring
@@ -37,6 +39,7 @@ enum TransferError: Error {
         unsafe self.bytes = unsafe bytes
         self.file = file
         self.offset = offset
+        if didSync != nil { start = .now }
         isSubmitted = ring != nil && syncs && bytes.count >= ringByteCountMin
         guard isSubmitted else { return }
         do throws(SystemError) {
@@ -50,6 +53,7 @@ enum TransferError: Error {
     func finish() throws(TransferError) {
         guard let file else { return }
         self.file = nil
+        defer { if let start { didSync?(start.duration(to: .now) / .seconds(1)) } }
         guard let failure = try isSubmitted ? failureOfRing(file) : failureOfSync(file) else { return }
         throw failure.isNoSpace && isRevoked(in: file) ? .noSpace(failure) : .failed(failure)
     }

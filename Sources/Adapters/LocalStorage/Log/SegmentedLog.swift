@@ -77,6 +77,7 @@ package final class SegmentedLog: CallableLog {
         let transfer = GroupTransfer(
             ring: opened.ring, ringByteCountMin: options.writeMethod == .ring ? 0 : options.ringByteCountMin,
             syncs: opening.guards.syncs)
+        transfer.didSync = options.didSync
         // Created here, then used only by its thread.
         nonisolated(unsafe) let writer = LogWriter(
             queue: queue, preparer: preparer, transfer: transfer, identity: opened.identity, active: opened.active,

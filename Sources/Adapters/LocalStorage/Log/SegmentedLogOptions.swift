@@ -28,6 +28,8 @@ package struct SegmentedLogOptions: Sendable {
     package var preparesAhead = true
     /// Number of threads that verify segments when opening.
     package var verifyingThreads = 2
+    /// Gets the seconds that each group took to write and sync, on the log's thread.
+    package var didSync: (@Sendable (Double) -> Void)?
 
     package init() {}
 

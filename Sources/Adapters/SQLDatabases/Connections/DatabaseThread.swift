@@ -8,8 +8,11 @@ final class DatabaseThread: Sendable {
     init(name: String) {
         let queue = Queue()
         self.queue = queue
-        let thread = Thread { while let work = queue.next() { work() } }
-        thread.name = name
+        let thread = Thread {
+            // The kernel gets the name only once the thread runs. Metrics of disk writes go by it.
+            Thread.current.name = String(name.prefix(15))
+            while let work = queue.next() { work() }
+        }
         thread.start()
     }
 

@@ -28,11 +28,13 @@ package final class SQLiteDatabase: SQLDatabase {
     }
 
     /// - Parameter patienceSeconds: how long a transaction waits for another process's
-    package static func open(path: String, patienceSeconds: Double = 5) async throws(SQLError) -> SQLiteDatabase {
+    package static func open(
+        path: String, name: String = "sqlite", patienceSeconds: Double = 5
+    ) async throws(SQLError) -> SQLiteDatabase {
         try makeFile(path)
         // The first one makes the other two files.
         let writer = try await SQLiteSession(
-            "sqlite writer", path: path, patienceSeconds: patienceSeconds,
+            "\(name) writer", path: path, patienceSeconds: patienceSeconds,
             settings: "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;"
                 // Erased data is overwritten, and the write-ahead log shrinks again after a large transaction.
                 + " PRAGMA secure_delete = ON; PRAGMA journal_size_limit = \(16 << 20)")
@@ -45,7 +47,7 @@ package final class SQLiteDatabase: SQLDatabase {
         for number in 0..<readerCount {
             readers.append(
                 try await SQLiteSession(
-                    "sqlite reader \(number)", path: path, patienceSeconds: patienceSeconds,
+                    "\(name) reader \(number)", path: path, patienceSeconds: patienceSeconds,
                     settings: "PRAGMA query_only = ON"))
         }
         return SQLiteDatabase(writer: writer, readers: readers)

@@ -6,6 +6,7 @@ import HTTPServing
 import HostProcess
 import Logging
 import NIOCore
+import NIOPosix
 import NodeCalls
 import NodeSettings
 import ServiceLifecycle
@@ -17,7 +18,7 @@ struct NodeTelemetry {
     private let export: ExportSettings
     private let lines = SignalQueue<LogLine>(.logs)
 
-    /// Turns the instruments of the process on, if anybody reads them.
+    /// Turns the instruments of the process on, if anybody reads them. The slow log is always on.
     init(_ settings: Settings) {
         address = settings.telemetry
         var resource = [
@@ -33,6 +34,9 @@ struct NodeTelemetry {
             variables: isTurnedOff ? [:] : ProcessInfo.processInfo.environment)
         if address != nil || exports { Instrument.turnOn() }
         if export.exports(.traces) { Tracer(export.sampling).install() }
+        for (number, loop) in MultiThreadedEventLoopGroup.singleton.makeIterator().enumerated() {
+            loop.execute { SlowLog.shared.observe(loop: number, milliseconds: settings.slowLogMilliseconds) }
+        }
     }
 
     private var exports: Bool { Signal.allCases.contains(where: export.exports) }

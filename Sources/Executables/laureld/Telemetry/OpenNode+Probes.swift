@@ -1,6 +1,7 @@
 import AdminAPI
 import ControlPlane
 import Glibc
+import HostProcess
 import NIOPosix
 import NodeCalls
 import NodeRuntime
@@ -21,6 +22,7 @@ extension OpenNode {
         let inspector = ClusterInspector(node, routed: peers?.service, clusterName: settings.cluster.name)
         let disk = peers == nil ? context.directory.logPath : context.directory.path
         let region: any LeaderboardService = if let peers { peers.service } else { node }
+        let writes = DiskWrites()
         return [
             { await node.metrics() + [MetricFamily(.watchers, Double(boards.watcherCount))] },
             {
@@ -28,6 +30,7 @@ extension OpenNode {
                     Self.metrics(ofDisk: disk) + [Self.certificates(settings)]
                 }
             },
+            { [MetricFamily(.writtenBytes, by: "cause", writes.read().map { ($0.cause, Double($0.byteCount)) })] },
             backupProbe,
             { Self.metrics(of: await inspector.logGroups()) },
             { await isResponsible() ? Self.metrics(of: try await service.usageOfAll().value) : [] },

@@ -6,6 +6,7 @@ import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
+import Telemetry
 import UseCases
 
 /// Shows the operator the service's health and the audit log.
@@ -15,6 +16,7 @@ struct ServicePage: SimplePage {
     let changes: AdminPage<AuditEntry>
     let names: [String: String]
     let panelURLs: [String]
+    let slowSteps = SlowLog.shared.latest(10)
 
     private static let serviceRowCount = 20
 
@@ -60,7 +62,7 @@ struct ServicePage: SimplePage {
         return frame(
             "Service", in: "Service", heading: title,
             """
-            \(todo)\(nodes(report))\(pools())\(jobs())\(readers(report))\(panels())
+            \(todo)\(nodes(report))\(pools())\(jobs())\(readers(report))\(slowLog())\(panels())
               <div class="half">
               <section aria-labelledby="node"><h2 id="node">This node</h2><table class="list"><thead class="unseen"><tr><th scope="col">What</th><th scope="col">Value</th></tr></thead><tbody>\(figures)</tbody></table></section>
               <section><h2>Customers</h2><p><a href="\(CustomersPage.path)">Add or suspend a customer, or change their plan</a></p></section>
@@ -143,6 +145,21 @@ struct ServicePage: SimplePage {
             "<tr><th scope=\"row\">\($0.reader)</th><td>\($0.log)</td><td class=\"num\">\($0.waiting)</td></tr>"
         }
         return landmark("readers", "The log and its readers", dataTable(rows, "Reader", "Log", .number("Still ahead")))
+    }
+
+    private func slowLog() -> HTML {
+        if slowSteps.isEmpty { return landmark("slow", "Slow log", "<p>This node has had no slow steps.</p>") }
+        let rows: [HTML] = slowSteps.map { step in
+            let (time, project) = (Timestamp(milliseconds: step.time), step.project ?? "")
+            return """
+                <tr><th scope="row">\(step.operation) <small>\(project)</small></th>\
+                <td><time datetime="\(time.description)">\(Words.whenShort(time, now))</time></td>\
+                <td class="num">\(step.milliseconds) ms</td></tr>
+                """
+        }
+        let hint: HTML =
+            "<p class=\"hint\">The latest steps that delayed requests on this node. <code>laurel slow-log</code> lists more.</p>"
+        return landmark("slow", "Slow log", "\(dataTable(rows, "Operation", "When", .number("Duration")))\(hint)")
     }
 
     private func panels() -> HTML? {

@@ -14,6 +14,8 @@ extension Exchange {
     }
 
     func submitList(for caller: Caller) throws {
+        let timer = OperationTimer()
+        defer { timer.end("parse scores", project: caller.project.text) }
         let countMax = gateway.configuration.updateCountMax
         let list = try Updates(request.body, requestKey: request[.idempotencyKey]?.text, countMax: countMax)
         try gateway.charge(scores: list.count, by: caller, from: client)

@@ -8,6 +8,7 @@ import Telemetry
 /// The part of an exchange that runs on its shard's event loop.
 extension Exchange: ShardWork {
     var project: String { key.project }
+    var operation: String { String(decoding: kind.route.label, as: UTF8.self) }
     var cost: Int { kind == .score ? score.batch.submissions.count : read.cost }
     var refusableByteCount: Int { score.earlierAnswers.isEmpty ? score.batch.loggedByteCount : 0 }
     var isChanging: Bool { kind == .score }

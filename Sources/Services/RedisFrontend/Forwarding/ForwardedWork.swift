@@ -27,6 +27,7 @@ final class ForwardedWork: ShardWork, @unchecked Sendable {
         self.ended = ended
     }
 
+    var operation: String { "forwarded Redis commands" }
     var cost: Int { part?.cost ?? 1 }
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { part?.touches(isMeant) ?? false }
     func missing(in shard: Shard) -> [MissingPiece] { part?.missing(in: shard) ?? [] }

@@ -72,6 +72,7 @@ final class CoalescedBatch: ShardWork, Deliverable, @unchecked Sendable {
     // MARK: At the shard
 
     var project: String { subject.reference.key.project }
+    var operation: String { CommandName.operation(commands.compactMap(\.directName)) }
     var cost: Int { commands.count - doneCount }
     var isChanging: Bool { subject.isChanging }
 

@@ -125,6 +125,7 @@ private final class Visit: ShardWork, @unchecked Sendable {
     func prepare(for command: PipelineCommand) { (self.command, reply, result) = (command, nil, nil) }
 
     var project: String { part.project }
+    var operation: String { CommandName.operation([command].compactMap(\.directName)) }
     var cost: Int { command.cost }
     var isChanging: Bool { command.isDirectWrite }
 

@@ -152,6 +152,8 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
 
     var pipelinedCount: Int { commands.count }
 
+    var operation: String { CommandName.operation(commands.compactMap(\.directName) + prepared.map(\.name)) }
+
     var scatteredValue: UInt64? {
         keepsEnds && !isDone && commands[doneCount].kind == .value ? commands[doneCount].scanPlace : nil
     }

@@ -62,6 +62,7 @@ final class ShardLoan: ShardWork, @unchecked Sendable {
     // MARK: On the event loop
 
     var project: String { keys[0].project }
+    var operation: String { "Redis script" }
     var cost: Int { keys.count }
     var isForOwner: Bool { true }
     var waitsForLog: Bool { isKept }

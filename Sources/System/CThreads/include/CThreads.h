@@ -13,6 +13,7 @@ typedef struct {
     /// Has the name of a thread of Swift's cooperative pool. Threads that those start inherit it.
     bool is_worker;
     int64_t processor_milliseconds;
+    char name[16];
 } laurel_thread;
 
 int laurel_thread_id(void);

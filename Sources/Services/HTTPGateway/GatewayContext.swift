@@ -23,6 +23,8 @@ struct GatewayContext: Sendable {
     /// When the short path began the request; nil if it didn't, or without an access log.
     var startTime: NIODeadline?
     var handover: Handover?
+    /// Set if the short path has asked the `LoadShedder`.
+    var ticket: LoadShedder.Ticket?
     var inFlight: RequestInFlight?
 
     init(peer address: SocketAddress?) { self.init(address: IPAddress(address)) }

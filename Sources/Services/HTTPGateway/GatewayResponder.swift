@@ -21,6 +21,7 @@ final class GatewayResponder: Sendable {
     private let documents: StaticFiles
     let tickets: LiveTickets
     let clock: any NodeClock = SystemClock()
+    let shedder: LoadShedder
     private let refusalDelay: RefusalDelay
 
     init(configuration: HTTPConfiguration, service: any LeaderboardService, gatekeeper: Gatekeeper) {
@@ -32,6 +33,7 @@ final class GatewayResponder: Sendable {
         documents = StaticFiles(publicURL: configuration.publicURL)
         tickets = LiveTickets(secret: gatekeeper.secret(for: "live tickets"))
         errorPage = documents.address(of: "errors")
+        shedder = LoadShedder()
         refusalDelay = RefusalDelay(configuration.holdingBack, countMax: configuration.heldBackCountMax)
     }
 
@@ -44,6 +46,7 @@ final class GatewayResponder: Sendable {
         documents = other.documents
         tickets = other.tickets
         errorPage = other.errorPage
+        shedder = other.shedder
         refusalDelay = other.refusalDelay
     }
 
@@ -62,6 +65,7 @@ final class GatewayResponder: Sendable {
         do {
             response = try await route(request, context, requestID)
         } catch {
+            context.ticket?.end(isSuccess: false)
             guard let problem = Problem(answering: error) else { throw error }
             if problem.code == .rateLimited || problem.code == .historyBehind || problem.code == .addressDenied
                 || problem.code == .playerBlocked

@@ -125,7 +125,7 @@ private struct TypedRun<Reader: ReplyReader, Writer: RequestWriter> {
     ) throws -> RunResult {
         let phases = makePhases(pool)
         let profile = RateProfile(scenario)
-        let queue = OpenLoopQueue(ArrivalSchedule(scenario))
+        let queue = OpenLoopQueue(ArrivalSchedule(scenario), waitingMax: scenario.waitingMax)
         let start = monotonicNanoseconds()
         let end = start + nanoseconds(scenario.durationSeconds)
         var loop = OpenLoop<Reader>(
@@ -202,7 +202,8 @@ private struct TypedRun<Reader: ReplyReader, Writer: RequestWriter> {
             dropped: 0, unanswered: losses.unanswered, reconnections: losses.reconnections,
             statusCounts: statuses, errors: losses.errors,
             endedEarly: Interruption.isRequested
-                ? "interrupted" : losses.isHopeless ? losses.reasons.joined(separator: "; ") : nil)
+                ? "interrupted" : losses.isHopeless ? losses.reasons.joined(separator: "; ") : nil,
+            failures: recorder.failureSummary)
     }
 }
 

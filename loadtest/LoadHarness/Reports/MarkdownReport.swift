@@ -21,6 +21,7 @@ package struct MarkdownReport {
         if let batch = result.batch {
             lines += ["", "A batch of \(result.pipeline), from sending it to its last reply: \(latencies(batch))."]
         }
+        if let failures = result.failures { lines += ["", "Failed requests: \(latencies(failures))."] }
         if let server = result.server {
             lines += ["", "| what the server saw | count | mean |", "|---|---:|---:|"]
             lines += server.map { growth in

@@ -14,6 +14,7 @@ package final class Recorder {
     private let slotOfOperation: UnsafeMutablePointer<Int>
     private let operations: [Operation]
     private var batch = LatencyHistogram()
+    private var failures = LatencyHistogram()
     private var run = (slot: 0, latency: Int64(-1), count: 0)
     private var failedOfInterval = 0
     private var together = LatencyHistogram()
@@ -47,6 +48,7 @@ package final class Recorder {
         if failed {
             slots[slot].failed += 1
             failedOfInterval += 1
+            failures.record(nanoseconds)
         }
         if run.slot == slot, run.latency == nanoseconds {
             run.count &+= 1
@@ -87,6 +89,7 @@ package final class Recorder {
     }
 
     package var batchSummary: LatencySummary? { batch.count > 0 ? batch.summary : nil }
+    package var failureSummary: LatencySummary? { failures.count > 0 ? failures.summary : nil }
 
     private var all: LatencyHistogram {
         var all = LatencyHistogram()

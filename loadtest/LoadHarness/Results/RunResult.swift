@@ -19,7 +19,7 @@ package struct RunResult: Codable, Hashable, Sendable {
     package var curve: [CurvePoint]
     /// For an open loop: the number of due requests.
     package var scheduled: Int?
-    /// Requests that were never sent, because `OpenLoopQueue.waitingMax` others were waiting.
+    /// Requests that were never sent, because `Scenario.waitingMax` others were waiting.
     package var dropped: Int
     /// Requests without a reply. Their latency is the time until the run stopped waiting.
     package var unanswered: Int
@@ -30,6 +30,8 @@ package struct RunResult: Codable, Hashable, Sendable {
     package var errors: [String]
     /// Why the run ended early; nil if it didn't.
     package var endedEarly: String?
+    /// The latency of the requests that failed; nil if none did.
+    package var failures: LatencySummary?
     /// What the server measured meanwhile, if it was asked.
     package var server: [ServerMetrics.Growth]?
 

@@ -30,6 +30,7 @@ package struct Scenario: Hashable, Sendable {
 
     package var connections = 32
     package var pipeline = 1
+    package var waitingMax = OpenLoopQueue.waitingMax
     package var durationSeconds = 10.0
     package var requestsMax = 1_000_000_000
     package var drainSeconds = 10.0

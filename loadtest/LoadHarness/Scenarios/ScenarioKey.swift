@@ -44,6 +44,7 @@ package struct ScenarioKey: Sendable {
         },
         integer("connections", \.connections, 1...10_000, "", "Opened beforehand."),
         integer("pipeline", \.pipeline, 1...1000, "", "In-flight requests per connection."),
+        integer("waiting", \.waitingMax, 1...OpenLoopQueue.waitingMax, "", "Due requests beyond this are dropped."),
         number("duration", \.durationSeconds, 0.1...86_400, "seconds", "Time limit."),
         integer("requests", \.requestsMax, 1...10_000_000_000, "", "Request limit."),
         number("drain", \.drainSeconds, 0...600, "seconds", "Final wait for responses."),

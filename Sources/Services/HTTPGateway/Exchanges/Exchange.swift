@@ -27,7 +27,7 @@ indirect enum Handover: Sendable {
 /// One whole request, from its bytes to its response, in memory that the next request reuses (docs/internals/http.md).
 ///
 /// Scores, ranks and pages take the short path: the exchange reads them, is itself the work that their shard
-/// runs, and writes the reply. Other requests and all errors are handed over to the general path, `PublicResponder`.
+/// runs, and writes the reply. Other requests and all errors but an overload are handed over to `PublicResponder`.
 ///
 /// Sendable because only its current holder accesses it: the connection's event loop, or the shard until `finish`.
 final class Exchange: @unchecked Sendable {
@@ -65,6 +65,7 @@ final class Exchange: @unchecked Sendable {
     private(set) var figures: RateFigures?
     private(set) var board = KnownBoards.Board(LeaderboardKey(project: "", id: ""))
     private(set) var key = LeaderboardKey(project: "", id: "")
+    private(set) var ticket: LoadShedder.Ticket?
     var score = ScoreState()
     var read = ReadState()
     lazy var nameFetch = NameFetch(names, on: eventLoop)
@@ -108,12 +109,21 @@ final class Exchange: @unchecked Sendable {
         let verdict = judge(credential)
         guard case .admitted(let admitted, let figures) = verdict else { return handOver(.judged(verdict)) }
         inFlight.identify(admitted)
+        if kind == .score, pool!.busyCount > LoadShedder.quietCount || gateway.shedder.isAlert {
+            ticket = gateway.shedder.admit(admitted)
+            if ticket == nil { return shed(admitted) }
+        }
         if kind == .score, !takesScore(of: admitted) { return handOver(.judged(verdict)) }
         guard let caller = gateway.gatekeeper.resolved(admitted, isReading: kind != .score) else {
             return kind == .score ? accountCheck.start(for: self, admitted, figures) : handOver(.judged(verdict))
         }
         guard kind == .score || takesRead(of: caller) else { return handOver(.judged(verdict)) }
         proceed(as: caller, figures)
+    }
+
+    private func shed(_ caller: Caller) {
+        (self.caller, figures) = (caller, nil)
+        replyWithOverload()
     }
 
     func proceed(as caller: Caller, _ figures: RateFigures?) {
@@ -131,6 +141,7 @@ final class Exchange: @unchecked Sendable {
             watch.stop()
             spareWatches[kind.rawValue] = watch
         }
+        ticket = nil
         request.removeAll()
         json.removeAll(keepingAtMost: 16 << 10)
         if kind != .score { read.trim() } else if score.isList { score = ScoreState() }
@@ -218,6 +229,7 @@ final class Exchange: @unchecked Sendable {
         (context.body, context.inFlight) = (ByteBuffer(bytes: request.body), inFlight)
         // The context may outlive the request, so its watch can't be reused.
         watch = nil
+        context.ticket = ticket
         // With a capture list, the closure would leave the event loop for the global executor.
         let handed = context
         actor.run {

@@ -14,6 +14,8 @@ final class ExchangePool: @unchecked Sendable {
 
     var plainReply = PlainReply()
     var boards = KnownBoards()
+    /// Exchanges that were taken and not given back.
+    private(set) var busyCount = 0
     private let responder: PublicResponder
     private let general: GeneralPath
     private let actor: LoopActor
@@ -35,12 +37,14 @@ final class ExchangePool: @unchecked Sendable {
     func take() -> Exchange {
         let exchange = idle.popLast() ?? Exchange(responder, general, on: actor)
         exchange.pool = self
+        busyCount += 1
         return exchange
     }
 
     /// Takes back an exchange that wasn't started. One that was started returns by itself.
     func give(_ exchange: Exchange) {
         exchange.reset()
+        busyCount -= 1
         if idle.count < Self.idleCountMax { idle.append(exchange) }
     }
 

@@ -3,8 +3,7 @@ protocol FieldWriter: ~Copyable {
     mutating func write(_ name: StaticString, _ value: UnsafeRawBufferPointer)
 }
 
-/// A response of the short path, with status 200. It points into its exchange, and is valid only during the call that
-/// receives it.
+/// A response of the short path. It points into its exchange, and is valid only during the call that receives it.
 struct Reply {
     let body: UnsafeRawBufferPointer
     let length: UnsafeRawBufferPointer
@@ -16,11 +15,18 @@ struct Reply {
     let isReplay: Bool
     let dependsOnEncoding: Bool
     let dependsOnOrigin: Bool
+    /// Whether the status is 503 instead of 200.
+    let isOverload: Bool
 
     /// Writes all fields but `Date`, in the order of the general path.
     @inline(__always)
     func writeFields(to writer: inout some FieldWriter & ~Copyable) {
-        writer.write("Content-Type", constant: "application/json")
+        if isOverload {
+            writer.write("Content-Type", constant: "application/problem+json")
+            writer.write("Retry-After", constant: "1")
+        } else {
+            writer.write("Content-Type", constant: "application/json")
+        }
         if isReplay { writer.write("Idempotency-Replayed", constant: "true") }
         if !ratePolicy.isEmpty {
             writer.write("RateLimit-Policy", ratePolicy)

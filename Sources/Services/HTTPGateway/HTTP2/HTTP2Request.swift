@@ -136,7 +136,8 @@ final class HTTP2Request: ExchangeOwner, @unchecked Sendable {
     // MARK: Responding
 
     func send(_ reply: Reply, tag: Int) {
-        connection.head.write(":status", ("200" as StaticString).bytes)
+        let status: StaticString = reply.isOverload ? "503" : "200"
+        connection.head.write(":status", status.bytes)
         reply.writeFields(to: &connection.head)
         connection.respond(on: stream, body: reply.body, isComplete: true)
         wrote(isLast: true)

@@ -5,6 +5,8 @@ import ShardModel
 
 /// The node's refusals and failures, as clients see them.
 extension Problem {
+    static let overload = Problem(ServiceError.overloaded(retryAfter: 1))
+
     init(_ error: ServiceError) {
         switch error {
         case .refused(let refusal): self.init(refusal)

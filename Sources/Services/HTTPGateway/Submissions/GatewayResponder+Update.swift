@@ -15,10 +15,14 @@ extension GatewayResponder {
         let key = try filteredIdempotencyKey(of: inquiry)
         try check(inquiry.request, types: ["application/json"])
         let age = key == nil ? nil : try idempotencyAge(inquiry.request.headers)
-        var updates = try await admittedUpdates(in: body(of: inquiry, withAttachment: true), key, inquiry)
+        let body = try await body(of: inquiry, withAttachment: true)
+        // Only now, or a slow client would look like a queue.
+        guard let ticket = inquiry.context.ticket ?? shedder.admit(inquiry.caller) else { throw Problem.overload }
+        var updates = try await admittedUpdates(in: body, key, inquiry)
         if let age { try await refuseForgotten(&updates, age: age, project: inquiry.project) }
         let answers = updates.batch.count == 0 ? [] : try await submit(updates.batch, by: inquiry.caller)
         let response = try answer(answers, to: updates)
+        ticket.end(isSuccess: true)
         track(answers, to: updates, of: inquiry.caller, from: inquiry.context.client)
         return response
     }

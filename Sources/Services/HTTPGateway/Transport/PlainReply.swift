@@ -5,7 +5,11 @@ struct PlainReply: ~Copyable, FieldWriter {
     /// The result is valid until the next call.
     mutating func encode(_ reply: Reply, date: UnsafeRawBufferPointer, isLast: Bool) -> UnsafeRawBufferPointer {
         store.removeAll(keepingAtMost: 64 << 10)
-        store.append("HTTP/1.1 200 OK\r\n")
+        if reply.isOverload {
+            store.append("HTTP/1.1 503 Service Unavailable\r\n")
+        } else {
+            store.append("HTTP/1.1 200 OK\r\n")
+        }
         reply.writeFields(to: &self)
         write("Date", date)
         if isLast { store.append("connection: close\r\n") }

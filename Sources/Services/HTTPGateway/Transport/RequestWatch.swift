@@ -56,11 +56,11 @@ final class RequestWatch: @unchecked Sendable {
 
     var traceID: String? { (context ?? parent)?.traceID }
 
-    /// Counts a success that wasn't sampled. Returns false and does nothing if it was so slow that it needs `end`.
-    func endWithoutSpan() -> Bool {
+    /// Counts a request that wasn't sampled. Returns false and does nothing if it was so slow that it needs `end`.
+    func endWithoutSpan(status: Int = 200) -> Bool {
         let seconds = stopwatch.seconds
         if let tracer, seconds > tracer.sampling.slowSeconds { return false }
-        count(seconds, status: 200)
+        count(seconds, status: status)
         return true
     }
 

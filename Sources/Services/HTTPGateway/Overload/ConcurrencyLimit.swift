@@ -1,0 +1,129 @@
+/// Decides how many requests one sender may have in flight (docs/internals/http.md). Times are in seconds.
+///
+/// There is no limit until the sender has a *standing queue*: many slow requests, whose number doesn't fall although
+/// requests keep ending. Their rate is then the capacity, and the limit seeks the shortest queue that sustains it.
+struct ConcurrencyLimit {
+    /// A sender who never has more requests in flight is never limited.
+    static let freeCount = 256
+
+    /// A period lasts for at least this long, and until a request succeeds. So a stall is a single period.
+    private static let periodMin = 0.1
+    private static let standingPeriodCount = 5
+    private static let standingLatency = 0.1
+    private static let targetLatency = 0.04
+    /// Up to this latency, throughput comes first.
+    private static let latencyMax = 0.5
+    private static let capacityShare = 0.9
+    /// Outlasts `Retry-After`.
+    private static let calmTime = 2.0
+    private static let limitMin = 8.0
+
+    private struct Period {
+        var start: Double
+        var peakCount = 0
+        var successCount = 0.0
+        var latencySum = 0.0
+    }
+
+    private struct Queue {
+        let start: Double
+        let peakCount: Int
+        var periodCount = 0
+        var successCount = 0.0
+    }
+
+    private struct Limit {
+        let capacity: Double
+        var count: Double
+        /// Requests that were admitted before the limit.
+        var earlierCount: Int
+        var lastRefusal: Double
+    }
+
+    private(set) var count = 0
+    private var period: Period
+    private var queue: Queue?
+    private var limit: Limit?
+    /// Latency that isn't queueing, as of a slow disk or another region: the fastest request's, and the lowest mean
+    /// under the last limit.
+    private var fastest = Double.infinity
+    private var lowestMean: Double?
+
+    init(at now: Double) { period = Period(start: now) }
+
+    var isLimited: Bool { limit != nil }
+
+    func isIdle(at now: Double) -> Bool { count == 0 && now - period.start > Self.calmTime }
+
+    /// If it returns true, `end` must follow.
+    mutating func admit(at now: Double) -> Bool {
+        if let limit {
+            if now - limit.lastRefusal > Self.calmTime {
+                self.limit = nil
+            } else if Double(count) >= limit.count {
+                self.limit?.lastRefusal = now
+                return false
+            }
+        }
+        count += 1
+        period.peakCount = max(period.peakCount, count)
+        return true
+    }
+
+    /// - Parameter latency: nil unless the request succeeded
+    mutating func end(after latency: Double?, at now: Double) {
+        count -= 1
+        if let earlierCount = limit?.earlierCount, earlierCount > 0 {
+            limit?.earlierCount = earlierCount - 1
+            period = Period(start: now)
+            return
+        }
+        guard let latency else { return }
+        fastest = min(fastest, latency)
+        period.successCount += 1
+        period.latencySum += latency
+        guard now - period.start >= Self.periodMin else { return }
+        let mean = period.latencySum / period.successCount
+        if let old = limit {
+            limit = adjusted(old, latency: mean, at: now)
+        } else {
+            limit = limitOfStandingQueue(latency: mean, at: now)
+        }
+        period = Period(start: now, peakCount: count)
+    }
+
+    private mutating func limitOfStandingQueue(latency: Double, at now: Double) -> Limit? {
+        var found = queue.take() ?? Queue(start: period.start, peakCount: period.peakCount)
+        guard period.peakCount > max(Self.freeCount, found.peakCount * 3 / 4),
+            latency > max(Self.standingLatency, 2 * (lowestMean ?? fastest))
+        else { return nil }
+        found.periodCount += 1
+        found.successCount += period.successCount
+        guard found.periodCount == Self.standingPeriodCount else {
+            queue = found
+            return nil
+        }
+        let capacity = found.successCount / (now - found.start)
+        lowestMean = nil
+        return Limit(
+            capacity: capacity, count: max(capacity * Self.targetLatency / 2, Self.limitMin), earlierCount: count,
+            lastRefusal: now)
+    }
+
+    private mutating func adjusted(_ old: Limit, latency: Double, at now: Double) -> Limit {
+        var new = old
+        let lowest = min(lowestMean ?? latency, latency)
+        lowestMean = lowest
+        // By Little's law, this many requests sustain the capacity.
+        let raised = max(old.count * 1.15, old.capacity * min(latency, lowest * 1.5))
+        if period.successCount < Self.capacityShare * old.capacity * (now - period.start) {
+            new.count = min(raised, old.capacity * max(Self.latencyMax, lowest * 1.5))
+        } else if latency > max(Self.targetLatency, lowest * 1.5) {
+            new.count *= 0.8
+        } else if old.lastRefusal >= period.start {
+            new.count = raised
+        }
+        new.count = max(new.count, Self.limitMin)
+        return new
+    }
+}

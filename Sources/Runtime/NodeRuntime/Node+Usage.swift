@@ -61,6 +61,6 @@ extension ShardActor {
     /// Precondition: at most `countAtOnce` reports.
     func count(_ reports: ArraySlice<ReportedUsage>) async throws(ServiceError) {
         try admitWrite()
-        _ = try await write { shard, record in shard.report(reports, into: &record) }
+        _ = try await write("report usage") { shard, record in shard.report(reports, into: &record) }
     }
 }

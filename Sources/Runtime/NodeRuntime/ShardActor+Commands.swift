@@ -3,6 +3,7 @@ internal import Leaderboards
 import NodeCalls
 internal import ShardEngine
 internal import ShardModel
+internal import Telemetry
 
 extension ShardActor {
     /// Returns an answer for each index. Throws only if no score has an outcome.
@@ -52,7 +53,7 @@ extension ShardActor {
         }
         try expect(place, of: project) { batch.names(in: project, at: indices, $0) }
         try admitWaiter(of: project)
-        return try await write { shard, record in
+        return try await write("submit", project: project) { shard, record in
             shard.submit(prepared, at: indices, project: project, upload: upload, into: &record)
         }
     }
@@ -67,7 +68,7 @@ extension ShardActor {
                 do throws(ServiceError) { try await load([piece]) } catch { continue }
             }
             guard mayDoOwnWork else { return }
-            let done = try await write { shard, record in
+            let done = try await write("close seasons") { shard, record in
                 (
                     count: shard.doDueWork(into: &record),
                     overdue: exchange(&shard.atomicSubmissions.overdue, with: []),
@@ -95,7 +96,7 @@ extension ShardActor {
                 }
                 guard mayDoOwnWork else { return }
                 do throws(ServiceError) { try admitWrite() } catch { return }
-                _ = step { hasMore = shard.dimensionValues.sweep(number, into: &$0) }
+                _ = step("free dimension values") { hasMore = shard.dimensionValues.sweep(number, into: &$0) }
                 let now = environment.clock.uptime()
                 if now >= deadline { return }
                 guard now - begun > .milliseconds(1) else { continue }
@@ -146,7 +147,7 @@ extension ShardActor {
         while true {
             try await admitRead(of: project)
             if let place, !has(place) || place.separationCount != separationCount { throw .divided }
-            let value = body(shard)
+            let value = SlowLog.measure("read keys or usage", project: project) { body(shard) }
             if let position = try await shown(needsLease ? fresh(commits.newest) : commits.newest, to: project) {
                 return Positioned(value, at: position)
             }

@@ -6,7 +6,7 @@ internal import Synchronization
 package final class DiskWrites: Sendable {
     /// By the start of a thread's name. The workers of io_uring write the log's large groups.
     private static let causes: [(name: String, threads: [String])] = [
-        ("log", ["log-", "iou-wrk"]), ("checkpoint", ["checkpoint", "rocksdb:high"]), ("compaction", ["rocksdb:"]),
+        ("log", ["log-", "iou-wrk"]), ("checkpoint", ["rocksdb:high"]), ("compaction", ["rocksdb:"]),
         ("history", ["history"]),
     ]
 

@@ -84,8 +84,10 @@ final class Device {
 
 extension Device.Guest {
     func lap(_ milliseconds: Int, on track: String, attachmentBytes: Int = 0) -> String {
-        let attachment =
-            attachmentBytes == 0 ? "" : #","attachment":"\#(String(repeating: "g", count: attachmentBytes / 3 * 4))""#
+        // `String(repeating:count:)` appends each character, which would take processor time from the nodes.
+        let text = String(
+            decoding: [UInt8](repeating: UInt8(ascii: "g"), count: attachmentBytes / 3 * 4), as: UTF8.self)
+        let attachment = text.isEmpty ? "" : #","attachment":"\#(text)""#
         return """
             {"leaderboard":"time-trial","user":"\(user)","score":\(milliseconds),\
             "dimensions":{"track":"\(track)"}\(attachment)}

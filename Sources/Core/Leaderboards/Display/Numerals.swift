@@ -47,6 +47,7 @@ package enum Numerals {
 
     /// The fewest `decimals` with which different numbers look different.
     package static func decimals(toTellApart numbers: [Double]) -> Int {
+        if numbers.allSatisfy({ $0 == $0.rounded() }) { return 0 }
         let different = Set(numbers.map(withoutNoise))
         let enough = (0...decimalsMax).first { decimals in
             let shown = different.compactMap { rounded($0, decimals: decimals) }

@@ -1,3 +1,5 @@
+import NIOCore
+import NIOPosix
 import Synchronization
 import Tenancy
 
@@ -16,7 +18,7 @@ final class RefusalDelay: Sendable {
 
     init(
         _ time: Duration, countMax: Int,
-        sleep: @escaping @Sendable (Duration) async -> Void = { try? await Task.sleep(for: $0) }
+        sleep: @escaping @Sendable (Duration) async -> Void = { await RefusalDelay.sleepOnEventLoop(for: $0) }
     ) {
         times = HoldingTimes(time)
         self.countMax = countMax
@@ -29,5 +31,16 @@ final class RefusalDelay: Sendable {
         guard let time = times.next() else { return }
         defer { count.subtract(1, ordering: .relaxed) }
         if count.add(1, ordering: .relaxed).newValue <= countMax { await sleep(time) }
+    }
+
+    /// `Task.sleep` would wake two more threads for each refusal.
+    private static func sleepOnEventLoop(for time: Duration) async {
+        let eventLoop = MultiThreadedEventLoopGroup.currentEventLoop ?? MultiThreadedEventLoopGroup.singleton.next()
+        let timer = eventLoop.scheduleTask(in: TimeAmount(time)) {}
+        await withTaskCancellationHandler {
+            await withUnsafeContinuation { done in timer.futureResult.whenComplete { _ in done.resume() } }
+        } onCancel: {
+            timer.cancel()
+        }
     }
 }

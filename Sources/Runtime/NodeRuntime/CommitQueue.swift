@@ -20,6 +20,8 @@ struct CommitQueue: ~Copyable {
     private(set) var durable: UInt64 = 0
     /// The length of `record`. Kept apart: `record?.byteCount` may read a record that is gone (Swift 6.3, unoptimized).
     private(set) var openByteCount = 0
+    /// Whether the last record that was `put` has no operations.
+    private(set) var isLease = false
     /// The answers that wait for a record, in the order of coming.
     private(set) var waiters: [Waiter] = []
     /// Nil if the open record has no commands.
@@ -52,6 +54,7 @@ struct CommitQueue: ~Copyable {
 
     mutating func put(_ builder: consuming RecordBuilder) {
         openByteCount = builder.byteCount
+        isLease = builder.isEmpty
         record = consume builder
     }
 

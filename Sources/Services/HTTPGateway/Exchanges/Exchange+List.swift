@@ -1,3 +1,4 @@
+import ControlPlane
 import Formats
 import Leaderboards
 import NodeCalls

@@ -9,6 +9,7 @@ package struct FrozenTwig: ~Copyable {
 
     package var id: UInt32 { content.twig }
     package var tree: UInt32 { content.tree }
+    package var tag: UInt64 { content.tag }
     package var count: Int { content.count }
     package func key(at place: Int) -> UInt64 { unsafe keys[place] }
     package func slot(at place: Int) -> UInt32 { unsafe slots[place] }
@@ -27,13 +28,15 @@ package struct FrozenTwig: ~Copyable {
     struct Content {
         let twig: UInt32
         let tree: UInt32
+        let tag: UInt64
         let capacity: Int
         private(set) var count = 0
         private let memory: UnsafeMutableRawPointer
 
-        init(twig: UInt32, tree: UInt32, capacity: Int) {
+        init(twig: UInt32, tree: UInt32, tag: UInt64, capacity: Int) {
             self.twig = twig
             self.tree = tree
+            self.tag = tag
             self.capacity = capacity
             unsafe memory = .allocate(byteCount: capacity * 12, alignment: 16)
         }
@@ -66,7 +69,7 @@ struct SnapshotState: ~Copyable {
     deinit { for content in setAside { content.free() } }
 
     var hasSetAside: Bool { !setAside.isEmpty }
-    var memoryBytes: Int { pending.capacity * 4 + setAside.reduce(0) { $0 + $1.capacity * 12 } }
+    var memoryBytes: Int { pending.capacity * 4 + setAside.count * (setAside.first?.capacity ?? 0) * 12 }
 
     mutating func begin(with twigs: some Sequence<UInt32>) {
         isActive = true

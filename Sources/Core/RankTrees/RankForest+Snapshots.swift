@@ -2,8 +2,8 @@
 // previous snapshot are then taken one at a time, between commands. Before a command changes a twig that hasn't been
 // taken, a copy is set aside.
 //
-// The caller's side data must be from the same moment. So after each command, and before changing side data of any
-// slot, the caller takes what was set aside (`takeSetAside`) and writes it together with its own columns.
+// The caller's side data must be from the same moment. So the caller keeps the former side data of each slot that it
+// changes, until it has taken the slot's twig.
 
 extension RankForest {
     /// A twig in the table of contents of a snapshot.
@@ -38,10 +38,7 @@ extension RankForest {
         return list
     }
 
-    /// Whether there are twigs that commands have set aside.
-    package var hasSetAside: Bool { snapshot.hasSetAside }
-
-    /// The next twig that a command has set aside. Take all of them before changing side data. O(1).
+    /// The next twig that a command has set aside. O(1).
     package mutating func takeSetAside() -> FrozenTwig? { snapshot.popSetAside() }
 
     /// The next dirty twig of the current snapshot, in any order; nil when all have been taken. O(twig).
@@ -78,6 +75,19 @@ extension RankForest {
     package mutating func touch(_ slot: UInt32) {
         guard let (leaf, _) = find(slot) else { return }
         willChange(twig: leaf.twig)
+    }
+
+    /// Calls `body` with `tree(of:)` of each slot, in order. Several times faster, because the cache misses overlap.
+    package func forEachTree(of slots: UnsafeBufferPointer<UInt32>, _ body: (UInt32?) -> Void) {
+        let ahead = 16
+        for place in slots.indices {
+            if place + 2 * ahead < slots.count { leafOf.prefetch(unsafe slots[place + 2 * ahead]) }
+            if place + ahead < slots.count, case let node = leafOf.leaf(of: unsafe slots[place + ahead]), node != none {
+                unsafe prefetchLines(leaves[node], bytes: 1)
+            }
+            let node = leafOf.leaf(of: unsafe slots[place])
+            body(node == none ? nil : tree(ofTwig: leaf(node).twig))
+        }
     }
 
     /// Marks every twig as changed. O(twigs).
@@ -132,7 +142,8 @@ extension RankForest {
     @inline(never)
     private func freeze(_ node: UInt32) -> FrozenTwig.Content {
         let twig = twig(node)
-        var content = FrozenTwig.Content(twig: node, tree: tree(ofTwig: node), capacity: limits.twigEntries)
+        var content = FrozenTwig.Content(
+            twig: node, tree: tree(ofTwig: node), tag: twig.tag, capacity: limits.twigEntries)
         for place in 0..<twig.count {
             if place + 1 < twig.count { self.leaf(twig.child(at: place + 1)).prefetchAll() }
             let leaf = leaf(twig.child(at: place))

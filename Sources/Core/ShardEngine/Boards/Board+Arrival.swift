@@ -57,8 +57,7 @@ extension Board {
         let trees = slices.map { $0.forest.tree(of: slot) }
         let wasHidden = ranking.isHidden(slot)
         edgeVersion &+= 1
-        ranking.forest.touch(slot)
-        drain()
+        touch(slot)
         for slice in slices where slice.forest.contains(slot) { slice.remove(slot, in: self) }
         ranking.remove(slot, in: self)
         let place = ranking.insert(slot, key: key, tree: 0, .index(index), in: self)
@@ -66,6 +65,5 @@ extension Board {
             slice.insert(slot, key: key, tree: tree, .after { self.ranking.forest.rank(of: $0)! < place }, in: self)
         }
         if wasHidden { setHidden(true, member(of: slot)) }
-        drain()
     }
 }

@@ -26,8 +26,7 @@ extension Board {
         edgeVersion &+= 1
         var places: [(slot: UInt32, key: UInt64, trees: [UInt32?])] = []
         for slot in misplaced {
-            ranking.forest.touch(slot)
-            drain()
+            touch(slot)
             places.append((slot, ranking.forest.key(of: slot)!, slices.map { $0.forest.tree(of: slot) }))
             for slice in slices where slice.forest.contains(slot) { slice.remove(slot, in: self) }
             ranking.remove(slot, in: self)
@@ -45,7 +44,6 @@ extension Board {
                 if let tree { slice.insert(slot, key: key, tree: tree, .after(precedes), in: self) }
             }
         }
-        drain()
     }
 
     /// The entries that come after an equal one although their time should put them before it, in their current order.

@@ -167,7 +167,6 @@ final class Board {
         }
         if members.attachments != nil { updateAttachment(at: placed.slot, isKept: content.metadata == nil) }
         self.content += hash(of: placed.slot, nameHash: nameHash, key: key, time: updatedAt[Int(placed.slot)])
-        drain()
         if placesAreRanks {
             noteChange(at: placed.rank.number - 1)
             if let previous = placed.previousRank { noteChange(at: previous.number - 1) }
@@ -204,7 +203,6 @@ final class Board {
         if let oldRank = placed.outcome.oldRank { noteChange(at: oldRank) } else { countRow() }
         if let oldKey = placed.oldKey { content -= Self.hash(nameHash: nameHash, key: oldKey, time: 0) }
         content += Self.hash(nameHash: nameHash, key: key, time: 0)
-        drain()
         return placed.outcome
     }
 
@@ -285,7 +283,6 @@ final class Board {
         willChange(slot)
         for slice in slices where slice.forest.contains(slot) { slice.remove(slot, in: self) }
         ranking.remove(slot, in: self)
-        drain()
         countRow(-1)
         overlay?.noteChange(of: slot)
         overlay?.checker?.pace?.reset(slot)

@@ -63,10 +63,8 @@ extension Board {
         if members.keepsPlaces(member) { return keepPlace(at: slot) }
         edgeVersion &+= 1
         content -= hash(of: slot)
-        ranking.forest.touch(slot)
-        drain()
+        touch(slot)
         for slice in slices where slice.forest.contains(slot) { slice.remove(slot, in: self) }
         ranking.remove(slot, in: self)
-        drain()
     }
 }

@@ -80,8 +80,7 @@ extension Board {
     @inline(__always)
     func willChange(_ slot: UInt32) {
         if exports != nil { preserveForExports(slot) }
-        ranking.forest.touch(slot)
-        drain()
+        touch(slot)
     }
 
     @inline(never)

@@ -127,8 +127,7 @@ extension Board {
         hasNamelessTies = rules.tie == .member
         guard metadata[slot] != nil else { return }
         content -= hash(of: slot)
-        ranking.forest.touch(slot)
-        drain()
+        touch(slot)
         setMetadata(nil, of: slot)
         content += hash(of: slot)
     }

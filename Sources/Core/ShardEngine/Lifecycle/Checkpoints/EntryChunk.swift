@@ -18,8 +18,8 @@ import ShardModel
 enum EntryChunk {
     static let layoutVersion: UInt8 = 1
 
-    /// Encodes the entries of a twig with the board's columns.
-    static func encode(_ twig: borrowing FrozenTwig, of board: Board) -> [UInt8] {
+    /// Encodes the entries of a twig with the board's columns, or with their `former` ones.
+    static func encode(_ twig: borrowing FrozenTwig, of board: Board, former: [FormerRows.Placed]) -> [UInt8] {
         let count = twig.count
         let columns = board.rules.columns.count
         var writer = ByteWriter(capacity: 16 + count * (12 + columns * 8 + board.slices.count * 4))
@@ -31,18 +31,32 @@ enum EntryChunk {
         writer.write(bytes: UnsafeRawBufferPointer(twig.keys))
         for column in 1..<max(columns, 1) {
             for place in 0..<count { writer.write(board.further[board.furtherIndex(twig.slot(at: place), column)]) }
+            restore(former, inLast: count, of: &writer) { $0.further[column - 1] }
         }
         writeTimes(of: twig.slots, board, to: &writer)
+        restore(former, inLast: count, of: &writer) { $0.time }
         if board.isAllTime {
             writer.write(bytes: UnsafeRawBufferPointer(twig.slots))
         } else {
-            for slot in twig.slots { writer.write(board.memberOfSlot[Int(slot)]) }
+            write(board.memberOfSlot, at: twig.slots, to: &writer)
+            restore(former, inLast: count, of: &writer) { $0.member }
         }
-        for slice in board.slices {
-            for place in 0..<count { writer.write(slice.forest.tree(of: twig.slot(at: place)) ?? 0) }
+        for (dimension, slice) in board.slices.enumerated() {
+            slice.forest.forEachTree(of: twig.slots) { writer.write($0 ?? 0) }
+            restore(former, inLast: count, of: &writer) { $0.values[dimension] }
         }
-        writeMetadata(of: twig, board, to: &writer)
+        writeMetadata(of: twig, board, former: former[...], to: &writer)
         return writer.bytes
+    }
+
+    /// Corrects the column that was written last.
+    private static func restore<Value: FixedWidthInteger & BitwiseCopyable>(
+        _ former: [FormerRows.Placed], inLast count: Int, of writer: inout ByteWriter,
+        _ value: (FormerRows.Row) -> Value
+    ) {
+        for (place, row) in former {
+            writer.overwrite(value(row), at: writer.count - (count - place) * MemoryLayout<Value>.size)
+        }
     }
 
     private static let noTimes = [Int64](repeating: 0, count: RankForest.twigEntriesMax)
@@ -51,21 +65,33 @@ enum EntryChunk {
         guard board.updatedAt.memoryBytes > 0 else {
             return noTimes[..<slots.count].withUnsafeBytes { writer.write(bytes: $0) }
         }
+        write(board.updatedAt, at: slots, to: &writer)
+    }
+
+    private static func write<Value: BitwiseCopyable>(
+        _ column: borrowing PagedColumn<Value>, at slots: UnsafeBufferPointer<UInt32>, to writer: inout ByteWriter
+    ) {
         // Enough time for the memory to arrive.
         let ahead = 24
         for place in slots.indices {
-            if place + ahead < slots.count { board.updatedAt.prefetch(Int(slots[place + ahead])) }
-            writer.write(board.updatedAt[Int(slots[place])])
+            if place + ahead < slots.count { column.prefetch(Int(slots[place + ahead])) }
+            writer.write(column[Int(slots[place])])
         }
     }
 
-    private static func writeMetadata(of twig: borrowing FrozenTwig, _ board: Board, to writer: inout ByteWriter) {
-        guard !board.metadata.isEmpty else { return writer.write(UInt32(0)) }
+    private static func writeMetadata(
+        of twig: borrowing FrozenTwig, _ board: Board, former: ArraySlice<FormerRows.Placed>,
+        to writer: inout ByteWriter
+    ) {
+        if board.metadata.isEmpty, former.allSatisfy({ $0.row.metadata == nil }) { return writer.write(UInt32(0)) }
+        var former = former
         let countOffset = writer.count
         writer.write(UInt32(0))
         var count: UInt32 = 0
         for place in 0..<twig.count {
-            guard let bytes = board.metadata[twig.slot(at: place)] else { continue }
+            let bytes =
+                former.first?.place == place ? former.removeFirst().row.metadata : board.metadata[twig.slot(at: place)]
+            guard let bytes else { continue }
             count += 1
             writer.write(UInt32(place))
             writer.writeRun(bytes)

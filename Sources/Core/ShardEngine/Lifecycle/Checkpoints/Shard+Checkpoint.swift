@@ -10,7 +10,7 @@ package import ShardModel
 //   finishCheckpoint    returns the other manifests, to be stored last and together, and the pieces to be removed
 //   completeCheckpoint  once those are durable; or abandonCheckpoint at any time
 //
-// Commands continue in between: before one changes a chunk that hasn't been taken, the chunk is written.
+// Commands continue in between: before one changes a chunk that hasn't been taken, it sets the former content aside.
 
 /// A shard's progress in its checkpoint store.
 final class CheckpointState {

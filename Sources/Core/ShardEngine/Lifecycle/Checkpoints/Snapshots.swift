@@ -7,13 +7,14 @@ func takeSerial(_ next: inout UInt64) -> UInt64 { exchange(&next, with: next + 1
 
 /// The chunks of one board for a checkpoint.
 ///
-/// `contents` is fixed when the checkpoint starts. `written` collects chunks, both those taken by the checkpoint and
-/// those that a command was about to change.
+/// `contents` is fixed when the checkpoint starts. `written` collects the encoded chunks.
 struct BoardSnapshot {
     /// The serials of all chunks in rank order, including unchanged ones.
     var contents: [UInt64] = []
-    /// New serials of changed chunks, by twig.
-    var serials: [UInt32: UInt64] = [:]
+    /// How many changed chunks are still to be encoded.
+    var pendingCount = 0
+    /// Nil until an entry changes.
+    var formerRows: FormerRows?
     var written: [EncodedPiece] = []
 }
 
@@ -31,7 +32,7 @@ extension Board {
         for twig in ranking.forest.beginSnapshot() {
             let serial = twig.isDirty ? takeSerial(&nextSerial) : twig.tag
             if twig.isDirty {
-                snapshot.serials[twig.id] = serial
+                snapshot.pendingCount += 1
                 ranking.forest.setTag(serial, ofTwig: twig.id)
             }
             snapshot.contents.append(serial)
@@ -39,27 +40,27 @@ extension Board {
         self.snapshot = snapshot
     }
 
-    /// Writes the chunks that a command has set aside. Call this before changing side data of any entry.
+    /// Call this before removing an entry, or changing anything of it but its key.
     @inline(__always)
-    func drain() {
-        if ranking.forest.hasSetAside { drainSetAside() }
+    func touch(_ slot: UInt32) {
+        ranking.forest.touch(slot)
+        if snapshot?.pendingCount ?? 0 > 0 { keepFormerRow(slot) }
     }
 
     @inline(never)
-    private func drainSetAside() {
-        while let twig = ranking.forest.takeSetAside() { write(twig) }
+    private func keepFormerRow(_ slot: UInt32) {
+        let rows = snapshot?.formerRows ?? FormerRows()
+        snapshot?.formerRows = rows
+        if rows.keep(slot, of: self) { _ = takeChunk() }
     }
 
     /// Writes one more chunk. False if there is none.
     func takeChunk() -> Bool {
         guard let twig = ranking.forest.takeNextTwig() else { return false }
-        write(twig)
+        let bytes = EntryChunk.encode(twig, of: self, former: snapshot!.formerRows?.take(twig.slots) ?? [])
+        snapshot!.written.append((StoredPiece(kind: .entryChunk, serial: twig.tag), bytes))
+        snapshot!.pendingCount -= 1
         return true
-    }
-
-    private func write(_ twig: borrowing FrozenTwig) {
-        guard let serial = snapshot?.serials[twig.id] else { preconditionFailure("the twig isn't in the snapshot") }
-        snapshot!.written.append((StoredPiece(kind: .entryChunk, serial: serial), EntryChunk.encode(twig, of: self)))
     }
 }
 

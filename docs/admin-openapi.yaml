@@ -989,6 +989,15 @@ paths:
       responses:
         "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/AnomalyPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/slow-log:
+    get:
+      operationId: listSlowSteps
+      summary: List the slow steps of this node's event loops, newest first.
+      parameters:
+        - $ref: "#/components/parameters/query_limit"
+      responses:
+        "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/SlowStepPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/cluster:
     get:
       operationId: showCluster
@@ -2248,6 +2257,18 @@ components:
         leaderboard: {type: [string, "null"], description: The leaderboard whose scores are unusual.}
         kind: {enum: [request-surge, error-share, new-country, score-outlier, top-score-share]}
         explanation: {type: string}
+    SlowStep:
+      type: object
+      required: [id, at, loop, duration_ms, cpu_ms, project, operation, operation_ms]
+      properties:
+        id: {type: integer, description: Counts from 1 after each start of the node.}
+        at: {$ref: "#/components/schemas/Time"}
+        loop: {type: integer, description: The number of the event loop.}
+        duration_ms: {type: integer}
+        cpu_ms: {type: integer, description: The part of the duration in which the event loop used a core.}
+        project: {type: [string, "null"], description: Null if the operation doesn't belong to one project.}
+        operation: {type: string, description: "The operation with the largest part of the step, or `other`. Names can change between versions."}
+        operation_ms: {type: integer, description: "That part, to within a few milliseconds."}
     NodeNumber: {type: string, pattern: "^[0-9]{1,20}$"}
     NodeReference: {type: string, pattern: "^[A-Za-z0-9_.-]{1,64}$", description: A node ID or name.}
     DryRun: {type: object, additionalProperties: false, properties: {dry_run: {type: boolean}}}
@@ -2709,6 +2730,7 @@ components:
         from: {type: string, format: date-time, description: No missing event is earlier. Absent if unknown.}
         to: {type: string, format: date-time, description: No missing event is later. Absent if unknown.}
     AnomalyPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Anomaly"}}, next: {type: "null"}}}
+    SlowStepPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/SlowStep"}}, next: {type: "null"}}}
     AuditPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/AuditEntry"}}, next: {$ref: "#/components/schemas/Cursor"}}}
     Problem:
       type: object

@@ -72,6 +72,7 @@ BOARDS = {
         Panel("Versions", "none", "count by (version) (laurel_info{@})", "{{version}}"),
         Panel("Stuck threads", "none", "laurel_stuck_threads{@}", NODE),
         Panel("Time zone rules", "none", "count by (tzdata) (laurel_info{@})", "{{tzdata}}"),
+        Panel("Longest step", "s", "max_over_time(laurel_loop_longest_step_seconds{@}[$__rate_interval])", NODE + " loop {{loop}}"),
     ],
     ("laurel-log", "Log and cluster"): [
         Panel("Append latency, p99", "s", p99("laurel_log_append", "instance"), NODE),
@@ -85,6 +86,8 @@ BOARDS = {
         Panel("Backup age", "s", "min(laurel_backup_age_seconds{@})", "age"),
         Panel("Backup state", "none", "max by (state) (laurel_backup_state{@}) > 0", "{{state}}"),
         Panel("Idempotency limit used", "percentunit", "laurel_idempotency_limit_used{@}", NODE),
+        Panel("Sync time, p99", "s", p99("laurel_log_sync", "instance"), NODE),
+        Panel("Disk writes", "Bps", rate("laurel_disk_written_bytes_total", "instance, cause"), NODE + " {{cause}}"),
     ],
 }
 SOURCE = {"type": "prometheus", "uid": "${source}"}

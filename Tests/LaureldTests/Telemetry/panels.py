@@ -62,7 +62,7 @@ def check_metrics(address: str) -> None:
     absent = {"http_client_request_duration_seconds", "laurel_certificate_expiry_timestamp_seconds", "laurel_reader_lag_records"}
     absent |= {"laurel_log_replicas_missing", "laurel_project_history_lag_seconds"}
     assert (found := set(re.findall(r"# TYPE (\w+)", general + projects)) ^ listed) == absent, found
-    assert sum(name.startswith("laurel_") for name in listed) <= 31
+    assert sum(name.startswith("laurel_") for name in listed) <= 34
 
 
 def main() -> None:

@@ -35,6 +35,9 @@ struct ScoreBlock: Sendable {
         (numbers, texts) = (try row.bytes(), try row.bytes())
     }
 
+    /// The part of `blockSize` that depends on the scores.
+    var byteCount: Int { 4 * count + numbers.count + texts.count }
+
     /// In the order of `columns`.
     var values: [SQLValue] {
         last.values + [.number(count), .integer(earliest), .integer(latest), .bytes(numbers), .bytes(texts)]

@@ -14,7 +14,9 @@ extension SQLHistory {
         async throws(FeedError)
     {
         if part == .players { return try await removePlayers(of: project, freeing: byteCount, notingAt: now) }
-        var rest = byteCount
+        var rest = try await byteCount - trimHeaviestPlayers(part, of: project, by: byteCount)
+        // Their sizes are estimates. If this wasn't enough, the next check comes back.
+        if rest < byteCount / 2 { return }
         for _ in 0..<32 where rest > 0 {
             let freed = try await write(for: project) { [rest] (connection) throws(SQLError) -> Int in
                 if connection.isPostgres { try connection.lock(project: project) }
@@ -158,7 +160,7 @@ extension SQLConnection {
         return (try rows.decode { row throws(SQLError) in try (row.text(), row.integer() > 0) }, end)
     }
 
-    fileprivate func note(_ part: HistoryPart, of project: String, through milliseconds: Int64) throws(SQLError) {
+    func note(_ part: HistoryPart, of project: String, through milliseconds: Int64) throws(SQLError) {
         try MergedTable("history_trims", key: ["project", "part"], ["at": .greatest])
             .merge([[.text(project), .text(part.rawValue), .integer(milliseconds)]], self)
     }

@@ -25,6 +25,19 @@ struct DeviceUseTests {
         #expect(percent(game.classroomReads) >= 85)
     }
 
+    @Test(
+        "A flood of batches has a small onset, gets as little from three nodes as from one, and only delays a backlog",
+        arguments: [1, 3])
+    func batches(nodeCount: Int) {
+        var game = FloodedGame(nodeCount: nodeCount, seed: 1)
+        game.hasBacklogs = true
+        game.play(seconds: 90, floodPerSecond: 210, batchSizes: [1, 1, 1, 1, 1, 1, 4, 8, 32], readPercent: 25)
+        #expect(game.refusedScoreCount == 0)
+        #expect(game.backlogs.isEmpty)
+        #expect(game.onsetCount < 300)
+        #expect(game.lateCount < 50)
+    }
+
     private func percent(_ reads: [Bool]) -> Int { 100 * reads.count { $0 } / reads.count }
 
     @Test("Without shares, the flood costs most honest scores")
@@ -44,6 +57,7 @@ struct DeviceUseTests {
             return use.depth(for: request, under: limit, now: moment(second * 1_000_000_000))
         }
         let fresh = depth(of: 0)
+        for _ in 0..<99 { _ = depth(of: 0) }
         #expect(depth(of: 0, cost: 100) == 100)
         let others = Set((1...20_000).map { depth(of: $0) })
         #expect(others == [fresh])

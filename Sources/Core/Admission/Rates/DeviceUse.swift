@@ -32,6 +32,9 @@ package struct DeviceUse: Sendable {
     /// How deep the requests of secret keys drain the pool: below all reads of devices, but above most scores.
     package static let keyBursts = 5
     package static let monthMemorySeconds = 14 * 86_400
+    /// How many attempts a refused score counts as. A sender who ignores refusals thus becomes heavy on every node, even
+    /// on one that sees few of their requests.
+    private static let refusalWeight = 8
 
     private var attempts = (addresses: UseMeter(inherits: false), players: UseMeter(inherits: false))
     private var admitted = (addresses: UseMeter(inherits: true), players: UseMeter(inherits: true))
@@ -47,10 +50,15 @@ package struct DeviceUse: Sendable {
         attempts.addresses.decay(memory: memory, now: now)
         attempts.players.decay(memory: memory, now: now)
         let burst = Double(limit.burst)
-        let address = attempts.addresses.add(request.cost, to: request.address) / burst
+        // One run may score on a few leaderboards. Anything longer is a backlog, which can wait.
+        let runCostMax = max(2, limit.burst / 50)
+        let isBacklog = request.kind == .write && request.cost > runCostMax
+        // In full, one pupil's backlog would make the whole classroom heavy.
+        let cost = isBacklog ? min(request.cost, 2 * runCostMax) : request.cost
+        let address = attempts.addresses.add(cost, to: request.address) / burst
         // Without a token, the address stands for the player. Sign-ins count less, since a classroom's come at once.
         let anonymous = request.kind == .signIn ? address / 3 : address
-        let player = request.player.map { attempts.players.add(request.cost, to: $0) / burst } ?? anonymous
+        let player = request.player.map { attempts.players.add(cost, to: $0) / burst } ?? anonymous
         // The first part ranks the players of a heavy address, such as a proxy.
         let (anywhere, atLightAddress): (Double, Double) =
             switch request.kind {
@@ -60,17 +68,27 @@ package struct DeviceUse: Sendable {
             }
         // A node sees only a part of most addresses' requests. A larger factor would wrong those that use one node.
         let weight = isInCluster ? 2 * address : address
+        if isBacklog { return limit.burst + Int(burst * max(0, 0.5 - weight)) }
         let overdraft = anywhere + atLightAddress / (1 + 16 * weight * weight)
         return limit.burst + Int(burst * max(0, 1 - player) * overdraft)
     }
 
-    /// How many requests the reserve may lack after an attempt that `depth` has counted. 0 for a heavy caller.
+    /// How many scores the allowance for batches may lack after it has paid for one that the pool refused at `depth`.
+    /// 0 for a heavy caller.
+    package static func overflowDepth(for request: DeviceRequest, depth: Int, under limit: RateLimit) -> Int {
+        depth > limit.burst ? request.cost + min(depth - limit.burst, limit.burst / 2) : 0
+    }
+
+    /// How many requests the reserve may lack after an attempt that the pool has refused. 0 for a heavy caller.
     package mutating func reserveDepth(for request: DeviceRequest, under limit: RateLimit, isInCluster: Bool) -> Int {
         let (burst, factor) = (Double(limit.burst), isInCluster ? 2.0 : 1)
         let address = attempts.addresses.add(0, to: request.address) / burst
         // The pool can't tell a classroom's scores from a flood that is hardly faster, so both get the reserve.
         let isLightScore = request.kind == .write && request.cost == 1 && factor * address < 0.25
-        guard request.kind == .read || isLightScore else { return 0 }
+        guard request.kind == .read || isLightScore else {
+            if request.kind == .write { attempts.addresses.add(Self.refusalWeight - 1, to: request.address) }
+            return 0
+        }
         // Otherwise an address could fill the pool with scores and still read as a classroom does.
         let bothKinds = address + attempts.addresses.add(0, to: ~request.address) / burst
         let player = request.player.map { attempts.players.add(0, to: $0) / burst } ?? address

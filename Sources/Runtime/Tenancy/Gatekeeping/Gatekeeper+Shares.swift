@@ -9,6 +9,7 @@ struct DevicePool: Sendable {
     let limit: RateLimit
     private let pool: RateClaim
     /// Pays for what a batch has beyond half a burst. In the pool, such a batch would never fit, or block everybody.
+    /// It also pays for a light caller's whole batch if the pool refuses that.
     private let overflow: RateClaim
     /// Pays for light callers whom the pool refuses.
     private let reserve: RateClaim
@@ -175,6 +176,8 @@ extension Gatekeeper {
             _ = draw(rest, depth: .max, turn.time)
             return decision
         }
+        let depth = DeviceUse.overflowDepth(for: turn.request, depth: turn.depth, under: pool.limit)
+        if case let whole = draw(pool.overflowClaim(cost), depth: depth, turn.time), whole.isAllowed { return whole }
         // The batch had to be parsed. Without a fee, a flood would have one parsed for each request of the rate.
         let fee = min(cost / 25, burst / 2)
         _ = draw(pool.claim(fee), depth: 2 * burst, turn.time)
@@ -182,7 +185,7 @@ extension Gatekeeper {
         return decision
     }
 
-    private func draw(_ claim: RateClaim, depth: Int, charges: Bool = true, _ now: MonotonicTime) -> RateDecision {
+    func draw(_ claim: RateClaim, depth: Int, charges: Bool = true, _ now: MonotonicTime) -> RateDecision {
         cluster?.update { $0.shares.draw(claim, depth: depth, charges: charges, now: $1) }
             ?? rates.draw(claim, depth: depth, charges: charges, now: now)
     }

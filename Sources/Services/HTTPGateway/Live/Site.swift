@@ -52,7 +52,7 @@ extension GatewayResponder {
             countMax: gatekeeper.streamCountMax(of: ranking.project), user: user, lastEvent: nil,
             mayStay: { [gatekeeper, address = context.client] in
                 do {
-                    try gatekeeper.admitRendering(units: 0, in: ranking.project, for: address)
+                    try gatekeeper.screenVisitor(to: ranking.project, from: address)
                     let present = try await site.ranking(of: slug)
                     return present?.key == ranking.key && present?.window == ranking.window
                         && present?.dimension == ranking.dimension

@@ -53,9 +53,20 @@ struct NameCacheTests {
     @Test("The cache is bounded")
     func bound() {
         var cache = NameCache()
-        let others = (0..<2 * NameCache.generationCountMax).map { (number: Int) in Array(String(number).utf8) }
+        let others = (0..<NameCache.countMax).map { (number: Int) in Array(String(number).utf8) }
         teach(&cache, [ann] + others, from: 0, to: 1, renamed: nil)
         #expect(shown(cache) == nil)
+    }
+
+    @Test("Another project's names push out only their own")
+    func share() {
+        var cache = NameCache()
+        teach(&cache, [ann], from: 0, to: 1, renamed: nil)
+        var lookup = NameLookup()
+        lookup.hasNames = true
+        let others = (0..<NameCache.countMax).map { (number: Int) in Array(String(number).utf8) }
+        cache.learn(lookup, from: NamesQuestion(project: "q", users: others, revision: .zero), at: .seconds(1))
+        #expect(shown(cache) == "name 1")
     }
 
     @Test("A page that requires names fails without the roster")

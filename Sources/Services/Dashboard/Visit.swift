@@ -13,6 +13,8 @@ struct Visit: Sendable {
     let request: Request
     /// The client's address, behind any trusted proxies.
     let address: IPAddress?
+    /// The payer of a visit that has no tenant.
+    var site: String { address?.site.description ?? "" }
     let query: Form
     var form = Form()
     /// Why the submitted form was refused, when its page is shown again.

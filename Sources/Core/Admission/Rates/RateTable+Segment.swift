@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import Synchronization
 
 extension RateTable {
@@ -53,21 +54,13 @@ extension RateTable {
             var place = index.soonest
             if index.own == nil, all[place].arrival > now.nanoseconds {
                 displacedCount += 1
-                place = victim(from: place - place % Segment.bucketSize, of: identity.owner)
+                let start = place - place % Segment.bucketSize
+                place = FairShare.victim(
+                    among: start..<start + Segment.bucketSize, of: identity.owner, owner: { owners[$0] },
+                    order: { all[$0].arrival })
             }
             all[place] = Place(identity: (identity.high, identity.low), arrival: arrival)
             owners[place] = identity.owner
-        }
-
-        /// `FairShare`'s rule of eviction within one bucket, which needs no counts across segments.
-        private func victim(from start: Int, of newcomer: UInt16) -> Int {
-            let bucket = start..<start + Segment.bucketSize
-            var victim = (place: start, held: 0)
-            for place in bucket {
-                let held = bucket.count { owners[$0] == owners[place] } + (owners[place] == newcomer ? 1 : 0)
-                if (held, all[victim.place].arrival) > (victim.held, all[place].arrival) { victim = (place, held) }
-            }
-            return victim.place
         }
     }
 }

@@ -2,18 +2,14 @@ extension FairShare {
     /// A dictionary in which each entry has an owner. When it is full, the heaviest owner loses their oldest entry.
     ///
     /// Invariant: each owner's entries form a ring, in the order in which they were set.
+    /// Caches on hot paths need the `@inlinable` members specialized.
+    @usableFromInline
     package struct Table<Key: Hashable & Sendable, Value: Sendable>: Sendable {
-        private struct Entry {
-            let owner: Owner
-            let cost: Int
-            let value: Value
-            var older: Key
-            var newer: Key
-        }
+        @usableFromInline typealias Entry = (owner: Owner, cost: Int, value: Value, older: Key, newer: Key)
 
-        package private(set) var share: FairShare
-        private var entries: [Key: Entry] = [:]
-        private var oldest: [Owner: Key] = [:]
+        @usableFromInline package internal(set) var share: FairShare
+        @usableFromInline var entries: [Key: Entry] = [:]
+        @usableFromInline var oldest: [Owner: Key] = [:]
 
         package init(capacity: Int) { share = FairShare(capacity: capacity) }
 
@@ -21,10 +17,10 @@ extension FairShare {
         /// In no particular order.
         package var values: [Value] { entries.values.map(\.value) }
 
-        package subscript(key: Key) -> Value? { entries[key]?.value }
+        @inlinable package subscript(key: Key) -> Value? { entries[key]?.value }
 
         package func oldestKey(of owner: Owner) -> Key? { oldest[owner] }
-        package func newestKey(of owner: Owner) -> Key? { oldest[owner].flatMap { entries[$0]?.older } }
+        @inlinable package func newestKey(of owner: Owner) -> Key? { oldest[owner].flatMap { entries[$0]?.older } }
 
         /// Removes the oldest entry of the owner's victim, if there is one.
         package mutating func evict(for owner: Owner) -> Value? {
@@ -42,11 +38,11 @@ extension FairShare {
 
         /// Makes the entry its owner's newest, and returns the values that were evicted, which may include this one.
         @discardableResult
-        package mutating func set(_ value: Value, for key: Key, owner: Owner, cost: Int = 1) -> [Value] {
+        @inlinable package mutating func set(_ value: Value, for key: Key, owner: Owner, cost: Int = 1) -> [Value] {
             precondition(cost > 0)
             remove(key)
             let (older, newer) = (newestKey(of: owner) ?? key, oldest[owner] ?? key)
-            entries[key] = Entry(owner: owner, cost: cost, value: value, older: older, newer: newer)
+            entries[key] = (owner: owner, cost: cost, value: value, older: older, newer: newer)
             entries[older]?.newer = key
             entries[newer]?.older = key
             oldest[owner] = newer
@@ -59,7 +55,7 @@ extension FairShare {
         }
 
         @discardableResult
-        package mutating func remove(_ key: Key) -> Value? {
+        @inlinable package mutating func remove(_ key: Key) -> Value? {
             guard let entry = entries.removeValue(forKey: key) else { return nil }
             entries[entry.older]?.newer = entry.newer
             entries[entry.newer]?.older = entry.older

@@ -7,6 +7,7 @@
 ///
 /// The same calls always give the same answers.
 /// Invariant: `holdings` is a max-heap of the owners who hold something, and `places` has their indices.
+@usableFromInline
 package struct FairShare<Owner: Hashable & Sendable>: Sendable {
     package var capacity: Int
     /// An owner who is alone is admitted to `factor / (factor + 1)` of the capacity.
@@ -26,9 +27,21 @@ package struct FairShare<Owner: Hashable & Sendable>: Sendable {
         amount <= free && held / factor < free - amount + 1
     }
 
-    package var free: Int { capacity - total }
+    /// The rule of eviction, for a few places that keep no counts: the heaviest owner's first place by `order`.
+    @inlinable package static func victim(
+        among places: Range<Int>, of newcomer: Owner, owner: (Int) -> Owner, order: (Int) -> UInt64
+    ) -> Int {
+        var victim = (place: places.lowerBound, held: 0)
+        for place in places {
+            let held = places.count { owner($0) == owner(place) } + (owner(place) == newcomer ? 1 : 0)
+            if (held, order(victim.place)) > (victim.held, order(place)) { victim = (place, held) }
+        }
+        return victim.place
+    }
+
+    @usableFromInline package var free: Int { capacity - total }
     /// Among equals, the order of earlier calls decides.
-    package var heaviest: Owner? { holdings.first?.owner }
+    @usableFromInline package var heaviest: Owner? { holdings.first?.owner }
 
     package subscript(owner: Owner) -> Int { places[owner].map { holdings[$0].amount } ?? 0 }
 
@@ -48,10 +61,10 @@ package struct FairShare<Owner: Hashable & Sendable>: Sendable {
         holdings.first.flatMap { $0.amount > self[owner] + amount ? $0.owner : nil }
     }
 
-    package mutating func release(_ amount: Int = 1, of owner: Owner) { charge(-amount, to: owner) }
+    @usableFromInline package mutating func release(_ amount: Int = 1, of owner: Owner) { charge(-amount, to: owner) }
 
     /// Charges the amount even beyond the capacity. No owner holds less than nothing.
-    package mutating func charge(_ amount: Int = 1, to owner: Owner) {
+    @usableFromInline package mutating func charge(_ amount: Int = 1, to owner: Owner) {
         let place = places[owner] ?? holdings.count
         if place == holdings.count {
             guard amount > 0 else { return }

@@ -39,11 +39,10 @@ package final class RelyingParty: Sendable {
     private let client: Client
     private let transport: ProviderTransport
     private let discovered = Mutex<(metadata: ProviderMetadata, expiry: Timestamp)?>(nil)
-    private let pendingCount = Atomic(0)
+    /// The visitors who wait for the provider, by address: their tenant is known only afterwards.
+    private let pending = Mutex(FairShare<String>(capacity: 64))
 
     private static let metadataLifetime = Duration.seconds(300)
-    /// How many visitors may wait for the provider at once.
-    private static let pendingCountMax = 32
 
     package init(name: String, client: Client, http: any HTTPClient) {
         self.name = name
@@ -52,9 +51,11 @@ package final class RelyingParty: Sendable {
     }
 
     /// Where the browser signs in.
-    package func authorizationURL(for attempt: SignOnAttempt, at now: Timestamp) async throws(SignOnFailure) -> String {
-        try enter()
-        defer { leave() }
+    package func authorizationURL(for attempt: SignOnAttempt, by site: String, at now: Timestamp)
+        async throws(SignOnFailure) -> String
+    {
+        try enter(site)
+        defer { leave(site) }
         let endpoint = try await metadata(at: now).authorization.text
         let query = Self.encoded([
             "response_type": "code", "scope": "openid email", "client_id": client.id,
@@ -65,12 +66,12 @@ package final class RelyingParty: Sendable {
     }
 
     /// Finishes an attempt, given the query with which the provider sent the browser back.
-    package func identity(from query: Form, of attempt: SignOnAttempt, at now: Timestamp)
+    package func identity(from query: Form, of attempt: SignOnAttempt, by site: String, at now: Timestamp)
         async throws(SignOnFailure) -> Identity
     {
         let code = try code(in: query, of: attempt)
-        try enter()
-        defer { leave() }
+        try enter(site)
+        defer { leave(site) }
         let provider = try await metadata(at: now)
         let tokens = try await redeem(code, of: attempt, at: provider)
         guard let claims = try await PublishedKeySet(transport.body(from: provider.keys))?.verifiedClaims(of: tokens.id)
@@ -144,13 +145,11 @@ package final class RelyingParty: Sendable {
         return full.email == nil ? profile : full
     }
 
-    private func enter() throws(SignOnFailure) {
-        if pendingCount.add(1, ordering: .relaxed).newValue <= Self.pendingCountMax { return }
-        leave()
-        throw .busy
+    private func enter(_ site: String) throws(SignOnFailure) {
+        guard pending.withLock({ $0.take(for: site) }) else { throw .busy }
     }
 
-    private func leave() { pendingCount.subtract(1, ordering: .relaxed) }
+    private func leave(_ site: String) { pending.withLock { $0.release(of: site) } }
 
     private static func encoded(_ fields: [String: String]) -> String {
         fields.map { "\($0)=\(Form.encoded($1))" }.sorted().joined(separator: "&")

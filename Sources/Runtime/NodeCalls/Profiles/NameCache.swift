@@ -1,3 +1,4 @@
+import Leaderboards
 import ShardModel
 
 /// The recently shown names of all projects, and the knowledge that a player has none. Times are uptimes.
@@ -10,8 +11,7 @@ struct NameCache {
     static let outageAgeMax = Duration.seconds(60)
     /// From this age on, a read revalidates the names in the background.
     static let refreshAge = Duration.milliseconds(300)
-    /// The cache has two generations of this size.
-    static let generationCountMax = 24_000
+    static let countMax = 48_000
     /// After this time without reads, the next reader waits for an unreachable roster again.
     private static let outageMemory = Duration.seconds(3)
     private static let projectCountMax = 100_000
@@ -45,8 +45,8 @@ struct NameCache {
     }
 
     private var projects: [String: Project] = [:]
-    private var recent: [UInt64: Slot] = [:]
-    private var older: [UInt64: Slot] = [:]
+    /// Owners are hashes of projects' IDs.
+    private var slots = FairShare<Int>.Table<UInt64, Slot>(capacity: countMax)
     private var lastEpoch: UInt64 = 0
 
     mutating func project(_ id: String) -> Project {
@@ -69,14 +69,9 @@ struct NameCache {
     }
 
     /// Nil on a miss, and `.some(nil)` for a player without a name.
-    mutating func name(of user: [UInt8], in project: Project) -> String?? {
+    func name(of user: [UInt8], in project: Project) -> String?? {
         let key = Profile.cacheKey(of: user) ^ project.epoch
-        var found = recent[key]
-        if found == nil, let slot = older.removeValue(forKey: key) {
-            insert(slot, at: key)
-            found = slot
-        }
-        guard let found, found.epoch == project.epoch, found.user == user else { return .none }
+        guard let found = slots[key], found.epoch == project.epoch, found.user == user else { return .none }
         return .some(found.name)
     }
 
@@ -95,7 +90,7 @@ struct NameCache {
         if lookup.revision != project.revision {
             // Another answer came first, and may be newer.
             guard question.revision == project.revision else { return }
-            for key in lookup.renamed ?? [] { remove(key ^ project.epoch) }
+            for key in lookup.renamed ?? [] { slots.remove(key ^ project.epoch) }
             if lookup.renamed == nil { project.epoch = nextEpoch() }
             project.revision = lookup.revision
         }
@@ -104,9 +99,11 @@ struct NameCache {
         project.hasNames = lookup.hasNames || time < project.changedAt
         guard lookup.hasNames else { return }
         var profiles = lookup.profiles[...]
+        let owner = question.project.hashValue
         for user in question.users {
             let name = profiles.first?.user == user ? profiles.removeFirst().name : nil
-            insert(Slot(epoch: project.epoch, user: user, name: name), at: Profile.cacheKey(of: user) ^ project.epoch)
+            let slot = Slot(epoch: project.epoch, user: user, name: name)
+            slots.set(slot, for: Profile.cacheKey(of: user) ^ project.epoch, owner: owner)
         }
     }
 
@@ -117,20 +114,10 @@ struct NameCache {
 
     mutating func invalidate(_ users: [[UInt8]], in id: String, at now: Duration) {
         var project = project(id)
-        for user in users { remove(Profile.cacheKey(of: user) ^ project.epoch) }
+        for user in users { slots.remove(Profile.cacheKey(of: user) ^ project.epoch) }
         (project.hasNames, project.changedAt) = (true, now)
         projects[id] = project
     }
-
-    private mutating func insert(_ slot: Slot, at key: UInt64) {
-        if recent.count >= Self.generationCountMax {
-            swap(&older, &recent)
-            recent.removeAll(keepingCapacity: true)
-        }
-        recent[key] = slot
-    }
-
-    private mutating func remove(_ key: UInt64) { (recent[key], older[key]) = (nil, nil) }
 
     private mutating func nextEpoch() -> UInt64 {
         lastEpoch &+= 0x9E37_79B9_7F4A_7C15

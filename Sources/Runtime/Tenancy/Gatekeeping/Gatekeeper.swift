@@ -18,6 +18,7 @@ package final class Gatekeeper: Service {
     let hasher: LimitHasher
     /// Nil on a standalone node.
     package let cluster: ClusterLimits?
+    package var logger: Logger { directory.logger }
     let sessionSigner: SessionSigner
     let accounts = Mutex(AccountCache())
     /// Nil until `followRevocations` runs.

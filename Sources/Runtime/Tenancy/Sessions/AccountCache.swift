@@ -1,11 +1,10 @@
 internal import Admission
 package import ControlPlane
+internal import Leaderboards
 package import ShardModel
 internal import Synchronization
 
 /// What the roster last said about guests and logins, so that most of their requests needn't ask it.
-///
-/// When the newer of its two halves is full, the older one is dropped.
 struct AccountCache: Sendable {
     struct Key: Hashable, Sendable {
         let project: ProjectID
@@ -27,11 +26,9 @@ struct AccountCache: Sendable {
         let checkedAt: MonotonicTime
     }
 
-    private static let halfCountMax = 1 << 15
-    private var newer: [Key: Known] = [:]
-    private var older: [Key: Known] = [:]
+    private var table = FairShare<ProjectID>.Table<Key, Known>(capacity: 48_000)
 
-    subscript(key: Key) -> Known? { newer[key] ?? older[key] }
+    subscript(key: Key) -> Known? { table[key] }
 
     mutating func insert(_ known: Known, for key: Key) {
         // Responses can overtake each other.
@@ -40,10 +37,7 @@ struct AccountCache: Sendable {
         {
             return
         }
-        if newer.count >= Self.halfCountMax {
-            older = exchange(&newer, with: Dictionary(minimumCapacity: Self.halfCountMax))
-        }
-        newer[key] = known
+        table.set(known, for: key, owner: key.project)
     }
 }
 

@@ -3,6 +3,7 @@ import ControlPlane
 import Events
 package import Formats
 import Leaderboards
+import Logging
 import NodeCalls
 package import ShardModel
 import Tenancy
@@ -108,14 +109,18 @@ extension AccountRoster {
         return !marks.isEmpty
     }
 
-    /// Errors are ignored, since a full plan or disk must not keep guests out, and each renewal tries again.
+    /// Errors are only logged, since a full plan or disk must not keep guests out, and each renewal tries again.
     func note(source address: IPAddress?, of guest: AccountState) async {
         let countMax = gatekeeper.sourceCountMax(of: project)
         guard let address, countMax > 0, service.clusterSupports(revision: 3) else { return }
         let request = SourceRequest(
             gatekeeper.source(of: address, in: project), of: guest.user, generation: guest.generation,
             countMax: countMax, in: project.text)
-        _ = try? await service.apply(request)
+        do throws(ServiceError) { _ = try await service.apply(request) } catch {
+            // A full plan would repeat the line for each sign-in.
+            let level: Logger.Level = if case .refused = error { .debug } else { .notice }
+            gatekeeper.logger.log(level: level, "can't store the source of a guest of project \(project): \(error)")
+        }
     }
 }
 

@@ -1,4 +1,3 @@
-import Admission
 import HTTPServing
 import AdminUseCases
 import Formats
@@ -14,11 +13,15 @@ enum StripeWebhook {
 
     static func receive(_ visit: Visit) async throws -> Response {
         guard visit.admin.hooks.payments.provider != nil else { throw AdminProblem.notFound }
-        guard
-            let body = try? await BodyCharge(to: visit.address?.site.description ?? "").collect(
-                visit.request.body, upTo: bodyByteCountMax)
-        else {
-            throw AdminProblem(.bodyTooLarge, "The event is incomplete or larger than 1 MiB.")
+        let body: ByteBuffer
+        do {
+            body = try await BodyCharge(to: visit.site).collect(visit.request.body, upTo: bodyByteCountMax)
+        } catch is BodyCharge.ShareExceeded {
+            throw Upload.busy
+        } catch is NIOTooManyBytesError {
+            throw AdminProblem(.bodyTooLarge, "The event is larger than 1 MiB.")
+        } catch {
+            throw AdminProblem(.invalidFields, "The event is incomplete.")
         }
         try await visit.admin.receivePaymentWebhook(
             Array(body.readableBytesView), signature: visit.request.headers[signature] ?? "")

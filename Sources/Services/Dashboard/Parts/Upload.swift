@@ -16,6 +16,8 @@ struct Upload {
     private(set) var form = Form()
     private(set) var bytes: [UInt8] = []
 
+    static let busy = AdminProblem(
+        .rateLimited, "Too many large requests are arriving at once. Try again.", retryAfter: 1)
     private static let fieldCountMax = 32
     private static let fieldByteCountMax = 2048
     private static let malformed = AdminProblem(.invalidFields, "The upload is incomplete. Choose the file again.")
@@ -32,6 +34,8 @@ struct Upload {
         do {
             body = try await BodyCharge(to: context.project.tenant.text).collect(
                 request.body, upTo: ScoreFile.byteCountMax * 3 / 2)
+        } catch is BodyCharge.ShareExceeded {
+            throw Self.busy
         } catch {
             throw error is NIOTooManyBytesError ? Self.tooLarge : Self.malformed
         }

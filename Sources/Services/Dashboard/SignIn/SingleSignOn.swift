@@ -35,7 +35,7 @@ enum SingleSignOn {
         let now = visit.settings.now()
         do {
             var response = Response.redirect(
-                to: try await provider.authorizationURL(for: attempt(secret, visit), at: now))
+                to: try await provider.authorizationURL(for: attempt(secret, visit), by: visit.site, at: now))
             let fields: [(String, String?)] = [("secret", secret), ("next", visit.next), ("invitation", invitation)]
             let state = queryString(fields.filter { Form.encoded($1 ?? "").utf8.count <= valueByteCountMax })
             let sealed = visit.dashboard.sessions.seal.seal(
@@ -57,7 +57,8 @@ enum SingleSignOn {
             guard let secret = state["secret"] else {
                 throw SignOnFailure.refused("This sign-in has expired, or began in another browser. Try again.")
             }
-            let person = try await provider.identity(from: visit.query, of: attempt(secret, visit), at: now)
+            let person = try await provider.identity(
+                from: visit.query, of: attempt(secret, visit), by: visit.site, at: now)
             let outcome = try await visit.accounts.signIn(
                 (issuer: person.issuer, subject: person.subject, email: person.email),
                 invitation: state["invitation"], from: visit.client)

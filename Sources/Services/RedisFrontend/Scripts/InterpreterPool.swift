@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import RedisProtocol
 internal import Synchronization
 
@@ -24,8 +25,12 @@ enum InterpreterPool {
         let entry = found ?? Entry(project: project, grant: grant)
         defer {
             idle.withLock { idle in
+                if idle.count == idleCountMax {
+                    let victim = FairShare.victim(
+                        among: idle.indices, of: project, owner: { idle[$0].project }, order: { UInt64($0) })
+                    idle.remove(at: victim)
+                }
                 idle.append(entry)
-                if idle.count > idleCountMax { idle.removeFirst() }
             }
         }
         return try body(entry.interpreter)

@@ -38,11 +38,9 @@ struct TrafficExchange: PeerHandler {
         report.isComplete = parts.count > nodes.count
         if report.players.isEmpty { return report }
         do {
-            let request = RestoreStepRequest(
-                ErasureList.key(of: project.text), .readErasures(from: ErasureList.lastPage))
+            guard service.clusterSupports(revision: 3) else { throw ServiceError.unknownOperation }
+            let request = RestoreStepRequest(ErasureList.key(of: project.text), .readLastErasures)
             let page = try ErasureList.Page.decode(try await service.apply(request).value.bytes)
-            // An older node takes the number literally.
-            guard page.next != ErasureList.lastPage else { throw ServiceError.unknownOperation }
             report.players.removeAll {
                 page.mayHaveErased($0.name, since: $0.lastAt.advanced(by: .zero - Self.erasureMargin))
             }

@@ -4,7 +4,7 @@ package import ShardModel
 
 /// One sender's share of the plan, and of each leaderboard's attachments and run values.
 ///
-/// The offline queues of SDKs keep a score after `planLimit`, and send it without its attachment after `limitReached`.
+/// The offline queues of SDKs keep a score after `shareUsed`, and send it without its attachment after `limitReached`.
 struct StorageShare {
     /// What a score adds, apart from its attachment.
     struct Growth {
@@ -36,7 +36,7 @@ struct StorageShare {
                 whole.form.definition.allowedValues[dimension] == nil,
                 newParts(of: operation, in: whole).contains(where: { $0.dimension == dimension })
             else { continue }
-            throw bound.refusal(Refusal.limitReached, "values of dimension \(dimension)")
+            throw bound.refusal(Refusal.shareUsed, "values of dimension \(dimension)")
         }
     }
 
@@ -111,7 +111,7 @@ struct StorageShare {
 
     func require(_ growth: Holdings, keepingReserve: Bool = true) throws(Refusal) {
         guard let (bound, what) = planBound(on: growth, keepingReserve: keepingReserve) else { return }
-        throw bound.refusal(Refusal.planLimit, what)
+        throw bound.refusal(Refusal.shareUsed, what)
     }
 
     fileprivate func charge(_ growth: Holdings) {

@@ -163,6 +163,8 @@ package enum Refusal: Error, Sendable, Hashable {
     case limitReached(what: String, limit: Int)
     /// A limit of the project's plan, which applies to all its shards together.
     case planLimit(what: String, limit: Int)
+    /// A device's share of a limit, which returns with time. Only nodes that name a sender get this.
+    case shareUsed(what: String, limit: Int)
     /// An earlier part of the same upload contained this line.
     case alreadyUploaded
     case objection(Objection)
@@ -186,6 +188,8 @@ package enum Objection: UInt8, ByteCodedCase {
     case copyOutdated = 45
     /// The definition lists the dimension's values, and this isn't one.
     case unlistedValue = 50
+    /// A line of an upload may have counted under an idempotency key that was evicted.
+    case keyForgotten = 60
 }
 
 extension Submission {

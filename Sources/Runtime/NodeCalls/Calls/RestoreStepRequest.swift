@@ -46,7 +46,7 @@ extension RestoreStepRequest {
     /// Whether `laurel` may send it. The other steps are the nodes' own.
     package var isForClients: Bool {
         switch step {
-        case .listErasure, .lockErasures, .unlockErasures: false
+        case .listErasure, .readLastErasures, .lockErasures, .unlockErasures: false
         case .readErasures, .survey, .readNotes, .receive, .commit, .discard, .stage: true
         }
     }

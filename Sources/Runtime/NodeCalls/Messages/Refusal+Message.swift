@@ -9,7 +9,7 @@ package import ShardModel
 //           9 score: u8 0 column count, 1 type, 2 bounds, 3 overflow; varint the expected count or the column,
 //           10 season closed: run window, run season, 11 time in future, 12 request key reused,
 //           13 limit reached: run what, varint limit, 14 plan limit: run what, varint limit, 15 already uploaded,
-//           16 objection: u8 which
+//           16 objection: u8 which, 17 share used: run what, varint limit
 extension Refusal: PeerMessage {
     package func write(to writer: inout ByteWriter) {
         switch self {
@@ -36,6 +36,9 @@ extension Refusal: PeerMessage {
             writer.writeCount(limit)
         case .alreadyUploaded: writer.write(tag: 15)
         case .objection(let objection): writer.write(tag: 16, objection)
+        case .shareUsed(let what, let limit):
+            writer.write(tag: 17, what)
+            writer.writeCount(limit)
         }
     }
 
@@ -61,6 +64,7 @@ extension Refusal: PeerMessage {
         case 14: self = .planLimit(what: try reader.readString(), limit: try reader.readCount())
         case 15: self = .alreadyUploaded
         case 16: self = .objection(try reader.readValue())
+        case 17: self = .shareUsed(what: try reader.readString(), limit: try reader.readCount())
         default: throw .invalid("refusal")
         }
     }

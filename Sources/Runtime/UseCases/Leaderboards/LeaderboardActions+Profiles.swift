@@ -78,8 +78,11 @@ extension LeaderboardActions {
                     sender: batch.sender
                 ).map(\.failure)
             } catch {
-                guard case .refused(.planLimit) = error else { return nil }
-                return Array(repeating: .planLimit, count: changes.count)
+                switch error {
+                case .refused(.planLimit), .refused(.shareUsed):
+                    return Array(repeating: .planLimit, count: changes.count)
+                default: return nil
+                }
             }
         }
         // An import has no next score to retry with, so it waits as long as it takes.

@@ -57,6 +57,8 @@ extension Problem {
             self.init(.idempotencyKeyReused, "The key was already used for a different submission.")
         case .planLimit(let what, let limit):
             self.init(.planLimit, "The project's plan allows at most \(limit) \(what).")
+        case .shareUsed(let what, let limit):
+            self.init(.planLimit, "A fair share is at most \(limit) \(what). Try again later.", retryAfter: 600)
         case .limitReached(let what, let limit): self.init(.limitReached, "At most \(limit) \(what) are allowed.")
         case .alreadyUploaded: self.init(.alreadyUploaded, "An earlier part of the upload covers this line.")
         }
@@ -122,6 +124,10 @@ extension Problem {
         case .unlistedValue:
             self.init(
                 .invalidValue, at: "dimensions", "The leaderboard's definition lists the values that are allowed.")
+        case .keyForgotten:
+            self.init(
+                .idempotencyKeyForgotten,
+                "The project has more idempotency keys than are kept, so it isn't known whether this line has counted.")
         case .mustDecide: self.init(.tooMany, "An atomic submission may be for one tournament at most.")
         case .plainSet: self.init(.invalidValue, "This needs a leaderboard with a definition, not a plain sorted set.")
         case .olderNodes: self.init(.invalidValue, "This is possible after all nodes have been upgraded.")

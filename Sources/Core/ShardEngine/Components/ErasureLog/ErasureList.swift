@@ -120,8 +120,8 @@ package struct ErasureList: Sendable {
     static let entryPrefix = [UInt8(ascii: "1")]
     static let headNote = [UInt8(ascii: "2")]
     static let pageCountMax = 8192
-    /// In place of the first number, asks for the newest entries.
-    package static let lastPage = 1 << 39
+    /// The part of a list that isn't billed.
+    static let includedByteCount = 64 << 10
 
     static func entryNote(_ number: Int) -> [UInt8] {
         entryPrefix + withUnsafeBytes(of: UInt64(number).bigEndian) { Array($0) }

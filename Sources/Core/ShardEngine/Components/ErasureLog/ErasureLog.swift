@@ -13,9 +13,20 @@ struct ErasureLog {
         shard.missingWhole(ErasureList.tombstone(of: project).trashKey).map { [$0] } ?? []
     }
 
+    /// Billed, but outside the quota: otherwise guests who erase themselves could fill a plan for 400 days. This needs
+    /// nothing in memory.
+    func billedBytes(of project: String) -> Int {
+        guard !shard.numbers.trash.tombstones(of: project).isEmpty,
+            let number = shard.numbers[ErasureList.tombstone(of: project).trashKey]
+        else { return 0 }
+        return max(0, (shard.leaderboards[number]?.storedBytes ?? 0) - ErasureList.includedByteCount)
+    }
+
+    func lastErasures(of project: String) -> ErasureList.Page {
+        erasures(of: project, from: max(0, erasureHead(of: project).count - ErasureList.pageCountMax))
+    }
+
     func erasures(of project: String, from number: Int) -> ErasureList.Page {
-        let number =
-            number == ErasureList.lastPage ? max(0, erasureHead(of: project).count - ErasureList.pageCountMax) : number
         var page = ErasureList.Page(next: number)
         tombstone(of: project)?.members.notes.forEach(from: ErasureList.entryNote(number)) { key, value in
             guard key.starts(with: ErasureList.entryPrefix) else { return false }

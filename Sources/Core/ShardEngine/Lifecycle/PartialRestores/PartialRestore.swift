@@ -11,7 +11,7 @@ package struct PartialRestore {
     /// The pieces to load for a step.
     package func missing(for step: RestoreStep, of key: LeaderboardKey, at now: Timestamp) -> [MissingPiece] {
         switch step {
-        case .listErasure, .readErasures, .lockErasures, .unlockErasures:
+        case .listErasure, .readErasures, .readLastErasures, .lockErasures, .unlockErasures:
             return shard.erasureLog.missingErasures(of: key.project)
         case .survey(let batch): return missing(toSurvey: batch)
         case .readNotes(let deletedAt, _):
@@ -53,6 +53,7 @@ package struct PartialRestore {
         case .listErasure(let user, let kind):
             try shard.erasureLog.listErasure(of: user, kind, in: key.project, into: &record)
         case .readErasures(let first): return shard.erasureLog.erasures(of: key.project, from: first).encoded
+        case .readLastErasures: return shard.erasureLog.lastErasures(of: key.project).encoded
         case .lockErasures(let count, let end):
             let isLocked = try shard.erasureLog.lockErasures(of: key.project, count: count, until: end, into: &record)
             return (isLocked ? RestoreOutcome.done(restored: []) : RestoreOutcome.newErasures).encoded

@@ -15,6 +15,7 @@ extension RestoreStep: ByteCoded {
         case .commit(let commit): writer.write(case: 8, .value(commit))
         case .discard(let label): writer.write(case: 9, .value(label))
         case .stage(let page): writer.write(case: 10, .value(page))
+        case .readLastErasures: writer.write(UInt8(11))
         }
     }
 
@@ -30,6 +31,7 @@ extension RestoreStep: ByteCoded {
         case 8: self = .commit(try reader.readValue())
         case 9: self = .discard(try ParcelLabel(from: &reader))
         case 10: self = .stage(try reader.readValue())
+        case 11: self = .readLastErasures
         default: throw .invalid("step of a restore")
         }
     }

@@ -6,6 +6,8 @@ package enum RestoreStep: Sendable {
     case listErasure(user: [UInt8], kind: ErasureKind = .complete)
     /// Returns an `ErasureList.Page`.
     case readErasures(from: Int)
+    /// The same with the newest entries. Needs log revision 3.
+    case readLastErasures
     /// Returns a `RestoreOutcome`.
     case lockErasures(count: Int, until: Timestamp)
     case unlockErasures(until: Timestamp)

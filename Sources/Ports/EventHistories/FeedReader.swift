@@ -16,6 +16,9 @@ package protocol FeedReader: BacklogStore {
     /// A leaderboard as of the shard's place. Nil if it has no events: a plain sorted set, or one that is gone.
     func board(_ number: UInt32, of shard: ShardID) async throws(FeedError) -> FeedBoard?
 
+    /// The same for reading ahead. It may leave out any, so a missing one must be asked for alone.
+    func boards(_ numbers: ClosedRange<UInt32>, of shard: ShardID) async throws(FeedError) -> [UInt32: FeedBoard]
+
     /// In the order of their records.
     func backlogNotes(of shard: ShardID) async throws(FeedError) -> [BacklogNote]
 
@@ -24,6 +27,12 @@ package protocol FeedReader: BacklogStore {
     /// - Parameter end: everything before it in the log has been taken with these parts. Nil in a log that other nodes
     ///   write, too.
     func take(_ parts: [FeedPart], upTo end: LogPosition?, at now: Timestamp) async throws(FeedError) -> Set<ShardID>
+}
+
+extension FeedReader {
+    package func boards(_ numbers: ClosedRange<UInt32>, of shard: ShardID) async throws(FeedError) -> [UInt32:
+        FeedBoard]
+    { [:] }
 }
 
 package struct FeedPlaces: Hashable, Sendable {

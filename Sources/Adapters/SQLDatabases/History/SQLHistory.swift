@@ -80,11 +80,31 @@ package final class SQLHistory: FeedReader {
         let statement = "SELECT project, leaderboard, definition FROM history_boards WHERE shard = $1 AND number = $2"
         return try await select(statement, [.shard(shard), .number(Int(number))]) { row throws(SQLError) -> FeedBoard in
             let key = LeaderboardKey(project: try row.text(), id: try row.text())
-            guard let bytes = [UInt8](hexadecimal: try row.text().utf8),
-                let board = try? FeedBoard(key: key, encodedDefinition: bytes)
+            guard let board = FeedBoard(key: key, hexadecimalDefinition: try row.text())
             else { throw .failed("the definition of \(key) in the history is damaged") }
             return board
         }.first
+    }
+
+    package func boards(_ numbers: ClosedRange<UInt32>, of shard: ShardID) async throws(FeedError) -> [UInt32:
+        FeedBoard]
+    {
+        try await read { (connection) throws(SQLError) in
+            let rows = try connection.run(
+                "SELECT number, project, leaderboard, definition FROM history_boards"
+                    + " WHERE shard = $1 AND number BETWEEN $2 AND $3",
+                [.shard(shard), .number(Int(numbers.lowerBound)), .number(Int(numbers.upperBound))])
+            var (boards, decoded) = ([UInt32: FeedBoard](), [String: FeedBoard]())
+            for var row in rows {
+                let number = UInt32(truncatingIfNeeded: try row.integer())
+                let key = LeaderboardKey(project: try row.text(), id: try row.text())
+                let definition = try row.text()
+                var board = decoded[definition] ?? FeedBoard(key: key, hexadecimalDefinition: definition)
+                board?.key = key
+                (boards[number], decoded[definition]) = (board, board)
+            }
+            return boards
+        }
     }
 
     func read<Value: Sendable>(
@@ -101,6 +121,16 @@ package final class SQLHistory: FeedReader {
             sharing.announceChange()
             return value
         } catch { throw error.forReaders }
+    }
+}
+
+extension FeedBoard {
+    /// Nil if the definition is damaged.
+    fileprivate init?(key: LeaderboardKey, hexadecimalDefinition text: String) {
+        guard let bytes = [UInt8](hexadecimal: text.utf8),
+            let board = try? FeedBoard(key: key, encodedDefinition: bytes)
+        else { return nil }
+        self = board
     }
 }
 

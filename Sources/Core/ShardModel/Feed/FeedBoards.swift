@@ -2,7 +2,7 @@ package import Leaderboards
 
 /// The facts that the feed needs about a leaderboard, which records only name by its number.
 package struct FeedBoard: Hashable, Sendable {
-    package let key: LeaderboardKey
+    package var key: LeaderboardKey
     fileprivate var form: Form
 
     /// A definition takes a kilobyte, so leaderboards with equal ones share it.
@@ -15,7 +15,7 @@ package struct FeedBoard: Hashable, Sendable {
             types = definition.columns.map(\.type)
         }
 
-        static func == (left: Form, right: Form) -> Bool { left.definition == right.definition }
+        static func == (left: Form, right: Form) -> Bool { left === right || left.definition == right.definition }
         func hash(into hasher: inout Hasher) { hasher.combine(definition) }
     }
 

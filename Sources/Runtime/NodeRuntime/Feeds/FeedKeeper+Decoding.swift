@@ -13,9 +13,18 @@ extension FeedKeeper {
         _ entry: LogEntry, with decoder: inout EventDecoder, _ boards: inout FeedBoards,
         former: (UInt32) -> FeedBoard? = { _ in nil }
     ) async throws(FeedError) -> Bool {
+        var (ahead, last, runCount) = ([UInt32: FeedBoard](), UInt32.max, 0)
+        var aheadEnd: UInt32 = 0
         do {
             try await decoder.decode(&boards) { number in
                 if let found = former(number) { return found }
+                // Due work names leaderboards in ascending order, and a query for each would take most of the time.
+                (runCount, last) = (number > last && number - last <= 16 ? runCount + 1 : 0, number)
+                if runCount >= 2, number > aheadEnd {
+                    aheadEnd = number + min(63, .max - number)
+                    ahead = try await feed.reader.boards(number...aheadEnd, of: entry.record.shard)
+                }
+                if let found = ahead[number] { return found }
                 return try await board(number, of: entry.record.shard)
             }
             return true

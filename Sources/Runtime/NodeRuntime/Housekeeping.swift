@@ -19,9 +19,11 @@ struct Housekeeping: Sendable {
     func run() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
-                try await every(.milliseconds(500)) {
+                var isBehind = false
+                while true {
+                    if !isBehind { try await environment.clock.sleep(for: .milliseconds(500)) }
                     let due = await shards.matching { $0.hasDueWork() }
-                    await attempt("close seasons", in: due) { try await $0.doDueWork() }
+                    isBehind = try await doDueWork(in: due)
                     await attempt("delete expired sets", in: due) { try await $0.deleteExpiredSets() }
                     let deadline = environment.clock.uptime() + .milliseconds(250)
                     for shard in due { await shard.searchLeaders(until: deadline) }
@@ -51,6 +53,28 @@ struct Housekeeping: Sendable {
             if let ownership = environment.ownership { keep(ownership, &group) }
             try await group.waitForAll()
         }
+    }
+
+    /// Lets shards take turns at their due work, which so uses at most one core. Returns true if it stops before they are
+    /// done, so that other shards and other work needn't wait.
+    private func doDueWork(in shards: [ShardActor]) async throws -> Bool {
+        let clock = environment.clock
+        let deadline = clock.uptime() + .milliseconds(500)
+        var (unfinished, turnCount) = (shards, 0)
+        repeat {
+            await attempt("close seasons", in: exchange(&unfinished, with: [])) { shard in
+                // Several turns share a sync, but the log sets the pace.
+                guard !Task.isCancelled, let work = try await shard.doDueWork(waitsForLog: turnCount % 8 == 7)
+                else { return }
+                turnCount += 1
+                unfinished.append(shard)
+                // The feed can't defer closings, so all projects' events would wait behind them.
+                let rest = (feed?.sharedLag ?? .zero) > .seconds(2) ? work * 4 : work / 8
+                if rest > .zero { try? await clock.sleep(for: min(rest, .milliseconds(100))) }
+            }
+        } while !unfinished.isEmpty && clock.uptime() < deadline
+        try Task.checkCancellation()
+        return !unfinished.isEmpty
     }
 
     /// Work for shards of a shared log.
@@ -139,7 +163,7 @@ extension ShardActor {
             flushableBytes: flushableRequestBytes)
     }
 
-    /// Whether `doDueWork`, `deleteExpiredSets`, `sweepValues` or `searchLeaders` would do anything.
+    /// Whether `doDueWork`, `deleteExpiredSets`, `sweepValues` or `searchLeaders` may do anything.
     fileprivate func hasDueWork() -> Bool {
         resumeWrites()
         if role != .owner { leaderSearches = [:] }
@@ -147,7 +171,8 @@ extension ShardActor {
         if !leaderSearches.isEmpty { return true }
         let now = environment.clock.now()
         if !shard.dimensionValues.due(at: now).isEmpty { return true }
-        return shard.hasDueWork(at: now) || hasExpiredRequests || shard.keyspace.nextExpiry.map { $0 <= now } ?? false
+        return shard.mayHaveDueWork(at: now) || hasExpiredRequests
+            || shard.keyspace.nextExpiry.map { $0 <= now } ?? false
     }
 
     fileprivate var logPositions: (checkpoint: LogPosition?, needed: LogPosition?) {

@@ -58,29 +58,41 @@ extension ShardActor {
         }
     }
 
-    /// Closes the seasons that are due, and removes entries that have expired.
-    func doDueWork() async throws(ServiceError) {
+    /// Closes due seasons and removes expired entries, for about 2 ms. Returns how long it worked, or nil if it has no
+    /// more to do for now.
+    ///
+    /// - Parameter waitsForLog: whether to return only when the changes are durable
+    func doDueWork(waitsForLog: Bool) async throws(ServiceError) -> Duration? {
         resumeWrites()
-        while mayDoOwnWork, shard.hasDueWork(at: environment.clock.now()) {
-            let begun = environment.clock.uptime()
-            for piece in shard.missingForDueWork(at: environment.clock.now()) {
+        let clock = environment.clock
+        let begun = clock.uptime()
+        var (stepsLeft, hasRoom, hasMore) = (8, true, true)
+        guard mayDoOwnWork, shard.hasDueWork(at: clock.now()) else { return nil }
+        repeat {
+            for piece in shard.missingForDueWork(at: clock.now()) where mayDoOwnWork {
                 // One that can't be read must not keep the others waiting.
                 do throws(ServiceError) { try await load([piece]) } catch { continue }
             }
-            guard mayDoOwnWork else { return }
-            let done = try await write("close seasons") { shard, record in
-                (
-                    count: shard.doDueWork(into: &record),
-                    overdue: exchange(&shard.atomicSubmissions.overdue, with: []),
-                    crossings: exchange(&shard.transactions.overdue, with: [])
-                )
+            guard mayDoOwnWork else { return nil }
+            let record = step("close seasons") { record in
+                hasMore = shard.doDueWork(into: &record) > 0 && shard.hasDueWork(at: record.time)
+                hasRoom = record.hasRoomForDueWork
             }
-            // Only now is it certain that the log has them.
-            environment.overdue.add(done.value.overdue)
-            environment.overdueCrossings.add(done.value.crossings)
-            if done.value.count == 0 { return }
-            if shard.isDueWorkLeft { await rest(after: environment.clock.uptime() - begun) }
-        }
+            let overdue = exchange(&shard.atomicSubmissions.overdue, with: [])
+            let crossings = exchange(&shard.transactions.overdue, with: [])
+            if let overflow { throw overflow }
+            if !hasMore || !overdue.isEmpty || !crossings.isEmpty {
+                _ = try await durable(record)
+                // Only now is it certain that the log has them.
+                environment.overdue.add(overdue)
+                environment.overdueCrossings.add(crossings)
+            }
+            guard hasMore, mayDoOwnWork else { return nil }
+            stepsLeft -= 1
+        } while stepsLeft > 0 && hasRoom && clock.uptime() - begun < .milliseconds(2)
+        let work = clock.uptime() - begun
+        if waitsForLog || !hasRoom { _ = try await durable(commits.newest) }
+        return work
     }
 
     /// Frees unused values of dimensions. It takes at least one step, and doesn't wait for the log.

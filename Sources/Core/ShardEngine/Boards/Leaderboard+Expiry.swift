@@ -47,6 +47,7 @@ extension Leaderboard {
     }
 
     func findNextExpiry() {
+        awake?.members.expiryScan = ExpiryScan()
         let slots = form.expires ? openSeasonsWithGrace : []
         nextExpiry = form.expires ? players.map { expiry(of: $0, waitingFor: slots) }.min() : nil
         guard kind == .valueStore else { return }
@@ -56,11 +57,44 @@ extension Leaderboard {
         }
     }
 
-    /// The members whose entries have expired.
-    func expiredMembers(at now: Timestamp) -> [UInt32] {
-        guard form.expires, let nextExpiry, nextExpiry <= now else { return [] }
-        let slots = openSeasonsWithGrace
-        return players.filter { expiry(of: $0, waitingFor: slots) <= now }
+    /// Progress of the search for expired entries.
+    struct ExpiryScan {
+        /// The number of members that one step looks at.
+        static let stepCountMax = 16_384
+
+        var nextMember: UInt32 = 0
+        /// None of the members before it expires earlier.
+        var earliest = Timestamp.never
+    }
+
+    /// Continues the search for members whose entries have expired. Returns whether it is complete, and `nextExpiry`
+    /// current. Precondition: entries expire.
+    ///
+    /// - Parameter expire: removes a member or postpones their expiry. Returns false to leave them to the next step.
+    func scanForExpired(at now: Timestamp, _ expire: (_ member: UInt32) -> Bool) -> Bool {
+        let (members, allTime, slots) = (members, allTime, openSeasonsWithGrace)
+        var scan = members.expiryScan
+        let end = min(members.table.slotCapacity, Int(scan.nextMember) + ExpiryScan.stepCountMax)
+        func due(_ member: UInt32) -> Timestamp {
+            allTime.slot(of: member) == nil ? .never : expiry(of: member, waitingFor: slots)
+        }
+        while Int(scan.nextMember) < end {
+            var next = due(scan.nextMember)
+            if next <= now {
+                guard expire(scan.nextMember) else { break }
+                next = due(scan.nextMember)
+            }
+            (scan.nextMember, scan.earliest) = (scan.nextMember + 1, min(scan.earliest, next))
+        }
+        if Int(scan.nextMember) >= members.table.slotCapacity {
+            (nextExpiry, members.expiryScan) = (scan.earliest.orNil, ExpiryScan())
+            return true
+        }
+        // New players may take slots that the search has passed.
+        scan.earliest = min(scan.earliest, Timestamp(day: now.day + (form.definition.expiry.idleDays ?? 0) + 1))
+        (nextExpiry, members.expiryScan) = (now, scan)
+        enlist()
+        return false
     }
 
     /// The members with an all-time entry. Those without have none in an open season either.

@@ -110,6 +110,7 @@ extension Leaderboard {
                 preconditionFailure("the folded leaderboard is damaged: \(error)")
             }
         }
+        members.seasonCounts = seasonSlots.counts
         members.size = countedSize
         folded = []
         awake = (members, allTime)

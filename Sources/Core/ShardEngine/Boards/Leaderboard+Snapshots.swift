@@ -44,29 +44,50 @@ extension Leaderboard {
 extension Board {
     /// Copies another board's entries in their order, without metadata. This board must be empty.
     fileprivate func copyEntries(of other: Board) {
-        var slot: UInt32 = 0
-        other.ranking.forest.forEach(in: 0) { entry in
-            let member = other.member(of: entry.slot)
+        let (keepsTimes, furtherColumns) = (rules.keepsTimes, 1..<max(rules.columns.count, 1))
+        ranking.copyTrees(of: other.ranking) { source in
+            let (slot, member) = (slotCount, other.member(of: source))
+            slotCount += 1
             memberOfSlot[Int(slot)] = member
             slotOfMember[Int(member)] = slot
-            ranking.forest.insert(slot, key: entry.key, in: 0)
-            if rules.keepsTimes { updatedAt[Int(slot)] = other.updatedAt[Int(entry.slot)] }
-            for column in 1..<max(rules.columns.count, 1) {
-                further[furtherIndex(slot, column)] = other.further[other.furtherIndex(entry.slot, column)]
+            if keepsTimes { updatedAt[Int(slot)] = other.updatedAt[Int(source)] }
+            for column in furtherColumns {
+                further[furtherIndex(slot, column)] = other.further[other.furtherIndex(source, column)]
             }
-            for (slice, source) in zip(slices, other.slices) {
-                if let tree = source.forest.tree(of: entry.slot) { slice.forest.insert(slot, key: entry.key, in: tree) }
-            }
-            slot += 1
-            return true
+            return slot
         }
-        slotCount = slot
+        for (slice, source) in zip(slices, other.slices) {
+            slice.copyTrees(of: source) { slotOfMember[Int(other.member(of: $0))] }
+        }
         latestTime = other.latestTime
         ranking.representAll(in: self)
         for slice in slices { slice.representAll(in: self) }
-        for slot in 0..<slot { content += hash(of: slot) }
+        if other.metadata.isEmpty {
+            content = other.content
+        } else {
+            for slot in 0..<slotCount { content += hash(of: slot) }
+        }
         for member in members.marks.keys.sorted() { setHidden(true, member) }
-        members.size.entries += Int(slot)
-        members.size.storedBytes += Int(slot) * rules.entryBytes
+        members.size.entries += count
+        members.size.storedBytes += count * rules.entryBytes
+    }
+}
+
+extension Ranking {
+    /// Builds each tree from its sorted entries, which is many times faster than inserting them.
+    fileprivate func copyTrees(of other: Ranking, slot: (_ source: UInt32) -> UInt32) {
+        for tree in 0..<UInt32(other.forest.treeCount) {
+            let count = other.forest.count(in: tree)
+            guard count > 0 else { continue }
+            withUnsafeTemporaryAllocation(of: UInt64.self, capacity: count) { keys in
+                withUnsafeTemporaryAllocation(of: UInt32.self, capacity: count) { slots in
+                    other.forest.copyEntries(at: 0..<count, in: tree, keys: keys, slots: slots)
+                    for index in 0..<count { slots[index] = slot(slots[index]) }
+                    forest.append(
+                        keys: UnsafeBufferPointer(rebasing: keys[..<count]),
+                        slots: UnsafeBufferPointer(rebasing: slots[..<count]), to: tree)
+                }
+            }
+        }
     }
 }

@@ -165,6 +165,7 @@ final class Leaderboard {
 
     func restore(_ seasons: [SeasonSlot], isOrderedByTime: Bool) {
         self.seasons = SeasonSlots(seasons)
+        members.seasonCounts = seasonSlots.counts
         members.seasonIndex = nil
         self.isOrderedByTime = isOrderedByTime
     }
@@ -234,6 +235,7 @@ final class Leaderboard {
     func append(_ slot: SeasonSlot) {
         let next = members.seasonIndex?.nextClosing
         seasons.append(slot)
+        members.seasonCounts.count(slot)
         members.seasonIndex?.insert(seasonSlots.count - 1, of: seasonSlots)
         members.seasonIndex?.byMember?.add(seasonSlots.count - 1, of: seasonSlots)
         members.seasonIndex?.nextClosing = next.map { min($0, closing(of: slot)) }
@@ -279,7 +281,9 @@ final class Leaderboard {
     /// For changes of what the index sorts by.
     private func changeSeason(at index: Int, _ change: (inout SeasonSlot) -> Void) {
         members.seasonIndex?.remove(index, of: seasonSlots)
+        members.seasonCounts.count(seasonSlots[index], -1)
         change(&seasons[index])
+        members.seasonCounts.count(seasonSlots[index])
         members.seasonIndex?.insert(index, of: seasonSlots)
     }
 
@@ -293,12 +297,19 @@ final class Leaderboard {
     func removeSeason(at index: Int) {
         members.removeAttachments(in: seasons[index].name)
         members.seasonIndex?.remove(index, of: seasonSlots)
+        members.seasonCounts.count(seasonSlots[index], -1)
         if !seasons.remove(at: index) { members.seasonIndex = nil }
     }
 
     func setChunks(_ chunks: [UInt64], holding stored: BoardSum?, at index: Int) {
         seasons[index].chunks = chunks
         seasons[index].stored = stored
+        // A board takes kilobytes even with few entries, and a sealed season pays only for its slot.
+        guard members.seasonCounts.all > 64, draft == nil, seasons[index].isClosed,
+            let board = seasons[index].board, board.count < 32
+        else { return }
+        setBoard(nil, at: index)
+        enlist()
     }
 
     /// The real time at which a season may be sealed, an entry expires, a promise is overdue or a result may settle.

@@ -11,8 +11,12 @@ final class Members {
     /// The number of each member's value for each dimension; 0 for none.
     private var values = PagedColumn<UInt32>(absent: 0)
     private(set) var dictionaries: [ValueDictionary]
-    /// Whether `size` includes the values of dimensions. Earlier releases left them out, so an operation turns this on.
+    /// Whether `size` includes seasons and the values of dimensions. Earlier releases left them out, so an operation
+    /// turns this on.
     var countsValues = false
+    var seasonCounts = SeasonCounts() {
+        didSet { if countsValues { size.storedBytes += seasonCounts.storedBytes - oldValue.storedBytes } }
+    }
     /// The leaderboard's size. Stored here because all its boards have access to their members.
     var size = LeaderboardSize()
     /// Withdrawn members who may still have entries in stored sealed seasons: the hash of their former name by slot.
@@ -27,6 +31,7 @@ final class Members {
     var hidingVersion: UInt64 = 0
     /// When each member was last here, if entries expire: see `Members+Days.swift`.
     var days = PagedColumn<UInt16>(absent: 0)
+    var expiryScan = Leaderboard.ExpiryScan()
     /// Whether any day is known.
     var hasDays = false
     /// No member with an earlier day waits to be forgotten. Reset to 0 when a member leaves or changes. Not stored.
@@ -200,11 +205,11 @@ final class Members {
         return number
     }
 
-    /// From now on, `size` includes the other values. Precondition: no entry has one of these.
+    /// From now on, `size` includes the other values and the seasons. Precondition: no entry has one of these.
     func freeValues(_ numbers: [UInt32], dimension: Int) {
-        if countsValues { size.storedBytes -= storedValueBytes }
+        if countsValues { size.storedBytes -= storedValueBytes } else { size.storedBytes += seasonCounts.storedBytes }
         // Stored rows of withdrawn members may still have the numbers, which loading checks.
-        dictionaries[dimension].free(numbers, isTrimmed: withdrawn.isEmpty)
+        if dimension < dimensionCount { dictionaries[dimension].free(numbers, isTrimmed: withdrawn.isEmpty) }
         size.storedBytes += storedValueBytes
         (countsValues, parts) = (true, nil)
     }

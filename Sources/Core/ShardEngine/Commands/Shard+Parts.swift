@@ -124,6 +124,7 @@ extension Shard {
                     end: slot.season.end ?? .never, closesAt: slot.closesAt)
                 record.work += RecordBuilder.Work.newSeason
                 apply(log(operation, into: &record))
+                dimensionValues.startCounting(in: part, into: &record)
             }
         }
     }

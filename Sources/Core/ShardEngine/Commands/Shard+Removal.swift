@@ -47,18 +47,17 @@ extension Shard {
         return apply(log(operation, into: &record))
     }
 
-    /// Removes entries of members who have sent no score for long, until the record is large enough. Returns how many.
+    /// Removes entries of members who have sent no score for long, until the record is large enough. Returns how many,
+    /// and at least 1 if its search must go on.
     func removeExpired(from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
         if leaderboard.kind.holdsValues { return keyspace.removeExpiredValues(from: leaderboard, into: &record) }
+        guard leaderboard.form.expires else { return 0 }
         let now = leaderboard.time(at: record.time)
         var whole: Leaderboard?
-        if leaderboard.kind.isPart, leaderboard.form.expires,
-            let number = numbers[self.whole(of: leaderboard.key)]
-        {
+        if leaderboard.kind.isPart, let number = numbers[self.whole(of: leaderboard.key)] {
             guard case .resident(let loaded)? = leaderboards[number] else { return 0 }
             whole = loaded
         }
-        let expired = leaderboard.expiredMembers(at: now)
         let leaders = leaders(of: leaderboard)
         let (outer, leading) = (record.cause, Set(leadingMembers(of: leaderboard).values))
         var leadersCause = outer
@@ -67,12 +66,14 @@ extension Shard {
             announceLeaders(since: leaders, into: &record)
             setCause(outer, &record)
         }
-        for (count, member) in expired.enumerated() {
-            if !record.hasRoomForDueWork { return count }
+        var count = 0
+        let isComplete = leaderboard.scanForExpired(at: now) { member in
+            if !record.hasRoomForDueWork { return false }
+            count += 1
             let name = leaderboard.members.name(of: member)
             if let day = whole?.lastDay(ofActive: name, at: now), day > leaderboard.members.days[Int(member)] {
                 carryOut(PostponeExpiryOperation(leaderboard: leaderboard.number, user: name, day: day), into: &record)
-                continue
+                return true
             }
             let lastDay = Int64(leaderboard.members.days[Int(member)])
             setCause(EventCause(.expiry, in: leaderboard, number: lastDay, name: name), &record)
@@ -82,9 +83,10 @@ extension Shard {
                     leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), .expired)
                 _ = apply(log(operation, into: &record))
             }
+            return true
         }
-        leaderboard.findNextExpiry()
-        return expired.count
+        record.work += min(leaderboard.members.table.slotCapacity / 64, Self.dueWorkMax)
+        return isComplete ? count : max(count, 1)
     }
 
     /// Removes a member from the open boards of one leaderboard. False if they have no entry there.

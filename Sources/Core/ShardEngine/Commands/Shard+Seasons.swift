@@ -19,6 +19,7 @@ extension Shard {
         defer { drafts.closeInDraft(slot, dropping: dropped, of: leaderboard, into: &record) }
         if slot.isDraft { return }
         let board = leaderboard.takeSnapshot(for: slot) ?? slot.board
+        if let board, board !== slot.board { record.work += board.count / 64 }
         var operation = CloseSeasonOperation(
             leaderboard: leaderboard.number, window: slot.window, season: slot.season.id,
             entryCount: board?.count ?? 0, content: board?.content ?? .zero)
@@ -133,6 +134,7 @@ extension Shard {
         let outer = setCause(EventCause(.opening, in: leaderboard, number: closesAt.milliseconds, name: name), &record)
         apply(log(operation, into: &record))
         setCause(outer, &record)
+        dimensionValues.startCounting(in: leaderboard, into: &record)
         groups.lockGroups(afterOpening: season, of: window.name, in: leaderboard, into: &record)
     }
 

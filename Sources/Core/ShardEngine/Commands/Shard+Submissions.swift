@@ -217,8 +217,8 @@ extension Shard {
         if operation.at != now { try requireBudget(forSeasonsOf: operation, in: leaderboard, at: now) }
     }
 
-    /// A season takes up to 4 KiB even without entries. The calendar bounds their number, except for backfills and test
-    /// clocks, so a hard plan limits those.
+    /// Throws if a hard plan has no room for the seasons that a backfill or a test clock opens. Those of the calendar
+    /// count too, but only need room for their first entry.
     @inline(never)
     private func requireBudget(forSeasonsOf operation: SubmissionOperation, in whole: Leaderboard, at time: Timestamp)
         throws(Refusal)
@@ -228,22 +228,30 @@ extension Shard {
         else { return }
         let now = whole.time(at: time)
         let parts = whole.parts(of: operation.attributes).map { number(of: $0, in: whole).map(residentLeaderboard) }
-        let opensSeason = whole.form.definition.windows.contains { window in
-            let at = window.snapshotsKept == nil ? operation.at : now
-            func lacksSeason(_ board: Leaderboard?) -> Bool { board?.index(ofSeasonAt: at, window: window.name) == nil }
-            guard operation.lateSeason(of: window.name) == nil,
-                lacksSeason(whole) || parts.contains(where: lacksSeason),
-                let season = whole.season(of: window, at: at)
-            else { return false }
-            return now != time || window.isFinal(season, at: now)
+        var openedCount = 0
+        var seasonBytes = 0
+        for board in [whole] + parts {
+            let count = whole.form.definition.windows.count { window in
+                let at = window.snapshotsKept == nil ? operation.at : now
+                guard operation.lateSeason(of: window.name) == nil,
+                    board?.index(ofSeasonAt: at, window: window.name) == nil,
+                    whole.index(ofSeasonAt: at, window: window.name).map({ whole.seasons[$0].isClosed }) != true,
+                    let season = whole.season(of: window, at: at)
+                else { return false }
+                return now != time || window.isFinal(season, at: now)
+            }
+            if board === whole { openedCount = count }
+            seasonBytes += board?.members.seasonCounts.growth(by: count) ?? 0
         }
-        guard opensSeason else { return }
-        var count = whole.seasons.count
-        for number in partNumbers(of: whole) {
-            if case .resident(let part)? = leaderboards[number] { count += part.seasons.count }
-        }
+        guard seasonBytes > 0 else { return }
+        // Some commands visit every season.
         let limit = max(bytes / 4096, LeaderboardDefinition.windowCountMax * WindowDefinition.openSeasonCountMax)
-        if count >= limit { throw .planLimit(what: "seasons of a leaderboard and its run values", limit: limit) }
+        if openedCount > 0, whole.seasons.count >= limit {
+            throw .planLimit(what: "seasons of a leaderboard", limit: limit)
+        }
+        var growth = quotas.growth(by: operation, in: whole)
+        growth.storedBytes += seasonBytes
+        try account.require(growth)
     }
 
     /// Throws what `play` or `admit` would.

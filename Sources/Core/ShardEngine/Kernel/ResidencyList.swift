@@ -13,8 +13,7 @@ final class ResidencyList {
     private(set) var countedBytes = 0
     /// Before that, nothing is due in unlisted leaderboards; nil if unknown.
     var dueBound: Timestamp?
-    /// The leaderboards that `doDueWork` is working on, the next one last.
-    var dueNumbers: [UInt32] = []
+    var dueQueue = DueQueue()
     /// Counts calls of `Shard.beginStep`.
     var stepNumber: UInt64 = 0
 
@@ -59,7 +58,9 @@ final class ResidencyList {
     }
 
     private func lowerDueBound(to due: Timestamp?) {
-        if let bound = dueBound, let due { dueBound = min(bound, due) }
+        guard let due else { return }
+        dueBound = dueBound.map { min($0, due) }
+        dueQueue.note(due)
     }
 
     /// Removes a leaderboard from the shard's memory.

@@ -4,8 +4,8 @@ import ShardModel
 // Seasons that have ended and entries that have expired. At midnight much is due at once, and scores come first: the
 // leaderboards are found once and worked on a few at a time.
 extension Shard {
-    /// How many leaderboards are worked on at once. A command that comes meanwhile waits for them.
-    private static let dueCountMax = 16
+    /// The `Work` after which a step takes no further leaderboard.
+    static let dueWorkMax = 256
 
     /// The next time at which `doDueWork` has something to do.
     package var nextDeadline: Timestamp? { leaderboards.values.lazy.compactMap { self.nextDue(of: $0) }.min() }
@@ -16,25 +16,31 @@ extension Shard {
         return residency.kind.isInTrash ? due : nil
     }
 
+    /// False if `doDueWork` has nothing to do. O(1).
+    package func mayHaveDueWork(at now: Timestamp) -> Bool {
+        guard !isDueWorkLeft, let bound = usage.residents.dueBound, bound > now else { return true }
+        return usage.residents.contains { nextDue(of: .resident($0)) ?? .never <= now }
+    }
+
     /// Whether `doDueWork` has something to do. O(1), except for the first call and after something was due.
     package func hasDueWork(at now: Timestamp) -> Bool {
-        if isDueWorkLeft { return true }
-        let residents = usage.residents
-        if let bound = residents.dueBound, bound > now {
-            return residents.contains { leaderboard in nextDue(of: .resident(leaderboard)).map { $0 <= now } ?? false }
+        if isDueWorkLeft || usage.residents.dueBound ?? now > now { return mayHaveDueWork(at: now) }
+        var next = Timestamp.never
+        for residency in leaderboards.values {
+            next = min(next, nextDue(of: residency) ?? .never)
+            if next <= now { return true }
         }
-        let next = nextDeadline
-        residents.dueBound = next ?? .never
-        return next.map { $0 <= now } ?? false
+        usage.residents.dueBound = next
+        return false
     }
 
     /// Whether the last call of `doDueWork` has left something.
-    package var isDueWorkLeft: Bool { !usage.residents.dueNumbers.isEmpty }
+    package var isDueWorkLeft: Bool { !usage.residents.dueQueue.isEmpty }
 
     /// The pieces to load for the next call of `doDueWork`.
     package func missingForDueWork(at now: Timestamp) -> [MissingPiece] {
         findDueWork(at: now)
-        return usage.residents.dueNumbers.suffix(Self.dueCountMax).reversed().compactMap { number in
+        return usage.residents.dueQueue.nextStep.compactMap { number in
             switch leaderboards[number] {
             case .stored(let stored): .leaderboard(stored)
             case .resident(let leaderboard):
@@ -47,9 +53,13 @@ extension Shard {
     }
 
     private func findDueWork(at now: Timestamp) {
-        if isDueWorkLeft { return }
-        usage.residents.dueNumbers = leaderboards.compactMap { nextDue(of: $1).map { $0 <= now } ?? false ? $0 : nil }
-            .sorted(by: >)
+        guard usage.residents.dueQueue.needsSearch(at: now) else { return }
+        var (found, next) = ([String: [UInt32]](), Timestamp.never)
+        for (number, residency) in leaderboards {
+            guard let due = nextDue(of: residency) else { continue }
+            if due <= now { found[residency.key.project, default: []].append(number) } else { next = min(next, due) }
+        }
+        usage.residents.dueQueue = DueQueue(found, at: now, nextDue: next)
     }
 
     /// Seals seasons that are due, and removes entries that have expired, in the next few leaderboards. Stops when the
@@ -60,14 +70,18 @@ extension Shard {
     package func doDueWork(into record: inout RecordBuilder) -> Int {
         findDueWork(at: record.time)
         var count = 0
-        for number in usage.residents.dueNumbers.suffix(Self.dueCountMax).reversed() {
+        let workEnd = record.work + Self.dueWorkMax
+        for number in usage.residents.dueQueue.nextStep {
             if case .resident(let leaderboard)? = leaderboards[number], let due = leaderboard.nextDue,
                 due <= record.time, !moves.isAway(whole(of: leaderboard.key))
             {
                 count += doDueWork(in: leaderboard, into: &record)
-                if !record.hasRoomForDueWork { return count }
+                guard record.hasRoomForDueWork, record.work < workEnd else {
+                    if count > 0 { usage.residents.dueQueue.postponeFirst() }
+                    return count
+                }
             }
-            usage.residents.dueNumbers.removeLast()
+            usage.residents.dueQueue.removeFirst()
         }
         return count
     }

@@ -33,7 +33,7 @@ extension RecordBuilder {
     var hasSpareRoom: Bool { !isFull && hasRoom(for: reservedByteCount + 1024) }
 
     /// Whether due work may go on. It leaves most of a record to commands.
-    var hasRoomForDueWork: Bool {
+    package var hasRoomForDueWork: Bool {
         byteCount - exemptByteCount < RecordRoom.dueWorkByteCountMax && hasRoom(for: room.closingByteCountMax)
     }
 

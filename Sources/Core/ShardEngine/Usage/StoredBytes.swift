@@ -10,6 +10,7 @@ internal import RankTrees
 ///     bytes
 ///     a value of a dimension        64 and its bytes, or 8 for its gap; the first 64 come with the leaderboard
 ///     its rank trees               512 for all-time and for each window, if the dimension describes the player
+///     a season                     128 after the first 16 of its leaderboard, and 2,048 for each open one after 8
 ///     a note                        its bytes
 ///     an attachment                 its bytes, once for all boards
 enum StoredBytes {
@@ -26,6 +27,27 @@ enum StoredBytes {
     static var ofValuesMax: Int { 20 << 10 }
 
     static func ofEntry(columns: Int, dimensions: Int) -> Int { 32 + 8 * (columns - 1) + 4 * dimensions }
+}
+
+/// The seasons of a leaderboard or part, without those of its draft. They take memory even if they have no entries.
+struct SeasonCounts {
+    var all = 0
+    var open = 0
+
+    var storedBytes: Int { 128 * max(0, all - 16) + 2048 * max(0, open - 8) }
+
+    mutating func count(_ slot: Leaderboard.SeasonSlot, _ change: Int = 1) {
+        if slot.isDraft { return }
+        all += change
+        if !slot.isClosed { open += change }
+    }
+
+    /// The stored bytes that it takes to open more.
+    func growth(by count: Int) -> Int { SeasonCounts(all: all + count, open: open + count).storedBytes - storedBytes }
+}
+
+extension SeasonSlots {
+    var counts: SeasonCounts { reduce(into: SeasonCounts()) { $0.count($1) } }
 }
 
 /// The size of a leaderboard.
@@ -48,7 +70,7 @@ extension Leaderboard {
             size.storedBytes += StoredBytes.ofMember(nameByteCount: members.table.withName(of: member) { $0.count })
         }
         size.storedBytes += members.attachments?.byteCount ?? 0
-        if members.countsValues { size.storedBytes += members.storedValueBytes }
+        if members.countsValues { size.storedBytes += members.storedValueBytes + seasons.counts.storedBytes }
         size.add(rows: allTime.count, of: rules, metadata: allTime.metadata)
         for slot in seasons where !slot.isDraft {
             // Entries of withdrawn members remain in stored sealed seasons.

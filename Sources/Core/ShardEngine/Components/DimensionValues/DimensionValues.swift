@@ -95,10 +95,10 @@ package struct DimensionValues {
             FreeValuesOperation(leaderboard: whole.number, dimension: dimension, numbers: numbers), into: &record)
     }
 
-    /// Call this after a command that may have added a value.
+    /// Call this after a command that may have added a value or a season.
     func startCounting(in whole: Leaderboard, into record: inout RecordBuilder) {
-        guard !whole.members.countsValues, whole.members.storedValueBytes > 0, shard.mayWrite(revision: 3),
-            record.hasSpareRoom
+        guard !whole.members.countsValues, whole.members.storedValueBytes + whole.members.seasonCounts.storedBytes > 0,
+            shard.mayWrite(revision: 3), record.hasSpareRoom
         else { return }
         free([], dimension: 0, of: whole, &record)
     }

@@ -1,7 +1,7 @@
 import ShardModel
 
-/// Operation 81, frees values of a dimension by their numbers. The leaderboard's other values count as stored bytes from
-/// then on, so the list may be empty.
+/// Operation 81, frees values of a dimension by their numbers. The leaderboard's other values and its seasons count as
+/// stored bytes from then on, so the list may be empty.
 struct FreeValuesOperation: SimpleOperation, FieldCoded {
     var tag: OperationTag { .freeValues }
     let leaderboard: UInt32
@@ -9,7 +9,6 @@ struct FreeValuesOperation: SimpleOperation, FieldCoded {
     let numbers: [UInt32]
 
     func apply(to leaderboard: Leaderboard) {
-        guard dimension < leaderboard.members.dimensionCount else { return }
         leaderboard.members.freeValues(numbers, dimension: dimension)
     }
 

@@ -27,6 +27,7 @@ extension Leaderboard {
             }
         }
         moveToOtherSide(rebuilt)
+        members.seasonCounts = seasons.counts
         members.size.entries += countedRows - rows
         members.size.storedBytes += (countedRows - rows) * rules.entryBytes
         if !rebuilt.isEmpty || seasons.contains(where: \.isDraft) {

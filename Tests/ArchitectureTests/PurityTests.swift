@@ -12,6 +12,8 @@ enum Purity {
         ("Synchronization", "Sources/Core/Leaderboards/Time/TimeZoneRules.swift"),
         // Gates and budgets are shared by all threads.
         ("Synchronization", "Sources/Core/Leaderboards/Sharing/"),
+        // Which thread frees memory affects no outcome.
+        ("Synchronization", "Sources/Core/ShardEngine/Kernel/Allocator.swift"),
         ("Foundation", "Sources/Core/Leaderboards/Time/TimeZoneRules.swift"),
         // Unicode tables that are part of the program.
         ("_FoundationICU", "Sources/Core/NameRules/ICU.swift"),

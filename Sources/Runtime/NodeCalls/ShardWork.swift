@@ -14,6 +14,9 @@ package protocol ShardWork: AnyObject, Sendable {
     /// Its name in the slow log, asked after `run`. Never a key, a member or an argument.
     var operation: String { get }
 
+    /// Whether it runs within its event loop's `TimeSlice`.
+    var isBulk: Bool { get }
+
     /// Whether `run` may change something.
     var isChanging: Bool { get }
 
@@ -56,7 +59,7 @@ package protocol ShardWork: AnyObject, Sendable {
     /// What `run` needs and isn't in memory.
     func missing(in shard: Shard) -> [MissingPiece]
 
-    /// Runs all of it in one step.
+    /// Runs it in one step. After a `TimeSlice.pause`, it may be called again to continue in the same record.
     func run(_ step: ShardStep, into record: inout RecordBuilder)
 
     /// Called once, last: when what `run` changed and read is durable, with the position up to which the log has it, or with
@@ -66,6 +69,7 @@ package protocol ShardWork: AnyObject, Sendable {
 
 extension ShardWork {
     package var operation: String { isChanging ? "write" : "read" }
+    package var isBulk: Bool { false }
     package var pipelinedCount: Int { 0 }
     package var refusableByteCount: Int { 0 }
     package var ageMax: Duration? { nil }
@@ -84,10 +88,13 @@ package struct ShardStep {
     package let shard: Shard
     /// A random number.
     package let seed: UInt64
+    /// Nil if the work can't pause.
+    package let slice: TimeSlice?
     /// Clients that wait for entries; nil if there are none.
     private let waiting: (any BlockedClients)?
 
-    package init(shard: Shard, seed: UInt64, waiting: (any BlockedClients)?) {
+    package init(shard: Shard, seed: UInt64, waiting: (any BlockedClients)?, slice: TimeSlice? = nil) {
+        self.slice = slice
         self.shard = shard
         self.seed = seed
         self.waiting = waiting

@@ -133,6 +133,8 @@ struct CommitQueue: ~Copyable {
         spareWaiters.removeAll(keepingCapacity: spareWaiters.count <= Self.keptWaiterCount)
     }
 
+    mutating func remove(_ work: any ShardWork) { waiters.removeAll { $0.isFor(work) } }
+
     mutating func remove(_ reader: ImpatientReader) {
         waiters.removeAll { if case .reader(let waiting) = $0.recipient { waiting === reader } else { false } }
     }
@@ -152,6 +154,8 @@ extension CommitQueue {
             case waitingWork(any WaitingWork)
             case call(@Sendable (Result<LogPosition, ServiceError>) -> Void)
         }
+
+        func isFor(_ work: any ShardWork) -> Bool { if case .work(let own) = recipient { own === work } else { false } }
 
         func answer(_ result: Result<LogPosition, ServiceError>) {
             switch recipient {

@@ -1,5 +1,6 @@
 internal import Leaderboards
 internal import NIOCore
+import NodeCalls
 internal import StoragePorts
 internal import Synchronization
 internal import Telemetry
@@ -20,7 +21,7 @@ protocol CommittingShard: AnyObject, Sendable {
 /// Load is usually spread over many shards, so that nearly every request has a record of its own. Together, the records
 /// wake the log's thread once and share a sync, and their results wake the event loop once.
 ///
-/// Only `post` is called outside its event loop, hence `@unchecked Sendable`.
+/// Only `post` and `bulkQueue(for:)` are called outside its event loop, hence `@unchecked Sendable`.
 final class Committer: @unchecked Sendable {
     private typealias Ended = (shard: any CommittingShard, result: Result<LogPosition, AppendError>)
 
@@ -32,12 +33,23 @@ final class Committer: @unchecked Sendable {
     private var ready: [any CommittingShard] = []
     private var gathering: [any CommittingShard] = []
     private var isAppendScheduled = false
+    private let bulkQueue = Mutex<BulkQueue?>(nil)
     private let posted = Mutex<[Ended]>([])
     // Empty between calls, and kept for their capacity.
     private var appends: [LogAppend] = []
     private var ended: [Ended] = []
 
     init(on eventLoop: any EventLoop) { self.eventLoop = eventLoop }
+
+    /// The same for all its shards.
+    func bulkQueue(for environment: ShardEnvironment) -> BulkQueue {
+        let slice = TimeSlice(of: environment.configuration.timeSlice, by: environment.clock)
+        let new = BulkQueue(on: eventLoop, slice: slice)
+        return bulkQueue.withLock { queue in
+            if queue == nil { queue = new }
+            return queue ?? new
+        }
+    }
 
     /// Calls `beginAppend` after everything else that is ready, so that one sync serves all of it.
     func appendSoon(_ shard: any CommittingShard) {

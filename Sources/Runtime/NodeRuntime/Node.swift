@@ -1,5 +1,6 @@
 internal import AsyncIO
 internal import ClusterTopology
+internal import Dispatch
 internal import Leaderboards
 package import Logging
 package import NIOCore
@@ -78,7 +79,11 @@ package final class Node: Service, Sendable {
         // In a cluster they apply followers' records, and would interrupt the event loop that hands them over.
         let policy: SchedulingPolicy = environment.ownership == nil ? .normal : .batch
         policy.apply(toThreadsOf: environment.threads.start)
-        environment.loadingThread.start()
+        environment.loadingThreads.start()
+        Allocator.freeLargeStructures { garbage in
+            // By then the shard's step has dropped its own references.
+            DispatchQueue.global().asyncAfter(deadline: .now() + .milliseconds(50)) { withExtendedLifetime(garbage) {} }
+        }
         environment.ownership?.exchange.verifier.start()
         do {
             try await serve()
@@ -170,9 +175,9 @@ package final class Node: Service, Sendable {
         let store = environment.store
         environment.ownership?.exchange.shelf.stop()
         try? await environment.ownership?.exchange.verifier.shutdownGracefully()
+        try? await environment.loadingThreads.shutdownGracefully()
         try? await environment.threads.runIfActive { store.close() }
         try? await environment.threads.shutdownGracefully()
-        try? await environment.loadingThread.shutdownGracefully()
         environment.table.close()
     }
 

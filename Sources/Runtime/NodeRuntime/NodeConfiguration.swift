@@ -17,6 +17,8 @@ package struct NodeConfiguration: Sendable {
     package var turnQuantum = 2048
     /// …and how many further runs and requests may wait, half of them of one project; further ones get 503.
     package var queuedMax = 20_000
+    /// How long bulk work runs before its event loop serves other requests.
+    package var timeSlice = Duration.milliseconds(2)
     package var durability = Durability.durable
     /// With relaxed durability: how long a record gathers commands before it is appended…
     package var relaxedDelay: Duration = .milliseconds(100)

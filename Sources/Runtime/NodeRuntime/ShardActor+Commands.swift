@@ -4,6 +4,7 @@ import NodeCalls
 internal import ShardEngine
 internal import ShardModel
 internal import Telemetry
+internal import Telemetry
 
 extension ShardActor {
     /// Returns an answer for each index. Throws only if no score has an outcome.
@@ -11,14 +12,14 @@ extension ShardActor {
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace
     ) async throws(ServiceError) -> [SubmissionAnswer] {
         if batch.hasAttachment { return try await submitWithAttachment(batch, project: project, place).answers }
-        try await turn(of: project, cost: indices.count)
         var answers = try await submitSome(batch, at: indices, project: project, upload: upload, place).answers
         var fruitlessCount = 0
         while answers.count < indices.count {
             let rest = Array(indices[answers.count...])
             do throws(ServiceError) {
                 guard fruitlessCount < Self.attemptCountMax else { throw .overloaded(retryAfter: 1) }
-                try await awaitNextRecord()
+                // The scores may only have used up their time slice.
+                if fruitlessCount > 0 || commits.openByteCount >= bulkBytesMax { try await awaitNextRecord() }
                 let more = try await submitSome(batch, at: rest, project: project, upload: upload, place).answers
                 if more.isEmpty { fruitlessCount += 1 }
                 answers += more
@@ -34,6 +35,16 @@ extension ShardActor {
     private func submitSome(
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace
     ) async throws(ServiceError) -> Positioned<[SubmissionOutcome]> {
+        // A trace names one range of a record's operations.
+        if batch.count >= TimeSlice.costMin, Tracer.current == nil {
+            if role == .owner { followRevision() }
+            let work = BulkSubmission(batch, at: indices, project: project, upload: upload)
+            return try await withCheckedContinuation {
+                work.continuation = $0
+                arrive(work, at: place)
+            }.get()
+        }
+        try await turn(of: project, cost: indices.count)
         let byteCount = batch.loggedByteCount / max(batch.count, 1) * indices.count
         try await awaitRoom(for: project, .init(cost: indices.count, refusableByteCount: byteCount))
         await outlastAnnouncement(of: project)

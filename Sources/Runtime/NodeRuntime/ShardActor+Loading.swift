@@ -58,7 +58,10 @@ extension ShardActor {
         let loader = environment.loader(of: id)
         switch piece {
         case .leaderboard(let stored):
-            let loaded = try await onThread { () throws(LoadError) in try loader.load(stored) }
+            let isLarge = stored.size.storedBytes > 8 << 20
+            let loaded = try await onThread(of: isLarge ? environment.loadingThreads : nil) { () throws(LoadError) in
+                try loader.load(stored)
+            }
             SlowLog.measure("load leaderboard", project: stored.key.project) { shard.install(loaded) }
             if role == .owner, !state.isLent { shard.transactions.holdIfInterrupted(afterLoading: stored.key) }
         case .requests(let lookup):
@@ -69,7 +72,7 @@ extension ShardActor {
             guard let sealed = shard.season(season, of: window, leaderboard: leaderboard) else { return }
             try await onThread { () throws(LoadError) in try loader.read(sealed) }
             do throws(LoadError) {
-                while try !sealed.check(slotsMax: Self.checkedAtOnce) { await Task.yield() }
+                while try !sealed.check(slotsMax: Self.checkedAtOnce) { await giveWay() }
             } catch {
                 throw .damaged(error)
             }
@@ -82,9 +85,9 @@ extension ShardActor {
 
     /// Runs blocking work on a thread for it.
     func onThread<Value: Sendable>(
-        _ body: @escaping @Sendable () throws(LoadError) -> Value
+        of pool: NIOThreadPool? = nil, _ body: @escaping @Sendable () throws(LoadError) -> Value
     ) async throws(PieceTrouble) -> Value {
-        do { return try await environment.threads.runIfActive { try body() } } catch {
+        do { return try await (pool ?? environment.threads).runIfActive { try body() } } catch {
             throw (error as? LoadError).map(PieceTrouble.damaged) ?? .stopping
         }
     }
@@ -107,13 +110,12 @@ enum PieceTrouble: Error, CustomStringConvertible {
 extension ShardEnvironment {
     /// Loads leaderboards of a shard from the store, each on the caller's thread and one more.
     func loader(of shard: ShardID) -> LeaderboardLoader {
-        let (store, helpers) = (store, loadingThread)
+        let helper = DispatchQueue(label: "loading")
         return LeaderboardLoader(
             reading: store.reader(of: shard),
             beside: { work in
                 let isDone = DispatchSemaphore(value: 0)
-                // The pool runs this even if it is shut down already, so the caller doesn't wait for ever.
-                helpers.submit { _ in
+                helper.async {
                     work()
                     isDone.signal()
                 }

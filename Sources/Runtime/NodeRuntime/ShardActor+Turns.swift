@@ -15,7 +15,7 @@ extension ShardActor {
 
     func arrive(_ work: any ShardWork, at place: ShardPlace) {
         let (project, cost) = (work.project, work.cost)
-        if currentPause()?.project != project, turns.admits(project, cost: cost) { return attempt(work, at: place) }
+        if currentPause()?.project != project, turns.admits(project, cost: cost) { return start(work, at: place) }
         if !put(.work(work, place), of: project, cost: cost) { work.finish(.failure(.overloaded(retryAfter: 1))) }
     }
 
@@ -72,10 +72,12 @@ extension ShardActor {
     /// Ends all waiting, because the shard is about to stop or has failed.
     func endTurns() {
         for ticket in turns.removeAll() { take(ticket) }
+        bulkQueue.flush()
     }
 
     private func take(_ ticket: FairQueue.Ticket) {
-        if let arrival = arrivals.removeValue(forKey: ticket) { take(arrival) }
+        guard let arrival = arrivals.removeValue(forKey: ticket) else { return }
+        if case .work(let work, let place) = arrival { start(work, at: place) } else { take(arrival) }
     }
 
     func take(_ arrival: Arrival) {

@@ -9,7 +9,7 @@ internal import Telemetry
 // twice.
 extension ShardActor: @preconcurrency WorkReceiver {
     /// Runs work, immediately if the caller is on the shard's event loop and nothing must be waited for. Work of one
-    /// project runs in the order in which it was passed on, except for work with a `scatteredValue`.
+    /// project runs in the order in which it was passed on, except for bulk work and work with a `scatteredValue`.
     nonisolated func enqueue(_ work: any ShardWork, at place: ShardPlace) {
         let receiver: any WorkReceiver = self
         if let value = work.scatteredValue {
@@ -52,7 +52,7 @@ extension ShardActor: @preconcurrency WorkReceiver {
         StepInFlight.begin(project: work.project)
         let timer = OperationTimer()
         let missing = work.missing(in: shard)
-        let number = missing.isEmpty ? work.looksAt.map { look(work, at: $0) } ?? carryOut(work) : nil
+        let number = missing.isEmpty ? work.looksAt.map { look(work, at: $0) } ?? carryOut(work, at: place) : nil
         timer.end(work.operation, project: work.project)
         StepInFlight.end()
         guard let number else { return attempt(work, at: place, after: missing) }
@@ -72,7 +72,8 @@ extension ShardActor: @preconcurrency WorkReceiver {
     }
 
     /// Returns the record that the answer depends on.
-    private func carryOut(_ work: any ShardWork) -> UInt64 {
+    private func carryOut(_ work: any ShardWork, at place: ShardPlace) -> UInt64 {
+        if work.isBulk { return runSlice(of: work, at: place) }
         let waiting = waiting.isEmpty ? nil : waiting
         return step { record in work.run(ShardStep(shard: shard, seed: nextSeed(), waiting: waiting), into: &record) }
     }
@@ -94,7 +95,7 @@ extension ShardActor: @preconcurrency WorkReceiver {
         chargeExtraCost(of: work)
     }
 
-    private func chargeExtraCost(of work: any ShardWork) {
+    func chargeExtraCost(of work: any ShardWork) {
         guard shard.extraCost > 0 else { return }
         let cost = exchange(&shard.extraCost, with: 0)
         turns.charge(work.project, cost: cost)

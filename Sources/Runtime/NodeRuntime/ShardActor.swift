@@ -74,6 +74,7 @@ actor ShardActor {
     /// Wakes `run` when it waits for something to do.
     var idle: UnsafeContinuation<Void, Never>?
     nonisolated let committer: Committer
+    nonisolated let bulkQueue: BulkQueue
     /// The log, if it can be called and belongs to this node alone.
     nonisolated let callableLog: (any CallableLog)?
     let isLogCallable: Bool
@@ -118,6 +119,7 @@ actor ShardActor {
         freshReads = FreshReads(heat: ReadHeat(threshold: environment.configuration.hotReads))
         unownedExecutor = eventLoop.executor.asUnownedSerialExecutor()
         committer = environment.committers[eventLoop]
+        bulkQueue = committer.bulkQueue(for: environment)
         callableLog = isShared ? nil : environment.log as? any CallableLog
         isLogCallable = callableLog != nil
         seeds = SplitMix64(seed: environment.clock.randomNumber())
@@ -243,7 +245,9 @@ actor ShardActor {
     }
 
     /// Lets `body` evaluate commands into the open record. Returns the number of the record that its answers depend on.
-    func step(_ body: (inout RecordBuilder) -> Void) -> UInt64 {
+    ///
+    /// - Parameter slice: if `body` pauses it, the caller must `wake` the shard
+    func step(in slice: TimeSlice? = nil, _ body: (inout RecordBuilder) -> Void) -> UInt64 {
         stepCount &+= 1
         shard.beginStep()
         let wasOpen = commits.hasRecord
@@ -263,7 +267,7 @@ actor ShardActor {
         }
         commits.put(builder)
         if waiting.hasServed { answerServed(after: commits.open) }
-        wake()
+        if slice?.isPaused != true { wake() }
         return commits.open
     }
 }
@@ -285,8 +289,8 @@ struct ShardEnvironment: Sendable {
     let store: any CheckpointStore
     /// Threads for work that blocks.
     let threads: NIOThreadPool
-    /// A thread that does half of the work of loading a leaderboard. It never waits for another.
-    let loadingThread = NIOThreadPool(numberOfThreads: 1)
+    /// Threads for large leaderboards, behind which all other loads and checkpoints would wait for seconds.
+    let loadingThreads = NIOThreadPool(numberOfThreads: 2)
     let quotas: QuotaUsage
     let logger: Logger
     /// Called when a shard can't go on. Ends the node.

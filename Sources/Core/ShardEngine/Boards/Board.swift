@@ -37,7 +37,7 @@ final class Board {
     var latestTime = Int64.min
     /// The columns after the first, as bits: `rules.columns.count - 1` for each slot.
     var further = PagedColumn<UInt64>(absent: 0)
-    var metadata: [UInt32: [UInt8]] = [:]
+    var metadata = SegmentedDictionary<[UInt8]>()
     var memberOfSlot = PagedColumn<UInt32>(absent: .max)
     var slotOfMember = PagedColumn<UInt32>(absent: .max)
     var slotCount: UInt32 = 0
@@ -324,11 +324,14 @@ final class Board {
 
     /// Like `setMetadata`, but reuses the old memory if it has about the right size.
     private func copyMetadata(_ bytes: UnsafeRawBufferPointer, to slot: UInt32) -> Int {
-        guard !bytes.isEmpty, let index = metadata.index(forKey: slot),
-            0..<32 ~= metadata.values[index].capacity - bytes.count
-        else { return setMetadata(bytes.isEmpty ? nil : Array(bytes), of: slot) }
-        let growth = bytes.count - metadata.values[index].count
-        metadata.values[index].overwrite(with: bytes)
+        let growth: Int? = metadata.withSegment(of: slot) { metadata in
+            guard !bytes.isEmpty, let index = metadata.index(forKey: slot),
+                0..<32 ~= metadata.values[index].capacity - bytes.count
+            else { return nil }
+            defer { metadata.values[index].overwrite(with: bytes) }
+            return bytes.count - metadata.values[index].count
+        }
+        guard let growth else { return setMetadata(bytes.isEmpty ? nil : Array(bytes), of: slot) }
         metadataBytes += growth
         return isDraft ? 0 : growth
     }

@@ -99,6 +99,11 @@ final class Leaderboard {
         stored = original.stored
     }
 
+    deinit {
+        guard let awakeMembers, awakeMembers.size.storedBytes >= Allocator.largeByteCount else { return }
+        Allocator.free((awakeMembers, awakeAllTime, seasonSlots))
+    }
+
     /// A copy, which counts references to all of its parts. Code that runs for each submission uses `form.definition`.
     var definition: LeaderboardDefinition { form.definition }
     var rules: BoardRules { form.rules }
@@ -288,13 +293,19 @@ final class Leaderboard {
     }
 
     func setBoard(_ board: Board?, at index: Int) {
+        if board == nil { freeBoard(at: index) }
         seasons[index].board = board
         // Otherwise the lists would grow each time that a season is loaded.
         if board == nil { members.seasonIndex?.byMember = nil }
         members.seasonIndex?.byMember?.add(index, of: seasonSlots)
     }
 
+    private func freeBoard(at index: Int) {
+        if let board = seasons[index].board, board.memoryBytes >= Allocator.largeByteCount { Allocator.free(board) }
+    }
+
     func removeSeason(at index: Int) {
+        freeBoard(at: index)
         members.removeAttachments(in: seasons[index].name)
         members.seasonIndex?.remove(index, of: seasonSlots)
         members.seasonCounts.count(seasonSlots[index], -1)

@@ -5,9 +5,10 @@ extension Shard {
     /// Enters scores in order, as many as the record has room for, and returns their outcomes. Refused ones aren't logged.
     ///
     /// Precondition: the pieces returned by `missing(for:project:)` are loaded.
+    /// - Parameter stops: asked between two scores
     package func submit(
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?,
-        into record: inout RecordBuilder
+        into record: inout RecordBuilder, stops: () -> Bool = { false }
     ) -> [SubmissionOutcome] {
         var outcomes = Array(repeating: SubmissionOutcome(status: .refused(.alreadyUploaded)), count: indices.count)
         var attempts = upload.map { uploads.begin($0, batch, at: indices, project: project, now: record.time) }
@@ -15,7 +16,7 @@ extension Shard {
             var lookahead = Lookahead(in: bytes)
             let end = record.batchEnd
             for (place, index) in indices.enumerated() {
-                guard record.isBefore(end) else { return outcomes.removeSubrange(place...) }
+                guard record.isBefore(end), place == 0 || !stops() else { return outcomes.removeSubrange(place...) }
                 let line = batch.submissions[index].line
                 if attempts?[index].take(line, in: uploads.table) == false { continue }
                 enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[place], into: &record)
@@ -34,15 +35,16 @@ extension Shard {
     ///
     /// A batch of one score always has an outcome.
     package func submit(
-        _ batch: SubmissionBatch, project: String, outcomes: inout [SubmissionOutcome], into record: inout RecordBuilder
+        _ batch: SubmissionBatch, from first: Int = 0, project: String, outcomes: inout [SubmissionOutcome],
+        into record: inout RecordBuilder, stops: () -> Bool = { false }
     ) {
         if outcomes.count > batch.count { outcomes.removeSubrange(batch.count...) }
         while outcomes.count < batch.count { outcomes.append(SubmissionOutcome(status: .unchanged)) }
         batch.bytes.withUnsafeBytes { bytes in
             var lookahead = Lookahead(in: bytes)
             let end = record.batchEnd
-            for index in 0..<batch.count {
-                guard record.isBefore(end) else { return outcomes.removeSubrange(index...) }
+            for index in first..<batch.count {
+                guard record.isBefore(end), index == first || !stops() else { return outcomes.removeSubrange(index...) }
                 enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[index], into: &record)
                 if record.isPutOff, batch.count > 1 { return outcomes.removeSubrange(index...) }
             }

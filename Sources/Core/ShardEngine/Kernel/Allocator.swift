@@ -1,7 +1,27 @@
 internal import CIntrinsics
+internal import Synchronization
 
 /// The memory allocator. It keeps freed memory for reuse, even after a million leaderboards have left.
 package enum Allocator {
     /// Returns freed memory to the system. Blocks.
     package static func returnFreed() { intrinsic_return_freed() }
+
+    /// A structure that is no longer used. Sendable because its holder can only release it.
+    package struct Garbage: @unchecked Sendable {
+        let value: Any
+    }
+
+    /// Smaller structures are freed within about a millisecond.
+    static let largeByteCount = 1 << 20
+
+    private struct Collector { let collect: @Sendable (Garbage) -> Void }
+
+    private static let collector = Mutex<Collector?>(nil)
+
+    /// From now on `collect` gets large leaderboards and seasons, to release them on another thread.
+    package static func freeLargeStructures(with collect: @escaping @Sendable (Garbage) -> Void) {
+        collector.withLock { $0 = Collector(collect: collect) }
+    }
+
+    static func free(_ value: Any) { collector.withLock { $0 }?.collect(Garbage(value: value)) }
 }

@@ -15,8 +15,8 @@ package enum MissingPiece: Hashable, Sendable {
 
 extension Shard {
     /// The pieces to load for a batch of submissions.
-    package func missing(for batch: SubmissionBatch, project: String) -> [MissingPiece] {
-        missing(for: batch, at: 0..<batch.count, project: project)
+    package func missing(for batch: SubmissionBatch, from first: Int = 0, project: String) -> [MissingPiece] {
+        missing(for: batch, at: first..<batch.count, project: project)
     }
 
     package func missing(for batch: SubmissionBatch, at indices: some Collection<Int>, project: String)

@@ -16,7 +16,7 @@ package final class Shard {
     let limits: RankForest.Limits
 
     /// By number. Use `sortedNumbers` for a stable order.
-    var leaderboards: [UInt32: Residency] = [:] { didSet { values.forgetLastStore() } }
+    var leaderboards = SegmentedDictionary<Residency>() { didSet { values.forgetLastStore() } }
     var numbers = LeaderboardIndex() { didSet { bookkeeping.keysVersion &+= 1 } }
     var bookkeeping = IndexBookkeeping()
     var nextNumber: UInt32 = 1

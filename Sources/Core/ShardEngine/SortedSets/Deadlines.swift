@@ -6,7 +6,7 @@ import Leaderboards
 /// Invariant: no deadline is earlier than that of its parent, and `places` has the index of each set.
 struct Deadlines {
     private var heap: [(deadline: Timestamp, number: UInt32)] = []
-    private var places: [UInt32: Int] = [:]
+    private var places = SegmentedDictionary<Int>()
 
     var memoryBytes: Int { heap.capacity * 16 + places.capacity * 24 }
     var earliest: Timestamp? { heap.first?.deadline }

@@ -71,20 +71,21 @@ extension Leaderboard {
         }
         size.storedBytes += members.attachments?.byteCount ?? 0
         if members.countsValues { size.storedBytes += members.storedValueBytes + seasons.counts.storedBytes }
-        size.add(rows: allTime.count, of: rules, metadata: allTime.metadata)
+        size.add(rows: allTime.count, of: rules, in: allTime)
         for slot in seasons where !slot.isDraft {
             // Entries of withdrawn members remain in stored sealed seasons.
             let rows = slot.isClosed ? slot.entryCount : slot.board?.count ?? 0
-            size.add(rows: rows, of: rules, metadata: slot.board?.metadata ?? [:])
+            size.add(rows: rows, of: rules, in: slot.board)
         }
         return size
     }
 }
 
 extension LeaderboardSize {
-    fileprivate mutating func add(rows: Int, of rules: BoardRules, metadata: [UInt32: [UInt8]]) {
+    fileprivate mutating func add(rows: Int, of rules: BoardRules, in board: Board?) {
         entries += rows
         storedBytes += rows * rules.entryBytes
+        guard let metadata = board?.metadata else { return }
         // The sum doesn't depend on the dictionary's order.
         for bytes in metadata.values { storedBytes += bytes.count }
     }

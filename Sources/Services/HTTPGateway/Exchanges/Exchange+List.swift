@@ -49,7 +49,7 @@ extension Exchange {
         let answers = score.outcomes.map { SubmissionAnswer(.success($0), at: position) }
         gateway.sample(score.batch, answers, project)
         if answers.count == score.batch.count { return reply(with: answers) }
-        // The record had no room for all.
+        // The record had no room for all, or was sealed between two time slices.
         score.earlierAnswers += answers
         score.batch = score.batch.picking(Array(answers.count..<score.batch.count))
         if answers.isEmpty || !enqueue() { awaitList(after: nil) }

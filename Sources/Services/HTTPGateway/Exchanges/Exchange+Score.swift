@@ -19,6 +19,9 @@ struct ScoreState {
     /// For a list that takes several records. `batch` is then its rest.
     var earlierAnswers: [SubmissionAnswer] = []
 
+    /// How many scores of `batch` earlier time slices have entered into the open record.
+    var enteredCount = 0
+
     /// Longer bodies have an attachment or a list.
     static var bodyByteCountMax: Int { 4 << 10 }
 
@@ -37,8 +40,11 @@ struct ScoreState {
         }
     }
 
-    mutating func run(on shard: Shard, project: String, into record: inout RecordBuilder) {
-        shard.submit(batch, project: project, outcomes: &outcomes, into: &record)
+    mutating func run(_ step: ShardStep, project: String, into record: inout RecordBuilder) {
+        step.shard.submit(batch, from: enteredCount, project: project, outcomes: &outcomes, into: &record) {
+            step.slice?.pause(after: 1) == true
+        }
+        enteredCount = outcomes.count
     }
 
     @inline(__always)

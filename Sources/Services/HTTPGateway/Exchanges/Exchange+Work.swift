@@ -11,6 +11,7 @@ extension Exchange: ShardWork {
     var operation: String { String(decoding: kind.route.label, as: UTF8.self) }
     var cost: Int { kind == .score ? score.batch.submissions.count : read.cost }
     var refusableByteCount: Int { score.earlierAnswers.isEmpty ? score.batch.loggedByteCount : 0 }
+    var isBulk: Bool { kind == .score && cost >= TimeSlice.costMin }
     var isChanging: Bool { kind == .score }
     var looksAt: LeaderboardKey? { kind == .score ? nil : key }
 
@@ -18,20 +19,21 @@ extension Exchange: ShardWork {
 
     func missing(in shard: Shard) -> [MissingPiece] {
         inFlight.touch()
-        if kind == .score { return shard.missing(for: score.batch, project: key.project) }
+        if kind == .score { return shard.missing(for: score.batch, from: score.enteredCount, project: key.project) }
         read.now = SystemClock().now()
         return shard.missing(for: key, read.board, now: read.now)
     }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) {
         if kind == .score {
-            score.run(on: step.shard, project: key.project, into: &record)
+            score.run(step, project: key.project, into: &record)
         } else {
             failure = read.run(on: step.shard, key)
         }
     }
 
     func finish(_ result: Result<LogPosition, ServiceError>) {
+        score.enteredCount = 0
         switch result {
         case .success(let durable): position = durable
         case .failure(let error): failure = error

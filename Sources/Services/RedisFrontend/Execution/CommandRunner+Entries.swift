@@ -10,7 +10,10 @@ extension CommandRunner {
         var set = shard.sortedSet(key, at: now)
         try admit(add, to: set, key)
         var count = 0
-        for entry in add.entries {
+        for (index, entry) in add.entries.enumerated() {
+            if index.isMultiple(of: Shard.entryRunCountMax), let set {
+                prefetch(add.entries[index...].prefix(Shard.entryRunCountMax), in: set)
+            }
             let (given, old) = (try ExactScore(entry, for: set), entry.member.withBytes { set?.exactScore(of: $0) })
             // In this order: no sum, and so no error about it, for a member that may not change.
             guard add.mayTouch(existing: old != nil),
@@ -24,6 +27,21 @@ extension CommandRunner {
             if change == .added || (change == .changed && add.reply == .changedCount) { count += 1 }
         }
         if add.reply == .newScore { reply.null() } else { reply.integer(count) }
+    }
+
+    /// Overlaps the cache misses of several members in a large set.
+    private func prefetch(_ entries: ArraySlice<ZAdd.Entry>, in set: SortedSet) {
+        guard entries.count >= 4, set.count > 1 << 16 else { return }
+        var names: [UInt8] = []
+        names.reserveCapacity(32 * entries.count)
+        let lookups = entries.map { entry in
+            entry.member.withUnsafeBufferPointer { names += $0 }
+            return SortedSet.Lookup(member: names.count - entry.member.count..<names.count, newScore: entry.score)
+        }
+        withUnsafeTemporaryAllocation(of: UInt32.self, capacity: lookups.count) { slots in
+            names.withUnsafeBytes { names in lookups.withUnsafeBufferPointer { set.lookUp($0, in: names, into: slots) }
+            }
+        }
     }
 
     /// Throws if the whole command must fail, before anything changes.

@@ -17,6 +17,11 @@ final class ForwardedWork: ShardWork, @unchecked Sendable {
     /// Nil once only the replies are left.
     private var part: ShardBatch?
     private var replies: CommandReplies?
+    private var isPaused = false
+    /// How many records have some of its commands already.
+    private var roundCount = 0
+    /// Keeps a call well within its timeout.
+    private static let roundCountMax = 8
     private let service: any SortedSetService
     private let ended: Ended
 
@@ -29,21 +34,36 @@ final class ForwardedWork: ShardWork, @unchecked Sendable {
 
     var operation: String { "forwarded Redis commands" }
     var cost: Int { part?.cost ?? 1 }
+    var isBulk: Bool { part?.isBulk ?? false }
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { part?.touches(isMeant) ?? false }
     func missing(in shard: Shard) -> [MissingPiece] { part?.missing(in: shard) ?? [] }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) {
         guard let part else { return }
         part.run(step, into: &record)
+        isPaused = step.slice?.isPaused == true
         // Frees the commands while they are in the CPU's cache, instead of after the append.
-        if part.isDone, part.scripts == nil { (replies, self.part) = (part.repliesSoFar, nil) }
+        if part.isDone, part.scripts == nil, roundCount == 0 { (replies, self.part) = (part.repliesSoFar, nil) }
     }
 
     func finish(_ result: Result<LogPosition, ServiceError>) {
         guard let part else { return ended(result.map { _ in replies! }) }
-        // The first command is a script that needs another key or more time.
-        if case .success = result, part.doneCount == 0 { return part.startRound(as: self, service) }
-        ended(result.map { _ in part.repliesSoFar })
+        switch result {
+        case .success where part.doneCount == 0:
+            // The first command is a script that needs another key or more time.
+            return part.startRound(as: self, service)
+        case .success where isPaused && roundCount < Self.roundCountMax:
+            // The sender would have to send all other commands again for each time slice.
+            roundCount += 1
+            part.keepRound()
+            return service.enqueue(self, at: part.place)
+        case .success: break
+        case .failure(let error):
+            if roundCount == 0 { return ended(.failure(error)) }
+            part.discardRound()
+            if error.isFinal(isRepeatable: !isChanging) { part.fail(error) }
+        }
+        ended(.success(part.repliesSoFar))
     }
 }
 

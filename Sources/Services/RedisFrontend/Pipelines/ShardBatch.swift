@@ -151,6 +151,8 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     var cost: Int { max(1, doneCount == 0 ? filledCost : commands.count - doneCount) }
 
     var pipelinedCount: Int { commands.count }
+    /// A long pipeline may have only a few costly commands for each shard.
+    var isBulk: Bool { filledCost >= TimeSlice.costMin || (!prepared.isEmpty && batch.count >= TimeSlice.costMin) }
 
     var operation: String { CommandName.operation(commands.compactMap(\.directName) + prepared.map(\.name)) }
 
@@ -211,7 +213,7 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
         while mayContinue(replies.buffer.readableBytes, record, since: first) {
             if commands[doneCount].kind == .value, runValues(step.shard, &record, since: first) { continue }
             runUpToValue(step, &record, since: first)
-            if scripts?.isDeferred == true { return }
+            if scripts?.isDeferred == true || step.slice?.isPaused == true { return }
         }
     }
 
@@ -270,12 +272,17 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
         swap(&runner.reply, &replies)
         var mayInterleave =
             commands.count >= CommandRunner.interleavedCountMin && keys.count > 1 && !step.hasBlockedClients
+        var checkedCount = doneCount
         repeat {
+            if let slice = step.slice, doneCount > first, !isAtomic {
+                let count = doneCount - exchange(&checkedCount, with: doneCount)
+                if slice.pause(after: commands[doneCount].isDirect ? max(count, 1) : TimeSlice.costMin) { break }
+            }
             if commands[doneCount].key >= 0 {
                 mayInterleave = mayInterleave && runInterleaved(&runner, &record)
                 if mayInterleave { continue }
                 // Blocked clients are served between any two commands.
-                runDirectCommands(countMax: step.hasBlockedClients ? 1 : Int.max, in: batch.bytes, &runner, &record)
+                runDirectCommands(countMax: step.hasBlockedClients ? 1 : 128, in: batch.bytes, &runner, &record)
             } else {
                 runOther(commands[doneCount], isFirst: doneCount == first, &runner, &record)
                 if scripts?.isDeferred == true { break }
@@ -391,8 +398,11 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
 
     // MARK: At another node
 
+    /// Ends a round whose replies stay here. Precondition: `keepsEnds` is set.
+    func keepRound() { takenCount = doneCount }
+
     /// Discards the results of this round, which were lost.
-    private func discardRound() {
+    func discardRound() {
         if keepsEnds { ends.removeLast(doneCount - takenCount) }
         replies.buffer.moveWriterIndex(to: ends.last ?? replies.buffer.readerIndex)
         doneCount = takenCount

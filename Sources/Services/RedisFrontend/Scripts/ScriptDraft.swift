@@ -17,6 +17,14 @@ final class ScriptDraft {
         case failed(ServiceError)
     }
 
+    private struct Write {
+        let command: PreparedCommand
+        let reply: [UInt8]
+        let version: ProtocolVersion
+        /// What later commands have made of its only member's score. They aren't repeated themselves.
+        var last: (member: Argument, score: Double)?
+    }
+
     private typealias Step = (inout CommandRunner, inout RecordBuilder) -> ScriptStop?
 
     private let scripts: SlowScripts
@@ -30,7 +38,9 @@ final class ScriptDraft {
     private var seenKeys: Set<LeaderboardKey> = []
     /// When the first of `seenKeys` expires.
     private var expiry: Timestamp?
-    private var writes: [(command: PreparedCommand, reply: [UInt8], version: ProtocolVersion)] = []
+    private var writes: [Write] = []
+    /// The current script's writes of one member's score, since its last other write to that key.
+    private var scoreWrites: [LeaderboardKey: [Argument: Int]] = [:]
     /// Covers the first `undoneCount` writes, which are those of earlier loans.
     private var undone = WriteSet()
     private var undoneCount = 0
@@ -55,7 +65,7 @@ final class ScriptDraft {
     /// Runs one script, or one command of a transaction.
     func undoingIfStopped(_ body: () -> ScriptStop?) {
         let count = writes.count
-        writtenByteCount = 0
+        (writtenByteCount, scoreWrites) = (0, [:])
         guard body() != nil, writtenByteCount > 0 else { return }
         writes.removeSubrange(count...)
         endLoan()
@@ -76,11 +86,29 @@ final class ScriptDraft {
             let stop = runner.runUndoably(command, in: database, since: start - writtenByteCount, &record)
             // The missing writes may have made room in the plan.
             if isPartial, case .refused(let error)? = stop, error.isLimit { problem = .outdated }
-            if record.byteCount > start { writes.append((command, Array(buffer: runner.reply.buffer), reply.version)) }
+            if record.byteCount > start { remember(command, runner) }
             writtenByteCount += record.byteCount - start
             reply.buffer.writeImmutableBuffer(runner.reply.buffer)
             return stop
         }
+    }
+
+    /// Merges the writes to one score, so that repeating them takes no longer than one. In an adopted set each is an event.
+    private func remember(_ command: PreparedCommand, _ runner: CommandRunner) {
+        if let members = command.command.scoredMembers, members.count == 1,
+            let set = runner.shard.sortedSet(command.keys[0], at: runner.now), !set.isAdopted
+        {
+            if let index = scoreWrites[command.keys[0]]?[members[0]],
+                let score = members[0].withUnsafeBytes({ set.score(of: $0) })
+            {
+                writes[index].last = (members[0], score)
+                return
+            }
+            scoreWrites[command.keys[0], default: [:]][members[0]] = writes.count
+        } else {
+            for key in command.keys { scoreWrites[key] = nil }
+        }
+        writes.append(Write(command: command, reply: Array(buffer: runner.reply.buffer), version: runner.reply.version))
     }
 
     /// Keeps the writes, frees the keys and waits for the log. Nil if that succeeded.
@@ -177,6 +205,16 @@ final class ScriptDraft {
             runner.run(write.command.command, &record)
             if record.isFull || !runner.reply.buffer.readableBytesView.elementsEqual(write.reply) {
                 problem = .outdated
+            } else if let (member, score) = write.last {
+                var set = shard.sortedSet(checkedKeys[0], at: record.time)
+                if set?.isAdopted != false { problem = .outdated }
+                do {
+                    _ = try member.withUnsafeBytes {
+                        try runner.enter($0, .double(score), &set, checkedKeys[0], &record)
+                    }
+                } catch {
+                    problem = .outdated
+                }
             }
         }
         return nil

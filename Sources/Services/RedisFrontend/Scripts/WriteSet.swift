@@ -22,7 +22,7 @@ struct WriteSet {
 
 extension DataCommand {
     /// Nil unless it only reads or sets the scores of these members.
-    fileprivate var scoredMembers: [Argument]? {
+    var scoredMembers: [Argument]? {
         switch self {
         case .add(let add): add.entries.map(\.member)
         case .increment(_, let entry): [entry.member]

@@ -33,6 +33,8 @@ final class ProjectRequests {
     static let evictionGrace = Duration.seconds(60)
     /// A page expires with its newest key, so this bounds how long its oldest one outlives the horizon.
     private static let pageMillisecondsMax: Int64 = 3_600_000
+    /// A page pays for merging this many times its entries. Each entry is merged at most 16 times.
+    private static let mergeFactor = 32
 
     let horizon: Duration
     var open = RequestPage()
@@ -52,6 +54,8 @@ final class ProjectRequests {
     var expectedIDs: Set<String> = []
     /// For each scope, the last group that no run had.
     private var absentGroups = InlineArray<2, ChainHash?>(repeating: nil)
+    /// Of the run that starts at this page and the next one. Both stay in use until it is complete.
+    private var merge: (firstPage: Int, state: RequestIndex.Merge)?
 
     init(horizon: Duration) { self.horizon = horizon }
 
@@ -59,7 +63,9 @@ final class ProjectRequests {
 
     var memoryBytes: Int {
         let own = 320 + open.memoryBytes + unstoredBytes + pages.capacity * MemoryLayout<SealedPage>.stride
-        return runs.reduce(own) { $0 + MemoryLayout<Run>.stride + ($1.index?.memoryBytes ?? 0) }
+        return runs.reduce(own + (merge?.state.result.memoryBytes ?? 0)) {
+            $0 + MemoryLayout<Run>.stride + ($1.index?.memoryBytes ?? 0)
+        }
     }
 
     /// The numbers of the sealed pages that may have a key. Nil if an index isn't in memory.
@@ -115,23 +121,45 @@ final class ProjectRequests {
         return isFirst
     }
 
-    /// Adds a sealed page. Runs merge like the digits of a binary counter.
+    /// Adds a sealed page.
     func add(_ page: RequestPage, checksum: UInt64, retiring retired: inout [StoredPiece]) {
         let number = firstPage + pages.count
         pages.append(
             SealedPage(checksum: checksum, byteCount: page.byteCount, expiresAt: page.newest.advanced(by: horizon)))
         unstored[number] = page
         byteCount += page.byteCount
-        var (index, scopes) = (RequestIndex(hashes: page.hashes), page.scopes)
-        while let older = runs.last?.index, older.pageCount <= index.pageCount,
-            older.count + index.count <= RequestIndex.countMax,
-            older.pageCount + index.pageCount <= RequestIndex.pageCountMax
+        let index = RequestIndex(hashes: page.hashes)
+        runs.append(Run(pages: number..<(number + 1), index: index, scopes: page.scopes))
+        mergeRuns(budget: Self.mergeFactor * max(index.count, 1024), retiring: &retired)
+    }
+
+    /// Runs merge like the digits of a binary counter. A large merge is spread over the next pages.
+    private func mergeRuns(budget: Int, retiring retired: inout [StoredPiece]) {
+        var budget = budget
+        while var current = merge.take() ?? nextMerge(),
+            let place = runs.lastIndex(where: { $0.pages.lowerBound == current.firstPage })
         {
-            index = RequestIndex(merging: older, index)
-            scopes |= runs[runs.count - 1].scopes
-            retired += StoredPiece.requests([runs.removeLast().serial])
+            guard current.state.advance(within: &budget) else {
+                merge = current
+                return
+            }
+            let (older, newer) = (runs[place], runs.remove(at: place + 1))
+            retired += StoredPiece.requests([older.serial, newer.serial])
+            runs[place] = Run(
+                pages: older.pages.lowerBound..<newer.pages.upperBound, index: current.state.result,
+                scopes: older.scopes | newer.scopes)
         }
-        runs.append(Run(pages: (number + 1 - index.pageCount)..<(number + 1), index: index, scopes: scopes))
+    }
+
+    private func nextMerge() -> (firstPage: Int, state: RequestIndex.Merge)? {
+        for (first, second) in zip(runs, runs.dropFirst()) {
+            guard let older = first.index, let newer = second.index, older.pageCount <= newer.pageCount,
+                older.count + newer.count <= RequestIndex.countMax,
+                older.pageCount + newer.pageCount <= RequestIndex.pageCountMax
+            else { continue }
+            return (first.pages.lowerBound, RequestIndex.Merge(older, newer))
+        }
+        return nil
     }
 
     func evict(beyond byteCountMax: Int, at now: Timestamp) {
@@ -162,6 +190,7 @@ final class ProjectRequests {
         firstPage += count
         evictedCount = max(evictedCount - count, 0)
         while let run = runs.first, run.pages.upperBound <= firstPage {
+            if merge?.firstPage == run.pages.lowerBound { merge = nil }
             retired += StoredPiece.requests([runs.removeFirst().serial])
         }
         if !open.isEmpty, open.newest.advanced(by: horizon) <= now { open = RequestPage() }

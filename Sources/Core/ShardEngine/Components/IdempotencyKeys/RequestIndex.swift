@@ -13,7 +13,7 @@ struct RequestIndex: Sendable {
     typealias Entry = (hash: UInt64, page: Int)
 
     static let pageCountMax = 1 << 16
-    /// Bounds the time for which a merge blocks the shard.
+    /// Bounds the size of a stored piece.
     static let countMax = 1 << 21
 
     let pageCount: Int
@@ -29,22 +29,37 @@ struct RequestIndex: Sendable {
         startBuckets(through: bucketCount)
     }
 
-    /// The index of the pages of `older`, followed by those of `newer`.
-    init(merging older: RequestIndex, _ newer: RequestIndex) {
-        self.init(pageCount: older.pageCount + newer.pageCount, count: older.count + newer.count)
-        var (left, right) = (Cursor(), Cursor())
-        older.advance(&left)
-        newer.advance(&right)
-        for _ in 0..<older.count + newer.count {
-            if left.entry.hash <= right.entry.hash {
-                append(left.entry)
-                older.advance(&left)
-            } else {
-                append((right.entry.hash, older.pageCount + right.entry.page))
-                newer.advance(&right)
-            }
+    /// Builds the index of the pages of `older`, followed by those of `newer`, in steps.
+    struct Merge {
+        private let older: RequestIndex
+        private let newer: RequestIndex
+        private var (left, right) = (Cursor(), Cursor())
+        private(set) var result: RequestIndex
+
+        init(_ older: RequestIndex, _ newer: RequestIndex) {
+            (self.older, self.newer) = (older, newer)
+            result = RequestIndex(pageCount: older.pageCount + newer.pageCount, count: older.count + newer.count)
+            older.advance(&left)
+            newer.advance(&right)
         }
-        startBuckets(through: bucketCount)
+
+        /// Merges up to `budget` more entries, and subtracts them from it. Returns whether `result` is complete.
+        mutating func advance(within budget: inout Int) -> Bool {
+            let count = min(budget, older.count + newer.count - result.count)
+            for _ in 0..<count {
+                if left.entry.hash <= right.entry.hash {
+                    result.append(left.entry)
+                    older.advance(&left)
+                } else {
+                    result.append((right.entry.hash, older.pageCount + right.entry.page))
+                    newer.advance(&right)
+                }
+            }
+            budget -= count
+            guard result.count == older.count + newer.count else { return false }
+            result.startBuckets(through: result.bucketCount)
+            return true
+        }
     }
 
     private init(pageCount: Int, count: Int) {
@@ -124,8 +139,8 @@ extension RequestIndex {
         var writer = ByteWriter(capacity: memoryBytes)
         writer.writeVarint(UInt64(pageCount))
         writer.writeVarint(UInt64(count))
-        for start in starts { writer.write(start) }
-        for entry in entries { writer.write(entry) }
+        // Laurel runs only on little-endian machines.
+        for numbers in [starts, entries] { numbers.withUnsafeBytes { writer.write(bytes: $0) } }
         return writer.bytes
     }
 

@@ -52,7 +52,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: bench-http bench-device bench-tls bench-tenants bench-filter bench-leaderboards bench-launch backup-tools bench-backup
 .PHONY: bench-log-reads bench-names bench-follow bench-neighbours dead-disks bench-tenfold bench-all bench-cluster bench-redis
 .PHONY: gossip-curves cluster load torture twin test-large-writes twin-cluster torture-webhooks torture-analytics drill fuzz
-.PHONY: fuzz-node fuzz-lua spoilsports clean help-more
+.PHONY: fuzz-node fuzz-lua bench-overload spoilsports clean help-more
 
 # Prints the targets whose line matches an awk pattern, with their comments. Three hashes mark the everyday ones.
 list = awk -F ':.*\#\# ' '/^[a-z-]+:.*\#\# / && $(1) { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -217,6 +217,11 @@ bench-filter: programs ## Measure what the request filter adds to a score with p
 bench-leaderboards: programs ## Measure a node with many small leaderboards (ARGS="--count 1000000")
 	.ci/install python3
 	python3 loadtest/leaderboards/measure.py .build-release/release/laureld $(ARGS)
+
+bench-overload: programs ## Offer twice the capacity, and watch the refusals and the recovery (ARGS="--cluster --batch 1")
+	.ci/install python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
+	.ci/build --product laurel-load
+	TEST_PROGRAMS=$(CURDIR)/.build-release/release $(python) loadtest/launch/overload.py $(ARGS)
 
 bench-launch: programs ## Run a launch day with every feature on (ARGS="--rate 10000 --seconds 1200", or "--cluster --rate 2000")
 	.ci/install python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)

@@ -42,6 +42,7 @@ struct BoundsTests {
             let many = SubmissionBatch((0..<50).map { "user-\($0)" })
             async let second = node.submit(many, project: "p", upload: nil)
             try await until { try await node.table(relaxed: true).split(separator: ",").count >= 51 }
+            let waiting = (0..<32).map { _ in node.start(.enter("cid"), LeaderboardKey(project: "p", id: "set")) }
             #expect(await problem { try await node.add("dan") } == .overloaded(retryAfter: 1))
             // The long record goes on its way: the next may fill.
             place.log.decide()
@@ -51,6 +52,7 @@ struct BoundsTests {
             try await until { try await node.table(relaxed: true).contains("dan") }
             place.log.run()
             _ = try await (second, third)
+            for work in waiting { #expect(await work.end() == nil) }
         }
     }
 }

@@ -131,6 +131,32 @@ struct BudgetTests {
         }
     }
 
+    @Test("one project's reads can't take all places while a follower's shard is lent")
+    func lentWaiters() async throws {
+        let place = ClusterPlace(shardCount: 1)
+        let (owner, follower) = (place.member(1), place.member(2, limits: Plans()))
+        owner.membership.believe(alive: [1])
+        follower.membership.believe(alive: [1, 2])
+        let environment = follower.node.environment
+        try await place.run(owner, follower) {
+            try await place.pass { (await problem { try await owner.node.create(.a, .points()) }) == nil }
+            try await owner.node.add("ann")
+            try await place.pass { environment.quotas.budget(of: "p")?.used.entries == 1 }
+            let shard = environment.table.all[0]
+            await shard.borrow()
+            await withTaskGroup(of: ServiceError?.self) { group in
+                for _ in 0...environment.configuration.waitersMax / 2 {
+                    group.addTask { await problem { try await shard.waitForReturn(for: "p") } }
+                }
+                #expect(await group.next() == .overloaded(retryAfter: 1))
+                #expect(await shard.lentShares.admits(for: "q"))
+                await shard.endLending()
+                for await error in group { #expect(error == nil) }
+            }
+            #expect(await shard.lentShares.total == 0)
+        }
+    }
+
     @Test("a project that begins is held to its plan at once, and over HTTP and Redis alike")
     func beginning() async throws {
         let place = NodePlace()

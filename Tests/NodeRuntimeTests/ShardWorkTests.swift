@@ -138,11 +138,14 @@ struct ShardWorkTests {
             let first = node.start(.enter("ann"))
             await place.log.arrival()
             let second = node.start(.enterMany(100))
+            let waiting = (0..<WriteBacklog.countMin).map { node.start(.enter("user-\($0)")) }
             let refused = node.start(.enter("bob"))
             let look = node.start(.count)
             #expect(await refused.end() == .overloaded(retryAfter: 1))
             #expect(refused.runCount == 0)
+            try await node.catchUp()
             place.log.run()
+            for work in waiting { #expect(await work.end() == nil) }
             #expect(await first.end() == nil)
             #expect(await second.end() == nil)
             #expect(await look.end() == nil)

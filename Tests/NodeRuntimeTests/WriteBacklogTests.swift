@@ -9,7 +9,7 @@ import Testing
 
 @testable import NodeRuntime
 
-@Suite("Pipelines that fill a record", .timeLimit(.minutes(20)))
+@Suite("Writes that fill a record", .timeLimit(.minutes(20)))
 struct WriteBacklogTests {
     /// Holds one record in the log, and fills the next one.
     private func withFullRecord(members: Int = 100, _ body: (NodePlace, Node) async throws -> Void) async throws {
@@ -63,15 +63,30 @@ struct WriteBacklogTests {
         }
     }
 
+    @Test("get only their own project refused")
+    func neighbours() async throws {
+        try await withFullRecord { place, node in
+            let other = LeaderboardKey(project: "other", id: "a")
+            let flood = (0...WriteBacklog.countMin).map { _ in node.start(TestWork(.enterMany(100), cost: 100)) }
+            #expect(await flood.last?.end() == .overloaded(retryAfter: 1))
+            let called = node.start(.enter("ann"), other)
+            async let awaited = node.create(LeaderboardKey(project: "other", id: "b"), .points())
+            try await node.catchUp(other)
+            place.log.run()
+            _ = try await awaited
+            for work in [called] + flood.dropLast() { #expect(await work.end() == nil) }
+        }
+    }
+
     @Test("take turns with those of other projects")
     func fairness() {
-        var backlog = WriteBacklog()
+        var backlog = WriteBacklog(byteCountMax: 1000)
         for project in Array(repeating: "bulk", count: 1000) + ["other"] {
-            _ = backlog.add(
-                TestWork(.enter("ann"), LeaderboardKey(project: project, id: "a"), cost: 100), at: ShardPlace(index: 0))
+            let work = TestWork(.enter("ann"), LeaderboardKey(project: project, id: "a"))
+            _ = backlog.add(.work(work, ShardPlace(index: 0)), of: project, .init(cost: 100))
         }
         var order: [String] = []
-        while let next = backlog.next() { order.append(next.work.project) }
+        while case .work(let work, _)? = backlog.next() { order.append(work.project) }
         // A new project starts with a quantum, and gets another in its turn.
         #expect(order.count == 1001 && order.firstIndex(of: "other") == 2 * WriteBacklog.bounds.quantum / 100)
     }

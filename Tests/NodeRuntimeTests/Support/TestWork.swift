@@ -27,6 +27,7 @@ final class TestWork: ShardWork {
     let key: LeaderboardKey
     let cost: Int
     let pipelinedCount: Int
+    var refusableByteCount: Int { pipelinedCount > 0 ? 0 : 64 }
     let ageMax: Duration?
     private let kind: Kind
     private let whenRun: @Sendable () -> Void

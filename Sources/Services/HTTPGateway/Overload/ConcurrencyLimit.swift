@@ -28,7 +28,7 @@ struct ConcurrencyLimit {
     private struct Queue {
         let start: Double
         let peakCount: Int
-        var periodCount = 0
+        var periodCount = 1
         var successCount = 0.0
     }
 
@@ -93,16 +93,23 @@ struct ConcurrencyLimit {
     }
 
     private mutating func limitOfStandingQueue(latency: Double, at now: Double) -> Limit? {
-        var found = queue.take() ?? Queue(start: period.start, peakCount: period.peakCount)
-        guard period.peakCount > max(Self.freeCount, found.peakCount * 3 / 4),
+        let earlier = queue.take()
+        guard period.peakCount > Self.freeCount,
             latency > max(Self.standingLatency, 2 * (lowestMean ?? fastest))
         else { return nil }
+        // The first period may contain a stall, so it doesn't count towards the capacity.
+        guard var found = earlier else {
+            queue = Queue(start: now, peakCount: period.peakCount)
+            return nil
+        }
         found.periodCount += 1
         found.successCount += period.successCount
         guard found.periodCount == Self.standingPeriodCount else {
             queue = found
             return nil
         }
+        // Otherwise it is draining, as after a stall.
+        guard Double(found.peakCount - period.peakCount) < found.successCount / 20 else { return nil }
         let capacity = found.successCount / (now - found.start)
         lowestMean = nil
         return Limit(

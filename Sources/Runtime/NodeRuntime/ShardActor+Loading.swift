@@ -58,8 +58,8 @@ extension ShardActor {
         let loader = environment.loader(of: id)
         switch piece {
         case .leaderboard(let stored):
-            let isLarge = stored.size.storedBytes > 8 << 20
-            let loaded = try await onThread(of: isLarge ? environment.loadingThreads : nil) { () throws(LoadError) in
+            let pool = stored.isLarge ? environment.loadingThreads : nil
+            let loaded = try await onThread(of: pool) { () throws(LoadError) in
                 try loader.load(stored)
             }
             SlowLog.measure("load leaderboard", project: stored.key.project) { shard.install(loaded) }

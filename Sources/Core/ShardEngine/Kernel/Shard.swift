@@ -215,4 +215,7 @@ package struct StoredLeaderboard: Hashable, Sendable {
     package let deadline: Timestamp?
     package internal(set) var size: LeaderboardSize
     var reviews: ReviewSummary?
+
+    /// Whether loading it takes more than a few dozen milliseconds.
+    package var isLarge: Bool { size.storedBytes > 8 << 20 }
 }

@@ -30,7 +30,7 @@ struct DeviceUseTests {
         arguments: [1, 3])
     func batches(nodeCount: Int) {
         var game = FloodedGame(nodeCount: nodeCount, seed: 1)
-        game.hasBacklogs = true
+        (game.hasBacklogs, game.floodGuestCount) = (true, 80)
         game.play(seconds: 90, floodPerSecond: 210, batchSizes: [1, 1, 1, 1, 1, 1, 4, 8, 32], readPercent: 25)
         #expect(game.refusedScoreCount == 0)
         #expect(game.backlogs.isEmpty)

@@ -2,10 +2,11 @@ import Admission
 import TestSupport
 
 /// A game on the free plan, in steps of 10 ms. It has 200 honest guests, 30 of them behind one address, and after 20 s a
-/// flood from 20 addresses with 60 fresh guests each. Nodes exchange their reports every 100 ms.
+/// flood from 20 addresses with fresh guests. Nodes exchange their reports every 100 ms.
 struct FloodedGame {
     /// The canary: every request may use the plain burst.
     var treatsAllAlike = false
+    var floodGuestCount = 1200
     /// By the pool, and by the reserve.
     private(set) var admittedCount = 0
     private(set) var reserveCount = 0
@@ -40,7 +41,7 @@ struct FloodedGame {
             if random.below(10) == 0, !sendHonest(.write, as: random.below(200)) { refusedScoreCount += 1 }
             if random.below(5) == 0 { poll(as: random.below(200), isCounted: step >= 2000) }
             for _ in step * floodPerSecond / 100..<(step + 1) * floodPerSecond / 100 where step >= 2000 {
-                let (guest, isRead) = (1000 + random.below(1200), random.below(100) < readPercent)
+                let (guest, isRead) = (1000 + random.below(floodGuestCount), random.below(100) < readPercent)
                 let cost = isRead ? 1 : batchSizes[random.below(batchSizes.count)]
                 guard send(isRead ? .read : .write, cost: cost, from: 1000 + guest % 20, as: guest), !isRead else {
                     continue

@@ -32,9 +32,6 @@ package struct DeviceUse: Sendable {
     /// How deep the requests of secret keys drain the pool: below all reads of devices, but above most scores.
     package static let keyBursts = 5
     package static let monthMemorySeconds = 14 * 86_400
-    /// How many attempts a refused score counts as. A sender who ignores refusals thus becomes heavy on every node, even
-    /// on one that sees few of their requests.
-    private static let refusalWeight = 8
 
     private var attempts = (addresses: UseMeter(inherits: false), players: UseMeter(inherits: false))
     private var admitted = (addresses: UseMeter(inherits: true), players: UseMeter(inherits: true))
@@ -86,7 +83,7 @@ package struct DeviceUse: Sendable {
         // The pool can't tell a classroom's scores from a flood that is hardly faster, so both get the reserve.
         let isLightScore = request.kind == .write && request.cost == 1 && factor * address < 0.25
         guard request.kind == .read || isLightScore else {
-            if request.kind == .write { attempts.addresses.add(Self.refusalWeight - 1, to: request.address) }
+            if request.kind == .write { countRefusal(of: request) }
             return 0
         }
         // Otherwise an address could fill the pool with scores and still read as a classroom does.
@@ -94,6 +91,14 @@ package struct DeviceUse: Sendable {
         let player = request.player.map { attempts.players.add(0, to: $0) / burst } ?? address
         let weight = max(player, factor * (isLightScore ? address : bothKinds) / 1.5)
         return Int(burst * Double(Self.poolBursts) * max(0, 1 - weight))
+    }
+
+    /// A player who ignores refusals makes their address heavy on every node, even on one that sees few of its requests.
+    /// A few attempts are free, or a classroom that was refused once would keep itself out with its retries.
+    private mutating func countRefusal(of request: DeviceRequest) {
+        guard let player = request.player else { return }
+        let excess = Int(attempts.players.add(0, to: player)) - 3
+        if excess > 0 { attempts.addresses.add(min(2 * excess, 7), to: request.address) }
     }
 
     /// Counts a request as admitted. Returns the use of about the last two weeks.

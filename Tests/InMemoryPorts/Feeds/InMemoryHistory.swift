@@ -114,6 +114,14 @@ package final class InMemoryHistory: FeedReader, EventHistory, GapFilling {
         }
     }
 
+    package func boards(_ numbers: ClosedRange<UInt32>, of shard: ShardID) async throws(FeedError) -> [UInt32:
+        FeedBoard]
+    {
+        var boards: [UInt32: FeedBoard] = [:]
+        for number in numbers { boards[number] = try await board(number, of: shard) }
+        return boards
+    }
+
     package func backlogs() async throws(FeedError) -> [FeedBacklog] {
         try state.withLock { state throws(FeedError) in
             if let failure = state.failure { throw failure }

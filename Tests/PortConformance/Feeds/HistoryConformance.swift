@@ -64,7 +64,11 @@ extension HistoryConformance {
                     windows: [WindowDefinition(name: "w", schedule: .every(CalendarCycle(.week)))], version: 3))
             var part = Example.part(1, after: nil, to: 5)
             part.boards = [FeedBoards.Change(number: 7, board: board)]
+            let alike = FeedBoard(key: LeaderboardKey(project: "q", id: "lap"), definition: board.definition)
+            part.boards += [FeedBoards.Change(number: 9, board: alike), FeedBoards.Change(number: 10, board: alike)]
             _ = try await take(history, [part])
+            try expect(
+                try await history.boards(7...9, of: part.shard) == [7: board, 9: alike], "a range has both ends")
             try expect(try await history.board(7, of: part.shard) == board, "it is read as it was stored")
             try expect(try await history.board(8, of: part.shard) == nil, "others aren't known")
             try expect(try await history.board(7, of: ShardID(2)) == nil, "numbers belong to a shard")

@@ -106,6 +106,7 @@ struct Notes {
     mutating func removeAll(withPrefix prefix: [UInt8]) {
         while let first = firstKey(from: prefix), first.starts(with: prefix) {
             let spot = first.withUnsafeBytes(locate).spot
+            removeWholePages(withPrefix: prefix, after: spot)
             var range: Range<Int>?
             books[spot.book].pages[spot.page].forEach { key, _, place in
                 if key.starts(with: prefix) { range = (range?.lowerBound ?? place.lowerBound)..<place.upperBound }
@@ -116,6 +117,24 @@ struct Notes {
             byteCount -= range.count
             balance(at: spot)
         }
+    }
+
+    /// Removes the book's next pages, as far as all their keys have the prefix. A large season has thousands.
+    private mutating func removeWholePages(withPrefix prefix: [UInt8], after spot: Spot) {
+        var end = spot.page + 1
+        for next in books[spot.book].pages.dropFirst(end + 1) {
+            var hasPrefix = false
+            next.forEach { key, _, _ in
+                hasPrefix = key.starts(with: prefix)
+                return false
+            }
+            guard hasPrefix else { break }
+            let page = books[spot.book].pages[end]
+            content -= page.hash(of: page.bytes.indices)
+            byteCount -= page.bytes.count
+            end += 1
+        }
+        if end > spot.page + 1 { replace(spot.page + 1..<end, of: spot.book, with: []) }
     }
 
     func firstKey(from first: [UInt8]) -> [UInt8]? {

@@ -74,10 +74,11 @@ struct RocksDBCrashTests {
         #expect(generations == generations.sorted(), "what is written later must not take back what was there")
     }
 
-    @Test func `A new file torn anywhere is ignored while the manifest doesn't name it`() throws {
-        let old = Set(try Files.list(older, suffix: ".sst").map { $0.split(separator: "/").last! })
+    @Test(arguments: [".sst", ".blob"])
+    func `A new file torn anywhere is ignored while the manifest doesn't name it`(suffix: String) throws {
+        let old = Set(try Files.list(older, suffix: suffix).map { $0.split(separator: "/").last! })
         let file = try #require(
-            try Files.list(newer, suffix: ".sst").first { !old.contains($0.split(separator: "/").last!) })
+            try Files.list(newer, suffix: suffix).first { !old.contains($0.split(separator: "/").last!) })
         let bytes = try Files.read(file)
         let torn = place.directory.subpath("torn")
         for count in stride(from: 0, through: bytes.count, by: 1500) {

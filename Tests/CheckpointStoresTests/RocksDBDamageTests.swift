@@ -28,16 +28,17 @@ struct RocksDBDamageTests {
         }
     }
 
-    @Test(arguments: [UInt64(1), 2, 3])
-    func `A bit flipped anywhere in a file is reported or without effect`(_ seed: UInt64) throws {
+    @Test(arguments: [UInt64(1), 2, 3], [".sst", ".blob"])
+    func `A bit flipped anywhere in a file is reported or without effect`(_ seed: UInt64, suffix: String) throws {
         var generator = SplitMix64(seed: seed)
         let place = try filled()
-        let files = try Files.list(place.path, suffix: ".sst").map { ($0, try Files.read($0)) }
+        let files = try Files.list(place.path, suffix: suffix).map { ($0, try Files.read($0)) }
         let (path, bytes) = try #require(files.max { $0.1.count < $1.1.count })
         var outcomes: [Reading: Int] = [:]
         // The last bytes have the index, filter, properties and footer, and get half of the flips.
         for round in 0..<40 {
-            let offset = Int.random(in: (round % 2 == 0 ? 0 : bytes.count - 1200)..<bytes.count, using: &generator)
+            let offset = Int.random(
+                in: (round % 2 == 0 ? 0 : max(bytes.count - 1200, 0))..<bytes.count, using: &generator)
             try Files.flipByte(at: offset, of: path)
             do {
                 let store = try place.openRocksDB()
@@ -107,7 +108,7 @@ struct RocksDBDamageTests {
         try place.flip(.chunk(3), at: 4321)
         let store = try place.openRocksDB()
         defer { store.close() }
-        // Enough files to start a compaction, which meets the damage.
+        // Enough files to start a compaction.
         for serial in UInt64(10)..<22 {
             switch try refusal({ try store.commit(.chunks([serial], byteCount: 9000)) }) {
             case nil: #expect(try read(store, serial) == .right)
@@ -120,12 +121,13 @@ struct RocksDBDamageTests {
         }
     }
 
-    @Test func `A file cut short is reported when the store is opened or read`() throws {
+    @Test(arguments: [".sst", ".blob"])
+    func `A file cut short is reported when the store is opened or read`(suffix: String) throws {
         let place = try filled()
-        for file in try Files.list(place.path, suffix: ".sst") {
+        for file in try Files.list(place.path, suffix: suffix) {
             try Files.write(try Files.read(file).dropLast(100), to: file)
         }
-        let error = try refusal { _ = try read(try place.openRocksDB(), 1) }
+        let error = try refusal { _ = try place.openRocksDB().piece(.chunk(1)) }
         guard case .corrupted = error else {
             Issue.record("a file cut short gave \(String(describing: error))")
             return

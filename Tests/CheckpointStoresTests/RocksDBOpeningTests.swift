@@ -62,7 +62,7 @@ struct RocksDBOpeningTests {
         #expect(reason.contains("No such file or directory"))
     }
 
-    @Test func `A batch of the largest size becomes one file, so it is added by one edit`() throws {
+    @Test func `A batch of the largest size becomes one table, so it is added by one edit`() throws {
         let place = try RocksDBPlace()
         let store = try place.openRocksDB()
         var batch = CheckpointBatch()
@@ -70,10 +70,11 @@ struct RocksDBOpeningTests {
         for serial in 0..<UInt64(CheckpointBatch.byteCountMax >> 20) { batch.write(block, to: .chunk(serial)) }
         try #require(batch.byteCount == CheckpointBatch.byteCountMax)
         try store.commit(batch)
-        let sizes = try Files.list(place.path, suffix: ".sst").map { try Files.read($0).count }
-        #expect(sizes.filter { $0 > 10_000 }.count == 1)
-        #expect(sizes.max()! > CheckpointBatch.byteCountMax)
+        #expect(try store.diskByteCount() > CheckpointBatch.byteCountMax)
         store.close()
+        let sizes = try Files.list(place.path, suffix: ".sst").map { try Files.read($0).count }.sorted()
+        // The smaller one has the store's version.
+        #expect(sizes.count == 2 && sizes[1] > 2000)
     }
 
     @Test func `Verification counts pieces and bytes, shard by shard`() throws {

@@ -35,7 +35,7 @@ struct RocksDBPlace: CheckpointStorePlace {
         let store = try open()
         let needle = Array(try store.piece(key)!.prefix(64))
         store.close()
-        for file in try Files.list(path, suffix: ".sst") {
+        for file in try Files.list(path, suffix: ".blob") {
             if let offset = try Files.offset(of: needle, in: file) { return (file, offset) }
         }
         throw CheckpointStoreConformance.Failure(description: "\(key) lies in no file as it is")

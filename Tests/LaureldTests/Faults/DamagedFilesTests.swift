@@ -155,7 +155,7 @@ extension RealProcess {
                 let original = directory.path + "/original"
                 try prepareCheckpoints(original)
                 let names = try FileManager.default.contentsOfDirectory(atPath: original + "/checkpoints").sorted()
-                let tables = names.filter { $0.hasSuffix(".sst") }
+                let tables = names.filter { $0.hasSuffix(".sst") || $0.hasSuffix(".blob") }
                 let listings = names.filter { $0.hasPrefix("MANIFEST") || $0 == "CURRENT" }
                 #expect(!tables.isEmpty)
                 var random = SplitMix64(seed: 13)

@@ -16,6 +16,16 @@ extension RocksDBCheckpointStore {
         /// Compaction needs it, and the node's log may be on the same disk.
         package var freeBytesMin = 64 << 20
 
+        /// Removed pieces may take as much space as the live ones, or this many bytes. Default 64 MiB.
+        package var garbageBytesAllowed = 64 << 20
+
+        /// Blob files beyond one for each 4 MiB, before they are merged. Default 2048.
+        package var smallFilesMax = 2048
+
+        /// Age at which a blob file is rewritten, so that erased data leaves the disk. Default two days, by when its
+        /// idempotency keys have expired.
+        package var fileSecondsMax = 2 * 86_400
+
         /// Checks when reading a piece. Only tests disable some.
         package var checks = Checks.all
 

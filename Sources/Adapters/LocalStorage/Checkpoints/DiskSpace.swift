@@ -13,7 +13,7 @@ enum DiskSpace {
     }
 
     /// Nil if the system doesn't report it. For a missing directory, that of its parent.
-    private static func freeBytes(_ directory: String) -> Int? {
+    static func freeBytes(_ directory: String) -> Int? {
         var status = statvfs()
         for path in [directory, parent(of: directory)] where unsafe statvfs(path, &status) == 0 {
             return Int(status.f_bavail) * Int(status.f_frsize)

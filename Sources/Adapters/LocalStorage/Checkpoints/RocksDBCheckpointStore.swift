@@ -4,9 +4,9 @@ internal import Synchronization
 
 /// Stores a node's checkpoints in RocksDB, in a directory of their own.
 ///
-/// The write-ahead log is disabled. A commit is one memtable and one flush: the batch becomes one file, which is
+/// The write-ahead log is disabled. A commit is one memtable and one flush: the batch becomes files, which are
 /// synced and then added by a single edit of RocksDB's manifest. So after a crash the batch is either complete or
-/// absent, and each byte is written only once before compaction.
+/// absent.
 ///
 /// After a failed commit, RocksDB refuses all writes, but keeps the failed batch in memory and may write it later. So
 /// the store stops RocksDB's background work, and reads still work. The next commit closes RocksDB, which drops the
@@ -25,13 +25,14 @@ package final class RocksDBCheckpointStore: CheckpointStore {
     let configuration: Configuration
     let condition: ReadWriteLock<Condition>
     /// Held during a commit, without blocking readers. Lock order: this one first, then `condition`.
-    private let committing = Mutex(CompactionPace())
+    private let committing: Mutex<GarbageCollection>
 
     /// Opens the store, or creates a new one.
     ///
     /// Throws `.unknownVersion` if a newer version of Laurel wrote it, and `.failed` if another process has it open.
     package init(_ configuration: Configuration) throws(CheckpointStoreError) {
         self.configuration = configuration
+        committing = Mutex(GarbageCollection(configuration))
         condition = ReadWriteLock(.serving(try Self.open(configuration)))
     }
 
@@ -67,16 +68,14 @@ package final class RocksDBCheckpointStore: CheckpointStore {
 
     package func commit(_ batch: CheckpointBatch) throws(CheckpointStoreError) {
         try batch.validate()
-        try committing.withLock { pace throws(CheckpointStoreError) in
+        try committing.withLock { collection throws(CheckpointStoreError) in
+            if condition.reading({ $0.database?.backgroundErrorCount }) != 0 { collection.pause() }
             let database = try databaseForWriting()
             guard !batch.isEmpty else { return }
             do throws(CheckpointStoreError) { try checkRoom(for: batch, in: database) } catch {
-                database.allowCompaction(true)
+                database.allowCompaction()
                 throw error
             }
-            let isLarge = batch.byteCount >= CheckpointBatch.byteCountTarget
-            let mayCompact = pace.allows(batchIsLarge: isLarge, waitingFiles: database.filesBeforeCompaction)
-            if !mayCompact { database.allowCompaction(false) }
             do throws(CheckpointStoreError) {
                 try database.commit(batch)
             } catch {
@@ -85,7 +84,8 @@ package final class RocksDBCheckpointStore: CheckpointStore {
                 throw error
             }
             condition.writing { _ in database.publish() }
-            if mayCompact { database.allowCompaction(true) }
+            database.allowCompaction()
+            collection.advance(in: database)
         }
     }
 
@@ -98,9 +98,9 @@ package final class RocksDBCheckpointStore: CheckpointStore {
         }
     }
 
-    /// The size of RocksDB's tables, after compression.
+    /// The size of RocksDB's tables and blob files, after compression.
     package func diskByteCount() throws(CheckpointStoreError) -> UInt64 {
-        try reading { $0.property("rocksdb.total-sst-files-size") }
+        try reading { UInt64($0.space.tableBytes + $0.space.blobBytes) }
     }
 
     deinit { close() }
@@ -160,7 +160,7 @@ extension RocksDBCheckpointStore {
 
     private func checkRoom(for batch: CheckpointBatch, in database: Database) throws(CheckpointStoreError) {
         try DiskSpace.check(configuration.directory, needed: configuration.freeBytesMin + batch.byteCount)
-        guard database.filesBeforeCompaction < Database.filesBeforeCompactionMax else {
+        guard !database.isCompactionStuck else {
             throw .failed(
                 "RocksDB has \(Database.filesBeforeCompactionMax) files waiting for compaction, which may be damaged")
         }
@@ -181,10 +181,10 @@ extension RocksDBCheckpointStore.Condition {
 }
 
 extension Database {
-    /// Hands a batch over in slices, which stay in the processor's cache. Only a batch that might fill the memtable goes in one
-    /// piece, because RocksDB would flush a part of it.
+    /// Hands a batch over in slices, which stay in the processor's cache. It goes in one piece if RocksDB could flush a
+    /// part of it: during a collection, or because it might fill the memtable.
     fileprivate func commit(_ batch: CheckpointBatch) throws(CheckpointStoreError) {
-        let sliceByteCount = batch.byteCount <= CheckpointBatch.byteCountMax / 2 ? 256 << 10 : Int.max
+        let sliceByteCount = batch.byteCount <= CheckpointBatch.byteCountMax / 2 && !isCollecting ? 256 << 10 : Int.max
         let slice = WriteBatch()
         var byteCount = 0
         for (key, bytes) in batch.writes {

@@ -16,6 +16,8 @@ internal import Synchronization
     private let pieceReads: ReadOptions
     private let listingReads: ReadOptions
     private let compacts = Atomic(false)
+    private let collects = Atomic(false)
+    private let collector = Mutex<LogThread?>(nil)
     /// The last range of keys that was found empty in the snapshot. Recovery lists each kind of each shard, and most have none.
     let gap = Mutex<KeyGap?>(nil)
 
@@ -36,6 +38,8 @@ internal import Synchronization
     func close() {
         guard isOpen else { return }
         isOpen = false
+        stopBackgroundWork()
+        awaitCollection()
         unsafe rocksdb_release_snapshot(handle, snapshot)
         unsafe rocksdb_close(handle)
     }
@@ -95,8 +99,10 @@ extension Database {
 
     /// One of RocksDB's counters or sizes. 0 if the name is unknown.
     func property(_ name: String) -> UInt64 {
-        var value: UInt64 = 0
-        return unsafe rocksdb_property_int(handle, name, &value) == 0 ? value : 0
+        // Some are only available as text.
+        guard let text = unsafe rocksdb_property_value(handle, name) else { return 0 }
+        defer { unsafe rocksdb_free(text) }
+        return UInt64(unsafe String(cString: text)) ?? 0
     }
 }
 
@@ -121,15 +127,20 @@ extension Database {
         try unsafe rocksDB("writing a batch") { unsafe rocksdb_write(handle, options, batchHandle, $0) }
     }
 
-    /// If compaction can't be resumed, the next call tries again.
-    func allowCompaction(_ isAllowed: Bool) {
-        if compacts.load(ordering: .relaxed) == isAllowed { return }
+    /// If compaction can't be started, the next call tries again.
+    func allowCompaction() {
+        if compacts.load(ordering: .relaxed) { return }
+        compacts.store(set("disable_auto_compactions", to: "false"), ordering: .relaxed)
+    }
+
+    /// Changes an option. False if that failed.
+    private func set(_ name: String, to value: String) -> Bool {
         let isSet: Void? = try? unsafe rocksDB("setting options") { message in
-            unsafe "disable_auto_compactions".withCString { name in
-                unsafe "\(!isAllowed)".withCString { unsafe rocksdb_set_options(handle, 1, [name], [$0], message) }
+            unsafe name.withCString { name in
+                unsafe value.withCString { unsafe rocksdb_set_options(handle, 1, [name], [$0], message) }
             }
         }
-        compacts.store(isAllowed && isSet != nil, ordering: .relaxed)
+        return isSet != nil
     }
 
     /// Stops background work permanently, or RocksDB would flush a failed batch once there is space again. Reads still
@@ -139,11 +150,61 @@ extension Database {
     /// Errors of background work, such as compaction, since opening.
     var backgroundErrorCount: UInt64 { property("rocksdb.background-errors") }
 
-    /// Number of files that haven't been compacted yet. Many of them slow down reads.
-    var filesBeforeCompaction: UInt64 { property("rocksdb.num-files-at-level0") }
+    /// Whether files pile up, which slows down reads, and nothing compacts them.
+    var isCompactionStuck: Bool {
+        property("rocksdb.num-files-at-level0") >= Self.filesBeforeCompactionMax
+            && property("rocksdb.num-running-compactions") == 0
+    }
 
     /// Compaction starts at 8 files. If there are this many, it is failing, for example because of a damaged file.
     static let filesBeforeCompactionMax: UInt64 = 400
+}
+
+// Freeing space.
+extension Database {
+    /// The sizes of the files, after compression.
+    struct Space {
+        let tableBytes: Int
+        let blobBytes: Int
+        let blobFileCount: Int
+        /// Removed pieces in blob files.
+        let garbageBytes: Int
+
+        var liveBytes: Int { max(tableBytes + blobBytes - garbageBytes, 0) }
+    }
+
+    var space: Space {
+        Space(
+            tableBytes: Int(property("rocksdb.live-sst-files-size")),
+            blobBytes: Int(property("rocksdb.live-blob-file-size")),
+            blobFileCount: Int(property("rocksdb.num-blob-files")),
+            garbageBytes: Int(property("rocksdb.live-blob-file-garbage-size")))
+    }
+
+    /// While this is true, RocksDB may flush at any moment.
+    var isCollecting: Bool { collects.load(ordering: .acquiring) }
+
+    /// Rewrites the oldest `share` of the blob files in the background. A failure counts as a background error.
+    func collect(share: Double) {
+        awaitCollection()
+        collects.store(true, ordering: .releasing)
+        let thread = LogThread(name: "rocksdb:collect") { [self] in
+            defer { collects.store(false, ordering: .releasing) }
+            guard set("blob_garbage_collection_age_cutoff", to: "\(share)"),
+                set("enable_blob_garbage_collection", to: "true")
+            else { return }
+            let options = unsafe rocksdb_compactoptions_create()
+            defer { unsafe rocksdb_compactoptions_destroy(options) }
+            let forceOnce: UInt8 = 3
+            unsafe rocksdb_compactoptions_set_bottommost_level_compaction(options, forceOnce)
+            unsafe rocksdb_compactoptions_set_exclusive_manual_compaction(options, 1)
+            unsafe rocksdb_compact_range_opt(handle, options, nil, 0, nil, 0)
+            _ = set("enable_blob_garbage_collection", to: "false")
+        }
+        collector.withLock { $0 = thread }
+    }
+
+    func awaitCollection() { collector.withLock { $0.take() }?.join() }
 }
 
 /// A range without keys.

@@ -1,4 +1,5 @@
 internal import CRocksDB
+internal import Glibc
 import StoragePorts
 
 /// Owns a `rocksdb_options_t` with the options for checkpoint stores.
@@ -12,6 +13,8 @@ import StoragePorts
         unsafe rocksdb_options_set_max_open_files(handle, CInt(configuration.openFilesMax))
         setMemtable()
         setFiles()
+        setBlobs()
+        _ = Self.compactionThread
         setTables(configuration)
         silenceInfoLog()
         neverStall()
@@ -21,7 +24,7 @@ import StoragePorts
     deinit { unsafe rocksdb_options_destroy(handle) }
 
     /// A batch always goes into a single memtable, since RocksDB switches full memtables only between writes. The
-    /// buffer is larger than any batch, so that flushes happen only on request. A flush creates one file, which one
+    /// buffer is larger than any batch, so that flushes happen only on request. A flush creates files that one
     /// edit of RocksDB's manifest adds. With a single column family this is atomic without `atomic_flush`. Memory is
     /// allocated as needed.
     private borrowing func setMemtable() {
@@ -29,14 +32,33 @@ import StoragePorts
         unsafe rocksdb_options_set_max_write_buffer_number(handle, 3)
     }
 
-    /// Levelled compaction, started late: with pieces replaced at random it wrote each byte 1.8 to 3.1 times and kept
-    /// the disk usage near the size of the live data (universal: up to 16 times; blob files: fewer bytes, but three
-    /// times the files). LZ4 halves typical chunks and doesn't enlarge incompressible ones.
+    /// Starts RocksDB's compaction thread, which inherits the priority. With RocksDB's own low priority, nice 19, it would
+    /// starve on a busy node. Flushes keep the normal one, because shards wait for them.
+    private static let compactionThread: Void = LogThread(name: "rocksdb:start") {
+        _ = nice(5)
+        let environment = unsafe rocksdb_create_default_env()
+        unsafe rocksdb_env_set_low_priority_background_threads(environment, 1)
+        unsafe rocksdb_env_destroy(environment)
+    }.join()
+
+    /// Large pieces go into blob files, which compaction doesn't copy. A file is deleted when compaction has met the
+    /// removals of all its pieces, or by `GarbageCollection`.
+    private borrowing func setBlobs() {
+        unsafe rocksdb_options_set_enable_blob_files(handle, 1)
+        unsafe rocksdb_options_set_min_blob_size(handle, 2 << 10)
+        unsafe rocksdb_options_set_blob_file_size(handle, UInt64(CheckpointBatch.byteCountTarget))
+        unsafe rocksdb_options_set_blob_compression_type(handle, CInt(rocksdb_lz4_compression))
+        // Tables with many removals are too small to be compacted for their size, however much they would free.
+        unsafe rocksdb_options_add_compact_on_deletion_collector_factory(handle, 1 << 16, 512)
+    }
+
+    /// Levelled compaction of keys and small pieces, in files so small that one shard's commit rewrites little of the
+    /// others. LZ4 halves typical chunks.
     private borrowing func setFiles() {
         unsafe rocksdb_options_set_level0_file_num_compaction_trigger(handle, 8)
         // Until the first commit, so that it doesn't compete with loading leaderboards.
         unsafe rocksdb_options_set_disable_auto_compactions(handle, 1)
-        unsafe rocksdb_options_set_target_file_size_base(handle, 64 << 20)
+        unsafe rocksdb_options_set_target_file_size_base(handle, 8 << 20)
         unsafe rocksdb_options_set_max_bytes_for_level_base(handle, 512 << 20)
         unsafe rocksdb_options_set_compression(handle, CInt(rocksdb_lz4_compression))
         unsafe rocksdb_options_set_max_background_jobs(handle, 2)
@@ -45,7 +67,7 @@ import StoragePorts
         unsafe rocksdb_options_set_max_manifest_file_size(handle, 4 << 20)
     }
 
-    /// Blocks of 4 KiB: each chunk has its own, and small pieces share one. The filter avoids reading from files that
+    /// Blocks of 4 KiB: small pieces share one. The filter avoids reading from files that
     /// only cover the key's range. Indices and filters are in the cache, so that their memory doesn't grow with the
     /// store.
     private borrowing func setTables(_ configuration: RocksDBCheckpointStore.Configuration) {
@@ -56,8 +78,7 @@ import StoragePorts
         defer { unsafe rocksdb_cache_destroy(cache) }
         unsafe rocksdb_block_based_options_set_block_cache(tables, cache)
         unsafe rocksdb_block_based_options_set_block_size(tables, 4 << 10)
-        // Closes even a nearly empty block before a large piece. Otherwise the piece joins the listing in front of it, the
-        // block is too large for the cache, and each search of another shard's listing unpacks it again.
+        // Closes even a nearly empty block before a piece that would overfill it, so that damage reaches few pieces.
         unsafe rocksdb_block_based_options_set_block_size_deviation(tables, 99)
         unsafe rocksdb_block_based_options_set_filter_policy(tables, rocksdb_filterpolicy_create_bloom_full(10))
         unsafe rocksdb_block_based_options_set_cache_index_and_filter_blocks(tables, 1)

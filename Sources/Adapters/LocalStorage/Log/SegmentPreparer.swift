@@ -157,9 +157,9 @@ extension SegmentPreparer {
 
     /// Fills the file with zeros and syncs piece by piece, since one large sync would delay those of the log.
     private func fill(_ file: any LogFile) throws(SystemError) {
-        // The page cache keeps each piece as one folio, and ext4 visits all of its blocks at every append and sync.
-        let pieceByteCount = 64 << 10
-        let syncedPieces = 64
+        // The page cache keeps each piece as one folio, and every append dirties its folios whole.
+        let pieceByteCount = 4 << 10
+        let syncedPieces = 256
         try unsafe [UInt8](repeating: 0, count: pieceByteCount).withUnsafeBufferPointer { zeros throws(SystemError) in
             for (piece, offset) in zip(1..., stride(from: 0, to: byteCount, by: pieceByteCount)) {
                 if state.withLock({ $0.isStopped }) { throw cancelled }

@@ -146,11 +146,15 @@ extension ShardActor {
     }
 
     private func storeChunks() async throws(CheckpointStoreError) {
+        let restFactor = environment.configuration.checkpointRest
         // Chunks that commands have set aside come all at once, and can fill many batches.
         var pieces: [(piece: StoredPiece, bytes: [UInt8])] = []
         while true {
             let begin = NIODeadline.now()
             let stepsBefore = stepCount
+            var waited = TimeAmount.zero
+            // How much longer commands may run for the work on this batch.
+            var owed: TimeAmount { (NIODeadline.now() - begin - waited) * restFactor - waited }
             var batch = CheckpointBatch()
             while !batch.isFull {
                 if pieces.isEmpty {
@@ -161,20 +165,23 @@ extension ShardActor {
                 while !batch.isFull, let (piece, bytes) = pieces.popLast() {
                     batch.write(bytes, to: CheckpointKey(piece, of: id))
                 }
-                // Commands that came in the meantime go first.
-                await Task.yield()
+                // Commands go first, unless they have left the checkpoint less than its share of the event loop.
+                if owed < .zero { continue }
+                let pause = NIODeadline.now()
+                await giveWay()
+                waited = waited + min(NIODeadline.now() - pause, Self.countedWaitMax)
                 try checkUse()
             }
             if batch.isEmpty { return }
             try await commit(batch)
-            if stepCount != stepsBefore { await rest(after: NIODeadline.now() - begin) }
+            if stepCount != stepsBefore { await rest(for: owed) }
         }
     }
 
     /// Leaves processor and disk to commands for a while.
-    private func rest(after work: TimeAmount) async {
-        guard state.isServing, !state.isFrozen else { return }
-        let pause = min(work * environment.configuration.checkpointRest, Self.restMax)
+    private func rest(for time: TimeAmount) async {
+        guard time > .zero, state.isServing, !state.isFrozen else { return }
+        let pause = min(time, Self.restMax)
         await withCheckedContinuation { continuation in
             eventLoop.scheduleTask(in: pause) { continuation.resume() }
         }
@@ -182,6 +189,8 @@ extension ShardActor {
 
     /// Upper limit, so that a node doesn't wait longer when it stops.
     private static let restMax = TimeAmount.milliseconds(500)
+    /// So that catching up after one long step of others isn't a long step itself.
+    private static let countedWaitMax = TimeAmount.milliseconds(20)
 
     private func storeManifests() async throws(CheckpointStoreError) {
         let (manifest, leaderboards, removals) = SlowLog.measure("end checkpoint") { shard.finishCheckpoint() }

@@ -52,6 +52,39 @@ struct CheckpointTests {
         #expect(try harness.stateHash(of: harness.recovered(from: 2)) == harness.stateHash())
     }
 
+    @Test("Scattered changes during a checkpoint encode no chunks, and it keeps every former column")
+    func scatteredChanges() throws {
+        let harness = Examples.harness(
+            LeaderboardDefinition(
+                columns: [Examples.column(), Examples.column("laps")],
+                windows: [WindowDefinition(name: "daily", schedule: .every(.daily))], dimensions: ["country"]))
+        func enter(_ number: Int64, round: Int64) throws {
+            let entrant = Entrant(
+                user: "m\(number)", score: [.integer(number + 7 * round), .integer(round)],
+                metadata: number % 3 == round ? "" : "[\(round)]", attributes: [("country", "c\((number + round) % 3)")]
+            )
+            _ = try harness.submit(SubmissionBatch([entrant]))
+            harness.commit()
+        }
+        for number in Int64(0)..<200 { try enter(number, round: 0) }
+        let hash = try harness.stateHash()
+        harness.beginCheckpoint()
+        harness.now = harness.now.advanced(by: .seconds(1))
+        for number in stride(from: Int64(0), to: 200, by: 10) { try enter(number, round: 1) }
+        _ = harness.storeSlice()
+        #expect(harness.store.writeCount == 1)
+        for number in Int64(0)..<100 {
+            try enter(number, round: 2)
+            // A new member takes the freed slots.
+            #expect(harness.removeEntry(of: "m\(199 - number)") == nil)
+            try enter(200 + number, round: 2)
+        }
+        harness.finishCheckpoint()
+        let manifest = try #require(try harness.store.manifest(1))
+        #expect(try harness.stateHash(of: Shard(id: ShardHarness.id, manifest, limits: ShardHarness.limits)) == hash)
+        #expect(try harness.stateHash(of: harness.recovered(from: 1)) == harness.stateHash())
+    }
+
     @Test("The same holds for a plain set, whose entries are placed directly", arguments: UInt64(0)..<10)
     func changesOfPlainSets(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)

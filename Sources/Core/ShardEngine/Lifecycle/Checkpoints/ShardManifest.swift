@@ -154,7 +154,10 @@ package struct StoredPieces: Hashable, Sendable {
 
     /// The pieces that aren't among the newer ones.
     func retired(by newer: StoredPieces) -> [StoredPiece] {
-        let kept = Set(newer.chunks)
+        // Of a busy leaderboard, most are new and needn't be hashed.
+        let chunks = chunks
+        let last = chunks.reduce(0) { max($0, $1.serial) }
+        let kept = Set(newer.chunks.filter { $0.serial <= last })
         // An attachment keeps its slot, so millions of them need no set.
         var replaced = Array(attachments.dropFirst(newer.attachments.count))
         for (old, new) in zip(attachments, newer.attachments) where old != new { replaced.append(old) }

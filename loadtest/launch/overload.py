@@ -59,7 +59,8 @@ def probe(port: int, key: str, stop: threading.Event, request: str, body: object
     with contextlib.closing(Client(port, key)) as client:
         while not stop.wait(0.02):
             start = time.monotonic()
-            has_failed = "code" in client.ask(request, body)
+            client.send(request, body)
+            has_failed = "code" in client.receive()
             samples.append((start, time.monotonic() - start, has_failed))
     return samples
 

@@ -8,6 +8,7 @@ internal import ShardModel
 /// Sendable because only the shard accesses it.
 final class BulkSubmission: ShardWork, @unchecked Sendable {
     let project: String
+    var refusableByteCount = 0
     var continuation: CheckedContinuation<Result<Positioned<[SubmissionOutcome]>, ServiceError>, Never>?
 
     private let batch: SubmissionBatch
@@ -25,7 +26,6 @@ final class BulkSubmission: ShardWork, @unchecked Sendable {
     var operation: String { "submit scores" }
     var isBulk: Bool { true }
     var isChanging: Bool { true }
-    var refusableByteCount: Int { batch.loggedByteCount / batch.count * rest.count }
 
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { batch.names(in: project, at: rest, isMeant) }
 

@@ -20,7 +20,9 @@ extension ShardActor {
                 guard fruitlessCount < Self.attemptCountMax else { throw .overloaded(retryAfter: 1) }
                 // The scores may only have used up their time slice.
                 if fruitlessCount > 0 || commits.openByteCount >= bulkBytesMax { try await awaitNextRecord() }
-                let more = try await submitSome(batch, at: rest, project: project, upload: upload, place).answers
+                let more = try await submitSome(
+                    batch, at: rest, project: project, upload: upload, place, hasBegun: true
+                ).answers
                 if more.isEmpty { fruitlessCount += 1 }
                 answers += more
             } catch {
@@ -33,19 +35,21 @@ extension ShardActor {
 
     /// Enters the first scores, as many as the open record has room for.
     private func submitSome(
-        _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace
+        _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace,
+        hasBegun: Bool = false
     ) async throws(ServiceError) -> Positioned<[SubmissionOutcome]> {
+        let byteCount = hasBegun ? 0 : batch.loggedByteCount / max(batch.count, 1) * indices.count
         // A trace names one range of a record's operations.
         if batch.count >= TimeSlice.costMin, Tracer.current == nil {
             if role == .owner { followRevision() }
             let work = BulkSubmission(batch, at: indices, project: project, upload: upload)
+            work.refusableByteCount = byteCount
             return try await withCheckedContinuation {
                 work.continuation = $0
                 arrive(work, at: place)
             }.get()
         }
         try await turn(of: project, cost: indices.count)
-        let byteCount = batch.loggedByteCount / max(batch.count, 1) * indices.count
         try await awaitRoom(for: project, .init(cost: indices.count, refusableByteCount: byteCount))
         await outlastAnnouncement(of: project)
         for index in indices where hasHeldKeys {

@@ -59,8 +59,8 @@ extension RealClusters {
             let node = cluster.nodes[0]
             let before = try node.memory("VmRSS")
             paths.hold(0)
-            // The record on its way and the open one take up to six batches each, and the backlog 32.
-            let clientCount = 48
+            // The record on its way and the open one take about six batches each, and the backlog 32.
+            let clientCount = 64
             let crowd = Crowd(clientCount, at: node.client)
             // While the log takes nothing: none of these has waited for it.
             try eventually("many are refused") { crowd.refusals.count >= 30 ? () : nil }

@@ -17,7 +17,8 @@ CROWD = {"updates": [ANN | {"user": "bob", "score": 1}] * 1000}
 
 class Idempotency(ConfiguredTest):
     def send(self, key: str, body: object, age: int | None = None, route: str = "update") -> Any:
-        headers = {"Authorization": f"Bearer {self.key}", "Content-Type": "application/json", "Idempotency-Key": key}
+        kind = "application/x-ndjson" if route == "bulk" else "application/json"
+        headers = {"Authorization": f"Bearer {self.key}", "Content-Type": kind, "Idempotency-Key": key}
         with contextlib.closing(self.connect()) as client:
             client.request("POST", f"/v1/scores/{route}", json.dumps(body), headers | ({"Idempotency-Age": str(age)} if age else {}))
             return json.load(client.getresponse())
@@ -98,3 +99,18 @@ class Idempotency(ConfiguredTest):
         results = self.send("all", {"updates": [ANN | {"leaderboard": name} for name in ("best", "race", "none")]}, 3600)["results"]
         self.assertEqual([result.get("code") for result in results], [None, "idempotency_key_forgotten", "unknown_leaderboard"])
         self.assertEqual(self.scores(), {"bob": 17_000, "ann": 14})
+
+    def test_so_does_an_upload_whose_lines_have_keys(self) -> None:
+        def upload(key: str, board: str) -> Any:
+            return self.send(key, ANN | {"leaderboard": board}, route="bulk")
+
+        self.begin("idempotency-bytes=1048576")
+        # These use up the project's share of the table of uploads.
+        self.assertEqual(sum(upload(str(number), "race")["accepted"] for number in range(260)), 260)
+        self.assertEqual(upload("259", "race")["skipped"], 1)
+        self.flood(16)
+        # Evicted keys stay readable for a minute. After that, a retry looks like this upload.
+        self.assertEqual([error["code"] for error in upload("unknown", "race")["errors"]], ["idempotency_key_forgotten"])
+        self.assertEqual((upload("0", "race")["skipped"], self.scores()["ann"]), (1, 261 * 7))
+        self.ask("POST", "/v1/leaderboards", {"id": "best"})
+        self.assertEqual(upload("harmless", "best")["accepted"], 1)

@@ -101,11 +101,11 @@ class InSQLite(unittest.TestCase):
         for text in (laurel("doctor"), self.page("/customers", token)):
             self.assertRegex(text, "(?s)set free --soft false.*set unlimited --soft false")
 
-    def test_a_flood_loses_the_oldest_scores_and_that_is_reported(self) -> None:
+    def test_a_crowd_loses_the_oldest_scores_and_that_is_reported(self) -> None:
         self.found("flood", history_bytes=400_000)
         self.submit(["early"])
         (early,) = eventually(lambda: self.scores("early"))
-        self.submit(["spoilsport"] * 3600 + ["late"], size=200)
+        self.submit([f"u{number % 400}" for number in range(3600)] + ["late"], size=200)
         eventually(lambda: self.scores("late") and self.size() <= 400_000)
         self.assertEqual((self.trimmed(), self.scores("early")), ({"scores"}, []))
         stored = int(self.sql("history", "SELECT SUM(length(texts)) FROM history_blocks_1 WHERE project = 'flood'"))
@@ -117,6 +117,17 @@ class InSQLite(unittest.TestCase):
         replay = self.ask("POST /v1/leaderboards/xp/replays", {"columns": [SUM["columns"][0] | {"operator": "best"}]})
         self.assertIn("id", replay)
         eventually(lambda: "earlier scores are missing" in str(self.ask(f"GET /v1/leaderboards/xp/replays/{replay['id']}")))
+
+    def test_a_flood_pushes_out_only_its_own_events(self) -> None:
+        # In the second game, every other score changes the leader.
+        for name, flood, size in ("scores", ["eve"] * 3600, 200), ("leaders", ["eve", "max", "max", "eve"] * 1000, 0):
+            self.found(name, history_bytes=400_000)
+            self.submit(["early"])
+            (early,) = eventually(lambda: self.scores("early"))
+            self.submit([*flood, "late"], size)
+            eventually(lambda: self.scores("late") and self.trimmed() and self.size() <= 400_000)
+            self.assertEqual(self.scores("early"), [early])
+            self.assertNotIn("code", self.ask(f"PUT /v1/leaderboards/xp/strikes/{early['id']}?user=early"))
 
     def test_an_erasure_frees_history_that_was_measured(self) -> None:
         self.found("erasure")

@@ -82,10 +82,17 @@ class RateShares(unittest.TestCase):
     def test_light_readers_pass_when_scores_have_drained_the_pool(self) -> None:
         for name, settings in ("reserve", {}), ("reserve-own", {"user_rate": RATE}):
             self.open_game(name, {"rate": RATE}, **settings)
-            self.assertEqual({self.submit(f"fresh-{each}", 25, f"198.51.100.{each}") for each in range(20)}, {200})
+            self.assertEqual({self.submit(f"fresh-{each}", 3, f"198.51.100.{each}") for each in range(167)}, {200})
             self.assertIn(self.flood(self.token("vandal")), range(90, 100))
             self.assertEqual({self.send(self.token(f"pupil-{each}"), address="192.0.2.30") for each in range(30)}, {200})
             self.assertIn('"project";r=0;', self.headers["RateLimit"])
+
+    def test_a_backlog_passes_during_a_flood_but_twenty_make_no_surge(self) -> None:
+        self.open_game("backlog", {"rate": RATE})
+        self.assertEqual({self.submit(f"fresh-{each}", 3, f"198.51.100.{each}") for each in range(60)}, {200})
+        self.assertEqual([self.submit(f"back-{each}", 100, f"203.0.113.{each}") for each in range(20)], [200] + [429] * 19)
+        self.assertIn("Retry-After", self.headers)
+        self.assertEqual(self.submit("back-19", address="203.0.113.19"), 200)
 
     def test_the_networks_of_one_site_share_a_limit_of_new_guests(self) -> None:
         self.open_game("site", {"rate": RATE}, sessions={"guest_rate": RATE | {"burst": 1}})

@@ -39,7 +39,9 @@ class StorageShares(NodeTest):
         kind, text = ("application/x-ndjson", body) if isinstance(body, str) else (JSON, None if body is None else json.dumps(body))
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port, PATIENCE, (f"127.0.0.{host}", 0))) as connection:
             connection.request(method, f"/v1{path}", text, {"Authorization": f"Bearer {key}", "Content-Type": kind})
-            return dict(json.loads(connection.getresponse().read() or "{}"))
+            response = connection.getresponse()
+            self.retry_after = response.headers["Retry-After"]
+            return dict(json.loads(response.read() or "{}"))
 
     def act(self, host: int, user: str, request: str, body: object = None) -> Document:
         return self.send(host, token(user, project=self.project), request, body)
@@ -70,7 +72,8 @@ class StorageShares(NodeTest):
         self.assertEqual(self.flood(1, "first", range(300)), 250)
         for host in range(2, 21):
             self.assertEqual([self.flood(host, f"v{host}-{n}", (f"{host}-{n}-{t}" for t in range(14))) for n in range(3)], [12, 12, 1])
-        self.assertEqual(self.until_refused(lambda n: self.play(CLASSROOM, lap(f"p{n}", f"new-{n}")), "limit_reached", "one address"), 25)
+        self.assertEqual(self.until_refused(lambda n: self.play(CLASSROOM, lap(f"p{n}", f"new-{n}")), "plan_limit", "one address"), 25)
+        self.assertEqual(self.retry_after, "600")
         self.assertNotIn("code", self.play(1, lap("classmate", "coast")))
         self.assertNotIn("code", self.play(1, lap("first", "coast")))
 

@@ -51,6 +51,20 @@ struct RestoreMemoTests {
         #expect(list.hasGap(from: times[6]) && !list.hasGap(from: times[7]))
     }
 
+    @Test("A long list of erasures is billed, but takes no room from scores")
+    func billedList() throws {
+        let shard = Shard(id: ShardID(0))
+        for number in 0..<9000 {
+            var record = shard.makeRecord(at: Examples.start)
+            try shard.erasureLog.listErasure(of: Array("\(number)".utf8), .complete, in: "p", into: &record)
+        }
+        #expect(shard.usage(of: "p").holdings.storedBytes > 100_000)
+        #expect(shard.usageOfAll.first?.usage == shard.usage(of: "p"))
+        #expect(shard.account(of: "p").charged.storedBytes == 0)
+        let last = shard.erasureLog.lastErasures(of: "p")
+        #expect(last.entries.count == ErasureList.pageCountMax && last.next == 9000)
+    }
+
     @Test("Beyond the limit of tombstones, commitments are unknown rather than absent")
     func overflow() throws {
         let shard = Shard(id: ShardID(0))

@@ -10,10 +10,10 @@ BOUNDED_TABLES = {
 ALLOWANCES = {
     r"(delete|purge)Leaderboard|top.*": (400, "KnownBoards has 1,024 slots, and FeedBoards forgets beyond 4,096 leaderboards."),
     r"(start|drop|adopt|undo)Replay|.* do=replay": (1000, "Each draft is a leaderboard. FeedBoards forgets beyond 512 definitions."),
-    r"eraseUser.*|.* do=forget": (300, "A project's list of erasures has at most a million entries. Erasures are never refused."),
+    r"eraseUser.*|.* do=forget": (300, "A project's list of erasures is billed beyond 64 KiB. Erasures are never refused."),
     r"redis .* on a key|(removeEntry|eraseUser) with track.*": (200, "FeedBoards forgets beyond 4,096 leaderboards."),
     r"redis .* on (new keys|keys that stay)": (400, "KeyCache has a fixed size."),
-    r"(createSession|linkAccount|signOutDevice|moderateSource|eraseUser).*": (600, "AccountCache has 65,536 entries."),
+    r"(createSession|linkAccount|signOutDevice|moderateSource|eraseUser).*": (600, "AccountCache has 48,000 entries."),
     r"(setName|resetName|createTransferCode|r\w+DeviceKey|(un)?blockUser|eraseUser).*|.* do=(rotate|block)": (
         128, "RenameJournal has 4,096 steps."),
     r"redis (eval|eval_ro|script\|load)": (2000, "Each of 32 idle interpreters keeps up to 4 MiB of compiled code."),

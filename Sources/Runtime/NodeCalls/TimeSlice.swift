@@ -1,7 +1,9 @@
 /// The time that bulk work may use before its event loop serves other requests (docs/internals/request-paths.md).
 ///
-/// It is measured rather than estimated, because a command can take 0.3 µs or 30. Used on one event loop.
-package final class TimeSlice {
+/// It is measured rather than estimated, because a command can take 0.3 µs or 30.
+///
+/// Used on one event loop only, hence `@unchecked Sendable`.
+package final class TimeSlice: @unchecked Sendable {
     /// Cheaper work isn't worth reading the clock for.
     package static var costMin: Int { 32 }
 

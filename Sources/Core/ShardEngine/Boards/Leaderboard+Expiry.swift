@@ -137,8 +137,9 @@ extension Leaderboard {
         func isGone(_ day: UInt16) -> Bool { Timestamp(day: max(Int(day), exchangeDay) + 1) <= oldest }
         guard isGone(members.firstDepartureDay) else { return }
         var firstDay = UInt16.max
+        let ranking = allTime.ranking
         for member in 0..<UInt32(members.table.slotCapacity)
-        where members.table.contains(member) && allTime.slot(of: member) == nil && members.days[Int(member)] > 0 {
+        where !ranking.forest.contains(member) && members.table.contains(member) && members.days[Int(member)] > 0 {
             guard isGone(members.days[Int(member)]) else {
                 firstDay = min(firstDay, members.days[Int(member)])
                 continue

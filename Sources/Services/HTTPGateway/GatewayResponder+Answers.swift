@@ -166,6 +166,7 @@ extension Problem {
 
 extension HTTPField.Name {
     static let idempotencyKey = Self("Idempotency-Key")!
+    static let prefer = Self("Prefer")!
     static let idempotencyAge = Self("Idempotency-Age")!
     static let idempotencyReplayed = Self("Idempotency-Replayed")!
     /// The greatest age that an answer can have, in milliseconds.

@@ -1,7 +1,9 @@
 import Leaderboards
 
 /// Which column is what, for one leaderboard. The options decide first, then the leaderboard's names, then usual names.
-package struct ColumnMap {
+///
+/// A class, so that a row needn't copy it.
+package final class ColumnMap: Sendable {
     package enum Role: String {
         case user, score, at
     }

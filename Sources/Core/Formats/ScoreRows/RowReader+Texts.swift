@@ -6,14 +6,14 @@ extension RowReader {
 
     func user(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) -> String {
         let cell = row[cell: map.user]
-        let (name, bytes) = (cell.text, Array(cell.text.utf8))
+        let name = cell.text
         if name.isEmpty {
             throw ImportProblem("The row has no user.", inUpload: "user: The field is required.", code: .missingField)
         }
-        guard
-            bytes.contains(UserName.substitute)
-                ? UserName.decoded(bytes) != nil : bytes.withUnsafeBytes(UserName.isEnterable)
-        else {
+        let isValid = name.scanned {
+            UserName.isEnterable($0) || $0.contains(UserName.substitute) && UserName.decoded(Array($0)) != nil
+        }
+        guard isValid else {
             throw ImportProblem(
                 "The user \(quoted(name)) isn't 1 to 255 bytes without control characters.", code: .invalidName)
         }
@@ -33,7 +33,7 @@ extension RowReader {
         if case .serial(let digits, _) = user, digits.utf8.count > 15 { return "rounded number" }
         // An export has its users as they are, unless a spreadsheet has saved it again: 7.65612E+16.
         if isExport, !user.text.utf8.contains(where: ".,".utf8.contains) { return nil }
-        if user.text.hasPrefix("#"), Self.formulaErrors.contains(user.text) { return "error" }
+        if user.text.utf8.first == UInt8(ascii: "#"), Self.formulaErrors.contains(user.text) { return "error" }
         guard user.text.utf8.first?.isDigit == true, user.text.utf8.contains(UInt8(ascii: "+")) else { return nil }
         // Spreadsheets show up to 11 digits in full.
         return ClientNumber.decimal(user.text.replacing(",", with: "."), in: 1e11...) != nil ? "rounded number" : nil

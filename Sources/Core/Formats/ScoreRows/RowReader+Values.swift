@@ -36,11 +36,12 @@ extension RowReader {
 
     func time(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) -> Timestamp? {
         guard let index = map.time, row.text(at: index) != nil else { return nil }
-        let readings = (dateOrder.map { [$0] } ?? DateOrder.allCases).compactMap { times.read(row[index], $0) }
-        guard let time = readings.first else {
+        var (first, second) = times.readings(of: row[index])
+        if first != second, let dateOrder { if dateOrder == .dayFirst { second = nil } else { first = nil } }
+        guard let time = first ?? second else {
             throw ImportProblem("\(place(row, index)) isn't a time such as 2026-11-23 19:59.", code: .invalidTime)
         }
-        guard time == readings.last else {
+        guard time == second ?? time else {
             throw ImportProblem.chooseOrder.prefixed("\(place(row, index)) can mean two things. ")
         }
         return time
@@ -88,7 +89,7 @@ extension RowReader {
     }
 
     private func mark(for cell: Cell) -> DecimalMark? {
-        guard options.decimalMark == nil, prefersPoints, !cell.text.utf8.contains(UInt8(ascii: ",")) else {
+        guard options.decimalMark == nil, prefersPoints, !cell.text.scanned({ $0.has(",") }) else {
             return decimalMark
         }
         if !findings.marks.contains(.comma) || options.channel == .upload { return .point }

@@ -15,6 +15,8 @@ package struct RowReader {
     /// For leaderboards that aren't known.
     private let usualMap: Result<ColumnMap, ImportProblem>
     private var maps: [String: Result<ColumnMap, ImportProblem>] = [:]
+    /// The next row usually has the same leaderboard.
+    private var last: (id: String, map: ColumnMap)?
     /// The leaderboard that the first row names.
     private var firstBoard: String?
     /// Whether one leaderboard was chosen, and the rows name several.
@@ -34,10 +36,12 @@ package struct RowReader {
 
     package mutating func learn(_ board: BoardShape, of id: String) {
         maps[id] = Self.map(headings, options, for: board)
+        last = nil
     }
 
     /// Keeps only the leaderboards of the options, so that an endless upload takes bounded memory.
     package mutating func forgetBoards() {
+        last = nil
         maps = maps.filter { options.boards[$0.key] != nil }
         findings.timedColumns = findings.timedColumns.filter { options.boards[$0.key] != nil }
     }
@@ -58,9 +62,8 @@ package struct RowReader {
     /// Throws if the row puts the whole file in doubt.
     package mutating func survey(_ row: [Cell]) throws(ImportProblem) {
         let id = options.leaderboard ?? namedBoard(row)
-        guard case .success(let map) = maps[id] ?? usualMap, LeaderboardDefinition.isID(id.utf8), !isFiller(row) else {
-            return
-        }
+        // `read` reports a row without a map.
+        guard !isFiller(row), let map = try? map(of: id) else { return }
         try findings.add(row, of: id, map, times)
     }
 
@@ -68,14 +71,14 @@ package struct RowReader {
     package mutating func read(_ row: [Cell]) throws(ImportProblem) -> ScoreRow? {
         if isFiller(row) { return nil }
         let id = try board(of: row)
-        let map = try (maps[id] ?? usualMap).get()
+        let map = try map(of: id)
         try checkCells(row, map)
         var score = ScoreRow(leaderboard: id, user: try user(row, map))
         try readScores(row, map, into: &score)
         score.at = try time(row, map)
         score.name = row.text(at: map.name)
-        score.metadata = try metadata(row, map)
-        score.dimensions = try dimensions(row, map)
+        if map.metadata != nil || map.name != nil || !map.extras.isEmpty { score.metadata = try metadata(row, map) }
+        if !map.dimensions.isEmpty { score.dimensions = try dimensions(row, map) }
         score.operator = try self.operator(row, map)
         return score
     }
@@ -104,14 +107,23 @@ package struct RowReader {
 
     private mutating func board(of row: [Cell]) throws(ImportProblem) -> String {
         let named = namedBoard(row)
-        firstBoard = firstBoard ?? named
+        if firstBoard == nil { firstBoard = named }
         if options.leaderboard != nil, named != firstBoard {
             mixesBoards = true
             throw ImportProblem(
                 "It is of another leaderboard, \(quoted(named)). Without --leaderboard, each keeps its name.")
         }
-        let id = options.leaderboard ?? named
-        if LeaderboardDefinition.isID(id.utf8) { return id }
+        return options.leaderboard ?? named
+    }
+
+    private mutating func map(of id: String) throws(ImportProblem) -> ColumnMap {
+        // `==` also takes the Kelvin sign for a K.
+        if let last, last.id == id, last.id.utf8.count == id.utf8.count { return last.map }
+        if LeaderboardDefinition.isID(id.utf8) {
+            let map = try (maps[id] ?? usualMap).get()
+            last = (id, map)
+            return map
+        }
         let cause = "\(quoted(id)) isn't 1 to 128 of A-Z a-z 0-9 _ - . : as a leaderboard's id must be."
         throw ImportProblem(
             cause + " Give one with --leaderboard.",

@@ -19,6 +19,11 @@ package struct ScoreRow: Sendable {
     /// A line of an upload, without the line feed.
     package var json: [UInt8] {
         var writer = JSONWriter()
+        write(to: &writer)
+        return Array(writer.written)
+    }
+
+    package func write(to writer: inout JSONWriter) {
         writer.object { writer in
             writer.member("leaderboard", leaderboard)
             writer.member("user", user)
@@ -37,6 +42,5 @@ package struct ScoreRow: Sendable {
             }
             if let name = self.operator { writer.member("operator", name) }
         }
-        return Array(writer.written)
     }
 }

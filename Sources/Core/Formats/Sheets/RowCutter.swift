@@ -12,6 +12,11 @@ package struct RowCutter {
 
     /// The end of the current row; nil if it hasn't arrived.
     package mutating func end(in bytes: UnsafeRawBufferPointer) -> Int? {
+        let first = bytes.count(before: Unicode.Scalar(end))
+        if !isInQuotes, first < bytes.count, !bytes.part(0..<first).has("\"") {
+            isAtCell = true
+            return first
+        }
         for (index, byte) in bytes.enumerated() {
             if isInQuotes {
                 // A quote inside the text is doubled, which closes and reopens it.
@@ -33,62 +38,49 @@ package struct RowCutter {
 }
 
 /// A row's cells, without their quotes.
-package struct Cells {
+package enum Cells {
     /// The separators that programs use when they save a table, mostly by the settings of the country.
     package static let separators = Array(",;\t|".utf8)
 
-    package struct Cell {
-        package var text: [UInt8]
-        var isQuoted = false
+    package static func forEach(in row: UnsafeRawBufferPointer, separator: UInt8, _ body: (String) -> Void) {
+        let hasQuotes = row.has("\"")
+        var start = 0
+        while start <= row.count {
+            let rest = row.part(from: start)
+            let plain = rest.part(0..<rest.count(before: Unicode.Scalar(separator)))
+            let quoted = hasQuotes ? quotedCell(in: rest, separator: separator) : nil
+            body(quoted?.text ?? trimmed(plain))
+            start += (quoted?.end ?? plain.count) + 1
+        }
     }
 
-    package private(set) var cells: [Cell] = []
-
-    package init(_ row: UnsafeRawBufferPointer, separator: UInt8) {
-        var cell = Cell(text: [])
-        cells.reserveCapacity(8)
-        var isInQuotes = false
-        var (index, start) = (0, 0)
-        while index < row.count {
-            let byte = row[index]
-            index += 1
-            if isInQuotes {
-                if byte != UInt8(ascii: "\"") {
-                    cell.text.append(byte)
-                } else if index < row.count, row[index] == byte {
-                    cell.text.append(byte)
-                    index += 1
-                } else {
-                    isInQuotes = false
-                }
-            } else if byte == separator {
-                append(cell)
-                (cell, start) = (Cell(text: []), index)
-            } else if byte == UInt8(ascii: "\""), !cell.isQuoted,
-                cell.text.reversed().allSatisfy({ $0 == UInt8(ascii: " ") })
-            {
-                cell = Cell(text: [], isQuoted: true)
-                isInQuotes = true
-            } else if !cell.isQuoted {
-                let first = index - 1
-                while index < row.count, row[index] != separator, row[index] != UInt8(ascii: "\"") { index += 1 }
-                cell.text.append(contentsOf: UnsafeRawBufferPointer(rebasing: row[first..<index]))
-            } else if byte > 0x20 {
-                // The quotes were part of the text: `"Ace" de la Cruz`.
-                cell = Cell(text: Array(row[start..<index]))
-            }
+    /// The first cell, if it begins with a quote.
+    private static func quotedCell(in row: UnsafeRawBufferPointer, separator: UInt8) -> (text: String, end: Int)? {
+        let quote = UInt8(ascii: "\"")
+        guard let opening = row.firstIndex(where: { $0 != UInt8(ascii: " ") }), row[opening] == quote else {
+            return nil
         }
-        append(cell)
+        var (text, index) = ([UInt8](), opening + 1)
+        while true {
+            let closing = index + row.part(from: index).count(before: "\"")
+            text += row.part(index..<closing)
+            index = min(closing + 1, row.count)
+            guard index < row.count, row[index] == quote else { break }
+            text.append(quote)
+            index += 1
+        }
+        let end = index + row.part(from: index).count(before: Unicode.Scalar(separator))
+        // The quotes were part of the text: `"Ace" de la Cruz`.
+        if row[index..<end].contains(where: { $0 > 0x20 }) { return (trimmed(row.part(0..<end)), end) }
+        return (String(decoding: text, as: UTF8.self), end)
     }
 
     /// Removes the spaces around a text without quotes.
-    private mutating func append(_ cell: Cell) {
-        var cell = cell
-        if !cell.isQuoted, let first = cell.text.first, min(first, cell.text[cell.text.count - 1]) <= 0x20 {
-            while let last = cell.text.last, last <= 0x20 { cell.text.removeLast() }
-            // 0x1A escapes a byte of a member that isn't UTF-8.
-            cell.text.removeFirst(cell.text.prefix { $0 <= 0x20 && $0 != 0x1A }.count)
-        }
-        cells.append(cell)
+    private static func trimmed(_ text: UnsafeRawBufferPointer) -> String {
+        var (start, end) = (0, text.count)
+        while end > 0, text[end - 1] <= 0x20 { end -= 1 }
+        // 0x1A escapes a byte of a member that isn't UTF-8.
+        while start < end, text[start] <= 0x20, text[start] != 0x1A { start += 1 }
+        return String(decoding: text.part(start..<end), as: UTF8.self)
     }
 }

@@ -83,10 +83,10 @@ struct AdminClient {
     }
 
     /// Posts JSON as it is, and returns the bytes of the response.
-    func post(_ body: [UInt8], to path: String, requestKey: String? = nil) async throws -> [UInt8] {
+    func post(_ body: [UInt8], to path: String, headers: [(String, String)] = []) async throws -> [UInt8] {
         var request = request(.post, root + path, within: 120)
         request.headers.append(("Content-Type", "application/json"))
-        if let requestKey { request.headers.append(("Idempotency-Key", requestKey)) }
+        for header in headers { request.headers.append(header) }
         request.body = body
         return Array(try await answer(to: request).1)
     }

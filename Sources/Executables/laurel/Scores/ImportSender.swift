@@ -11,7 +11,8 @@ struct ImportSender {
     func sendScores(key: String) async throws {
         try await send(prepared.scores) { lines, part in
             let response = try await client.post(
-                lines.updates, to: "scores/update", requestKey: "\(key)-\(part)-\(lines.startIndex)")
+                lines.updates, to: "scores/update",
+                headers: [("Idempotency-Key", "\(key)-\(part)-\(lines.startIndex)"), ("Prefer", "laurel-brief")])
             try prepared.ledger.settle(lines, response)
         }
     }

@@ -66,12 +66,6 @@ extension StaticString {
 extension UnsafeRawBufferPointer {
     var text: String { String(decoding: self, as: UTF8.self) }
 
-    @inline(__always)
-    func part(_ range: Range<Int>) -> UnsafeRawBufferPointer { UnsafeRawBufferPointer(rebasing: self[range]) }
-
-    @inline(__always)
-    func part(from offset: Int) -> UnsafeRawBufferPointer { part(offset..<count) }
-
     /// The offset of the first such byte, or `count`.
     @inline(__always)
     func offset(of character: Unicode.Scalar) -> Int {

@@ -31,6 +31,7 @@ enum KnownField: UInt8 {
         case 15 where name.matches("idempotency-key"): self = .idempotencyKey
         case 15 where name.matches("accept-encoding"): self = .acceptEncoding
         case 15 where name.matches("x-forwarded-for"): self = .forwardedFor
+        case 6 where name.matches("prefer"): self = .general
         case 15 where name.matches("idempotency-age"): self = .general
         case 16 where name.matches("laurel-signature"): self = .signature
         case 16 where name.matches("content-encoding"): self = .general

@@ -19,6 +19,7 @@ extension GatewayResponder {
         // Only now, or a slow client would look like a queue.
         guard let ticket = inquiry.context.ticket ?? shedder.admit(inquiry.caller) else { throw Problem.overload }
         var updates = try await admittedUpdates(in: body, key, inquiry)
+        updates.wantsBriefResults = inquiry.request.headers.value(of: .prefer) == "laurel-brief"
         if let age { try await refuseForgotten(&updates, age: age, project: inquiry.project) }
         let answers = updates.batch.count == 0 ? [] : try await submit(updates.batch, by: inquiry.caller)
         let response = try answer(answers, to: updates)
@@ -111,7 +112,10 @@ extension GatewayResponder {
             // Consecutive scores of one leaderboard are reported together.
             let id = batch.text(batch.submissions[first].leaderboard)
             var end = first + 1
-            while end < answers.count, batch.text(batch.submissions[end].leaderboard) == id { end += 1 }
+            while end < answers.count,
+                batch.submissions[end].leaderboard == batch.submissions[first].leaderboard
+                    || batch.text(batch.submissions[end].leaderboard) == id
+            { end += 1 }
             gatekeeper.scores.add(
                 (first..<end).compactMap(score),
                 to: ScoredLeaderboard(
@@ -156,6 +160,8 @@ struct Updates {
     var isList = false
     /// Their request key was made of the signature, so a second request with it is a replay attack and not a retry.
     var areKnownBySignature = false
+    /// The results of a list leave out users, scores and all-time ranks.
+    var wantsBriefResults = false
     /// The elements that aren't in the batch, in the order of the list.
     private(set) var failures: [(index: Int, problem: Problem)] = []
 
@@ -200,6 +206,7 @@ struct Updates {
     ) throws(JSONError) {
         batch.bytes.reserveCapacity(scanner.bytes.count)
         batch.submissions.reserveCapacity(min(countMax, scanner.bytes.count / 64))
+        let stem = requestKey.map { Array($0.utf8) + [UInt8(ascii: "/")] }
         var index = 0
         var isFirst = true
         do {
@@ -214,7 +221,7 @@ struct Updates {
             let start = scanner
             do {
                 var submission = try reader.read(&scanner, into: &batch)
-                if let requestKey { submission.requestKey = batch.appendText("\(requestKey)/\(index)") }
+                if let stem { submission.requestKey = batch.appendKey(stem, index) }
                 batch.submissions.append(submission)
             } catch {
                 // The next element begins after this one, whatever was wrong with it, as long as it is JSON.
@@ -267,7 +274,7 @@ struct Updates {
 
     /// The answer to a list: a result for each element, in the same order.
     func results(_ answers: [SubmissionAnswer]) -> JSONWriter {
-        var writer = JSONWriter(capacity: 256 * (answers.count + failures.count) + 64)
+        var writer = JSONWriter(capacity: (wantsBriefResults ? 32 : 256) * (answers.count + failures.count) + 64)
         writer.object {
             $0.name("results")
             var failures = failures[...]
@@ -280,6 +287,7 @@ struct Updates {
                 }
                 let (answer, submission) = (answers[answered], batch.submissions[answered])
                 switch answer.result(of: submission, isKnownBySignature: areKnownBySignature) {
+                case .success(let outcome) where wantsBriefResults: writer.brief(outcome, answer.nameFailure)
                 case .success(let outcome):
                     writer.outcome(outcome, of: submission, in: batch, at: answer.position, answer.nameFailure)
                 case .failure(let problem): writer.problemElement(problem)
@@ -292,6 +300,13 @@ struct Updates {
 }
 
 extension SubmissionBatch {
+    fileprivate mutating func appendKey(_ stem: [UInt8], _ index: Int) -> Submission.Slice {
+        let start = bytes.count
+        stem.withUnsafeBytes { bytes += $0 }
+        String(index).scanned { bytes += $0 }
+        return Submission.Slice(offset: start, count: bytes.count - start)
+    }
+
     mutating func appendText(_ text: String) -> Submission.Slice {
         let slice = Submission.Slice(offset: bytes.count, count: text.utf8.count)
         bytes.append(contentsOf: text.utf8)

@@ -24,6 +24,16 @@ extension JSONWriter {
         }
     }
 
+    /// What an import needs of it.
+    mutating func brief(_ outcome: SubmissionOutcome, _ nameFailure: SubmissionAnswer.NameFailure?) {
+        object {
+            $0.member("accepted", outcome.isAccepted)
+            if !outcome.windows.isEmpty { $0.array("windows", outcome.windows) { $0.window($1) } }
+            if outcome.isReplay { $0.member("replayed", true) }
+            if let nameFailure { $0.member("name_error", nameFailure.rawValue) }
+        }
+    }
+
     @inline(__always)
     mutating func members(of outcome: SubmissionOutcome) {
         member("accepted", outcome.isAccepted)

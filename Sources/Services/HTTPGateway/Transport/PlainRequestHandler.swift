@@ -1,5 +1,6 @@
 import Admission
 import AsyncIO
+import Formats
 import HTTPServing
 import NIOCore
 import NodeCalls

@@ -141,9 +141,10 @@ struct Table {
 
     /// The cells of a row, without the empty ones at its end.
     private static func texts(_ row: [UInt8], _ separator: UInt8) -> [String] {
-        var cells = row.withUnsafeBytes { Cells($0, separator: separator).cells }
-        while cells.last?.text.isEmpty == true { cells.removeLast() }
-        return cells.map { String(decoding: $0.text, as: UTF8.self) }
+        var texts: [String] = []
+        row.withUnsafeBytes { Cells.forEach(in: $0, separator: separator) { texts.append($0) } }
+        while texts.last?.isEmpty == true { texts.removeLast() }
+        return texts
     }
 
     private static func encodingError(_ row: [UInt8]) -> JSONError? {

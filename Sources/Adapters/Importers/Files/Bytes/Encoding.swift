@@ -14,7 +14,7 @@ extension ByteStream {
             let (count, output) = input.withUnsafeBytes { converter?.convert($0) ?? validPrefix(of: $0) }
             guard count > 0 else { throw invalid(line: line, converter?.encoding) }
             consume(count)
-            line += output.count { $0 == 10 }
+            line += output.withUnsafeBytes { Int($0.reduce(UInt32(0)) { $0 &+ ($1 == 10 ? 1 : 0) }) }
             return output
         }
         if try text.peek(3) == [0xEF, 0xBB, 0xBF] { text.consume(3) }
@@ -30,7 +30,7 @@ private func invalid(line: Int, _ encoding: String?) -> ImportProblem {
 }
 
 private func validPrefix(of bytes: UnsafeRawBufferPointer) -> (readCount: Int, text: [UInt8]) {
-    var count = 0
+    var count = bytes.reduce(0, |) < 0x80 ? bytes.count : 0
     while count < bytes.count, let length = bytes[count] < 0x80 ? 1 : utf8Length(bytes, at: count) { count += length }
     return (count, Array(UnsafeRawBufferPointer(rebasing: bytes[..<count])))
 }

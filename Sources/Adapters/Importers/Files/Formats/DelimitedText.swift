@@ -15,11 +15,11 @@ struct DelimitedText: ScoreSource {
 
     init(_ open: @escaping () throws -> ByteStream, _ options: ImportOptions) throws {
         self.open = open
-        var (header, chosen) = (header, separator)
+        var (header, chosen, cells) = (header, separator, [Cell]())
         try forEachLine { number, line in
-            for separator in Cells.separators
-            where try header.consider(Self.cells(line, number, separator), at: number, options) {
-                chosen = separator
+            for separator in Cells.separators {
+                try Self.read(line, number, separator, into: &cells)
+                if header.consider(cells, at: number, options) { chosen = separator }
             }
             return header.isOpen
         }
@@ -27,9 +27,10 @@ struct DelimitedText: ScoreSource {
     }
 
     func forEachRow(_ body: (Int, [Cell]) throws -> Void) throws {
+        var cells: [Cell] = []
         try forEachLine { number, line in
             guard number > header.number else { return true }
-            let cells = try Self.cells(line, number, separator)
+            try Self.read(line, number, separator, into: &cells)
             if swallowsRows(line, cells) {
                 throw ImportProblem(
                     "Row \(number) has a quote that joins the next rows into one cell. Remove it, or write it as \"\"\"\"."
@@ -68,7 +69,7 @@ struct DelimitedText: ScoreSource {
     /// does, or is in a tab-separated file, which many programs write without quoting.
     private func swallowsRows(_ row: UnsafeRawBufferPointer, _ cells: [Cell]) -> Bool {
         func isBreak(_ byte: UInt8) -> Bool { byte == 10 || byte == 13 }
-        guard row.dropLast().contains(where: isBreak) else { return false }
+        guard min(row.count(before: "\n"), row.count(before: "\r")) < row.count - 1 else { return false }
         let lines = row.split(whereSeparator: isBreak)
         guard lines.count > 1, lines.allSatisfy({ line in line.count { $0 == separator } == names.count - 1 }) else {
             return false
@@ -76,9 +77,14 @@ struct DelimitedText: ScoreSource {
         return separator == 9 || cells.compactMap(\.text.utf8.first).contains { $0 == separator || isBreak($0) }
     }
 
-    private static func cells(_ line: UnsafeRawBufferPointer, _ number: Int, _ separator: UInt8) throws -> [Cell] {
-        let cells = Cells(line, separator: separator).cells
+    private static func read(
+        _ line: UnsafeRawBufferPointer, _ number: Int, _ separator: UInt8, into cells: inout [Cell]
+    ) throws {
+        let hasApostrophes = line.has("'")
+        cells.removeAll(keepingCapacity: true)
+        Cells.forEach(in: line, separator: separator) {
+            cells.append(.text(hasApostrophes ? TableCell.original($0) : $0))
+        }
         guard cells.count <= FileLimits.columnCountMax else { throw FileLimits.tooWide(row: number) }
-        return cells.map { .text(TableCell.original(String(decoding: $0.text, as: UTF8.self))) }
     }
 }

@@ -30,14 +30,15 @@ struct BatchResult {
         var (isFirst, isLate) = (true, false)
         try scanner.beginObject()
         while let name = try scanner.nextName(&isFirst) {
-            switch name.string {
-            case "accepted": if try scanner.isTrue() { isAccepted = true }
-            case "replayed": isReplay = try scanner.isTrue()
-            case "late": isLate = try scanner.isTrue()
-            case "code": code = try scanner.string().string
-            case "status": if case .integer(let status) = try scanner.number() { isTransient = status >= 500 }
-            case "detail": reason = Self.withoutIndex(try scanner.string().string)
-            case "windows":
+            switch name {
+            case _ where name.equals("accepted"): if try scanner.isTrue() { isAccepted = true }
+            case _ where name.equals("replayed"): isReplay = try scanner.isTrue()
+            case _ where name.equals("late"): isLate = try scanner.isTrue()
+            case _ where name.equals("code"): code = try scanner.string().string
+            case _ where name.equals("status"):
+                if case .integer(let status) = try scanner.number() { isTransient = status >= 500 }
+            case _ where name.equals("detail"): reason = Self.withoutIndex(try scanner.string().string)
+            case _ where name.equals("windows"):
                 var isFirstWindow = true
                 try scanner.beginArray()
                 while try scanner.nextElement(&isFirstWindow) { try read(&scanner) }

@@ -3,7 +3,7 @@ import Formats
 /// Accounts for the rows of an import. Invariant: each row that was read or sent is counted under exactly one outcome.
 package final class ImportLedger {
     /// A row with several lines has the greatest of their outcomes.
-    package enum Outcome: Hashable, Comparable {
+    package enum Outcome: Int, CaseIterable {
         case importedBefore, unchanged, entered, merged, late, refused
     }
 
@@ -14,7 +14,7 @@ package final class ImportLedger {
 
     private static let exampleCountMax = 10
 
-    private var counts: [Outcome: Int] = [:]
+    private var counts = Outcome.allCases.map { _ in 0 }
     private var last: (row: Int, outcome: Outcome)?
     private var examples: [Outcome: [String]] = [:]
     /// The reason for each refused row. Nil unless they are to be written to a file.
@@ -25,7 +25,7 @@ package final class ImportLedger {
 
     package init(keepsRefusals: Bool) { refusals = keepsRefusals ? [:] : nil }
 
-    package subscript(outcome: Outcome) -> Int { counts[outcome] ?? 0 }
+    package subscript(outcome: Outcome) -> Int { counts[outcome.rawValue] }
 
     package var summary: String {
         let rare = [(Outcome.merged, "merged"), (.late, "late")].filter { self[$0.0] > 0 }
@@ -68,11 +68,11 @@ package final class ImportLedger {
 
     func count(_ row: Int, as outcome: Outcome, _ reason: String? = nil) {
         if let last, last.row == row {
-            guard outcome > last.outcome else { return }
-            counts[last.outcome, default: 0] -= 1
+            guard outcome.rawValue > last.outcome.rawValue else { return }
+            counts[last.outcome.rawValue] -= 1
         }
         last = (row, outcome)
-        counts[outcome, default: 0] += 1
+        counts[outcome.rawValue] += 1
         guard let reason else { return }
         if outcome == .refused { refusals?[row] = reason }
         if examples[outcome, default: []].count < Self.exampleCountMax {

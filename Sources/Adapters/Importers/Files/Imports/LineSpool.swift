@@ -1,23 +1,28 @@
+import Formats
 import Foundation
+import ShardModel
 
 /// A JSON object that an import sends for a row of its source.
 package struct ImportLine: Sendable {
     let row: Int
     /// An earlier row has the same user and leaderboard.
-    var isMerged = false
-    let json: [UInt8]
+    let isMerged: Bool
+    let json: ArraySlice<UInt8>
 }
 
 /// Lines that wait in a temporary file, in parts that fit into one request.
 ///
 /// A line is stored as `ROW`, then `+` if it is merged or else a space, its JSON and a line feed.
 package final class LineSpool {
+    // A score's idempotency key has its part and its place there. So these limits and a line's length must not change.
     private static let lineCountMax = 1000
     private static let byteCountMax = 512 << 10
 
     private let file: UnsafeMutablePointer<FILE>
-    private var parts: [(offset: Int, byteCount: Int, lineCount: Int)] = []
-    private var byteCount = 0
+    private var parts: [Range<Int>] = []
+    /// The part that is being filled.
+    private var open = ByteWriter()
+    private var openLineCount = 0
     /// Whether the last line is read first.
     var isReversed = false
 
@@ -30,32 +35,43 @@ package final class LineSpool {
 
     package var partCount: Int { parts.count }
 
-    func append(_ line: ImportLine) {
-        if parts.last.map({ $0.lineCount == Self.lineCountMax || $0.byteCount >= Self.byteCountMax }) ?? true {
-            parts.append((byteCount, 0, 0))
-        }
-        let bytes = Array("\(line.row)\(line.isMerged ? "+" : " ")".utf8) + line.json + [10]
-        fwrite(bytes, 1, bytes.count, file)
-        byteCount += bytes.count
-        parts[parts.count - 1].byteCount += bytes.count
-        parts[parts.count - 1].lineCount += 1
+    func append(_ json: UnsafeRawBufferPointer, row: Int, isMerged: Bool = false) {
+        String(row).scanned { open.write(bytes: $0) }
+        open.write(UInt8(ascii: isMerged ? "+" : " "))
+        open.write(bytes: json)
+        open.write(UInt8(ascii: "\n"))
+        openLineCount += 1
+        if openLineCount == Self.lineCountMax || open.count >= Self.byteCountMax { closePart() }
+    }
+
+    private func closePart() {
+        let start = parts.last?.upperBound ?? 0
+        _ = open.withBytes { fwrite($0.baseAddress, 1, $0.count, file) }
+        parts.append(start..<start + open.count)
+        open.truncate(to: 0)
+        openLineCount = 0
     }
 
     func finish() throws {
+        if openLineCount > 0 { closePart() }
         guard fflush(file) == 0, ferror(file) == 0 else { throw systemProblem("The temporary file can't be written") }
     }
 
     package func part(_ index: Int) throws -> [ImportLine] {
         let part = parts[isReversed ? parts.count - 1 - index : index]
-        var bytes = [UInt8](repeating: 0, count: part.byteCount)
-        guard pread(fileno(file), &bytes, part.byteCount, part.offset) == part.byteCount else {
+        var bytes = [UInt8](repeating: 0, count: part.count)
+        guard pread(fileno(file), &bytes, part.count, part.lowerBound) == part.count else {
             throw systemProblem("The temporary file can't be read")
         }
-        let lines = bytes.split(separator: 10).map { text in
-            let digits = text.prefix { $0 >= UInt8(ascii: "0") }
-            return ImportLine(
-                row: digits.reduce(0) { $0 * 10 + Int($1 & 15) }, isMerged: text[digits.endIndex] == UInt8(ascii: "+"),
-                json: Array(text.dropFirst(digits.count + 1)))
+        var (lines, index) = ([ImportLine](), 0)
+        lines.reserveCapacity(Self.lineCountMax)
+        while index < bytes.count {
+            var row = 0
+            while bytes[index] >= UInt8(ascii: "0") { (row, index) = (row * 10 + Int(bytes[index] & 15), index + 1) }
+            let end = index + bytes.withUnsafeBytes { $0.part(from: index).count(before: "\n") }
+            lines.append(
+                ImportLine(row: row, isMerged: bytes[index] == UInt8(ascii: "+"), json: bytes[index + 1..<end]))
+            index = end + 1
         }
         return isReversed ? lines.reversed() : lines
     }
@@ -70,10 +86,12 @@ extension ArraySlice<ImportLine> {
 
     private func body(after start: String) -> [UInt8] {
         var bytes = [UInt8](start.utf8)
+        bytes.reserveCapacity(reduce(bytes.count + 2) { $0 + $1.json.count + 1 })
         for index in indices {
             if index != startIndex { bytes.append(UInt8(ascii: ",")) }
             bytes += self[index].json
         }
-        return bytes + "]}".utf8
+        bytes += "]}".utf8
+        return bytes
     }
 }

@@ -4,12 +4,12 @@ import Leaderboards
 
 /// A whole source, checked and turned into submissions before anything is sent.
 package final class PreparedImport {
-    package struct Board {
+    package final class Board {
         package var rowCount = 0
         package var columnCount = 0
         package var dimensions: Set<String> = []
         /// The columns with a fraction, and those with a whole number that a double would round.
-        package var fractions: Set<Int> = []
+        package var fractions: [Int] = []
         package var longIntegers: Set<Int> = []
         /// The columns with a duration such as 1:23.456.
         package var durations: Set<Int> = []
@@ -17,6 +17,8 @@ package final class PreparedImport {
         package var minutes: Set<Int64> = []
         /// The rows' overrides, and nil for rows without one.
         package var operators: Set<String?> = []
+        /// Those of the last row, which the sets have.
+        fileprivate var noted: (operator: String?, minute: Int64?)
     }
 
     /// Bounds memory. Beyond it, the merged rows of further users count as entered or unchanged.
@@ -35,7 +37,9 @@ package final class PreparedImport {
     package let targets: [String: DescribedBoard]
 
     private var hash = SHA256()
-    private var userHashes: Set<Int> = []
+    private var userHashes = HashSet()
+    private var writer = JSONWriter()
+    private var last: (id: String, hasher: Hasher, board: Board)?
 
     package init(
         _ source: any ScoreSource, _ reader: RowReader, targets: [String: DescribedBoard], ledger: ImportLedger
@@ -58,7 +62,7 @@ package final class PreparedImport {
         try names.finish()
         // Among equal scores with the same time, the one that arrives last leads there.
         scores.isReversed = hasEntries && boards.keys.allSatisfy { targets[$0]?.tie == "last" }
-        userHashes = []
+        userHashes = HashSet()
     }
 
     /// The same for the same scores and salt, however the file was saved.
@@ -72,49 +76,81 @@ package final class PreparedImport {
         let further = try targets[entry.leaderboard]?.furtherRuns(of: entry)
         add(entry, number)
         if let further {
-            let line = ImportLine(row: number, json: further.run.json)
-            for _ in 0..<further.count { append(line) }
+            for _ in 0..<further.count { append(further.run, number, isMerged: false) }
         }
         guard reader.isExport, let name = entry.name else { return }
         let player: JSONValue = ["user": .string(entry.user), "name": .string(name)]
-        names.append(ImportLine(row: number, json: Array(player.description.utf8)))
+        player.description.scanned { names.append($0, row: number) }
     }
 
     private func add(_ row: ScoreRow, _ number: Int) {
-        let line = ImportLine(row: number, isMerged: isRepeated(row), json: row.json)
-        if rowCount < 3 { samples.append(("row \(number)", String(decoding: line.json, as: UTF8.self))) }
+        let (seeded, board) = board(row.leaderboard)
+        let userHash = row.user.scanned { bytes in
+            var hasher = seeded
+            hasher.combine(bytes: bytes)
+            return UInt64(truncatingIfNeeded: hasher.finalize())
+        }
+        append(row, number, isMerged: userHashes.insert(userHash, countMax: Self.rememberedCountMax))
+        if rowCount < 3 { samples.append(("row \(number)", writer.text)) }
         rowCount += 1
-        boards[row.leaderboard, default: Board()].note(row)
-        append(line)
+        board.note(row)
     }
 
-    private func append(_ line: ImportLine) {
-        hash.update(line.json)
-        scores.append(line)
+    private func board(_ id: String) -> (Hasher, Board) {
+        if let last, last.id == id { return (last.hasher, last.board) }
+        let board = boards[id] ?? Board()
+        var hasher = Hasher()
+        hasher.combine(id)
+        (boards[id], last) = (board, (id, hasher, board))
+        return (hasher, board)
     }
 
-    private func isRepeated(_ row: ScoreRow) -> Bool {
-        var (hasher, user) = (Hasher(), row.user)
-        hasher.combine(row.leaderboard)
-        user.withUTF8 { hasher.combine(bytes: UnsafeRawBufferPointer($0)) }
-        let hash = hasher.finalize()
-        return userHashes.count < Self.rememberedCountMax
-            ? !userHashes.insert(hash).inserted : userHashes.contains(hash)
+    private func append(_ row: ScoreRow, _ number: Int, isMerged: Bool) {
+        writer.removeAll(keepingAtMost: .max)
+        row.write(to: &writer)
+        hash.update(writer.written)
+        scores.append(writer.written, row: number, isMerged: isMerged)
+    }
+}
+
+/// A set of hashes, with linear probing. `Set` would hash them again, also whenever it grows.
+private struct HashSet {
+    /// 0 if free. Invariant: their number is a power of two, and a quarter are free.
+    private var slots = [UInt64](repeating: 0, count: 1024)
+    private var count = 0
+
+    /// Returns whether the hash was there before.
+    mutating func insert(_ hash: UInt64, countMax: Int) -> Bool {
+        let index = slot(for: max(hash, 1))
+        guard slots[index] == 0, count < countMax else { return slots[index] != 0 }
+        (slots[index], count) = (max(hash, 1), count + 1)
+        guard count > slots.count / 4 * 3 else { return false }
+        let larger = [UInt64](repeating: 0, count: 2 * slots.count)
+        for old in exchange(&slots, with: consume larger) where old != 0 { slots[slot(for: old)] = old }
+        return false
+    }
+
+    private func slot(for hash: UInt64) -> Int {
+        var index = Int(truncatingIfNeeded: hash) & (slots.count - 1)
+        while slots[index] != 0, slots[index] != hash { index = (index + 1) & (slots.count - 1) }
+        return index
     }
 }
 
 extension PreparedImport.Board {
-    fileprivate mutating func note(_ row: ScoreRow) {
+    fileprivate func note(_ row: ScoreRow) {
+        let minute = row.at.map { $0.milliseconds / 60_000 }
+        if rowCount == 0 || row.operator != noted.operator { operators.insert(row.operator) }
+        if let minute, minute != noted.minute, minutes.count < PreparedImport.rememberedCountMax {
+            minutes.insert(minute)
+        }
+        noted = (row.operator, minute)
         rowCount += 1
         columnCount = row.scores.count
-        durations.formUnion(row.durations)
+        if !row.durations.isEmpty { durations.formUnion(row.durations) }
         for dimension in row.dimensions { dimensions.insert(dimension.name) }
-        operators.insert(row.operator)
-        if let at = row.at, minutes.count < PreparedImport.rememberedCountMax {
-            minutes.insert(at.milliseconds / 60_000)
-        }
         for (index, score) in row.scores.enumerated() {
-            if case .decimal = score { fractions.insert(index) }
+            if case .decimal = score, !fractions.contains(index) { fractions.append(index) }
             if case .integer(let whole) = score, whole.magnitude > 1 << 53 { longIntegers.insert(index) }
         }
     }

@@ -3,7 +3,7 @@ import Leaderboards
 /// What the rows of a file show about each other. Its size doesn't depend on the number of rows.
 struct Survey {
     /// The marks and orders that some value can't be read without.
-    private(set) var marks: Set<DecimalMark> = []
+    private(set) var marks: [DecimalMark] = []
     private(set) var orders: Set<DateOrder> = []
     /// Whether some value has two readings.
     private(set) var (hasAmbiguousPoint, hasAmbiguousComma, hasAmbiguousDate) = (false, false, false)
@@ -38,12 +38,13 @@ struct Survey {
             if label != nil { hasLabel = true }
             if let score = point ?? comma { totals.point.add(score, label) }
             if let score = comma ?? point { totals.comma.add(score, label) }
+            guard let rank else { continue }
             // A gap to the winner's time says nothing about the order.
             if row[cell: index].text.hasPrefix("+"), timedColumns[board]?.contains(index) == true { continue }
-            if let rank, let score = marks == [.comma] ? comma : point { addRank(rank, score) }
+            if let score = marks == [.comma] ? comma : point { addRank(rank, score) }
         }
         if let index = map.time, row.text(at: index) != nil {
-            switch (times.read(row[index], .dayFirst), times.read(row[index], .monthFirst)) {
+            switch times.readings(of: row[index]) {
             case (_?, nil): orders.insert(.dayFirst)
             case (nil, _?): orders.insert(.monthFirst)
             case (let first, let second): if first != second { hasAmbiguousDate = true }
@@ -52,7 +53,11 @@ struct Survey {
         if let name = row.text(at: map.operator), SubmissionTerms.Override(rawValue: name.lowercased()) != nil {
             hasOperators = true
         }
-        if paddedUser == nil, user.first?.isWhitespace == true || user.last?.isWhitespace == true { paddedUser = user }
+        if paddedUser == nil, user.scanned({ $0.endOfASCII(lowest: 0x21) < $0.count }),
+            user.first?.isWhitespace == true || user.last?.isWhitespace == true
+        {
+            paddedUser = user
+        }
         if map.hasNamesAsUsers { try addName(user, id: row.text(at: map.possibleID), of: board, map) }
     }
 
@@ -78,9 +83,9 @@ struct Survey {
         if let point, let comma, point != comma {
             if cell.text.utf8.contains(UInt8(ascii: ",")) { hasAmbiguousComma = true } else { hasAmbiguousPoint = true }
         }
-        if point != nil, comma == nil { marks.insert(.point) }
+        if point != nil, comma == nil, !marks.contains(.point) { marks.append(.point) }
         if point == nil, comma != nil {
-            marks.insert(.comma)
+            if !marks.contains(.comma) { marks.append(.comma) }
             if cell.text.utf8.contains(UInt8(ascii: ".")) { groupsWithPoints = true }
         }
         return (point, comma)

@@ -17,9 +17,12 @@ struct Totals {
         case total, average
 
         init?(of user: String) {
-            let word = user.utf8.prefix { $0 != UInt8(ascii: " ") && $0 != UInt8(ascii: ":") }
-            guard word.count <= 11, !word.contains(where: \.isDigit) else { return nil }
-            switch String(decoding: word, as: UTF8.self).lowercased() {
+            let word: String? = user.scanned { bytes in
+                let word = bytes.prefix(12).prefix { $0 != UInt8(ascii: " ") && $0 != UInt8(ascii: ":") }
+                return word.count > 11 || word.contains(where: \.isDigit) ? nil : String(decoding: word, as: UTF8.self)
+            }
+            guard let word else { return nil }
+            switch word.lowercased() {
             case "total", "totals", "subtotal", "sum", "summe", "gesamt", "gesamtsumme": self = .total
             case "grand" where user.lowercased().hasPrefix("grand total"): self = .total
             case "average", "avg", "durchschnitt": self = .average

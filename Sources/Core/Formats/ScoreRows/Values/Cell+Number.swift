@@ -16,9 +16,13 @@ extension Cell {
 extension DecimalMark {
     /// Turns `1.234,5` or `1'234.5` into `1234.5`. Nil unless the thousands are in groups of three.
     fileprivate func plain(_ text: String) -> String? {
-        if text.utf8.allSatisfy({ $0.isDigit || $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: ".") }) {
-            guard self == .comma, let point = text.utf8.lastIndex(of: UInt8(ascii: ".")) else { return text }
-            if text.utf8[point...].count != 4 { return nil }
+        let (isBare, point) = text.scanned { bytes in
+            let isBare = bytes.allSatisfy { $0.isDigit || $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: ".") }
+            return (isBare, bytes.lastIndex(of: UInt8(ascii: ".")))
+        }
+        if isBare {
+            guard case .comma = self, let point else { return text }
+            if text.utf8.count - point != 4 { return nil }
         }
         guard text.utf8.count <= 400 else { return nil }
         var rest = text.unicodeScalars.drop { $0.properties.isWhitespace }

@@ -11,8 +11,29 @@ struct WrittenTime {
         "december",
     ]
 
-    /// Nil if it isn't a time with days and months in this order.
-    func read(_ cell: Cell, _ order: DateOrder) -> Timestamp? {
+    /// Each is nil if the cell isn't a time with days and months in that order.
+    func readings(of cell: Cell) -> (dayFirst: Timestamp?, monthFirst: Timestamp?) {
+        if let time = unambiguous(cell) { return (time, time) }
+        let text = cell.text.lowercased()
+        guard text.utf8.count <= 64 else { return (nil, nil) }
+        let match = text.contains(":") ? text.firstMatch(of: clock) : nil
+        func number(_ digits: Substring?) -> Int { ClientNumber.integer(digits, in: 0...999) ?? 0 }
+        func read(_ order: DateOrder) -> Timestamp? {
+            guard let match else { return date(text[...], order).map { zone.timestamp(ofLocal: CivilTime($0)) } }
+            let hour = match.5.map { number(match.1) % 12 + ($0 == "pm" ? 12 : 0) } ?? number(match.1)
+            guard let day = date(text[..<match.range.lowerBound], order),
+                let minute = TimeOfDay(hour: hour, minute: number(match.2)), number(match.3) < 60
+            else { return nil }
+            let local = CivilTime(day, at: minute)
+            let offset = (number(match.8) * 3600 + number(match.9) * 60) * (match.7 == "-" ? -1 : 1)
+            let start = match.6 == nil && match.7 == nil ? zone.timestamp(ofLocal: local) : local.asUTC
+            return start.advanced(
+                by: .seconds(number(match.3) - offset) + .milliseconds(number(((match.4 ?? "") + "000").prefix(3))))
+        }
+        return (read(.dayFirst), read(.monthFirst))
+    }
+
+    private func unambiguous(_ cell: Cell) -> Timestamp? {
         if case .date(_, let local) = cell { return zone.timestamp(ofLocal: CivilTime(local)) }
         if let time = Timestamp(rfc3339: cell.text) { return time }
         if case .serial(let text, let epoch) = cell, let days = ClientNumber.decimal(text, in: 10_000.0..<100_000.0) {
@@ -24,21 +45,12 @@ struct WrittenTime {
         if let number = ClientNumber.decimal(cell.text, in: 1e8..<1e13) {
             return Timestamp(milliseconds: Int64((number < 1e11 ? number * 1000 : number).rounded()))
         }
-        let text = cell.text.lowercased()
-        guard text.utf8.count <= 64 else { return nil }
-        guard text.contains(":"), let match = text.firstMatch(of: clock) else {
-            return date(text[...], order).map { zone.timestamp(ofLocal: CivilTime($0)) }
-        }
-        func number(_ digits: Substring?) -> Int { ClientNumber.integer(digits, in: 0...999) ?? 0 }
-        let hour = match.5.map { number(match.1) % 12 + ($0 == "pm" ? 12 : 0) } ?? number(match.1)
-        guard let day = date(text[..<match.range.lowerBound], order),
-            let minute = TimeOfDay(hour: hour, minute: number(match.2)), number(match.3) < 60
+        // `2026-03-04 19:30:00`, as databases write it. The pattern would take longer than all the rest of the row.
+        guard cell.text.utf8.count == 19, let local = Timestamp(rfc3339: cell.text + "Z")?.milliseconds, local >= 0,
+            local % 1000 == 0
         else { return nil }
-        let local = CivilTime(day, at: minute)
-        let offset = (number(match.8) * 3600 + number(match.9) * 60) * (match.7 == "-" ? -1 : 1)
-        let start = match.6 == nil && match.7 == nil ? zone.timestamp(ofLocal: local) : local.asUTC
-        return start.advanced(
-            by: .seconds(number(match.3) - offset) + .milliseconds(number(((match.4 ?? "") + "000").prefix(3))))
+        let minute = CivilTime(Timestamp(milliseconds: local - local % 60_000))
+        return zone.timestamp(ofLocal: minute).advanced(by: .milliseconds(local % 60_000))
     }
 
     /// `202603041930`, with or without seconds. As Unix time, it would be in 1976.

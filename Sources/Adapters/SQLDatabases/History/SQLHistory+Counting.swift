@@ -43,10 +43,14 @@ extension SQLConnection {
 
     /// Updates the days of players, in the order of their table. Precondition: the transaction has their projects' locks.
     func count(_ visits: Visits) throws(SQLError) {
-        let players = visits.players
-        let changes = visits.changes(to: try days(of: players))
-        let owner = visits.makeOwnerLookup()
-        try store(players.compactMap { player in changes.players[player].map { (player, $0, owner(player)) } })
+        let sorted = SortedVisits(visits)
+        let changes = sorted.changes(to: try days(ofSorted: sorted.players))
+        let owners = sorted.groups.map { ProjectLock.id(of: $0.project) }
+        if let sqlite = self as? SQLiteConnection {
+            try sqlite.write(changes.players, owners: owners)
+        } else {
+            try MergedTable.players.merge(changes.players.map { $0.days.row(of: $0.player, owners[$0.group]) }, self)
+        }
         try MergedTable.days.merge(
             changes.days.flatMap { project, days in days.map { $1.row(of: project, on: $0) } }, self)
     }
@@ -62,13 +66,13 @@ extension SQLConnection {
         try MergedTable.days.merge(sums.map { $1.row(of: project, on: $0, sign: -1) }, self)
     }
 
-    private func store(_ players: [(PlayerDigest, PlayerDays, owner: Int)]) throws(SQLError) {
-        if let sqlite = self as? SQLiteConnection { return try sqlite.write(players) }
-        try MergedTable.players.merge(players.map { $1.row(of: $0, $2) }, self)
+    private func days(ofSorted players: [PlayerDigest]) throws(SQLError) -> [PlayerDays?] {
+        if let sqlite = self as? SQLiteConnection { return try sqlite.read(players) }
+        let known = try days(of: players)
+        return players.map { known[$0] }
     }
 
     func days(of players: [PlayerDigest]) throws(SQLError) -> [PlayerDigest: PlayerDays] {
-        if let sqlite = self as? SQLiteConnection { return try sqlite.read(players) }
         let rows = try run(each: players.map { [.text($0.text)] }) {
             "SELECT player, first_day, last_day, days FROM history_players WHERE player IN (\($0))"
         }
@@ -88,19 +92,6 @@ extension SQLConnection {
 
     private func removeSpans(_ step: ScoreSpan.Step, before start: Int) throws(SQLError) {
         try run("DELETE FROM history_spans WHERE step = $1 AND start < $2", .number(step.rawValue), .number(start))
-    }
-}
-
-extension Visits {
-    /// Finds the `ProjectLock.id` of a player's project. The largest group needs no table.
-    fileprivate func makeOwnerLookup() -> (PlayerDigest) -> Int {
-        guard let largest = groups.max(by: { $0.value.count < $1.value.count })?.key.project else { return { _ in 0 } }
-        var others: [PlayerDigest: Int] = [:]
-        for (group, players) in groups where group.project != largest {
-            let owner = ProjectLock.id(of: group.project)
-            for player in players { others[player] = owner }
-        }
-        return { [others, usual = ProjectLock.id(of: largest)] in others[$0] ?? usual }
     }
 }
 

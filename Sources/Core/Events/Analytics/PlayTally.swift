@@ -74,12 +74,13 @@ package struct PlayTally: Sendable {
 
     /// - Parameter position: of the record that has them
     package mutating func add(_ plays: [Play], at position: LogPosition, zone: (_ project: String) -> TimeZoneRules) {
-        var rest = plays[...]
-        while let first = rest.first {
-            let run = rest.prefix { $0.key == first.key && $0.arrivedAt == first.arrivedAt }
-            let id = first.key.project
-            projects[id, default: Project(id, zone: zone(id))].add(run, at: position)
-            rest = rest.dropFirst(run.count)
+        var end = 0
+        while end < plays.count {
+            let (start, id, board, time) = (end, plays[end].key.project, plays[end].key.id, plays[end].arrivedAt)
+            while end < plays.count, plays[end].arrivedAt == time, plays[end].key.id == board,
+                plays[end].key.project == id
+            { end += 1 }
+            projects[id, default: Project(id, zone: zone(id))].add(plays[start..<end], at: position)
         }
     }
 
@@ -120,7 +121,10 @@ package struct PlayTally: Sendable {
         players known: [PlayerDigest: PlayerDays], minutes stored: [ScoreSpan: ScoreSums]
     ) -> Changes {
         var changes = Changes()
-        (changes.players, changes.days) = visits.changes(to: known)
+        let sorted = SortedVisits(visits)
+        let counted = sorted.changes(to: sorted.players.map { known[$0] })
+        for change in counted.players { changes.players[change.player] = change.days }
+        changes.days = counted.days
         for (id, project) in projects {
             changes.progress[id] = project.progress
             Self.addSpans(of: project, id, stored, to: &changes.spans)

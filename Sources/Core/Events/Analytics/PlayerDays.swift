@@ -17,11 +17,13 @@ package struct PlayerDays: Hashable, Sendable {
         self.bits = bits
     }
 
-    /// A new player.
-    init(_ day: Int, counting sums: inout [Int: DaySums]) {
-        self.init(first: day, last: day, bits: 0)
-        sums[day, default: DaySums()].new += 1
-        add(day, counting: &sums)
+    /// Adds the first day of some players to the sums of days.
+    static func count(newPlayers count: Int, on day: Int, in sums: inout [Int: DaySums]) {
+        var first = DaySums()
+        (first.players, first.new, first.weekChange, first.monthChange) = (count, count, count, count)
+        sums[day, default: DaySums()] += first
+        sums[day + 7, default: DaySums()].weekChange -= count
+        sums[day + 28, default: DaySums()].monthChange -= count
     }
 
     /// Notes a day, and adds what that changes to the sums of days. A day that is known changes nothing.
@@ -52,7 +54,7 @@ package struct PlayerDays: Hashable, Sendable {
         guard last - day <= Self.reach, has(day) else { return self }
         let kept: UInt64 = bits & ~(1 << (last - day))
         if kept == 0, first == day {
-            _ = PlayerDays(day, counting: &sums)
+            Self.count(newPlayers: 1, on: day, in: &sums)
             return nil
         }
         // Without bits, the first day is the only one that is known.

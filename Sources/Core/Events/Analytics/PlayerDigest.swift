@@ -16,6 +16,13 @@ package struct PlayerDigest: Hashable, Comparable, Sendable {
 
     package init(text: String) { for letter in text.utf8 { append(letter) } }
 
+    /// Nil unless the text has the length of a digest.
+    package init?(letters: UnsafeRawBufferPointer) {
+        guard letters.count == Self.length else { return nil }
+        high = letters.loadUnaligned(as: UInt64.self).bigEndian
+        low = letters.loadUnaligned(fromByteOffset: 8, as: UInt64.self).bigEndian
+    }
+
     package init(of user: [UInt8], in project: String) { self.init(of: user, after: Self.prefix(for: project)) }
 
     init(of user: [UInt8], after prefix: SHA256) {
@@ -61,11 +68,8 @@ package struct PlayerDigest: Hashable, Comparable, Sendable {
     /// The reverse of `joined`.
     package static func split(_ text: String) -> [PlayerDigest] {
         Array(text.utf8).withUnsafeBytes { letters in
-            (0..<letters.count / length).map { number in
-                var digest = PlayerDigest()
-                digest.high = letters.loadUnaligned(fromByteOffset: number * length, as: UInt64.self).bigEndian
-                digest.low = letters.loadUnaligned(fromByteOffset: number * length + 8, as: UInt64.self).bigEndian
-                return digest
+            stride(from: length, through: letters.count, by: length).compactMap {
+                PlayerDigest(letters: UnsafeRawBufferPointer(rebasing: letters[$0 - length..<$0]))
             }
         }
     }

@@ -16,31 +16,59 @@ package struct Visits: Sendable {
     package init() {}
 
     package var count: Int { groups.values.reduce(0) { $0 + $1.count } }
+}
 
-    /// Each player once, in order.
-    package var players: [PlayerDigest] {
-        var players: [PlayerDigest] = []
-        for player in groups.values.joined().sorted() where player != players.last { players.append(player) }
-        return players
+/// Visits in the order of their players, which is that of the table that they are merged with.
+package struct SortedVisits {
+    package struct Change {
+        package let player: PlayerDigest
+        package let days: PlayerDays
+        /// An index into `groups` that has the player's project.
+        package let group: Int
+        package let isNew: Bool
     }
 
-    /// The players whose days change, and what that adds to the sums of each project's days.
-    package func changes(
-        to known: [PlayerDigest: PlayerDays]
-    ) -> (players: [PlayerDigest: PlayerDays], days: [String: [Int: DaySums]]) {
-        var changed = [PlayerDigest: PlayerDays](minimumCapacity: count)
-        var sums: [String: [Int: DaySums]] = [:]
-        // Earlier days first, so that none is out of reach because of a later one.
-        for (group, players) in groups.sorted(by: { $0.key.day < $1.key.day }) {
-            var own = sums.removeValue(forKey: group.project) ?? [:]
-            for player in players {
-                let before = changed[player] ?? known[player]
-                var days = before ?? PlayerDays(group.day, counting: &own)
-                days.add(group.day, counting: &own)
-                if days != before { changed[player] = days }
-            }
-            sums[group.project] = own
+    /// Earlier days first, so that none is out of reach because of a later one.
+    package let groups: [Visits.Group]
+    /// Each player once, in order.
+    package private(set) var players: [PlayerDigest] = []
+    private var visits: [(player: PlayerDigest, group: Int)] = []
+
+    package init(_ unsorted: Visits) {
+        groups = unsorted.groups.keys.sorted { $0.day < $1.day }
+        visits.reserveCapacity(unsorted.count)
+        players.reserveCapacity(unsorted.count)
+        for (index, group) in groups.enumerated() {
+            for player in unsorted.groups[group] ?? [] { visits.append((player, index)) }
         }
-        return (changed, sums)
+        // The sort is stable, so a player's days stay in order.
+        visits.sort { $0.player < $1.player }
+        for (player, _) in visits where player != players.last { players.append(player) }
+    }
+
+    /// The players whose days change, in order, and what that adds to the sums of each project's days.
+    ///
+    /// - Parameter known: an element for each of `players`
+    package func changes(to known: [PlayerDays?]) -> (players: [Change], days: [String: [Int: DaySums]]) {
+        var sums = [[Int: DaySums]](repeating: [:], count: groups.count)
+        var newCounts = [Int](repeating: 0, count: groups.count)
+        var (changes, next) = ([Change](), 0)
+        changes.reserveCapacity(players.count)
+        for (player, before) in zip(players, known) {
+            let group = visits[next].group
+            var days = before ?? PlayerDays(first: groups[group].day, last: groups[group].day, bits: 1)
+            if before == nil { newCounts[group] += 1 }
+            while next < visits.count, visits[next].player == player {
+                days.add(groups[visits[next].group].day, counting: &sums[group])
+                next += 1
+            }
+            if days != before { changes.append(Change(player: player, days: days, group: group, isNew: before == nil)) }
+        }
+        var totals: [String: [Int: DaySums]] = [:]
+        for (index, group) in groups.enumerated() {
+            if newCounts[index] > 0 { PlayerDays.count(newPlayers: newCounts[index], on: group.day, in: &sums[index]) }
+            for (day, own) in sums[index] { totals[group.project, default: [:]][day, default: DaySums()] += own }
+        }
+        return (changes, totals)
     }
 }

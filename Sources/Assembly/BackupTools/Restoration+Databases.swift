@@ -55,6 +55,7 @@ extension Restoration {
         var ends: [ShardID: RestoredEnd] = [:]
         for shard in manifest.shards {
             let records = try ShardHistory(shard, to: cut.point(of: shard), in: backup)
+            records.trustsChain = true
             var number = records.checkpoint?.number ?? 0
             var time = Timestamp(milliseconds: records.checkpoint?.time ?? .min)
             while let record = try records.next()?.record { (number, time) = (record.number, record.time ?? time) }

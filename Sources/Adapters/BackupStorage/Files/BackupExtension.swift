@@ -30,19 +30,14 @@ package final class BackupExtension {
 
     /// Adds records, each preceded by its position. Skips those that the backup already has.
     package func add(records: ArraySlice<UInt8>) throws {
-        var rest = records
-        while !rest.isEmpty {
-            guard let (record, byteCount, hash) = try RecordStream.record(rest.dropFirst(8)) else {
-                throw BackupError.damaged("a record is incomplete")
-            }
-            let position = LogPosition(PieceStream.load(rest, 0, as: UInt64.self))
+        for (entry, encoded) in try RecordStream.entries(in: records) {
+            let record = entry.record
             grow(to: Int(record.shard.number) + 1)
             let shard = shards[Int(record.shard.number)]
-            try shard.take(LogEntry(position: position, record: record, hash: hash))
+            try shard.take(entry, encoded: encoded)
             if shard.lacksRecords {
                 throw BackupError.damaged("shard \(record.shard) lacks records before \(record.number)")
             }
-            rest = rest.dropFirst(8 + byteCount)
         }
         unflushedByteCount += records.count
         guard unflushedByteCount > 32 << 20 else { return }

@@ -22,11 +22,40 @@ package enum RecordStream {
         [UInt64.max - 1, BackupError.code(of: error)].flatMap(\.littleEndianBytes)
     }
 
+    /// Decodes records that each follow their position. Only a shard's last one is hashed: the others get the hash that
+    /// their successor names, and a replay checks it.
+    static func entries(in bytes: ArraySlice<UInt8>) throws(BackupError) -> [(LogEntry, encoded: ArraySlice<UInt8>)] {
+        var (rest, frames) = (bytes, [(record: LogRecord, bytes: ArraySlice<UInt8>)]())
+        while !rest.isEmpty {
+            let found = try decoding(rest.dropFirst(8)) { try (LogRecord.validate($0), LogRecord(validated: $0)) }
+            guard let (byteCount, record) = found else { throw .damaged("a record is incomplete") }
+            frames.append((record, rest.prefix(8 + byteCount)))
+            rest = rest.dropFirst(8 + byteCount)
+        }
+        var successors: [ShardID: LogRecord] = [:]
+        let entries: [(LogEntry, encoded: ArraySlice<UInt8>)] = frames.reversed().map { record, frame in
+            let (next, encoded) = (successors.updateValue(record, forKey: record.shard), frame.dropFirst(8))
+            let named = next?.number == record.number &+ 1 ? next?.previousHash : nil
+            let hash = named ?? encoded.withUnsafeBytes { record.previousHash.extended(by: $0) }
+            let position = LogPosition(PieceStream.load(frame, 0, as: UInt64.self))
+            return (LogEntry(position: position, record: record, hash: hash), encoded)
+        }
+        return entries.reversed()
+    }
+
     /// The record at the start of `bytes`. Nil if it is incomplete.
-    static func record(_ bytes: ArraySlice<UInt8>) throws(BackupError) -> (
+    ///
+    /// - Parameter trustsChain: takes its hash from the next record, if that follows in `bytes`
+    static func record(_ bytes: ArraySlice<UInt8>, trustsChain: Bool = false) throws(BackupError) -> (
         record: LogRecord, byteCount: Int, hash: ChainHash
     )? {
-        do { return try bytes.withUnsafeBytes { try LogRecord.decode($0) } } catch {
+        try decoding(bytes) { try trustsChain ? LogRecord.decode(inChain: $0) : LogRecord.decode($0) }
+    }
+
+    private static func decoding<Value>(_ bytes: ArraySlice<UInt8>, _ body: (UnsafeRawBufferPointer) throws -> Value)
+        throws(BackupError) -> Value?
+    {
+        do { return try bytes.withUnsafeBytes(body) } catch {
             if case LogRecord.DecodingError.truncated = error { return nil }
             throw .damaged("not a valid record: \(error)")
         }
@@ -69,6 +98,8 @@ struct RecordDecoder {
 package final class RecordFile {
     private let path: String
     private let file: Int32
+    /// Saves hashing the records, for a reader beside one that checks their chain.
+    package var trustsChain = false
     private var rest: ArraySlice<UInt8> = []
 
     package init(_ path: String) throws(BackupError) {
@@ -81,7 +112,9 @@ package final class RecordFile {
     package func next() throws(BackupError) -> LogEntry? {
         while true {
             do throws(BackupError) {
-                if !rest.isEmpty, let (record, byteCount, hash) = try RecordStream.record(rest) {
+                if !rest.isEmpty,
+                    let (record, byteCount, hash) = try RecordStream.record(rest, trustsChain: trustsChain)
+                {
                     rest = rest.dropFirst(byteCount)
                     return LogEntry(position: LogPosition(record.number), record: record, hash: hash)
                 }

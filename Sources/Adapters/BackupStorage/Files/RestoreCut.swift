@@ -131,6 +131,7 @@ private struct JointStepReader {
         let start = old?.number ?? (first == 0 ? 0 : usable.first?.number ?? base)
         guard start < last else { return }
         records = try ShardHistory(backup, to: .record(last), reading: start + 1, in: directory)
+        records?.trustsChain = true
         guard let file = try records?.openCheckpoint() else { return }
         boards = try file.feedBoards()
         finder = JointStepFinder(after: file.manifest.leaderboards)

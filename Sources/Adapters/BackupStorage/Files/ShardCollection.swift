@@ -120,7 +120,7 @@ final class ShardCollection {
     }
 
     /// Adds the next record. Skips those that the backup already has.
-    func take(_ entry: LogEntry) throws(BackupError) {
+    func take(_ entry: LogEntry, encoded: ArraySlice<UInt8>? = nil) throws(BackupError) {
         let record = entry.record
         let end = end
         guard record.number > end?.number ?? 0, !lacksRecords else { return }
@@ -140,7 +140,7 @@ final class ShardCollection {
             try Disk.makeDirectory(folder)
             file = try FileInTheMaking(BackupDirectory.folder(of: shard) + "/log", in: directory)
         }
-        try file!.write(record.encoded().bytes)
+        try file!.write(encoded ?? record.encoded().bytes[...])
         let time = record.time?.milliseconds
         log = ShardBackup.Log(
             file: FileSeal(path: "", bytes: 0, sha256: ""), first: log?.first ?? record.number, last: record.number,

@@ -38,6 +38,8 @@ package final class ShardHistory {
     /// Whether the records that are missing after `last` all came after the point.
     private let isBeforeGap: Bool
     private var isOver = false
+    /// See `RecordFile.trustsChain`.
+    package var trustsChain = false
 
     /// - Parameter first: a record that must be read, and not only be part of the checkpoint
     package init(
@@ -105,6 +107,7 @@ package final class ShardHistory {
             if file == nil {
                 guard let log = logs.popFirst() else { break }
                 file = try directory.records(log)
+                file?.trustsChain = trustsChain
             }
             guard let entry = try file!.next() else {
                 file = nil

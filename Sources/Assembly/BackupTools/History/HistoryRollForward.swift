@@ -16,6 +16,8 @@ import Tenancy
 /// All of them count for analytics and erasures. They only yield the events that the loaded changes didn't have.
 struct HistoryRollForward {
     private static let eventCountMax = 50_000
+    /// Transactions without events that may wait, with under 1 MB each. The database counts visits in bursts.
+    private static let waitingCountMax = 64
 
     /// The progress in one shard.
     private struct Reading {
@@ -36,6 +38,8 @@ struct HistoryRollForward {
     private var parts: [ShardID: FeedPart] = [:]
     private var placed: Set<ShardID>
     private var eventCount = 0
+    /// Transactions run while the next records are decoded. Each waits for the one before, and `run` for all.
+    private var storing: [Task<Void, any Error>] = []
     /// The last erasure of each player. Every shard logs it, so it is applied once, after all of them.
     private var erasures: [ErasedUser: Timestamp] = [:]
 
@@ -51,6 +55,20 @@ struct HistoryRollForward {
     }
 
     mutating func run(
+        to ends: [ShardID: RestoredEnd], from backup: BackupDirectory, _ manifest: BackupManifest, pending: FileSeal
+    ) async throws {
+        do {
+            try await feed(to: ends, from: backup, manifest, pending: pending)
+        } catch {
+            for task in storing { task.cancel() }
+            _ = await storing.last?.result
+            throw error
+        }
+        try await storing.last?.value
+        try await history.finishErasures()
+    }
+
+    private mutating func feed(
         to ends: [ShardID: RestoredEnd], from backup: BackupDirectory, _ manifest: BackupManifest, pending: FileSeal
     ) async throws {
         for (id, end) in ends where counted.next(in: id) <= end.record {
@@ -71,7 +89,6 @@ struct HistoryRollForward {
         let erased = erasures.map { ErasedUser(project: $0.project, name: $0.name, at: $1) }
         change(ShardID(0)) { $0.erased = erased }
         try await flush()
-        try await history.finishErasures()
     }
 
     private mutating func read(_ shard: ShardBackup, through end: UInt64, from backup: BackupDirectory) async throws {
@@ -80,6 +97,7 @@ struct HistoryRollForward {
         while let start = readings[id]?.next, start <= end {
             for log in shard.logs where log.last >= start && log.first <= end {
                 let file = try backup.records(log)
+                file.trustsChain = true
                 while let entry = try file.next(), entry.record.number <= end { try await take(entry) }
             }
             guard let next = readings[id]?.next, next <= end else { return }
@@ -123,7 +141,10 @@ struct HistoryRollForward {
             part.reserve += events?.reserve ?? []
             part.plays.add(decoder.plays, at: .start) { projects?.timeZone(of: $0) ?? .utc }
         }
+        let before = eventCount
         eventCount += max(decoder.plays.count, events?.events.count ?? 0)
+        // The next transaction needs a thread to start, and the shards may have the only other one.
+        if eventCount / 1000 > before / 1000 { await Task.yield() }
         if eventCount >= Self.eventCountMax { try await flush() }
     }
 
@@ -178,9 +199,16 @@ struct HistoryRollForward {
 
     private mutating func flush() async throws {
         if parts.isEmpty { return }
-        let taken = try await history.take(Array(parts.values), upTo: nil, at: SystemClock().now())
-        guard taken.count == parts.count else { throw FeedError.failed("another process is writing to it") }
-        placed.formUnion(taken)
+        let hasEvents = parts.values.contains { !$0.events.isEmpty || !$0.reserve.isEmpty }
+        while storing.count >= (hasEvents ? 1 : Self.waitingCountMax) { try await storing.removeFirst().value }
+        let task = Task { [history, previous = storing.last, batch = Array(parts.values)] in
+            try await previous?.value
+            try Task.checkCancellation()
+            let taken = try await history.take(batch, upTo: nil, at: SystemClock().now())
+            guard taken.count == batch.count else { throw FeedError.failed("another process is writing to it") }
+        }
+        storing.append(task)
+        placed.formUnion(parts.keys)
         (parts, eventCount) = ([:], 0)
     }
 }

@@ -48,7 +48,7 @@ extension Leaderboard {
     }
 
     /// Smaller boards stay in the cache while they are busy.
-    private static var prefetchedCountMin: Int { 4096 }
+    static var prefetchedCountMin: Int { 4096 }
 }
 
 extension Board {

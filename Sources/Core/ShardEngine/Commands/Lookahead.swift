@@ -51,6 +51,44 @@ struct Lookahead {
     }
 }
 
+extension Lookahead {
+    /// The same for a replay: prefetches for the submissions to a leaderboard that come next in a record. Returns the
+    /// offset at which they end.
+    static func prefetch(from next: ByteReader, for leaderboard: Leaderboard) -> Int {
+        let (types, dimensionCount) = (leaderboard.form.columnTypes, leaderboard.form.definition.dimensions.count)
+        var (reader, end, count) = (next, next.offset, 0)
+        var names = InlineArray<32, Range<Int>>(repeating: 0..<0)
+        var scores = InlineArray<32, UInt64>(repeating: 0)
+        var start: UnsafeRawPointer?
+        do {
+            while count < groupSize, !reader.isAtEnd, try reader.read(UInt8.self) == OperationTag.submitByTime.rawValue
+            {
+                var number = reader
+                guard try number.readVarint() == leaderboard.number else { break }
+                let operation = try SubmissionOperation(from: &reader) { _ in types }
+                try SubmissionOutcome.skip(in: &reader, columnCount: types.count)
+                for _ in 0..<dimensionCount { _ = try reader.readRun() }
+                let user = operation.user.baseAddress!
+                let offset = user - (start ?? user)
+                (names[count], scores[count]) = (offset..<offset + operation.user.count, operation.score[0])
+                (start, end, count) = (start ?? user, reader.offset, count + 1)
+            }
+        } catch {
+            // The replay reports it when it gets there.
+            return end
+        }
+        guard count > 1 else { return end }
+        let bytes = UnsafeRawBufferPointer(start: start, count: names[count - 1].upperBound)
+        withUnsafeTemporaryAllocation(of: UInt32.self, capacity: count) { found in
+            names.span.withUnsafeBufferPointer { names in
+                leaderboard.prefetch(
+                    bytes, names: .init(rebasing: names[..<count]), scores: { scores[$0] }, into: found)
+            }
+        }
+        return end
+    }
+}
+
 extension Column {
     /// The bits of a submission's first value, or any others if it doesn't match the column's type.
     fileprivate func bits(of score: Score) -> UInt64 {

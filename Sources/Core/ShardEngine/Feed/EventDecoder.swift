@@ -415,10 +415,10 @@ extension EventDecoder {
     private mutating func readSubmission(
         from reader: inout ByteReader, _ boards: FeedBoards, goesByTime: Bool
     ) throws {
-        let submission = try SubmissionOperation(from: &reader) { number throws(ReplayError) in
-            try self.scored(number, boards)?.types ?? Self.plainSetTypes
-        }
-        guard let scored = try scored(submission.leaderboard, boards) else {
+        var ahead = reader
+        let found = try scored(UInt32(truncatingIfNeeded: try ahead.readVarint()), boards)
+        let submission = try SubmissionOperation(from: &reader) { _ in found?.types ?? Self.plainSetTypes }
+        guard let scored = found else {
             // A score that was sent to a plain sorted set over HTTP. Such a set is never ordered by time.
             if goesByTime { throw ReplayError.unknownLeaderboard(submission.leaderboard) }
             _ = try SubmissionOutcome(from: &reader, types: Self.plainSetTypes, windows: [])
@@ -431,22 +431,21 @@ extension EventDecoder {
             for _ in scored.dimensions.indices where goesByTime { _ = try reader.readRun() }
             return
         }
-        let board = scored.board
         let outcome = try SubmissionOutcome(from: &reader, types: scored.types, windows: scored.windows)
         var dimensions: [FeedEvent.Dimension] = []
         for name in scored.dimensions where goesByTime {
             let value = String(decoding: try reader.readRun(), as: UTF8.self)
             if !value.isEmpty { dimensions.append(FeedEvent.Dimension(name: name, value: value)) }
         }
-        let isChange = outcome.status == .accepted || outcome.windows.contains(where: \.accepted)
+        let isChange = outcome.isAccepted || outcome.windows.contains(where: \.accepted)
         let user = Array(submission.user)
         plays.append(
             Play(
-                board.key, user: user, arrivedAt: at, reachedAt: submission.at, isChange: isChange,
-                isFirst: outcome.status == .accepted && outcome.previousScore == nil))
+                scored.board.key, user: user, arrivedAt: at, reachedAt: submission.at, isChange: isChange,
+                isFirst: outcome.isAccepted && outcome.previousScore == nil))
         guard makesScoreEvents else { return }
         let isEvent = isChange || scored.choice == .all
-        let runDimensions = scored.hasRunDimensions ? submission.runDimensions(of: board.definition) : nil
+        let runDimensions = scored.hasRunDimensions ? submission.runDimensions(of: scored.board.definition) : nil
         guard isEvent || outcome.isReserveScore || runDimensions?.isEmpty == false else { return }
         var run = FeedEvent.Run(
             user: user, submitted: submission.score, reachedAt: submission.at, outcome: outcome,
@@ -456,10 +455,10 @@ extension EventDecoder {
             (run.build, run.override) = (terms.build, terms.override)
         }
         (run.deviceAt, run.runDimensions) = (submission.deviceTime, runDimensions)
-        let event = event(isChange ? .scoreChanged : .scoreKept, of: board.key, .score(run))
+        let event = event(isChange ? .scoreChanged : .scoreKept, of: scored.board.key, .score(run))
         if isEvent { events.append(event) } else { reserve.append(event) }
         // Nobody else sees the place of a hidden member.
-        if isChange, !outcome.isHidden { addLeads(of: run, on: board) }
+        if isChange, !outcome.isHidden { addLeads(of: run, on: scored.board) }
     }
 
     mutating func addLeads(of run: FeedEvent.Run, on board: FeedBoard) {

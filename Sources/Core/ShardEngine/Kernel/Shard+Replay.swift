@@ -18,7 +18,7 @@ extension Shard {
         reading read: (SealedSeason) throws(LoadError) -> Void = { _ throws(LoadError) in }
     ) throws(ReplayError) {
         fences.removeAll()
-        var reader = ByteReader(payload)
+        var (reader, prefetched) = (ByteReader(payload), 0)
         do {
             if let version = payload.first, version > PayloadHeader.version {
                 throw ReplayError.unknownPayload(version)
@@ -30,7 +30,7 @@ extension Shard {
             while !reader.isAtEnd {
                 let tag: UInt8 = try reader.read()
                 guard let tag = OperationTag(rawValue: tag) else { throw ReplayError.unknownOperation(tag) }
-                try apply(tag, from: &reader, load, list, read)
+                try apply(tag, from: &reader, &prefetched, load, list, read)
             }
         } catch {
             throw ReplayError(error)
@@ -41,7 +41,10 @@ extension Shard {
     typealias Read = (SealedSeason) throws(LoadError) -> Void
     typealias List = (StoredLeaderboard) throws(LoadError) -> StoredPieces
 
-    private func apply(_ tag: OperationTag, from reader: inout ByteReader, _ load: Load, _ list: List, _ read: Read)
+    private func apply(
+        _ tag: OperationTag, from reader: inout ByteReader, _ prefetched: inout Int, _ load: Load, _ list: List,
+        _ read: Read
+    )
         throws
     {
         switch tag {
@@ -58,8 +61,8 @@ extension Shard {
             apply(operation)
         case .deleteLeaderboard: try replayDeletion(from: &reader, list)
         case .openSeason, .openBackfill: apply(try prepare(OpenSeasonOperation(from: &reader, tag), load))
-        case .submit: try replaySubmission(from: &reader, goesByTime: false, load)
-        case .submitByTime, .submitLate: try replaySubmission(from: &reader, goesByTime: true, load)
+        case .submit: try replaySubmission(from: &reader, goesByTime: false, &prefetched, load)
+        case .submitByTime, .submitLate: try replaySubmission(from: &reader, goesByTime: true, &prefetched, load)
         case .orderByTime:
             let number = UInt32(truncatingIfNeeded: try reader.readVarint())
             try require(number, load)
@@ -209,12 +212,15 @@ extension Shard {
         applyDeletion(of: number)
     }
 
-    private func replaySubmission(from reader: inout ByteReader, goesByTime: Bool, _ load: Load) throws {
-        var operation = try SubmissionOperation(from: &reader) { number throws(ReplayError) in
-            try self.require(number, load)
-            return self.residentLeaderboard(number).form.columnTypes
-        }
-        let leaderboard = residentLeaderboard(operation.leaderboard)
+    /// - Parameter prefetched: the offset up to which submissions are prefetched
+    private func replaySubmission(
+        from reader: inout ByteReader, goesByTime: Bool, _ prefetched: inout Int, _ load: Load
+    ) throws {
+        var ahead = reader
+        let number = UInt32(truncatingIfNeeded: try ahead.readVarint())
+        try require(number, load)
+        let leaderboard = residentLeaderboard(number)
+        var operation = try SubmissionOperation(from: &reader) { _ in leaderboard.form.columnTypes }
         guard leaderboard.form.definition.version == operation.version else {
             throw ReplayError.outOfOrder("definition version \(operation.version)")
         }
@@ -231,6 +237,9 @@ extension Shard {
         let recorded = try reader.readBytes(spareWriter.count)
         guard spareWriter.withBytes({ $0.hasBytes(of: recorded) }) else {
             throw ReplayError.outcomeDiffers("submission to \(leaderboard.key)")
+        }
+        if reader.offset >= prefetched, !reader.isAtEnd, leaderboard.allTime.count >= Leaderboard.prefetchedCountMin {
+            prefetched = Lookahead.prefetch(from: reader, for: leaderboard)
         }
     }
 

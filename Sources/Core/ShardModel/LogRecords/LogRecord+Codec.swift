@@ -92,6 +92,16 @@ extension LogRecord {
         return (record, byteCount, hash)
     }
 
+    /// The same for consecutive records of one shard. The hash is the one that the next record names, if there is one.
+    package static func decode(
+        inChain bytes: UnsafeRawBufferPointer
+    ) throws(DecodingError) -> (record: LogRecord, byteCount: Int, hash: ChainHash) {
+        let byteCount = try validate(bytes)
+        guard bytes.count >= byteCount + headerByteCount else { return try decode(bytes) }
+        let (low, high) = bytes.loadUnaligned(fromByteOffset: byteCount + 48, as: (UInt64, UInt64).self)
+        return (try LogRecord(validated: bytes), byteCount, ChainHash(low: low.littleEndian, high: high.littleEndian))
+    }
+
     /// Decodes a record that `validate` has accepted.
     package init(validated bytes: UnsafeRawBufferPointer) throws(DecodingError) {
         func load<T: FixedWidthInteger>(_ offset: Int, as type: T.Type) -> T {

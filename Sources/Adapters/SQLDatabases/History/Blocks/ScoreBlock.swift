@@ -52,12 +52,14 @@ struct ScoreBlock: Sendable {
         return scores
     }
 
+    fileprivate var isCompressed: Bool { texts.first != 0 }
+
     func makeDecoder() throws(SQLError) -> ScoreDecoder {
         ScoreDecoder(numbers: numbers, texts: try plainTexts(), lastTurn: last.turn)
     }
 
     private func plainTexts() throws(SQLError) -> ArraySlice<UInt8> {
-        if texts.first == 0 { return texts.dropFirst() }
+        if !isCompressed { return texts.dropFirst() }
         var limits = GzipInflater.Limits()
         // Repeated metadata can reach any ratio.
         limits.allowance = limits.outputByteCountMax
@@ -85,9 +87,26 @@ struct NewBlock: Sendable {
     }
 
     init(_ builder: borrowing BlockBuilder, compresses: Bool) {
-        block = ScoreBlock(builder, compresses: compresses)
-        keys = Self.distinct(builder.keys)
+        self.init(ScoreBlock(builder, compresses: compresses), keys: builder.keys)
     }
+
+    /// The scores of a stored block after a turn; nil if there are none. A whole block keeps its encoding if it can.
+    init?(_ stored: ScoreBlock, after turn: Int64, compresses: Bool) throws(SQLError) {
+        if stored.last.turn <= turn { return nil }
+        var (decoder, keys) = (try stored.makeDecoder(), [UInt32]())
+        while stored.isCompressed == compresses, try decoder.advance(), decoder.place.turn > turn {
+            keys.append(decoder.member.key)
+        }
+        if keys.count == stored.count {
+            self.init(stored, keys: keys)
+        } else {
+            let scores = try stored.scores(in: ScoreRange(after: EventPlace(turn: turn, number: .max)))
+            if scores.isEmpty { return nil }
+            self.init(scores[...], compresses: compresses)
+        }
+    }
+
+    private init(_ block: ScoreBlock, keys: [UInt32]) { (self.block, self.keys) = (block, Self.distinct(keys)) }
 
     /// Keys are hashes, so a bitmap rules out nearly all repetitions.
     private static func distinct(_ keys: [UInt32]) -> [UInt32] {

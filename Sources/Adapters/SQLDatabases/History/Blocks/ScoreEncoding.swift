@@ -104,18 +104,21 @@ extension ByteWriter {
 struct ScoreDecoder {
     private let numbers: [UInt8]
     private var offset = 0
-    private var texts: ArraySlice<UInt8>
+    private let texts: ArraySlice<UInt8>
+    private var textOffset: Int
     private let lastTurn: Int64
-    private var header = [UInt64](repeating: 0, count: headerCount)
+    private var header = InlineArray<13, UInt64>(repeating: 0)
     private var dictionary: [DictionaryEntry] = []
-    private var suffix: ArraySlice<UInt8> = []
-    private(set) var member = PackedMember(bytes: [])
+    private var (memberRange, suffixRange) = (0..<0, 0..<0)
 
     static let damaged = SQLError.failed("a block of scores in the history is damaged")
 
     init(numbers: [UInt8], texts: ArraySlice<UInt8>, lastTurn: Int64) {
         (self.numbers, self.texts, self.lastTurn) = (numbers, texts, lastTurn)
+        textOffset = texts.startIndex
     }
+
+    var member: PackedMember { PackedMember(bytes: texts[memberRange]) }
 
     var place: EventPlace {
         EventPlace(turn: lastTurn &- Int64(bitPattern: header[0]), number: Int64(bitPattern: header[1]))
@@ -131,7 +134,7 @@ struct ScoreDecoder {
         return PackedScore(
             place: place, id: id, at: Timestamp(milliseconds: Int64(bitPattern: header[3])),
             leaderboard: dictionary[Int(header[10])].text, member: member,
-            details: PackedDetails(template: template.text, values: template.values, suffix: suffix))
+            details: PackedDetails(template: template.text, values: template.values, suffix: texts[suffixRange]))
     }
 
     /// Moves to the next score. Returns false at the end.
@@ -144,10 +147,10 @@ struct ScoreDecoder {
         }
         guard header[0] <= lastTurn, header[1] <= Int64.max else { throw Self.damaged }
         while max(header[6], header[10]) >= dictionary.count {
-            dictionary.append(DictionaryEntry(Array(try text(length: try number()))))
+            dictionary.append(DictionaryEntry(Array(texts[try text(length: try number())])))
         }
-        member = PackedMember(bytes: try text(length: header[11]))
-        suffix = try text(length: header[12])
+        memberRange = try text(length: header[11])
+        suffixRange = try text(length: header[12])
         var values = exchange(&dictionary[Int(header[6])].values, with: [])
         for index in 0..<values.count {
             mask = try index % 7 == 0 ? number() : mask >> 1
@@ -173,9 +176,9 @@ struct ScoreDecoder {
         throw Self.damaged
     }
 
-    private mutating func text(length: UInt64) throws(SQLError) -> ArraySlice<UInt8> {
-        guard length <= texts.count else { throw Self.damaged }
-        defer { texts = texts.dropFirst(Int(length)) }
-        return texts.prefix(Int(length))
+    private mutating func text(length: UInt64) throws(SQLError) -> Range<Int> {
+        guard length <= texts.endIndex - textOffset else { throw Self.damaged }
+        textOffset += Int(length)
+        return textOffset - Int(length)..<textOffset
     }
 }

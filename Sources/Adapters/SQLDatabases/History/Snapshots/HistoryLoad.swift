@@ -89,14 +89,7 @@ package struct HistoryLoad: Sendable {
                 try connection.run("DELETE FROM \(table.name) WHERE TRUE\(conditions)", given.map { $0.1 })
             }
         } else if table.hasBlocks, let volume = table.volume {
-            for row in rows {
-                // A block that was merged from a tail repeats earlier scores.
-                let (project, block) = try Self.block(in: row)
-                let scores = try block.scores(in: ScoreRange(after: EventPlace(turn: turn, number: .max)))
-                if scores.isEmpty { continue }
-                let new = NewBlock(scores[...], compresses: !connection.isPostgres)
-                try ProjectScores.append([(project, [new])], to: volume, connection)
-            }
+            try append(blocks: rows, to: volume, connection)
         } else {
             try createVolumes(listedIn: rows, of: table, connection)
             // An event that the snapshot lacks may have been erased.
@@ -111,6 +104,19 @@ package struct HistoryLoad: Sendable {
                 "INSERT INTO \(table.name) (\(columns.joined(separator: ", "))) VALUES \($0) \(conflict) DO \(action)"
             }
         }
+    }
+
+    private func append(blocks rows: [[SQLValue]], to volume: Int64, _ connection: any SQLConnection) throws(SQLError) {
+        var runs: [(project: String, blocks: [NewBlock])] = []
+        for row in rows {
+            // A block that was merged from a tail repeats earlier scores.
+            let (project, block) = try Self.block(in: row)
+            guard let new = try NewBlock(block, after: turn, compresses: !connection.isPostgres) else { continue }
+            let smallest = min(new.block.count, runs.last?.blocks[0].block.count ?? 0)
+            if runs.last?.project != project || smallest < ProjectScores.sealedCountMin { runs.append((project, [])) }
+            runs[runs.count - 1].blocks.append(new)
+        }
+        for run in runs { try ProjectScores.append([run], to: volume, connection) }
     }
 
     private func createVolumes(listedIn rows: [[SQLValue]], of table: HistoryTable, _ connection: any SQLConnection)

@@ -46,7 +46,7 @@ extension ShardActor {
         guard commits.waiters.contains(where: { $0.isFor(work) }), mayResume(work, at: place) else { return wake() }
         StepInFlight.begin(project: work.project)
         let timer = OperationTimer()
-        _ = runSlice(of: work, at: place, isWaiting: true)
+        if runSlice(of: work, at: place, isWaiting: true) != record { wake() }
         timer.end(work.operation, project: work.project)
         StepInFlight.end()
         chargeExtraCost(of: work)

@@ -13,6 +13,9 @@ final class HandShards: SortedSetService, @unchecked Sendable {
     let shards: [Shard]
     var now = Timestamp(seconds: 1_800_000_000)
     var localShards: LocalShards?
+    var slice: TimeSlice?
+    /// The error for work that has run.
+    var lossOfRecords: ServiceError?
     /// Work that was handed over and hasn't run yet.
     private(set) var waiting: [(work: any ShardWork, place: ShardPlace)] = []
     private(set) var handedOverCount = 0
@@ -41,9 +44,10 @@ final class HandShards: SortedSetService, @unchecked Sendable {
     private func run(_ work: any ShardWork, at place: ShardPlace) {
         let shard = shards[place.index]
         var record = shard.makeRecord(at: now)
-        work.run(ShardStep(shard: shard, seed: 7, waiting: nil), into: &record)
+        slice?.begin()
+        work.run(ShardStep(shard: shard, seed: 7, waiting: nil, slice: slice), into: &record)
         if !record.isEmpty { payloads[place.index].append(record.payload) }
-        work.finish(.success(.start))
+        work.finish(lossOfRecords.map { .failure($0) } ?? .success(.start))
     }
 
     // MARK: SortedSetService

@@ -1,0 +1,56 @@
+import Leaderboards
+import Randomness
+import ShardModel
+import Testing
+
+@testable import ShardEngine
+
+@Suite("Tables that grow in steps")
+struct BoundedGrowthTests {
+    @Test("A segmented dictionary matches a plain one")
+    func model() {
+        var (random, segmented, plain) = (SplitMix64(seed: 1), SegmentedDictionary<Int>(), [UInt32: Int]())
+        let keys: [UInt32] = (0..<200).map { $0 < 100 ? $0 * 97 : UInt32(truncatingIfNeeded: random.next()) }
+        for step in 0..<2000 {
+            let key = keys[Int(random.next() % 200)]
+            let value = random.next().isMultiple(of: 3) ? nil : step
+            #expect(segmented[key] == plain[key])
+            (segmented[key], plain[key]) = (value, value)
+        }
+        #expect(segmented.count == plain.count)
+        #expect(segmented.keys.sorted() == plain.keys.sorted())
+    }
+
+    @Test("It grows by one segment at a time, and frees those that are empty")
+    func segments() {
+        var (dictionary, growthMax) = (SegmentedDictionary<Int>(), 0)
+        for key in 0..<UInt32(20_000) {
+            let before = dictionary.capacity
+            dictionary[key] = 1
+            growthMax = max(growthMax, dictionary.capacity - before)
+        }
+        #expect(growthMax <= 2048)
+        for key in 0..<UInt32(20_000) { dictionary[key] = nil }
+        #expect(dictionary.capacity <= 4096)
+    }
+
+    @Test("A large merge of idempotency indexes takes several pages, and keys are found meanwhile")
+    func merging() {
+        var (page, retired) = (RequestPage(), [StoredPiece]())
+        var digester = RequestDigester()
+        let digests = (0..<1024).map { Array("key \($0)".utf8).withUnsafeBytes { digester.digest(of: $0) } }
+        let origin = RequestPage.Origin(incarnation: 3, id: "a", windows: [])
+        for digest in digests {
+            page.append(
+                RequestPage.Receipt(
+                    digest: digest, time: Timestamp(milliseconds: 2), origin: origin, fingerprint: 4, outcome: [5]))
+        }
+        let requests = ProjectRequests(horizon: .seconds(60))
+        for count in 1...80 {
+            requests.add(page, checksum: 0, retiring: &retired)
+            #expect(requests.candidates(for: digests[count])?.sorted() == Array(0..<count))
+            if count == 64 { #expect(requests.runs.count > 1) }
+        }
+        #expect(requests.runs.map { $0.pages.count } == [64, 16])
+    }
+}

@@ -11,7 +11,7 @@ older     the node refuses `age_ms` and `subscription` as unknown, as earlier re
 portal    a login page answers
 redirect  it is sent elsewhere
 502       an error page with this status; "429 60" has a Retry-After too
-403:code  Laurel's error with this status and code
+403:code  Laurel's error with this status and code; "403:code 60" has a Retry-After too
 """
 
 import contextlib
@@ -95,8 +95,10 @@ class Handler(BaseHTTPRequestHandler):
                 with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.node, timeout=120)) as node:
                     self.forward(node, seen, fault)
             elif ":" in fault:
-                body = b'{"code":"%s","detail":"No."}' % fault[4:].encode()
-                self.answer(int(fault[:3]), [("Content-Type", "application/problem+json"), ("Content-Length", str(len(body)))], body)
+                code, *wait = fault[4:].split()
+                body = b'{"code":"%s","detail":"No."}' % code.encode()
+                headers = [("Content-Type", "application/problem+json"), ("Content-Length", str(len(body)))]
+                self.answer(int(fault[:3]), headers + [("Retry-After", seconds) for seconds in wait], body)
             elif fault not in ("drop", "buffer"):
                 status, *wait = {"portal": "200", "redirect": "307"}.get(fault, fault).split()
                 headers = [("Content-Type", "text/html"), ("Content-Length", "9"), ("Location", "/healthz")]

@@ -353,6 +353,11 @@ class Queue {
   // Latency makes the server date a score late. These bound that date, in device time, for the scores sent and settled so far.
   #sentUntil = 0
   #settledUntil = 0
+  // Scores that wait for a fair share, each with the time of its next attempt. Later ones pass them.
+  /** @type {Record<string, number>} */
+  #held = {}
+  /** @type {LaurelError | undefined} */
+  #share
 
   /** @param {Laurel} laurel @param {import('./laurel.js').QueueOptions & {prepare?: (name: string) => unknown}} options
    * @param {AbortSignal} closing @param {number} delayMs */
@@ -385,7 +390,8 @@ class Queue {
   flush() {
     const drain = async () => {
       const reached = new Set()
-      while (this.count) for (const name of this.#names()) await this.#settle(name, reached)
+      while (this.#due().length) for (const name of this.#due()) await this.#settle(name, reached)
+      if (this.count && this.#share) throw this.#share
     }
     return (this.#flushing = this.#flushing.then(drain, drain))
   }
@@ -397,7 +403,8 @@ class Queue {
       for (let count = 0; this.count && !this.#closing.aborted; count++) {
         await this.flush().catch(async error => {
           if (!this.#closing.aborted) this.#options.onWaiting?.(error)
-          await sleep(backoff(5 * this.#delayMs, count, 30_000, error), [this.#closing]).catch(() => {})
+          do await sleep(error === this.#share ? 1000 : backoff(5 * this.#delayMs, count, 30_000, error), [this.#closing]).catch(() => {})
+          while (this.count && !this.#closing.aborted && !this.#due().length)
         })
       }
     } finally {
@@ -417,11 +424,17 @@ class Queue {
       return this.#settle(name, reached.add(id))
     }
     if (!sentAt) this.#store.write(name, `${Date.now()}\n${body}`)
-    const age = Math.max(0, Date.now() - Math.max(Date.parse(item.submission?.at), this.#settledUntil))
+    const age = Math.max(0, Date.now() - Math.max(Date.parse(item.submission?.at), this.#held[name] ? 0 : this.#settledUntil))
     const aged = item.submission?.age_ms === 0 && { ...item.submission, at: undefined, age_ms: age }
     const outcome = await send(this.#laurel, aged || body || '?', { key: item.key, sentAt })
-      .catch(error => (isFinal(error) ? error : Promise.reject(error)))
+      .catch(error => (isFinal(error) || (error.code === 'plan_limit' && error.retryAfter) ? error : Promise.reject(error)))
       .finally(() => aged && (this.#sentUntil = Math.max(this.#sentUntil, Date.now() - age + 1) || 0))
+    if (outcome.code === 'plan_limit') {
+      this.#share = outcome
+      this.#held[name] = Date.now() + 1000 * outcome.retryAfter
+      // It hasn't counted, so its key can't be forgotten.
+      return this.#read(name) && this.#store.write(name, `0\n${body}`)
+    }
     // Older nodes know only `at`.
     if (aged && outcome.errors?.[0]?.field === 'age_ms') {
       this.#store.write(name, `${sentAt}\n${JSON.stringify({ ...item.submission, age_ms: undefined })}`)
@@ -468,6 +481,10 @@ class Queue {
 
   #best() {
     return this.#store.read('best')?.split('\n') ?? []
+  }
+
+  #due() {
+    return this.#names().filter(name => Date.now() > (this.#held[name] ?? 0))
   }
 
   #names() {

@@ -53,6 +53,11 @@ def is_offline(error: LaurelError) -> bool:
     return is_passing(error) or error.code == "bad_answer"
 
 
+def is_share(error: LaurelError) -> bool:
+    """Whether the player's fair share is used up for now, which needn't stop their other scores."""
+    return error.code == "plan_limit" and bool(error.retry_after) and not error.is_from_sign_in
+
+
 def is_final(error: LaurelError) -> bool:
     """Whether it settles a queued score."""
     return 400 <= error.status < 500 and error.status not in (401, 429) and error.code not in WAITING and not error.is_from_sign_in

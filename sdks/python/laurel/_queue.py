@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import NamedTuple, Unpack
 
-from ._errors import LaurelError, backoff, is_final
+from ._errors import LaurelError, backoff, is_final, is_share
 from ._session import Session
 from ._store import Store
 from ._values import Details, Document, Place, Scores, call, parse, segment, submission
@@ -63,6 +63,9 @@ class AsyncQueue:
         self._dropping: set[str] = set()
         # Latency makes the server date a score late. These bound that date, in device time, for the scores sent and settled so far.
         self._sent_until = self._settled_until = 0.0
+        # Scores that wait for a fair share, each with the time of its next attempt. Later ones pass them.
+        self._held: dict[str, float] = {}
+        self._share: LaurelError | None = None
         self._task: asyncio.Task[None] | None = None
         self._wake()
 
@@ -91,9 +94,12 @@ class AsyncQueue:
         """Sends now. Returns when the queue is empty, or raises the reason why it isn't."""
         async with self._flushing:
             reached: set[str] = set()
-            while names := self._names():
+            while names := self._due():
                 for name in names:
                     await self._settle(name, reached)
+            if self._share and self._held.keys() & self._names():
+                raise self._share.with_traceback(None)
+            self._held.clear()
 
     async def discard(self, user: str) -> None:
         """Removes a user's scores without calling a handler."""
@@ -118,8 +124,25 @@ class AsyncQueue:
                 await self.flush()
             except Exception as error:
                 await call(self._options.on_waiting, error)
+                if error is self._share:
+                    await self._await_due()
+                    continue
                 await asyncio.sleep(backoff(5 * self._session.delay, count, 30, error))
                 count += 1
+
+    async def _await_due(self) -> None:
+        """Polls, since another process may add a score."""
+        while True:
+            await asyncio.sleep(1)
+            if self._due() or not self.count:
+                return
+
+    async def _hold(self, name: str, error: LaurelError) -> None:
+        self._held[name], self._share = time.time() + (error.retry_after or 0), error
+        async with self._writing:
+            # It hasn't counted, so its key can't be forgotten.
+            if record := self._read(name):
+                await self._write(name, f"0\n{record.body}")
 
     async def _settle(self, name: str, reached: set[str]) -> None:
         record, account = self._read(name), self._session.account
@@ -136,6 +159,9 @@ class AsyncQueue:
         try:
             place = await self._send(record)
         except LaurelError as error:
+            if is_share(error):
+                await self._hold(name, error)
+                return
             if not is_final(error):
                 raise
             if error.code == "time_in_future":
@@ -165,7 +191,8 @@ class AsyncQueue:
             at = None  # The server refuses the damaged record.
         if at is None:
             return await self._session.submit(record.body or "?", record.item.key, record.sent_at)
-        age = fields["age_ms"] = min(AGE_MS_MAX, max(0, int((time.time() - max(at.timestamp(), self._settled_until)) * 1000)))
+        floor = 0 if record.name in self._held else self._settled_until
+        age = fields["age_ms"] = min(AGE_MS_MAX, max(0, int((time.time() - max(at.timestamp(), floor)) * 1000)))
         try:
             return await self._session.submit(json.dumps(fields, ensure_ascii=False), record.item.key, record.sent_at)
         finally:
@@ -205,6 +232,9 @@ class AsyncQueue:
 
     def _best(self) -> set[str]:
         return set((self._store.read("best") or "").splitlines())
+
+    def _due(self) -> list[str]:
+        return [name for name in self._names() if self._held.get(name, 0) <= time.time()]
 
     def _names(self) -> list[str]:
         return sorted(filter(RECORD_NAME.fullmatch, set(self._store.names()) - self._dropping))

@@ -61,6 +61,9 @@ namespace Laurel
         internal bool IsPassing => Status == 0 || Status == 429 || (Status >= 502 && Status <= 504);
         internal bool IsOffline => IsPassing || Code == "bad_answer";
 
+        /// <summary>Whether the player's fair share is used up for now, which needn't stop their other scores.</summary>
+        internal bool IsShare => Code == "plan_limit" && RetryAfter > TimeSpan.Zero && !IsFromRenewal;
+
         /// <summary>Whether it settles a queued score.</summary>
         internal bool IsFinal => !IsFromRenewal && Status >= 400 && Status < 500 && Status != 401 && Status != 429 && !Waiting.Contains(Code);
     }

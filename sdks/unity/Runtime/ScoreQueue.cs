@@ -66,6 +66,9 @@ namespace Laurel
         // The latest time that the server can have given to any score sent so far, and to a settled one. Latency makes a score look
         // newer, so the next one must not claim to be older than that.
         long latestSent, latestSettled;
+        // Scores that wait for a fair share, each with the time of its next attempt. Later ones pass them.
+        readonly Dictionary<string, long> held = new Dictionary<string, long>();
+        LaurelException share;
 
         internal ScoreQueue(Session session, QueueOptions options)
         {
@@ -136,7 +139,8 @@ namespace Laurel
                 catch (Exception error)
                 {
                     if (!session.Closing.IsCancellationRequested) options.OnWaiting?.Invoke(error);
-                    await session.DelayAsync(session.LongBackoff(failures++, error), CancellationToken.None);
+                    do await session.DelayAsync(error == share ? TimeSpan.FromSeconds(1) : session.LongBackoff(failures++, error), CancellationToken.None);
+                    while (error == share && !session.Closing.IsCancellationRequested && Count > 0 && Due().Count == 0);
                 }
             }
         }
@@ -146,9 +150,9 @@ namespace Laurel
             // Its error is for its own caller.
             await Task.WhenAny(before);
             var reached = new HashSet<string>();
-            while (Count > 0)
+            while (Due().Count > 0)
             {
-                foreach (var name in Names())
+                foreach (var name in Due())
                 {
                     var item = Read(name);
                     if (item?.Leaderboard != null && item.SentAt == 0 && reached.Add(item.Leaderboard)) await DescribeAsync(item.Leaderboard, cancel);
@@ -157,6 +161,8 @@ namespace Laurel
                     latestSettled = latestSent;
                 }
             }
+            if (Names().Any(held.ContainsKey)) throw share;
+            lock (gate) held.Clear();
         }
 
         async Task AssignUserAsync(string name, CancellationToken cancel)
@@ -177,7 +183,7 @@ namespace Laurel
             DateTimeOffset at;
             if (item.Submission.Get("age_ms") == null || !DateTimeOffset.TryParse(item.Submission.Text("at"), CultureInfo.InvariantCulture, DateTimeStyles.None, out at))
                 return await session.SubmitAsync(item.Body, item.Key, item.SentAt, cancel);
-            var age = Math.Max(0, Request.Now - Math.Max(at.ToUnixTimeMilliseconds(), latestSettled));
+            var age = Math.Max(0, Request.Now - Math.Max(at.ToUnixTimeMilliseconds(), held.ContainsKey(item.Name) ? 0 : latestSettled));
             var body = new Dictionary<string, object>(item.Submission) { ["age_ms"] = age };
             body.Remove("at");
             try { return await session.SubmitAsync(Json.Write(body), item.Key, item.SentAt, cancel); }
@@ -197,8 +203,16 @@ namespace Laurel
             try { place = await SendAsync(item, cancel); }
             catch (LaurelException error)
             {
-                if (!error.IsFinal) throw;
+                if (!error.IsFinal && !error.IsShare) throw;
                 refusal = error;
+            }
+            if (refusal != null && refusal.IsShare)
+            {
+                share = refusal;
+                lock (gate) held[name] = Request.Now + (long)refusal.RetryAfter.Value.TotalMilliseconds;
+                // It hasn't counted, so its key can't be forgotten.
+                lock (gate) if (Read(name) != null) store.Write(name, "0\n" + item.Body);
+                return;
             }
             if (refusal == null) options.OnSent?.Invoke(item, place);
             else if (refusal.Code == "idempotency_key_forgotten") options.OnUncertain(item);
@@ -253,6 +267,11 @@ namespace Laurel
         }
 
         HashSet<string> Best() => new HashSet<string>(store.Read("best")?.Split('\n') ?? new string[0]);
+
+        List<string> Due()
+        {
+            lock (gate) return Names().FindAll(name => !held.ContainsKey(name) || held[name] <= Request.Now);
+        }
 
         List<string> Names()
         {

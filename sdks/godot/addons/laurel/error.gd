@@ -78,6 +78,11 @@ func _is_offline() -> bool:
 	return is_retryable() or code == "bad_answer"
 
 
+# Whether the player's fair share is used up for now, which needn't stop their other scores.
+func _is_share() -> bool:
+	return code == "plan_limit" and retry_after > 0 and not _is_from_renewal
+
+
 # Whether it settles a queued score.
 func _is_final() -> bool:
 	var is_refusal := status >= 400 and status < 500 and status not in [401, 429]

@@ -29,6 +29,9 @@ var _is_flushing := false
 # Latency makes a score look newer, so the next one must not claim to be older than that.
 var _latest_sent := 0
 var _latest_settled := 0
+# Scores that wait for a fair share, each with the time of its next attempt. Later ones pass them.
+var _held := {}
+var _share: LaurelError
 
 
 ## A queued score. Its file has the time of the first attempt (or 0), a newline and the JSON body.
@@ -101,22 +104,28 @@ func _run() -> void:
 			if failures == 0:
 				_warn_unless_connected(waiting, error)
 			waiting.emit(error)
-			await _client._session.back_off(failures, error)
+			if error != _share:
+				await _client._session.back_off(failures, error)
+			while not _client._session.is_closed and count > 0 and _due().is_empty():
+				await _client._session._sleep(1.0)
 			failures += 1
 	_is_running = false
 
 
 func _drain() -> LaurelError:
 	var reached := {}
-	while count > 0:
-		for file in _names():
+	while not _due().is_empty():
+		for file in _due():
 			var item := _read(file)
-			while item:
+			while item and _is_due(file):
 				var error := item.error if item.error else await _advance(item, reached)
 				if error:
 					return error
 				item = _read(file)
 			_latest_settled = _latest_sent
+	if count > 0:
+		return _share
+	_held.clear()
 	return null
 
 
@@ -144,7 +153,8 @@ func _send(item: Item) -> LaurelPlace:
 	var age := -1
 	if "age_ms" in item.submission:
 		var json := item.submission.duplicate()
-		age = maxi(0, _Wire.now_ms() - maxi(_Wire.parse_time(str(json.get("at"))), _latest_settled))
+		var earliest: int = 0 if item._name in _held else _latest_settled
+		age = maxi(0, _Wire.now_ms() - maxi(_Wire.parse_time(str(json.get("at"))), earliest))
 		json.erase("at")
 		json["age_ms"] = age
 		body = _Wire.stringify(json)
@@ -160,6 +170,13 @@ func _settle(item: Item, place: LaurelPlace) -> LaurelError:
 	var error := place.error
 	if error == null:
 		sent.emit(item, place)
+	elif error._is_share():
+		_share = error
+		_held[item._name] = _Wire.now_ms() + 1000 * error.retry_after
+		if _read(item._name) == null:
+			return null
+		# It hasn't counted, so its key can't be forgotten.
+		return _client._store.write(item._name, "0\n" + item._body)
 	elif not error._is_final():
 		return error
 	elif error.code == "time_in_future" and item.submission.erase("at"):
@@ -234,6 +251,14 @@ func _warn_unless_connected(report: Signal, error: LaurelError) -> void:
 
 func _best() -> PackedStringArray:
 	return _client._store.read("best").value.split("\n", false)
+
+
+func _due() -> PackedStringArray:
+	return PackedStringArray(Array(_names()).filter(_is_due))
+
+
+func _is_due(file: String) -> bool:
+	return _held.get(file, 0) <= _Wire.now_ms()
 
 
 func _names() -> PackedStringArray:

@@ -55,6 +55,9 @@ public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConverti
     var isPassing: Bool { [0, 429, 502, 503, 504].contains(status) }
     var isOffline: Bool { isPassing || code == "bad_answer" }
 
+    /// Whether the player's fair share is used up for now, which needn't stop their other scores.
+    var isShare: Bool { code == "plan_limit" && retryAfter ?? .zero > .zero && !isFromRenewal }
+
     /// Whether it settles a queued score.
     var isFinal: Bool {
         !isFromRenewal && 400..<500 ~= status && status != 401 && status != 429 && !Self.waiting.contains(code)

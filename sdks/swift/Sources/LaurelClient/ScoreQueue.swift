@@ -50,6 +50,8 @@ public actor ScoreQueue {
     /// a score look newer, so the next one must not claim to be older than that.
     private var latestSent = Date.distantPast
     private var latestSettled = Date.distantPast
+    /// Scores that wait for a fair share, each with the time of its next attempt. Later ones pass them.
+    private var held: [String: (until: ContinuousClock.Instant, reason: LaurelError)] = [:]
 
     init(_ session: Session, _ options: Options) {
         self.session = session
@@ -136,6 +138,12 @@ public actor ScoreQueue {
         while (try? count) != 0, !Task.isCancelled {
             do { try await flush() } catch {
                 if !Task.isCancelled { options.onWaiting(error) }
+                if (error as? LaurelError)?.isShare == true {
+                    repeat {
+                        try? await Task.sleep(for: .seconds(1))
+                    } while !Task.isCancelled && (try? count > 0 && due().isEmpty) == true
+                    continue
+                }
                 try? await Task.sleep(
                     for: backoff(session.options.delay * 5, failures, atMost: .seconds(30), after: error))
                 failures += 1
@@ -146,8 +154,8 @@ public actor ScoreQueue {
     private func drain() async throws {
         defer { flushing = nil }
         var reached: Set<String> = []
-        while try count > 0 {
-            for name in try names() {
+        while case let names = try due(), !names.isEmpty {
+            for name in names {
                 if let record = try read(name), record.sentAt == nil, let id = record.leaderboard,
                     reached.insert(id).inserted
                 {
@@ -158,6 +166,8 @@ public actor ScoreQueue {
                 latestSettled = latestSent
             }
         }
+        for name in try names() { if let reason = held[name]?.reason { throw reason } }
+        held = [:]
     }
 
     private func assignUser(_ name: String) async throws {
@@ -169,12 +179,12 @@ public actor ScoreQueue {
     }
 
     /// A record marked with `age_ms` is sent with its age instead of its time, so the device's clock doesn't matter.
-    private func send(_ record: Record) async throws -> Place {
+    private func send(_ record: Record, notBefore floor: Date) async throws -> Place {
         let (json, key) = (record.item.submission, record.item.key)
         guard record.sendsAge, let at = json["at"].date else {
             return try await session.submit(record.body.isEmpty ? "?" : record.body, key: key, sentAt: record.sentAt)
         }
-        let age = max(0, Date.now.timeIntervalSince(max(at, latestSettled)))
+        let age = max(0, Date.now.timeIntervalSince(max(at, floor)))
         defer { latestSent = max(latestSent, Date.now - age + 0.002) }
         let body = try json.setting("at", nil).setting("age_ms", .number(.integer(Int64(age * 1000)))).text()
         return try await session.submit(body, key: key, sentAt: record.sentAt)
@@ -192,7 +202,12 @@ public actor ScoreQueue {
         }
         let place: Place
         do {
-            place = try await send(record)
+            place = try await send(record, notBefore: held[name] == nil ? latestSettled : .distantPast)
+        } catch let error as LaurelError where error.isShare {
+            held[name] = (.now + (error.retryAfter ?? .zero), error)
+            // It hasn't counted, so its key can't be forgotten.
+            if try read(name) != nil { try store.write(name, "0\n" + record.body) }
+            return
         } catch let error as LaurelError where error.isFinal {
             switch error.code {
             case "time_in_future":
@@ -239,6 +254,11 @@ public actor ScoreQueue {
 
     private func best() throws -> Set<String> {
         Set(try store.read("best")?.split(separator: "\n").map(String.init) ?? [])
+    }
+
+    private func due() throws -> [String] {
+        let now = ContinuousClock.now
+        return try names().filter { held[$0]?.until ?? now <= now }
     }
 
     private func names() throws -> [String] {

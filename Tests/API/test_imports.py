@@ -37,6 +37,8 @@ SHEET: list[list[Any]] = [
 SAME: list[tuple[str | bytes, str]] = [
     (CLEAN, ""), (CLEAN.replace("\n", "\r"), ""), (gzip.compress(CLEAN.encode()), ""),
     *((CLEAN.replace("\n", "\r\n").encode(name), "") for name in ("utf-8-sig", "utf-16", "utf-16-be", "utf-32")),
+    ('user,score,at\nZoë & Co,1234.5,2024-02-01 20:30:00\n007,1000,2024-03-25T01:00:00\n"a,b",-0.125,2024-01-02 01:05:00',
+     "--time-zone Europe/Berlin"),
     (CLEAN.encode("cp1252"), "--encoding windows-1252"),
     ("sep=;\nBestenliste, März\n\nSpieler;Punkte;Datum;\nZoë & Co;1.234,5;01.02.2024 20:30;\n;;\n007;1.000;25.03.2024 01:00\n"
      "Spieler;Punkte;Datum\na,b;-0,125;2.1.2024 01:05", "--user spieler --score Punkte --at Datum --time-zone Europe/Berlin"),

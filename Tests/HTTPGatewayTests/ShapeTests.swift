@@ -196,6 +196,19 @@ import Testing
         }
     }
 
+    @Test("A batch has brief results if the client prefers them")
+    func briefResults() async throws {
+        try await Gateway().run { client in
+            try await client.createSum("career")
+            let body = #"{"updates":[{"leaderboard":"career","user":"ann","score":1}]}"#
+            for result in [#"{"accepted":true}"#, #"{"accepted":true,"replayed":true}"#] {
+                let answer = try await client.post(
+                    "/v1/scores/update", body, headers: [.idempotencyKey: "k1", .prefer: "laurel-brief"])
+                #expect(answer.body == #"{"results":[\#(result)]}"#)
+            }
+        }
+    }
+
     @Test("Health checks need no key")
     func health() async throws {
         let gateway = Gateway()

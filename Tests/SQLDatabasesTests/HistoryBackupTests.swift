@@ -31,8 +31,8 @@ struct HistoryBackupTests {
         }
     }
 
-    @Test(arguments: Engine.allCases)
-    func `A snapshot and its changes answer alike in the other database`(_ engine: Engine) async throws {
+    @Test(arguments: [(Engine.sqlite, Engine.postgres), (.postgres, .sqlite), (.sqlite, .sqlite)])
+    func `A snapshot and its changes answer alike in another database`(_ engine: Engine, _ other: Engine) async throws {
         try await SQLHistory.with(engine) { source in
             var (snapshot, changes) = ([UInt8](), [UInt8]())
             var cursor: HistoryCursor?
@@ -53,7 +53,7 @@ struct HistoryBackupTests {
             #expect(try await source.beginRestore(isResuming: true) == false)
 
             let frames = try Self.frames(in: snapshot + changes)
-            try await SQLHistory.with(engine == .sqlite ? .postgres : .sqlite) { target in
+            try await SQLHistory.with(other) { target in
                 // The first attempt is interrupted.
                 for count in [frames.count - 1, frames.count] {
                     var load = HistoryLoad(until: nil)
@@ -65,7 +65,7 @@ struct HistoryBackupTests {
                 try await target.finishRestore()
                 let isSame = try await target.answers() == expected
                 #expect(isSame)
-                #expect(try await target.changes(since: cursor, at: .example).needsSnapshot)
+                if engine != other { #expect(try await target.changes(since: cursor, at: .example).needsSnapshot) }
             }
         }
     }

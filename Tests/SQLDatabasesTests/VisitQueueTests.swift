@@ -84,6 +84,19 @@ struct VisitQueueTests {
         }
     }
 
+    @Test func `Known players are found whether they are few or many among the stored ones`() async throws {
+        try await with(.sqlite) { history, _ in
+            var known: Set<Int> = []
+            let days: [Range<Int>] = [0..<1000, 990..<1010, 500..<2000, 2000..<2200, 0..<2200]
+            for (day, players) in days.enumerated() {
+                try await history.play(Array(players) + Array(players.prefix(9)), day: day, mayQueue: false)
+                let (number, newCount) = (noon.day + day, players.count { known.insert($0).inserted })
+                #expect(try await history.players(of: "p").days(number...number)[0].new == newCount)
+                #expect(try await history.sizes() == [known.count, 0])
+            }
+        }
+    }
+
     @Test(arguments: Engine.allCases)
     func `A bucket is counted when it is full, or before its days are out of reach`(_ engine: Engine) async throws {
         try await with(engine) { one, other in

@@ -71,6 +71,13 @@ class ScriptTest(unittest.TestCase):
 
 
 class Scripts(ScriptTest):
+    def test_pipelines_that_take_many_time_slices_run_each_command_once(self) -> None:
+        key, members = self.make_project("slices"), [str(number // 2) for number in range(400)]
+        commands = [["ZADD", "{a}many", *members], ["ZINCRBY", "{a}sum", "1", "ann"], ["DEL", "{a}many"]] * 40
+        with ThreadPoolExecutor(3) as pool:
+            replies = pool.map(lambda client: client.pipeline(commands), [self.connect(key, node) for node in range(3)])
+            self.assertEqual(sorted(int(total) for each in replies for total in each[1::3]), list(range(1, 121)))
+
     def test_scripts_equal_their_commands_and_stopped_ones_change_nothing(self) -> None:
         chance, keys = random.Random(58), [f"key{number}" for number in range(5)]
         secrets = [self.make_project(name) for name in ("model", "spread", "together~redis")]
@@ -264,6 +271,15 @@ class StandaloneScripts(ScriptTest):
                         for form in ["DEL k", *chance.choices(forms, k=8)]]
             source = "".join(f"r[#r + 1] = redis.pcall{tuple(words)}" + SLOW.replace("1e6", "1e5") for words in commands)
             self.assertEqual(client.ask(*evaluate(f"local r = {{}} {source} return r", [])), model.pipeline(commands), commands)
+
+    def test_a_slow_script_writes_a_rewritten_score_only_twice(self) -> None:
+        client = self.connect(self.make_project("rewriting~redis"))
+        rewrite = "for i = 1, 500 do redis.call('ZINCRBY', 'a', 1, 'ann') redis.call('ZADD', 'a', -i, 'bob') end "
+        script = evaluate(rewrite + SLOW + "redis.call('RENAME', 'a', 'b')" + rewrite, [])
+        client.pipeline([["MULTI"], script, evaluate(rewrite + STOP, []), ["EXEC"]])
+        self.assertEqual(client.pipeline([["ZMSCORE", key, "ann", "bob"] for key in "ab"]), [["500", "-500"]] * 2)
+        usage = self.servers.administer("GET /projects/rewriting~redis/usage")
+        self.assertEqual(usage["now"]["set_entries_changed"], 8)
 
     def test_the_writes_of_a_slow_script_count_towards_the_plan_together(self) -> None:
         self.servers.administer("POST /plans", {"id": "small", "name": "Small", "quota": {"entries": 3}})

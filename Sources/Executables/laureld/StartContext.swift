@@ -3,9 +3,16 @@ import NodeSettings
 import NodeStorage
 
 /// What every part of a node needs when it is opened.
-struct StartContext: Sendable {
+final class StartContext: Sendable {
     let settings: Settings
     let directory: DataDirectory
     let console: Console
     let logger: Logger
+
+    init(settings: Settings, directory: DataDirectory, console: Console, logger: Logger) {
+        self.settings = settings
+        self.directory = directory
+        self.console = console
+        self.logger = logger
+    }
 }

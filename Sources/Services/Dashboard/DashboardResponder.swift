@@ -15,7 +15,7 @@ package import UseCases
 ///
 /// All of them are complete without scripts. What changes something is a form, and leads back to a page that says so
 /// and can take it back. If it is refused, its page comes again with the reason.
-package struct DashboardResponder: Sendable {
+package final class DashboardResponder: Sendable {
     package typealias History = EventHistory & ReviewStore & ReplayStore & PlayerScoreStore & PlayStore
 
     let administration: Administration

@@ -15,13 +15,13 @@ struct PageState: Sendable {
     /// The address of the HTTP API.
     let publicURL: String
     /// Nil if the user signed in with a token.
-    var session: AccountSession?
+    @Boxed var session: AccountSession?
     /// Nil for the operator.
     var email: String?
     /// The first projects, for the menu.
     var menu = AdminPage<Project>()
     /// Nil on pages outside of a project.
-    var project: Project?
+    @Boxed var project: Project? = nil
     /// The path segment that matched the route's `*`.
     var id = ""
     /// The latest scores that await a decision.
@@ -32,6 +32,19 @@ struct PageState: Sendable {
     /// A warning about the plan, shown as a toast.
     var planNotice: String?
     let labels = Labels()
+}
+
+/// Keeps a large value on the heap. Otherwise each page would have its own code to copy it, field by field.
+@propertyWrapper
+struct Boxed<Value: Sendable>: Sendable {
+    private var storage: [Value]
+
+    init(wrappedValue: Value) { storage = [wrappedValue] }
+
+    var wrappedValue: Value {
+        get { storage[0] }
+        set { storage[0] = newValue }
+    }
 }
 
 /// Shorthands for the state, shared by pages and the request context.

@@ -12,7 +12,7 @@ package import UseCases
 ///
 /// Each use case reads its records, lets a pure function of them decide on the change (in `Decisions`), and commits the
 /// change with a line in the audit log. If one of the records was changed in between, it starts again.
-package struct Administration: Sendable {
+package final class Administration: Sendable {
     let store: any ControlStore
     let billing: any BillingStore
     let pepper: KeyPepper

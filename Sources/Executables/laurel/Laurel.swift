@@ -15,20 +15,30 @@ struct Laurel: AsyncParsableCommand {
             6 problems found, 7 done, but the result could not be written.
             """,
         version: Release.description,
-        subcommands: [
-            Tenants.self, Projects.self, Members.self, Invitations.self,
-            Keys.self, Plans.self, Limits.self, Settings.self, Filter.self,
-            Refusals.self, Protection.self, Offers.self, Subscriptions.self,
-            Analytics.self, Usage.self, Prices.self, Statements.self, Budgets.self, Audit.self, Anomalies.self,
-            Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
-            Checkpoint.self, Feed.self, Boards.self, Replays.self, Seasons.self, Tournament.self, Rewards.self,
-            Results.self,
-            Groups.self, Clock.self, Fill.self, Submit.self, Attachments.self, Receipt.self, Import.self,
-            CopyRedis.self, Export.self,
-            Sets.self, Reviews.self, Strikes.self, Players.self, DeviceKeys.self, Webhooks.self,
-            Backup.self, Restore.self, RestorePart.self,
-            Migrate.self, Dashboard.self, OwnToken.self, Health.self, Doctor.self, SlowLog.self, Size.self,
-        ])
+        subcommands: invoked.map { [$0] } ?? commands)
+
+    /// The command that the first argument names. ArgumentParser's searches take quadratic time in the size of its tree.
+    private static var invoked: (any ParsableCommand.Type)? {
+        let words = CommandLine.arguments.dropFirst()
+        // A completion script covers all commands.
+        guard !words.contains(where: { $0.hasPrefix("--generate-completion") }) else { return nil }
+        return commands.first { $0._commandName == words.first }
+    }
+
+    private static let commands: [any ParsableCommand.Type] = [
+        Tenants.self, Projects.self, Members.self, Invitations.self,
+        Keys.self, Plans.self, Limits.self, Settings.self, Filter.self,
+        Refusals.self, Protection.self, Offers.self, Subscriptions.self,
+        Analytics.self, Usage.self, Prices.self, Statements.self, Budgets.self, Audit.self, Anomalies.self,
+        Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
+        Checkpoint.self, Feed.self, Boards.self, Replays.self, Seasons.self, Tournament.self, Rewards.self,
+        Results.self,
+        Groups.self, Clock.self, Fill.self, Submit.self, Attachments.self, Receipt.self, Import.self,
+        CopyRedis.self, Export.self,
+        Sets.self, Reviews.self, Strikes.self, Players.self, DeviceKeys.self, Webhooks.self,
+        Backup.self, Restore.self, RestorePart.self,
+        Migrate.self, Dashboard.self, OwnToken.self, Health.self, Doctor.self, SlowLog.self, Size.self,
+    ]
 
     static func main() async {
         StandardStreams.secure()

@@ -21,6 +21,7 @@ final class BoardRestoration {
     /// A board without times may have older chunks with times.
     private var formerTimes = PagedColumn<Int64>(absent: 0)
     private let slotsMax: Int
+    private let memberSlots: Int
     private var lastKey: UInt64 = 0
     private var slotCount = 0
     private var nextUnchecked = 0
@@ -32,6 +33,7 @@ final class BoardRestoration {
         self.board = board
         self.stored = stored
         valueCounts = (0..<board.rules.dimensionCount).map { board.members.valueCount(dimension: $0) }
+        memberSlots = members
         slotsMax = board.isAllTime ? members : stored.entryCount
         entries = RestoredEntries(count: board.rules.keepsTimes ? slotsMax : 0)
     }
@@ -88,6 +90,7 @@ final class BoardRestoration {
             guard slotCount + chunk.count <= slotsMax else { throw .invalid("more entries than announced") }
             for index in slots.indices {
                 let (slot, member) = (UInt32(slotCount + index), chunk.member(index))
+                guard Int(member) < memberSlots else { throw .invalid("entry of no member") }
                 guard board.slotOfMember[Int(member)] == .max else { throw .invalid("two entries of a member") }
                 slots[index] = slot
                 board.memberOfSlot[Int(slot)] = member

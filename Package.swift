@@ -355,7 +355,7 @@ let features: [SwiftSetting] = [
 let staticLibraries: [String] = [
     "--start-group", "-lCoreFoundation", "-lFoundation", "-lFoundationEssentials", "-lFoundationInternationalization",
     "-l_FoundationCShims", "-l_FoundationCollections", "-l_FoundationICU", "-lBlocksRuntime", "-ldispatch",
-    "-lswiftSynchronization", "-lswiftCore", "-lstdc++", "-lm", "--end-group",
+    "-lswiftSynchronization", "-lswiftCore", "-lstdc++", "-lm", "--end-group", "--no-export-dynamic",
 ].flatMap { ["-Xlinker", $0] }
 
 for target in modules + loadTools + tests {

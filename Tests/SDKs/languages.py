@@ -9,7 +9,7 @@ import tempfile
 import textwrap
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 
 from stage import PATIENCE, REPOSITORY, Child, Document, run
 
@@ -29,6 +29,22 @@ atexit.register(shutil.rmtree, WORK)
 # Indexing and compiling the system's modules would be most of each project's first build.
 MODULE_CACHE = str(REPOSITORY / ".build-clients/swift-modules")
 SWIFT_OPTIONS = ["--disable-index-store", "-debug-info-format", "none", "-Xswiftc", "-module-cache-path", "-Xswiftc", MODULE_CACHE]
+DONE = "The example has ended."
+# For each language, a loop over the lines of the input and a branch in it.
+EXAMPLE_LOOPS = {
+    "bash": ('while read -r example; do\n%secho "%s"\ndone\n', 'if [ "$example" = %d ]; then\n%s\nfi\n'),
+    "javascript": ("for await (const example of (await import('node:readline')).createInterface(process.stdin)) {\n%sconsole.log('%s')\n}",
+                   "if (example == %d) {\n%s\n}\n"),
+    "python": ('for example in __import__("sys").stdin:\n%s print("%s")\n', " if int(example) == %d:\n%s\n"),
+    "csharp": ('for (string example; (example = Console.ReadLine()) != null;) {\n%sConsole.WriteLine("%s");\n}\n',
+               'if (example == "%d") {\n%s\n}\n'),
+    # One function with all of them would compile more slowly.
+    "swift": ('while let example = readLine() {\n%sprint("%s")\n}\n',
+              'if example == "%d" {\n@MainActor func run() async throws {\n%s\n}\ntry await run()\n}\n'),
+}
+DRIVER_OPTIONS = {"delay": 2, "poll": 100, "timeout": PATIENCE * 1000, "deadline": PATIENCE * 1000, "automatic": False}
+# Their runtimes take longer to start than most cases take to run, so their drivers support `renew`.
+RENEWABLE = {"javascript", "python", "python_async", "csharp", "unity"}
 
 
 def package(pattern: str) -> Path:
@@ -103,18 +119,16 @@ def program(language: str, source: str, folder: Path | None = None) -> Command:
 
 
 def examples(language: str, start: str, cases: list[str], folder: Path | None = None) -> Command:
-    """One program of examples from a page. It runs `start`, and then the case whose number is its argument."""
-    form = {
-        "bash": 'if [ "$1" = %d ]; then\nexec %s\nfi\n', "javascript": "if (process.argv[2] == %d) {\n%s\n}\n",
-        "python": 'if __import__("sys").argv[1] == "%d":\n%s\n', "csharp": 'if (args[0] == "%d") {\n%s\n}\n',
-        "swift": 'if CommandLine.arguments[1] == "%d" {\n%s\n}\n'}[language]
-    source = start + "".join(form % (index, textwrap.indent(case, " " * (language == "python"))) for index, case in enumerate(cases))
+    """One program of examples from a page. It runs `start`, and then each case whose number it reads, followed by the line DONE."""
+    loop, form = EXAMPLE_LOOPS[language]
+    branches = "".join(form % (index, textwrap.indent(case, "  " * (language == "python"))) for index, case in enumerate(cases))
+    source = start + (loop % (branches, DONE) if cases else "")
     if language == "csharp":
         # mcs has no statements at the top level. Examples leave their answers unused.
         *usings, body = re.split(r"(using [\w.]+;)", source)
         source = "#pragma warning disable 219\n" + "".join(usings) + (
-            "static class Program { static void Main(string[] args) { Run(args).Wait(); Shutdown.WaitForIdlePool(); }"
-            f"static async System.Threading.Tasks.Task Run(string[] args) {{ {body} }} }}")
+            "static class Program { static void Main() { Run().Wait(); Shutdown.WaitForIdlePool(); }"
+            f"static async System.Threading.Tasks.Task Run() {{ {body} }} }}")
     return program(language, source, folder)
 
 
@@ -132,13 +146,17 @@ class Driver(Child):
     """
 
     def __init__(self, client: str, options: Document, **more: Any) -> None:
-        usual = {"delay": 2, "poll": 100, "timeout": PATIENCE * 1000, "deadline": PATIENCE * 1000, "automatic": False}
-        super().__init__(*driver_command(client), json.dumps(usual | options), **more)
+        super().__init__(*driver_command(client), json.dumps(DRIVER_OPTIONS | options), **more)
         self.events: list[Document] = []
 
+    def renew(self, options: Document) -> Self:
+        """Closes the client, and continues with a new one."""
+        self.call("renew", options=DRIVER_OPTIONS | options)
+        self.events.clear()
+        return self
+
     def call(self, call: str, **step: object) -> Document:
-        assert self.process.stdin
-        self.process.stdin.write(json.dumps({"call": call, "board": "race", "score": "1", **step}).encode() + b"\n")
+        self.send(json.dumps({"call": call, "board": "race", "score": "1", **step}))
         while "event" in (answer := json.loads(self.line())):
             self.events.append(answer)
         return dict(answer)

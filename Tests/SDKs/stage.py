@@ -83,6 +83,10 @@ class Child:
                 return line
         raise EOFError(f"{self.process.args!r} has ended with {self.process.wait()}")
 
+    def send(self, line: str) -> None:
+        assert self.process.stdin
+        self.process.stdin.write(f"{line}\n".encode())
+
     def end(self) -> None:
         """Without input, it must end by itself."""
         assert self.process.stdin

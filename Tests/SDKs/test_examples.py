@@ -17,6 +17,7 @@ from typing import Any
 import yaml
 from guests import SIGN_IN, id_token
 from languages import (
+    DONE,
     DRIVERS,
     MCS,
     NPM,
@@ -159,20 +160,27 @@ class Documents(Reader):
             self.create("cup", json.loads(self.blocks("docs/reference/http-api.md", "json")[0]))
             self.ask("POST", "/v1/leaderboards/cup/clock?to=2026-11-18T12:00:00Z")
             start, *cases = self.blocks("docs/reference/http-api.md", language)
-            command = examples(language, start, [case.replace("curl ", "curl -s ") for case in cases])
+            command = examples(language, start, [case.replace("curl -N", "exec curl -N").replace("curl ", "curl -s ") for case in cases])
+            children: dict[str, Child] = {}
             for index, (method, route) in enumerate(re.findall(r"### `(\w+) (\S+)`", page)):
                 self.prepare(method, route)
                 self.proxy.seen.clear()
-                with Child(*command, str(index), env=self.environment) as child:
-                    if route.endswith("/live"):
+                if route.endswith("/live"):
+                    with Child(*command, env=self.environment) as child:
+                        child.send(str(index))
                         child.line("ann")
                         # A live board polls if its stream is slow to start.
                         seen = eventually(lambda: [each for each in self.proxy.seen if "/live" in each.path and each.status])[-1]
-                    else:
-                        child.end()
-                        seen = self.proxy.seen[-1]
+                else:
+                    if (key := self.environment["LAUREL_KEY"]) not in children:
+                        children[key] = self.enterContext(Child(*command, env=self.environment))
+                    children[key].send(str(index))
+                    children[key].line(DONE)
+                    seen = self.proxy.seen[-1]
                 pattern = rf"^{method} {re.sub(r'{[a-z]+}', '[^/]+', route)}(\?\S*)? 20\d$"
                 self.assertRegex(f"{seen.method} {seen.path} {seen.status}", pattern, language)
+            for child in children.values():
+                child.end()
 
     def prepare(self, method: str, route: str) -> None:
         """Waits for what the server does in the background, and finds the ids that a reader would copy."""

@@ -14,7 +14,7 @@ from pathlib import Path
 from string import Template
 
 from credentials import ConcurrentSignIn, InsecureHTTP, TokenMaking
-from languages import Driver
+from languages import RENEWABLE, Driver
 from proxy import Proxy, Seen
 from results import Moderation, Results
 from stage import PATIENCE, REPOSITORY, SECRET, SUM, Document, eventually, run, token
@@ -31,11 +31,15 @@ class Rules(Results):
         return {"url": self.proxy.url, "store": str(self.store), **key, **more}
 
     def test_cases(self) -> None:
+        shared = self.enterContext(Driver(self.client, self.options()))
         for case in sorted(CASES, key=lambda case: "clock" in case):
             if "clock" in case and self.project == "default":
                 self.enter_test_project()
+            # A restart kills the process. A leaked stream must keep it from ending, before the next case deletes the leaderboard.
+            is_alone = self.client not in RENEWABLE or any("restart" in step or step.get("call") == "live" for step in case["steps"])
             with self.subTest(case["title"]):
-                self.play(case)
+                self.play(case, None if is_alone else shared)
+        shared.end()
 
     def test_the_queue_refuses_an_oversized_attachment_and_omits_one_without_room(self) -> None:
         step, start = {"call": "enqueue", "user": "ann", "score": "1"}, "AAAA" * (2**20 // 3)
@@ -49,7 +53,7 @@ class Rules(Results):
                              {"call": "live", "limit": 1, "others": {"ann": 2, "bob": 1}, "hear": {"entries": ["1 ann 2"], "total": 2}},
                              {"others": {"bob": 2}, "hear": {"entries": ["1 bob 3"]}, "subscriptions": [20]}]})
 
-    def play(self, case: Document) -> None:
+    def play(self, case: Document, shared: Driver | None = None) -> None:
         self.renew_proxy()
         self.create("race", case.get("race", SUM))
         self.create("best")
@@ -64,7 +68,7 @@ class Rules(Results):
             self.configure(issuers=[{"name": "login", "issuer": "https://login.example", "audiences": ["game"], "keys": [LOGIN_KEY]}])
             options |= {"publishable_key": self.make_key("publishable"), "project": self.project}
         with ExitStack() as stack:
-            driver = stack.enter_context(Driver(self.client, options))
+            driver = shared.renew(options) if shared else stack.enter_context(Driver(self.client, options))
             for step in map(self.with_kept, case["steps"]):
                 if "restart" in step:
                     stack.close()
@@ -74,7 +78,8 @@ class Rules(Results):
                     store.mkdir(exist_ok=True)
                     driver = stack.enter_context(Driver(self.client, options | step["restart"] | {"store": str(store)}))
                 self.take(step, driver)
-            driver.end()
+            if not shared:
+                driver.end()
         if "scores" in case:
             eventually(lambda: not any(seen.is_open and seen.body for seen in self.proxy.seen))
             self.assertEqual(self.scores("race"), self.with_kept(case["scores"]))

@@ -67,17 +67,23 @@ static class Driver
         options.Transport = transport;
         var used = 0;
         if (given.ContainsKey("tokens")) options.Token = () => Task.FromResult(given.At<List<object>>("tokens")[used++].ToString());
+        Document next = null;
         using (laurel = new LaurelClient(given.At<string>("url"), options))
         {
             for (string line; (line = await Task.Factory.StartNew(() => Console.ReadLine(), TaskCreationOptions.LongRunning)) != null;)
             {
-                try { Console.WriteLine(Json.Write(await Call((Document)Json.Parse(line)))); }
+                var step = (Document)Json.Parse(line);
+                if (step.At<string>("call") == "renew") { next = step.At<Document>("options"); break; }
+                try { Console.WriteLine(Json.Write(await Call(step))); }
                 catch (LaurelException error) { Console.WriteLine(Json.Write(Problem(error))); }
                 catch (NotSupportedException error) { Console.WriteLine(Json.Write(One("error", error.Message))); }
             }
         }
         // If Dispose leaves a request or a pause running, the driver doesn't end.
         await transport.Ended();
+        if (next == null) return;
+        Console.WriteLine("{}");
+        await Run(next);
     }
 
     static async Task<Document> Call(Document step)

@@ -22,8 +22,8 @@ function problem(error) {
   return { error: code, status, detail, errors, request: requestId, retry_after: retryAfter, key: idempotencyKey }
 }
 
-const options = JSON.parse(process.argv[2])
-const laurel = new Laurel({
+/** @param {any} options */
+const connect = options => new Laurel({
   url: options.url, key: options.key, secret: options.secret, tries: options.tries,
   publishableKey: options.publishable_key, project: options.project,
   delayMs: options.delay, timeoutMs: options.timeout, deadlineMs: options.deadline, pollMs: options.poll,
@@ -37,6 +37,7 @@ const laurel = new Laurel({
     onWaiting: () => say({ event: 'waiting' }),
   },
 })
+let laurel = connect(JSON.parse(process.argv[2]))
 /** @type {import('laurel-client/node').Page | null} */
 let page = null
 /** @type {(() => void)[]} */
@@ -145,6 +146,7 @@ async function call(step) {
         error => say({ event: 'ended', ...problem(error) }),
         error => step.report && say({ event: 'reconnecting', ...problem(error) })))
       break
+    case 'renew': laurel.close(); laurel = connect(step.options); break
     case 'stop': stops.pop()?.(); break
     case 'enqueue': laurel.queue.submit(step.board, user, scores, details); break
     case 'flush': await laurel.queue.flush()

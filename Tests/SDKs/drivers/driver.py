@@ -216,8 +216,13 @@ class Driver:
 async def main() -> None:
     driver = Driver(json.loads(sys.argv[2]))
     while line := await asyncio.to_thread(sys.stdin.readline):
+        if (step := json.loads(line))["call"] == "renew":
+            await use(driver.laurel.close)
+            driver = Driver(step["options"])
+            say()
+            continue
         try:
-            say(**await driver.call(json.loads(line)))
+            say(**await driver.call(step))
         except LaurelError as error:
             say(**problem(error))
     await use(driver.laurel.close)

@@ -55,7 +55,7 @@ final class Exchange: @unchecked Sendable {
     private(set) var client: IPAddress?
     private(set) var watch: RequestWatch?
     /// By kind of request.
-    private lazy var spareWatches = [RequestWatch?](repeating: nil, count: ShortTarget.Kind.allCases.count)
+    private var spareWatches: [RequestWatch?] = []
     /// Nil without an access log.
     private(set) var startTime: NIODeadline?
 
@@ -173,6 +173,7 @@ final class Exchange: @unchecked Sendable {
     private func beginMeasuring() {
         if gateway.configuration.accessLog != nil { startTime = .now() }
         guard let stopwatch = Stopwatch() else { return }
+        while spareWatches.count <= kind.rawValue { spareWatches.append(nil) }
         swap(&watch, &spareWatches[kind.rawValue])
         if let watch { return watch.restart(stopwatch, traceparent: request[.traceparent]?.text) }
         watch = RequestWatch.begin(

@@ -12,9 +12,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 int laurel_thread_id(void) { return gettid(); }
+
+void laurel_name_thread(const char *name) { prctl(PR_SET_NAME, name, 0, 0, 0); }
 
 static bool describe(int folder, int id, laurel_thread *thread) {
     char text[512];

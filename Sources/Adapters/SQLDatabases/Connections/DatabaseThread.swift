@@ -1,5 +1,6 @@
 import DequeModule
 private import Foundation
+import Telemetry
 
 /// A thread for blocking calls, one after another: libpq waits for the network, and SQLite for the disk.
 final class DatabaseThread: Sendable {
@@ -9,8 +10,7 @@ final class DatabaseThread: Sendable {
         let queue = Queue()
         self.queue = queue
         let thread = Thread {
-            // The kernel gets the name only once the thread runs. Metrics of disk writes go by it.
-            Thread.current.name = String(name.prefix(15))
+            nameCurrentThread(name)
             while let work = queue.next() { work() }
         }
         thread.start()

@@ -18,6 +18,9 @@ typedef struct {
 
 int laurel_thread_id(void);
 
+/// Names the calling thread. The kernel keeps 15 bytes.
+void laurel_name_thread(const char *name);
+
 /// Returns how many threads it has described: none if /proc can't be read.
 int laurel_threads(laurel_thread *threads, int capacity);
 

@@ -10,8 +10,11 @@ extension Node {
     package func metrics() async -> [MetricFamily] {
         let sights = await report(on: []).shards
         let shards = (try? shards()) ?? []
-        let age = await shards.inspect { $0.secondsWithoutCheckpoint() }.reduce(0, max)
-        let stalled = Set(await shards.matching { $0.isStalled() }.map(\.id))
+        let checks = await shards.inspect {
+            ShardReading(
+                age: $0.secondsWithoutCheckpoint(), stalledID: $0.isStalled() ? $0.id : nil, keys: $0.requestKeyUsage)
+        }
+        let (age, stalled) = (checks.map(\.age).reduce(0, max), Set(checks.compactMap(\.stalledID)))
         let states = sights.map { sight in
             if sight.log.quarantine != nil { return "quarantined" }
             if sight.role == .owner { return stalled.contains(sight.shard) ? "stalled" : "owned" }
@@ -20,7 +23,7 @@ extension Node {
         let counts = ["owned", "stalled", "followed", "vacant", "quarantined"].map { state in
             (state, Double(states.count { $0 == state }))
         }
-        let keys = RequestKeyUsage.metrics(of: await shards.inspect { $0.requestKeyUsage })
+        let keys = RequestKeyUsage.metrics(of: checks.map(\.keys))
         return keys + [
             MetricFamily(.ready, await readiness() == .ready ? 1 : 0), MetricFamily(.shards, by: "state", counts),
             MetricFamily(.boardMemory, Double(sights.reduce(0) { $0 + $1.memoryBytes })),
@@ -28,6 +31,12 @@ extension Node {
             MetricFamily(.readerLag, by: "reader", [("history", feed.map { $0.lag / .seconds(1) })]),
         ]
     }
+}
+
+private struct ShardReading {
+    let age: Double
+    let stalledID: ShardID?
+    let keys: RequestKeyUsage
 }
 
 extension ShardActor {

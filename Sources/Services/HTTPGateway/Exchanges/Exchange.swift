@@ -54,8 +54,7 @@ final class Exchange: @unchecked Sendable {
     private lazy var accountCheck = AccountCheck()
     private(set) var client: IPAddress?
     private(set) var watch: RequestWatch?
-    /// By kind of request.
-    private var spareWatches: [RequestWatch?] = []
+    private var spareWatches: (score: RequestWatch?, read: RequestWatch?) = (nil, nil)
     /// Nil without an access log.
     private(set) var startTime: NIODeadline?
 
@@ -139,7 +138,7 @@ final class Exchange: @unchecked Sendable {
         inFlight.end()
         if let watch {
             watch.stop()
-            spareWatches[kind.rawValue] = watch
+            if kind == .score { spareWatches.score = watch } else { spareWatches.read = watch }
         }
         ticket = nil
         request.removeAll()
@@ -173,12 +172,14 @@ final class Exchange: @unchecked Sendable {
     private func beginMeasuring() {
         if gateway.configuration.accessLog != nil { startTime = .now() }
         guard let stopwatch = Stopwatch() else { return }
-        while spareWatches.count <= kind.rawValue { spareWatches.append(nil) }
-        swap(&watch, &spareWatches[kind.rawValue])
-        if let watch { return watch.restart(stopwatch, traceparent: request[.traceparent]?.text) }
-        watch = RequestWatch.begin(
-            request.method.general, traceparent: request[.traceparent]?.text,
-            isSecure: gateway.configuration.listener.certificate != nil)
+        if kind == .score { swap(&watch, &spareWatches.score) } else { swap(&watch, &spareWatches.read) }
+        if let watch {
+            watch.restart(stopwatch, traceparent: request[.traceparent]?.text)
+        } else {
+            watch = RequestWatch.begin(
+                request.method.general, traceparent: request[.traceparent]?.text,
+                isSecure: gateway.configuration.listener.certificate != nil)
+        }
         watch?.route = kind.route
     }
 

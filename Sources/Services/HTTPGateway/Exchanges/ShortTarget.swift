@@ -2,7 +2,7 @@ import Formats
 
 /// The target of a request for one of the four routes with a short path. Its parts are still percent-encoded.
 struct ShortTarget {
-    enum Kind: Int {
+    enum Kind {
         case score, top, rank, around
 
         var route: Route {

@@ -3,7 +3,7 @@ import HTTPTypes
 import Logging
 import Telemetry
 
-/// Measures and traces one request. The short path reuses it for others of the same route.
+/// Measures and traces one request. The short path reuses it for others with the same method.
 ///
 /// Sendable because only the request's current holder accesses it.
 final class RequestWatch: @unchecked Sendable {

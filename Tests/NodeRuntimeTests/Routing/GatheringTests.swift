@@ -9,7 +9,7 @@ import Testing
 
 @Suite("Questions for all shards", .timeLimit(.minutes(20)))
 struct GatheringTests {
-    @Test("Reading the meters of idle shards appends nothing")
+    @Test("Billing and metrics make idle shards append nothing")
     func meters() async throws {
         let place = ClusterPlace()
         let member = place.member(1)
@@ -21,6 +21,7 @@ struct GatheringTests {
             member.log.beforeAppend.withLock { $0 = { Issue.record("a shard has appended") } }
             defer { member.log.beforeAppend.withLock { $0 = nil } }
             #expect(try await member.node.usageOfAll().value.isEmpty)
+            #expect(try await ReviewQueue(member.node, legacy: nil).openCount() == 0)
         }
     }
 

@@ -120,6 +120,9 @@ package struct ReviewedBoardsQuestion: LeaderboardQuestion, FieldCoded {
     package let key: LeaderboardKey
     let scope: Scope
 
+    /// A metric asks all shards every few seconds, and must not make each of them renew its lease.
+    package var options: ReadOptions { ReadOptions(relaxed: scope == .openInAllProjects) }
+
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [Board] {
         shard.reviews.reviewSummaries(of: scope == .openInAllProjects ? nil : key.project).compactMap { key, summary in
             let isWanted =

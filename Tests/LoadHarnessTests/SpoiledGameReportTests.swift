@@ -24,6 +24,6 @@ import Testing
         #expect(
             failures { $0.honest["scores"]?.count("plan_limit") } == ["honest scores: 11 of 12 accepted, 1 plan_limit"])
         #expect(failures(p99: 201) { _ in } == ["the neighbour's p99 more than doubled"])
-        #expect(failures(planned: 30) { _ in } == ["the spoilsports sent only 11 of 30 requests"])
+        #expect(failures(planned: 14) { _ in } == ["the spoilsports sent only 11 of 14 requests"])
     }
 }

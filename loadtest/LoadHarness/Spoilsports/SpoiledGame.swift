@@ -21,7 +21,7 @@ package final class SpoiledGame: Sendable {
         package var lapSeconds = 20
         package var spoilsportCount = 20
         /// Requests a second of all spoilsports together.
-        package var rate = 500
+        package var rate = 300
 
         package init() {}
     }
@@ -35,6 +35,8 @@ package final class SpoiledGame: Sendable {
 
     static let trackCount = 8
     private static let periodCount = 10
+    /// Refusals are delayed, so one client for each spoilsport wouldn't reach the rate.
+    private static let clientsPerSpoilsport = 2
     /// Within the rate of the free plan.
     private static let neighbourRate = 40.0
 
@@ -49,7 +51,7 @@ package final class SpoiledGame: Sendable {
         let players = DispatchGroup()
         spawn(in: players) { $0.measureNeighbour() }
         for number in 0..<setup.guestCount { spawn(in: players) { try $0.playHonestly(number) } }
-        for number in 0..<setup.spoilsportCount { spawn(in: players) { try $0.spoil(number) } }
+        for number in 0..<clientCount { spawn(in: players) { try $0.spoil(number) } }
         var (periods, spoiled) = ([SpoiledGameReport.Period](), LatencyHistogram())
         for index in 0...Self.periodCount {
             let end = Double(setup.baselineSeconds) + Double(index * setup.seconds) / Double(Self.periodCount)
@@ -132,7 +134,7 @@ package final class SpoiledGame: Sendable {
         while sleep(until: due) {
             let (move, response) = try spoilsport.play()
             record(response, in: \.spoilsports, as: move.rawValue)
-            due += Double(setup.spoilsportCount) * interval
+            due += Double(clientCount) * interval
         }
     }
 
@@ -164,6 +166,7 @@ package final class SpoiledGame: Sendable {
         state.withLock { $0.period[keyPath: group][kind, default: .init()].count(refusal) }
     }
 
+    private var clientCount: Int { Self.clientsPerSpoilsport * setup.spoilsportCount }
     private var elapsed: Double { monotonicSeconds() - start }
 
     /// Returns false if the game ends first.

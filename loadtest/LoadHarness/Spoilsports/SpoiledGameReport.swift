@@ -75,7 +75,7 @@ package struct SpoiledGameReport: Encodable {
             failures.append("the neighbour's p99 more than doubled")
         }
         let sent = periods.flatMap(\.spoilsports.values).reduce(0) { $0 + $1.sent }
-        if sent < plannedRequests / 2 {
+        if sent < plannedRequests * 9 / 10 {
             failures.append("the spoilsports sent only \(sent) of \(plannedRequests) requests")
         }
     }

@@ -11,7 +11,7 @@ struct Spoilsport {
 
     init(_ number: Int, in game: SpoiledGame.Setup) {
         self.game = game
-        device = Device(address: "127.2.\(number).1", targets: game.targets)
+        device = Device(address: "127.2.\(number % game.spoilsportCount).1", targets: game.targets)
         numbers = SeededNumbers(seed: UInt64(number) + 1 << 32)
     }
 

@@ -4,7 +4,6 @@ import NodeCalls
 internal import ShardEngine
 internal import ShardModel
 internal import Telemetry
-internal import Telemetry
 
 extension ShardActor {
     /// Returns an answer for each index. Throws only if no score has an outcome.

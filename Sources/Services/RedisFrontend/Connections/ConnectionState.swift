@@ -5,6 +5,7 @@
 ///     running ⇄ stalled
 ///     running → task        scripts have messages to publish
 ///     task    → replying
+///     yielding → running    a long run has been parsed
 struct ConnectionState {
     enum Activity {
         case idle

@@ -1,14 +1,39 @@
+internal import NIOCore
+import NodeCalls
 internal import RedisProtocol
 internal import Telemetry
 internal import Tenancy
 
-/// Looks at the commands that a connection is about to take, and names them for a crash report.
+/// Looks at the commands that a connection is about to take, names them for a crash report, and starts them.
 extension RedisConnection {
     /// Whether the next command is MULTI, or the EXEC of an open transaction, on a standalone node.
     var isAtTransaction: Bool {
         let arguments = batch.contents[state.next]
         guard arguments.count == 1, shared.forwarder == nil else { return false }
         return TransactionReader.says(session.transaction.isOpen ? "exec" : "multi", arguments, in: batch.bytes)
+    }
+
+    /// Calls back before it returns if there is nothing to wait for.
+    func startRun() {
+        state.activity = .running
+        run.start(shared.service, for: self, on: eventLoop)
+    }
+
+    /// Leaves the event loop to other sockets after 2 ms of parsing, and then continues the same run, since another would
+    /// cost a sync. False if parsing may go on now. Precondition: commands are left.
+    func pauseFilling(at deadline: inout NIODeadline?, allowedUpTo allowedEnd: Int) -> Bool {
+        let now = eventLoop.now
+        let end = deadline ?? now + .milliseconds(2)
+        deadline = end
+        guard now >= end, !run.isEmpty, !isAtTransaction, case let version = shared.service.placesVersion,
+            !keyCache.isStale
+        else { return false }
+        state.activity = .yielding
+        eventLoop.scheduleTask(in: .microseconds(50)) { [self] in
+            // A key must have one place throughout a run.
+            if shared.service.placesVersion == version { fillRun(allowedUpTo: allowedEnd) } else { startRun() }
+        }
+        return true
     }
 
     /// The commands that run together count as one request, until the connection takes others or is idle.

@@ -39,7 +39,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     var state = ConnectionState()
     /// The reply to commands beyond the rate limits.
     private var refusal = ByteBuffer()
-    private let run: CommandRun
+    let run: CommandRun
     private lazy var transactions = TransactionRun(batch, shared, on: eventLoop)
     /// The batch's transactions before this index were declined, so the session queues their commands.
     private var declinedEnd = 0
@@ -310,10 +310,13 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         run.begin(
             project: session.pass?.caller.project.text ?? "", version: session.version,
             ageMax: session.isReadOnly ? session.ageMax : nil)
+        fillRun(allowedUpTo: allowedEnd)
+    }
+
+    func fillRun(allowedUpTo allowedEnd: Int) {
         var alone: ClientSession.Routed?
-        let count = state.batchEnd
-        let first = state.next
-        var readCount = 0
+        let (first, count) = (state.next, state.batchEnd)
+        var (readCount, deadline, isPaused) = (0, NIODeadline?.none, false)
         batch.withContents { bytes, contents in
             // Read once for many commands: the session is large, and each access to a computed property copies it.
             var (rights, named) = (directRights, NamedCommands())
@@ -340,6 +343,8 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
                 if alone == nil || run.isEmpty { state.next += 1 } else { session.readCount = routedReadCount }
                 if alone != nil || session.isClosing { break }
                 if output.readableBytes + run.answeredByteCount >= ShardBatch.roundByteCount { break }
+                isPaused = count - state.next >= 4 && pauseFilling(at: &deadline, allowedUpTo: allowedEnd)
+                if isPaused { break }
                 rights = directRights
             }
         }
@@ -356,10 +361,8 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
                 start(BlockedPop(command, timeout, at: place, shared, pass: pass, version: session.version))
             default: if session.transaction.isOpen { pause(afterQueuing: state.next - first) }
             }
-        } else {
-            state.activity = .running
-            // Calls back before it returns if there is nothing to wait for.
-            run.start(shared.service, for: self, on: eventLoop)
+        } else if !isPaused {
+            startRun()
         }
     }
 

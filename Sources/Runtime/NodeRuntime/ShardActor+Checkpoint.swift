@@ -166,10 +166,11 @@ extension ShardActor {
                     batch.write(bytes, to: CheckpointKey(piece, of: id))
                 }
                 // Commands go first, unless they have left the checkpoint less than its share of the event loop.
-                if owed < .zero { continue }
-                let pause = NIODeadline.now()
+                let (pause, pauseBegin) = (owed, NIODeadline.now())
+                if pause < .zero { continue }
                 await giveWay()
-                waited = waited + min(NIODeadline.now() - pause, Self.countedWaitMax)
+                if stepCount != stepsBefore { await rest(for: pauseBegin + pause - NIODeadline.now()) }
+                waited = waited + min(NIODeadline.now() - pauseBegin, pause + Self.countedWaitMax)
                 try checkUse()
             }
             if batch.isEmpty { return }

@@ -155,13 +155,19 @@ extension RealProcess {
                 let original = directory.path + "/original"
                 try prepareCheckpoints(original)
                 let names = try FileManager.default.contentsOfDirectory(atPath: original + "/checkpoints").sorted()
-                let tables = names.filter { $0.hasSuffix(".sst") || $0.hasSuffix(".blob") }
+                let tables = names.filter { $0.hasSuffix(".sst") }
+                let blob = try #require(names.last { $0.hasSuffix(".blob") })
                 let listings = names.filter { $0.hasPrefix("MANIFEST") || $0 == "CURRENT" }
                 #expect(!tables.isEmpty)
                 var random = SplitMix64(seed: 13)
                 var found = 0
-                for number in 0..<14 {
-                    let name = number < 10 ? tables[random.below(tables.count)] : listings[number % listings.count]
+                for number in 0..<15 {
+                    let name =
+                        switch number {
+                        case ..<10: tables[random.below(tables.count)]
+                        case ..<14: listings[number % listings.count]
+                        default: blob
+                        }
                     let data = try copy(original, in: directory)
                     let place = try flip(data + "/checkpoints/" + name, &random)
                     let (status, text) = try Laureld.verify(data)
@@ -182,7 +188,7 @@ extension RealProcess {
                             "\(place): \(refusal)")
                     }
                 }
-                #expect(found >= 10, "most bytes of the files are in use")
+                #expect(found >= 11, "most bytes of the files are in use")
             }
         }
 

@@ -1,5 +1,6 @@
 import CPages
 import Cryptography
+import Leaderboards
 
 /// The style sheet, scripts and pictures of the dashboard, inside the program.
 package enum PageFile {

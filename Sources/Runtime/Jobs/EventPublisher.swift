@@ -1,4 +1,5 @@
 package import EventHistories
+import Leaderboards
 package import Logging
 import ShardModel
 

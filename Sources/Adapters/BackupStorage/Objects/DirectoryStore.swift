@@ -1,5 +1,6 @@
 import Cryptography
 import Glibc
+import Leaderboards
 import StoragePorts
 
 /// Stores each object as a file below `root`, which the first write creates.

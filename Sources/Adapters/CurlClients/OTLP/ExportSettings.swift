@@ -1,5 +1,6 @@
 import Admission
 import Foundation
+import Leaderboards
 package import Telemetry
 
 /// Where signals are sent, and how: by the node's settings and OpenTelemetry's variables.

@@ -1,4 +1,5 @@
 package import EventHistories
+import Leaderboards
 
 extension SQLHistory: PublicationStore {
     package func unpublished() async throws(FeedError) -> [String: OutletPlace] {

@@ -1,5 +1,6 @@
 internal import CPostgres
 private import Glibc
+internal import Leaderboards
 
 /// A connection of libpq. Its calls wait for the server up to a timeout: a server that hangs counts as gone.
 ///

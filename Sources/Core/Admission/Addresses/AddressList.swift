@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// Decides which addresses have access. Addresses on the deny list don't; if the allow list isn't empty, only those on
 /// it do. An address on both lists is denied.
 package struct AddressList: Sendable {

@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// Looks for signs of attacks in the free texts of a request, with scored, hand-written rules that are linear in the
 /// length of the text. The filter can't tell which text is *good*. It follows strict parsing and doesn't replace it.
 ///

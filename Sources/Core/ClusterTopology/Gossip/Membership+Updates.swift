@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import Randomness
 
 /// Applies updates. Of two updates about a node, the one with the higher incarnation wins; if equal, the worse state.

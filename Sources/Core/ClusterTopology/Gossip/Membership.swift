@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import Randomness
 
 /// One node's view of the cluster's members: SWIM (Das, Gupta, Motivala 2002) with Lifeguard (Dadgar, Phillips, Currey

@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// A latency out of measurements that vary: a moving average in which newer ones count more.
 package struct LatencyEstimate: Hashable, Sendable {
     /// Nil before the first measurement, and while there are no answers.

@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// The days on which players have played, before they are compared with what is known about them.
 ///
 /// Counting a visit twice changes nothing, and the order doesn't matter within `PlayerDays.reach`. So visits can wait

@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// Why a body was refused before its fields were looked at.
 package enum BodyError: Error, Hashable {
     /// It isn't valid JSON in UTF-8.

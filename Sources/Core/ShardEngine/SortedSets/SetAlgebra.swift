@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// A member with its score.
 package struct ScoredMember: Sendable, Hashable {
     package var member: [UInt8]

@@ -1,4 +1,5 @@
 package import ClusterTopology
+import Leaderboards
 package import NodeCalls
 
 extension ClusterMembership {

@@ -1,4 +1,5 @@
 internal import Admission
+internal import Leaderboards
 internal import Synchronization
 
 /// Counts the matches of each rule in a project. The counts survive changes of its settings.

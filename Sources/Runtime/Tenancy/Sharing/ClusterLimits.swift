@@ -1,4 +1,5 @@
 internal import Admission
+internal import Leaderboards
 internal import Synchronization
 
 /// Rate limits, stream limits and single-use tickets that hold for a whole cluster (docs/internals/control-plane.md).

@@ -1,4 +1,5 @@
 import Formats
+import Leaderboards
 
 /// The first pass over a JSON file, which finds its rows. Objects with a user and a score are rows, whatever they contain.
 /// Others are searched for rows.

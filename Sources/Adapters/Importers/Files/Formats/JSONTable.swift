@@ -1,4 +1,5 @@
 import Formats
+import Leaderboards
 
 /// The objects at one place in a JSON file, which may be its rows. Its columns are the members of all of them.
 final class JSONTable {

@@ -1,5 +1,6 @@
 import Formats
 import Foundation
+import Leaderboards
 import RedisProtocol
 
 /// The servers that together hold all keys of a running Redis: the one at the address, or every master of its cluster.

@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import NIOCore
 
 extension ClientCore {

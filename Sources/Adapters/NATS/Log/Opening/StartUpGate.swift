@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// Why the log can't be opened. Each case names what the operator has to change.
 package enum StreamLogOpenError: Error, Hashable, Sendable {
     /// No server accepted a connection in time.

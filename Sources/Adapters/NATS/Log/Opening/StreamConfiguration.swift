@@ -1,4 +1,5 @@
 internal import Formats
+internal import Leaderboards
 internal import NIOCore
 
 /// The required configuration of a log group's stream, by the field names of JetStream's JSON.

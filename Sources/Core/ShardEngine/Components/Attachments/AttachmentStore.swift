@@ -1,3 +1,4 @@
+import Leaderboards
 import ShardModel
 
 /// The attachments of one leaderboard, by slot. Each is a checkpoint piece of its own, and is in memory only until a

@@ -1,3 +1,4 @@
+import Leaderboards
 import RankTrees
 import ShardModel
 

@@ -1,3 +1,4 @@
+import Leaderboards
 import ShardModel
 
 /// Pages and indexes of request keys on their way to the store. Each is written once.

@@ -1,3 +1,4 @@
+import Leaderboards
 package import ShardModel
 
 /// The ids by which moderators have banned a guest with linked logins, from the project or from one leaderboard.

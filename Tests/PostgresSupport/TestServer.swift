@@ -91,7 +91,7 @@ package final class TestServer: Sendable {
     private func makeNamedDatabase() throws -> String {
         let name = "d" + UUID().uuidString.lowercased().replacing("-", with: "")
         let connection = try PostgresConnection(try configuration(database: "postgres"))
-        try connection.define("CREATE DATABASE \(name) TEMPLATE template0")
+        try connection.define("CREATE DATABASE \(name) TEMPLATE template0 STRATEGY FILE_COPY")
         return name
     }
 
@@ -113,7 +113,7 @@ package final class TestServer: Sendable {
                 "-c", "hba_file=\(directory)/access.conf", "-c", "ssl=on",
                 "-c", "ssl_cert_file=\(directory)/server.crt", "-c", "ssl_key_file=\(directory)/server.key",
                 // Processes are killed here, machines are not.
-                "-c", "fsync=off", "-c", "max_connections=500",
+                "-c", "fsync=off", "-c", "full_page_writes=off", "-c", "max_connections=500",
             ]
         // Its user may have no access to the clone, as in root's home.
         let server = try ChildProcess(arguments, directory: "/", lastSignal: SIGQUIT)

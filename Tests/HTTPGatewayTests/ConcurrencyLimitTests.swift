@@ -9,7 +9,7 @@ struct ConcurrencyLimitTests {
         var server = Server()
         server.run(seconds: 2, rate: 4)
         let during = server.run(seconds: 3, rate: 4)
-        #expect(during.served >= 5700 && during.longest < 100)
+        #expect(during.served >= 5700 && during.longest < 150)
         #expect(server.run(seconds: 3, rate: 1).refused == 0 && !server.limit.isLimited)
     }
 

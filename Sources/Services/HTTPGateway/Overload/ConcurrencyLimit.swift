@@ -9,14 +9,14 @@ struct ConcurrencyLimit {
     /// A period lasts for at least this long, and until a request succeeds. So a stall is a single period.
     private static let periodMin = 0.1
     private static let standingPeriodCount = 5
-    private static let standingLatency = 0.1
-    private static let targetLatency = 0.04
+    private static let targetLatency = 0.1
     /// Up to this latency, throughput comes first.
     private static let latencyMax = 0.5
     private static let capacityShare = 0.9
     /// Outlasts `Retry-After`.
     private static let calmTime = 2.0
-    private static let limitMin = 8.0
+    /// Fewer requests leave a shard idle while the log syncs.
+    private static let limitMin = 64.0
 
     private struct Period {
         var start: Double
@@ -33,7 +33,7 @@ struct ConcurrencyLimit {
     }
 
     private struct Limit {
-        let capacity: Double
+        var capacity: Double
         var count: Double
         /// Requests that were admitted before the limit.
         var earlierCount: Int
@@ -95,7 +95,7 @@ struct ConcurrencyLimit {
     private mutating func limitOfStandingQueue(latency: Double, at now: Double) -> Limit? {
         let earlier = queue.take()
         guard period.peakCount > Self.freeCount,
-            latency > max(Self.standingLatency, 2 * (lowestMean ?? fastest))
+            latency > max(Self.targetLatency, 2 * (lowestMean ?? fastest))
         else { return nil }
         // The first period may contain a stall, so it doesn't count towards the capacity.
         guard var found = earlier else {
@@ -123,7 +123,10 @@ struct ConcurrencyLimit {
         lowestMean = lowest
         // By Little's law, this many requests sustain the capacity.
         let raised = max(old.count * 1.15, old.capacity * min(latency, lowest * 1.5))
-        if period.successCount < Self.capacityShare * old.capacity * (now - period.start) {
+        let rate = period.successCount / (now - period.start)
+        // The first estimate is low, because the node was also parsing all that it queued.
+        if rate * Self.capacityShare > old.capacity { new.capacity += (rate * Self.capacityShare - old.capacity) / 4 }
+        if rate < Self.capacityShare * old.capacity {
             new.count = min(raised, old.capacity * max(Self.latencyMax, lowest * 1.5))
         } else if latency > max(Self.targetLatency, lowest * 1.5) {
             new.count *= 0.8

@@ -71,7 +71,8 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     private static let byteCountMax = 64 << 10
     /// Multiplied by thousands of connections.
     private static let keptByteCount = 1 << 11
-    /// Many clients write head and body separately. A body that takes longer is left to `SlowClientGuard`.
+    /// Many clients write head and body separately, and a new connection reads a list in pieces. A body that takes
+    /// longer is left to `SlowClientGuard`.
     private static let bodyPatience = TimeAmount.milliseconds(50)
 
     init(
@@ -265,7 +266,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     }
 
     private func waitsForBody(_ head: PlainHead, _ exchange: Exchange, _ context: ChannelHandlerContext) -> Bool {
-        guard !isBodyLate, head.wholeByteCount > byteCount, head.bodyByteCount <= ScoreState.bodyByteCountMax,
+        guard !isBodyLate, head.wholeByteCount > byteCount, head.wholeByteCount <= Self.byteCountMax,
             ShortTarget(exchange.request) != nil
         else { return false }
         guard bodyTimer == nil else { return true }

@@ -279,7 +279,8 @@ class StandaloneScripts(ScriptTest):
         client.pipeline([["MULTI"], script, evaluate(rewrite + STOP, []), ["EXEC"]])
         self.assertEqual(client.pipeline([["ZMSCORE", key, "ann", "bob"] for key in "ab"]), [["500", "-500"]] * 2)
         usage = self.servers.administer("GET /projects/rewriting~redis/usage")
-        self.assertEqual(usage["now"]["set_entries_changed"], 8)
+        # RENAME copies the entries of a small set.
+        self.assertEqual(usage["now"]["set_entries_changed"], 4 + 2 + 4)
 
     def test_the_writes_of_a_slow_script_count_towards_the_plan_together(self) -> None:
         self.servers.administer("POST /plans", {"id": "small", "name": "Small", "quota": {"entries": 3}})

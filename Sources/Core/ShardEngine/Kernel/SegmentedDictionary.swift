@@ -19,7 +19,7 @@ struct SegmentedDictionary<Value> {
     var values: some Sequence<Value> { lazy.map { $0.value } }
 
     subscript(key: UInt32) -> Value? {
-        @inline(__always) get {
+        get {
             if key < Self.runLength { return head[key] }
             return Self.place(of: key) < rest.count ? rest[Self.place(of: key)][key] : nil
         }
@@ -29,7 +29,6 @@ struct SegmentedDictionary<Value> {
     mutating func removeValue(forKey key: UInt32) -> Value? { withSegment(of: key) { $0.removeValue(forKey: key) } }
 
     /// `body` may change only that key.
-    @inline(__always)
     mutating func withSegment<Result>(of key: UInt32, _ body: (inout Segment) -> Result) -> Result {
         if key < Self.runLength {
             count -= head.count

@@ -47,7 +47,8 @@ class Player(threading.Thread):
 def prepare(node: Node, count: int, end: datetime.datetime) -> None:
     weekday = end.strftime("%A").lower()
     week = {"name": "weekly", "every": "week", "weekday": weekday, "at": f"{end:%H:%M}"}
-    node.create(range(count), {"columns": [{"name": "score", "type": "integer", "operator": "best"}], "windows": [week]})
+    definition = {"columns": [{"name": "score", "type": "integer", "operator": "best"}], "windows": [week]}
+    node.create(range(count), definition, connections=200)
     node.upload(count, "first")
 
 

@@ -109,6 +109,7 @@ paths:
       description: "Send an `Idempotency-Key` to make the upload resumable. With `Accept: application/x-ndjson`, the response is a stream of progress lines followed by a summary."
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/IdempotencyAge"
         - $ref: "#/components/parameters/query_from_line"
         - $ref: "#/components/parameters/query_leaderboard"
         - $ref: "#/components/parameters/query_decimal"

@@ -101,16 +101,16 @@ class Idempotency(ConfiguredTest):
         self.assertEqual(self.scores(), {"bob": 17_000, "ann": 14})
 
     def test_so_does_an_upload_whose_lines_have_keys(self) -> None:
-        def upload(key: str, board: str) -> Any:
-            return self.send(key, ANN | {"leaderboard": board}, route="bulk")
+        def upload(key: str, board: str, age: int | None = None) -> Any:
+            return self.send(key, ANN | {"leaderboard": board}, age, "bulk")
 
         self.begin("idempotency-bytes=1048576")
         # These use up the project's share of the table of uploads.
         self.assertEqual(sum(upload(str(number), "race")["accepted"] for number in range(260)), 260)
-        self.assertEqual(upload("259", "race")["skipped"], 1)
+        self.assertEqual(upload("259", "race", 3600)["skipped"], 1)
         self.flood(16)
-        # Evicted keys stay readable for a minute. After that, a retry looks like this upload.
-        self.assertEqual([error["code"] for error in upload("unknown", "race")["errors"]], ["idempotency_key_forgotten"])
-        self.assertEqual((upload("0", "race")["skipped"], self.scores()["ann"]), (1, 261 * 7))
+        self.assertEqual(upload("259", "race", 3600)["code"], "idempotency_key_forgotten")
+        self.assertEqual(upload("new", "race")["accepted"], 1)
+        self.assertEqual((upload("0", "race")["skipped"], self.scores()["ann"]), (1, 262 * 7))
         self.ask("POST", "/v1/leaderboards", {"id": "best"})
-        self.assertEqual(upload("harmless", "best")["accepted"], 1)
+        self.assertEqual(upload("harmless", "best", 3600)["accepted"], 1)

@@ -188,8 +188,6 @@ package enum Objection: UInt8, ByteCodedCase {
     case copyOutdated = 45
     /// The definition lists the dimension's values, and this isn't one.
     case unlistedValue = 50
-    /// A line of an upload may have counted under an idempotency key that was evicted.
-    case keyForgotten = 60
 }
 
 extension Submission {

@@ -124,10 +124,6 @@ extension Problem {
         case .unlistedValue:
             self.init(
                 .invalidValue, at: "dimensions", "The leaderboard's definition lists the values that are allowed.")
-        case .keyForgotten:
-            self.init(
-                .idempotencyKeyForgotten,
-                "The project has more idempotency keys than are kept, so it isn't known whether this line has counted.")
         case .mustDecide: self.init(.tooMany, "An atomic submission may be for one tournament at most.")
         case .plainSet: self.init(.invalidValue, "This needs a leaderboard with a definition, not a plain sorted set.")
         case .olderNodes: self.init(.invalidValue, "This is possible after all nodes have been upgraded.")

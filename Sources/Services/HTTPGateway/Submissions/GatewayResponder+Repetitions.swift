@@ -38,6 +38,31 @@ extension GatewayResponder {
         return seconds
     }
 
+    /// Throws if a part of a retried upload might count twice, since its lines may have had keys that are gone.
+    func refuseForgotten(_ part: SubmissionBatch, sentAt: ContinuousClock.Instant, project: String)
+        async throws(Problem)
+    {
+        let age = UInt32(clamping: sentAt.duration(to: .now).components.seconds + 1)
+        var asked: Set<RepetitionQuestion> = []
+        for submission in part.submissions {
+            let key = LeaderboardKey(project: project, id: part.string(submission.leaderboard))
+            // No score has this key, so only the age decides.
+            var question = RepetitionQuestion(key, requestKey: [UInt8(ascii: "\n")], ageSeconds: age)
+            question.isOverriding = part.terms(of: submission).override != nil
+            guard asked.insert(question).inserted else { continue }
+            do throws(ServiceError) {
+                if try await service.answer(question).value.number != 0 { continue }
+            } catch {
+                // The line gets the same refusal.
+                if case .refused(let refusal) = error, refusal != .objection(.busy) { continue }
+                throw Problem(error)
+            }
+            throw Problem(
+                .idempotencyKeyForgotten,
+                "The upload was first sent \(age) s ago, and it is no longer known which lines arrived.")
+        }
+    }
+
     /// Removes the submissions that might count twice. In a list each gets its own error; a single one throws it.
     func refuseForgotten(_ updates: inout Updates, age: UInt32, project: String) async throws {
         let batch = updates.batch

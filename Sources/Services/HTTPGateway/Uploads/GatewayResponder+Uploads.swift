@@ -22,6 +22,7 @@ extension GatewayResponder {
 
     func bulk(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
         let name = try filteredIdempotencyKey(of: inquiry)
+        let age = name == nil ? nil : try idempotencyAge(inquiry.request.headers)
         let firstLine = try query.integer(.fromLine, in: UploadReader.firstLines) ?? 1
         try check(inquiry.request, types: ["application/x-ndjson", "text/csv"])
         let options = try tableOptions(inquiry.request, query)
@@ -29,7 +30,8 @@ extension GatewayResponder {
             throw Problem(.invalidSignature("This project requires signed scores, and an upload can't be signed."))
         }
         let upload = Upload(
-            responder: self, inquiry: inquiry, name: name, tableOptions: options,
+            responder: self, inquiry: inquiry, name: name, firstSentAt: age.map { .now - .seconds($0) },
+            tableOptions: options,
             reader: UploadReader(
                 from: UInt64(firstLine), isTable: options != nil, lineByteCountMax: configuration.lineByteCountMax,
                 partLineCountMax: configuration.partLineCountMax, partByteCountMax: configuration.partByteCountMax))
@@ -89,6 +91,8 @@ private struct Upload: Sendable {
     let responder: GatewayResponder
     let inquiry: Inquiry
     let name: String?
+    /// Set for a retry with `Idempotency-Age`.
+    let firstSentAt: ContinuousClock.Instant?
     let tableOptions: ImportOptions?
     let reader: UploadReader
 
@@ -176,6 +180,9 @@ private struct Upload: Sendable {
         do throws(Problem) {
             if !isAdmitted { _ = try await responder.admit(inquiry.access) }
             try responder.charge(scores: part.lineCount, by: inquiry.caller, from: inquiry.access.address)
+            if let firstSentAt {
+                try await responder.refuseForgotten(part.batch, sentAt: firstSentAt, project: inquiry.project)
+            }
             try await responder.confirmAccount(of: inquiry)
         } catch {
             return .failure(error)

@@ -37,26 +37,12 @@ extension IdempotencyKeys {
                 key.use = try use(of: key.logged, by: user, key.fingerprint, in: leaderboard, at: now, &earlier)
             }
         }
-        if submission.line > 0, key.use == .first, passage.isChecked, sent.first == UInt8(ascii: "\n") {
-            try requireNoEviction(for: bytes[submission.terms], in: leaderboard, at: now)
-        }
         if let scoped, key.use == .first, PlayerScope.sharesWithServer(user),
             !mayBeKnown || isUnused(sent, in: leaderboard, at: now)
         {
             scoped[PlayerScope.separatorIndex] = PlayerScope.sharingSeparator
         }
         return key
-    }
-
-    /// An upload doesn't say when it was first sent, so any evicted key may have been that of its line.
-    @inline(never)
-    private func requireNoEviction(for terms: UnsafeRawBufferPointer, in leaderboard: Leaderboard, at now: Timestamp)
-        throws(Refusal)
-    {
-        guard let end = archive[leaderboard.key.project]?.incompleteUntil, end > now,
-            leaderboard.form.hasSums || leaderboard.form.isTournament || SubmissionTerms(checked: terms).override != nil
-        else { return }
-        throw .objection(.keyForgotten)
     }
 
     private func use(

@@ -19,6 +19,14 @@ package final class PreparedImport {
         package var operators: Set<String?> = []
         /// Those of the last row, which the sets have.
         fileprivate var noted: (operator: String?, minute: Int64?)
+        fileprivate let id: String
+        /// Has the id, and is continued with a user.
+        fileprivate var hasher = Hasher()
+
+        fileprivate init(_ id: String) {
+            self.id = id
+            hasher.combine(id)
+        }
     }
 
     /// Bounds memory. Beyond it, the merged rows of further users count as entered or unchanged.
@@ -39,7 +47,7 @@ package final class PreparedImport {
     private var hash = SHA256()
     private var userHashes = HashSet()
     private var writer = JSONWriter()
-    private var last: (id: String, hasher: Hasher, board: Board)?
+    private var last: Board?
 
     package init(
         _ source: any ScoreSource, _ reader: RowReader, targets: [String: DescribedBoard], ledger: ImportLedger
@@ -84,9 +92,9 @@ package final class PreparedImport {
     }
 
     private func add(_ row: ScoreRow, _ number: Int) {
-        let (seeded, board) = board(row.leaderboard)
+        let board = board(row.leaderboard)
         let userHash = row.user.scanned { bytes in
-            var hasher = seeded
+            var hasher = board.hasher
             hasher.combine(bytes: bytes)
             return UInt64(truncatingIfNeeded: hasher.finalize())
         }
@@ -96,13 +104,11 @@ package final class PreparedImport {
         board.note(row)
     }
 
-    private func board(_ id: String) -> (Hasher, Board) {
-        if let last, last.id == id { return (last.hasher, last.board) }
-        let board = boards[id] ?? Board()
-        var hasher = Hasher()
-        hasher.combine(id)
-        (boards[id], last) = (board, (id, hasher, board))
-        return (hasher, board)
+    private func board(_ id: String) -> Board {
+        if let last, last.id == id { return last }
+        let board = boards[id] ?? Board(id)
+        (boards[id], last) = (board, board)
+        return board
     }
 
     private func append(_ row: ScoreRow, _ number: Int, isMerged: Bool) {

@@ -1,4 +1,4 @@
-// The standard headers that BoringSSL's 280 files include. As a Clang module, they are parsed only once.
+// The headers that most of BoringSSL's 280 files include. As a Clang module, they are parsed only once.
 #include <algorithm>
 #include <array>
 #include <atomic>
@@ -12,3 +12,21 @@
 #include <type_traits>
 #include <utility>
 #include <variant>
+
+#include <CNIOBoringSSL_aead.h>
+#include <CNIOBoringSSL_asn1.h>
+#include <CNIOBoringSSL_asn1t.h>
+#include <CNIOBoringSSL_bio.h>
+#include <CNIOBoringSSL_bn.h>
+#include <CNIOBoringSSL_bytestring.h>
+#include <CNIOBoringSSL_cipher.h>
+#include <CNIOBoringSSL_crypto.h>
+#include <CNIOBoringSSL_digest.h>
+#include <CNIOBoringSSL_ec.h>
+#include <CNIOBoringSSL_err.h>
+#include <CNIOBoringSSL_evp.h>
+#include <CNIOBoringSSL_mem.h>
+#include <CNIOBoringSSL_obj.h>
+#include <CNIOBoringSSL_rand.h>
+#include <CNIOBoringSSL_span.h>
+#include <CNIOBoringSSL_x509.h>

@@ -27,7 +27,7 @@ NODE = ["node", "--liftoff-only"]
 WORK = Path(tempfile.mkdtemp(prefix="laurel-sdks-"))
 atexit.register(shutil.rmtree, WORK)
 # Indexing and compiling the system's modules would be most of each project's first build.
-MODULE_CACHE = str(REPOSITORY / ".build-clients/swift-modules")
+MODULE_CACHE = str((REPOSITORY / ".build-clients/swift-modules").resolve())
 SWIFT_OPTIONS = ["--disable-index-store", "-debug-info-format", "none", "-Xswiftc", "-module-cache-path", "-Xswiftc", MODULE_CACHE]
 DONE = "The example has ended."
 # For each language, a loop over the lines of the input and a branch in it.

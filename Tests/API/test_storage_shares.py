@@ -114,11 +114,12 @@ class StorageShares(NodeTest):
             # The first score keeps the track in use, and opens running seasons.
             self.assertNotIn("code", self.submit("past", "ann", 1, dimensions={"track": str(track)}))
             scores = [lap("bob", track, leaderboard="past", at=f"2020-{month:02}-{day:02}T00:00:00Z")
-                      for month in range(1, 13) for day in range(1, 29)]
+                      for month in range(1, 5) for day in range(1, 26)]
             last = self.node.ask("POST", "/v1/scores/update", {"updates": scores})["results"][-1]
             self.node.on("past", "DELETE /entries/bob")
             return dict(last)
 
+        # 800 open seasons count as 1.7 MB, in the leaderboard and again in each track.
         self.assertEqual([backfill(track).get("code") for track in range(3)], [None, "plan_limit", "plan_limit"])
 
     def test_a_player_without_room_for_attachments_still_scores(self) -> None:

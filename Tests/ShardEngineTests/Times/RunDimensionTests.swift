@@ -84,6 +84,26 @@ struct RunDimensionTests {
         #expect(try harness.enter("ann", 2, attributes: [("car", "car-7")]).status == .accepted)
     }
 
+    @Test("A batch pauses only if it is much work, as with new or known parts")
+    func pause() throws {
+        let windows = (0..<8).map { WindowDefinition(name: "w\($0)", schedule: .every(.daily)) }
+        let plain = Examples.harness(LeaderboardDefinition(columns: [Examples.column()], windows: windows))
+        let scores = (0..<1000).map { Entrant(user: "m\($0)", score: [.integer(1)]) }
+        #expect(try plain.submit(SubmissionBatch(scores)).count == 1000)
+        let names = ["a", "b", "c", "d"]
+        let harness = Examples.harness(
+            LeaderboardDefinition(
+                columns: [Examples.column()], windows: windows, dimensions: names, runDimensions: Set(names)))
+        for points in Int64(1)...2 {
+            let runs = (0..<200).map { (number: Int) in
+                Entrant(
+                    user: "m\(number)", score: [.integer(points)], attributes: names.map { ($0, "v\(number % 10)") })
+            }
+            #expect(try 10..<50 ~= harness.submit(SubmissionBatch(runs)).count)
+            harness.commit()
+        }
+    }
+
     /// The key of a car's ranking in the shard.
     private func hiddenKey(of car: String) -> LeaderboardKey {
         LeaderboardKey(project: "p", id: "\(Examples.key.id)\u{1}car\u{1}\(car)")

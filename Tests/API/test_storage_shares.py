@@ -107,8 +107,7 @@ class StorageShares(NodeTest):
         self.fill(range(180, 190))
 
     def test_empty_backfilled_seasons_are_limited(self) -> None:
-        # The first backfill is charged 11 MiB, and each further track half of that.
-        self.game(stored_bytes=14 << 20)
+        self.game(stored_bytes=4 << 20)
         self.create("past", dimensions=[TRACK], windows=[DAILY | {"name": f"day{number}"} for number in range(8)])
 
         def backfill(track: int) -> Document:

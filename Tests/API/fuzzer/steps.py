@@ -3,7 +3,7 @@
 Text such as «cursor» stands for a value that only the node knows. It is replaced by the latest one when the step is played.
 """
 
-from dataclasses import asdict, dataclass, field
+from dataclasses import dataclass, field
 from typing import Any
 
 from stage import Document
@@ -62,7 +62,7 @@ class Script:
     steps: list[Step] = field(default_factory=list)
 
     def document(self) -> Document:
-        return vars(self) | {"steps": [{type(step).__name__: asdict(step)} for step in self.steps]}
+        return vars(self) | {"steps": [{type(step).__name__: vars(step)} for step in self.steps]}
 
     @staticmethod
     def read(document: Document) -> "Script":

@@ -57,6 +57,9 @@ class Node(Listeners):
         self.operator, self.process = self.laureld.secret("operator.key"), f"/proc/{self.laureld.process.pid}"
         self.connections: dict[str, RedisClient] = {}
         stack.callback(self.disconnect)
+        # Each thread's open `stat` file. Opening one costs more than reading it.
+        self.thread_states: dict[str, int] = {}
+        stack.callback(self.close_thread_states)
         self.databases = [stack.enter_context(contextlib.closing(sqlite3.connect(f"file:{path}?mode=ro", PATIENCE, uri=True)))
                           for path in self.laureld.data.glob("*.sqlite")]
         receiver = stack.enter_context(HTTPServer(("127.0.0.1", 0), Receiver))
@@ -83,6 +86,10 @@ class Node(Listeners):
         self.admin.close()
         while self.connections:
             self.connections.popitem()[1].close()
+
+    def close_thread_states(self) -> None:
+        while self.thread_states:
+            os.close(self.thread_states.popitem()[1])
 
     def ask(self, command: int, argument: int = 0) -> int:
         self.probe.send(struct.pack("qq", command, argument))
@@ -111,9 +118,13 @@ class Node(Listeners):
             return servers + [each.path for each in os.scandir(f"{self.process}/task")]
 
         def is_asleep(thread: str) -> bool:
-            with contextlib.suppress(FileNotFoundError, ProcessLookupError), open(f"{thread}/stat", "rb", 0) as stat:
-                return b") S " in stat.read(64)
-            return False
+            try:
+                if thread not in self.thread_states:
+                    self.thread_states[thread] = os.open(f"{thread}/stat", os.O_RDONLY)
+                return b") S " in os.pread(self.thread_states[thread], 64, 0)
+            except (FileNotFoundError, ProcessLookupError):
+                self.close_thread_states()
+                return False
 
         deadline, before, pause = time.monotonic() + PATIENCE, self.ask(HEAP_BYTES), 0.002
         while time.monotonic() < deadline:
@@ -131,6 +142,8 @@ class Node(Listeners):
         heap = self.rest()
         self.advance(5)
         sizes = Counter(heap=min(heap, self.rest()), checkpoints=self.ask(CHECKPOINT_BYTES))
+        # Threads come and go.
+        self.close_thread_states()
         for file in os.scandir(f"{self.process}/fd"):
             with contextlib.suppress(FileNotFoundError):
                 sizes["descriptors"] += 0 if "/checkpoints/" in os.readlink(file) else DESCRIPTOR_BYTES

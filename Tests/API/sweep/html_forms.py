@@ -1,10 +1,14 @@
 """The links and forms of a page, as a browser would follow and submit them."""
 
+import re
 from dataclasses import dataclass, field, replace
 from html.parser import HTMLParser
 from urllib.parse import parse_qsl, urlencode, urljoin, urlsplit
 
 from described.requests import Request
+
+# Parsing is slow, so the parser gets only the tags that `Page` handles, and the elements in which they would be mere text.
+RELEVANT = re.compile(r'<(?:(?:a|/?form|button|select|option|input|textarea|/?script|/?style)\b(?:"[^"]*"|[^">])*|!--.*?--)>', re.DOTALL)
 
 
 @dataclass
@@ -37,7 +41,7 @@ class Page(HTMLParser):
         self.links: list[Form] = []
         self.forms: dict[str, Form] = {}
         self.buttons: list[tuple[str, dict[str, str]]] = []
-        self.feed(text)
+        self.feed("".join(RELEVANT.findall(text)))
 
     def targets(self) -> list[Form]:
         """Its links on the same server, and a form for each button."""

@@ -290,7 +290,9 @@ class Samples(Stage):
     def test_the_swift_command(self) -> None:
         self.create("race")
         folder = project("swift") / "laurel-client"
-        printed = run("swift", "run", *SWIFT_OPTIONS, "scores", self.proxy.url, "race", "ann", "1.5", cwd=folder, env=self.environment)
+        # Reuses the SDK that the other programs have compiled.
+        options = [*SWIFT_OPTIONS, "--scratch-path", "../.build"]
+        printed = run("swift", "run", *options, "scores", self.proxy.url, "race", "ann", "1.5", cwd=folder, env=self.environment)
         self.assertEqual(printed, "1. ann 1.5\n")
 
     def test_the_unity_scene_keeps_clicks_through_a_restart(self) -> None:

@@ -6,9 +6,11 @@
 Prints what is wrong, and fails if anything is. The page `/p/default/leaderboards/race` must have the player `cheat` on it.
 """
 
+import re
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
 from typing import Any
 
 from axe_playwright_python.base import AXE_SCRIPT
@@ -26,8 +28,22 @@ LOOKS: list[dict[str, Any]] = [
 ]
 # Each page loads axe anew and is gone before optimising it pays off.
 V8_FLAGS = "--max-optimized-bytecode-size=0,--no-maglev,--min-semi-space-size=32,--single-threaded-gc"
-# axe spends much of its time parsing the same few colours again for each element.
-CACHE_COLOURS = """() => {
+# Like axe's memoizer, this one compares the declared parameters, but it looks them up without a linear search.
+MEMOIZE = """(compute => {
+    const root = new Map(), result = Symbol(), count = compute.length
+    return Object.assign(function (...values) {
+        let node = root
+        for (let index = 0; index < count; index++) {
+            let child = node.get(values[index])
+            if (!child) node.set(values[index], child = new Map())
+            node = child
+        }
+        if (!node.has(result)) node.set(result, compute.apply(this, values))
+        return node.get(result)
+    }, { clear: () => root.clear() })
+})"""
+# axe parses the same few colours again for each element.
+CACHE_COLOURS = """{
     const { Color } = axe.commons.color, { parseString } = Color.prototype, parsed = new Map()
     Color.prototype.parseString = function (text) {
         if (!parsed.has(text)) parsed.set(text, parseString.call(new Color(), text))
@@ -35,6 +51,29 @@ CACHE_COLOURS = """() => {
         return Object.assign(this, { r, g, b, alpha })
     }
 }"""
+# A colour's six private fields are emulated with weak maps. They become plain properties.
+CHANNEL = "(Se|_e|Me|Pe|Ie|Be)"
+# Each pattern, its replacement, and its number of matches.
+AXE_PATCHES = [
+    (r"\(0,so\.default\)(?=\(e\),axe\._memoizedFns)", MEMOIZE, 1),
+    (rf"me\(this,{CHANNEL},void 0\)", r"this.\1=void 0", 6),
+    (rf"ve\({CHANNEL},this\)", r"this.\1", 6),
+    (rf"be\({CHANNEL},this,", r"(this.\1=", 12),
+    # A weak set of all colours guards their private method.
+    (r"he\(this,je\),", "", 1),
+    (r"ye\(je,this,", "(", 1),
+]
+
+
+@cache
+def faster_axe() -> str:
+    """axe with the same rules and faster data structures. The patterns fit the version in requirements.txt."""
+    source: str = AXE_SCRIPT
+    for pattern, replacement, expected in AXE_PATCHES:
+        source, count = re.subn(pattern, replacement, source)
+        assert count == expected, f"this version of axe has {count} matches of {pattern}"
+    # Playwright would call a function at the end of the script.
+    return f"{source};{CACHE_COLOURS};undefined"
 
 
 class Visitor:
@@ -96,8 +135,7 @@ def each_look(page: Page) -> Iterator[dict[str, Any]]:
 def barriers(page: Page) -> list[str]:
     """What somebody can't perceive or use."""
     if page.evaluate("!window.axe"):
-        page.evaluate(AXE_SCRIPT)
-        page.evaluate(CACHE_COLOURS)
+        page.evaluate(faster_axe())
     found = page.evaluate("async runOnly => (await axe.run({ runOnly, resultTypes: ['violations'] })).violations", RULES)
     return [f"{rule['id']}: {node['html'][:200]}" for rule in found for node in rule["nodes"]]
 

@@ -72,10 +72,11 @@ def accepted(intervals: list[Document]) -> float:
 def measure(server: OneNode, options: argparse.Namespace) -> bool:
     busy, neighbour = make_tenant(server, "busy"), make_tenant(server, "neighbour")
     run, end, stop = partial(load, server, busy, options.batch), LEAD_IN + options.seconds, threading.Event()
+    score = {"leaderboard": "lb", "user": "a", "score": 1}
     with ThreadPoolExecutor() as pool:
-        watch = partial(pool.submit, probe, server.ports[-1])
-        probes = {"its reads": watch(busy, stop, "GET /v1/leaderboards/lb/top?limit=10"),
-                  "a neighbour's scores": watch(neighbour, stop, "POST /v1/scores/update", {"leaderboard": "lb", "user": "a", "score": 1})}
+        watch = partial(probe, server.ports[-1])
+        probes = {"its reads": pool.submit(watch, busy, stop, "GET /v1/leaderboards/lb/top?limit=10"),
+                  "a neighbour's scores": pool.submit(watch, neighbour, stop, "POST /v1/scores/update", score)}
         try:
             trials = [run(connections=count, duration=1 + options.seconds / 3) for count in (256, 1024 if options.batch == 1 else 64)]
             peak = max(accepted([part for part in trial["intervals"] if part["at"] >= 1]) for trial in trials)

@@ -126,7 +126,8 @@ struct TimeSliceTests {
             }.get()
             await until { order.withLock { $0.count == 6 } }
             let served = order.withLock { $0 }
-            #expect(served == "ababaa")
+            // A newcomer has a quantum left, besides that of its first turn.
+            #expect(served == "aabbaa")
         }
     }
 

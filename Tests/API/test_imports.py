@@ -94,6 +94,16 @@ class Imports(Stage):
         self.assertIn("3 for race", self.laurel("import race.txt --dry-run", CLEAN))
         self.assertEqual({request.method for request in self.proxy.seen}, {"GET"})
 
+    def test_the_last_row_of_a_long_file_decides_how_the_first_is_read(self) -> None:
+        others = "".join(f"u{number};1\n" for number in range(1500))
+        for first, last, read in [
+            ("a;1.234", "z;1,5", '"scores":[1234]'), ("a;1;01/02/2026", "z;1;13/02/2026", '"at":"2026-02-01T'),
+            ("a;59", "z;1:02.5", "1 for race"), ("a;1;;mage", "z;1;;set", "1501 for race"), ("Total;1600", "z;100", "1501 for race"),
+        ]:
+            with self.subTest(first):
+                file = f"user;score;at;operator\n{first}\n{others}{last}"
+                self.assertRegex(self.laurel("import race.txt --dry-run --skip-bad-rows", file), r"\W" + re.escape(read))
+
     def test_damaged_files_never_crash_it(self) -> None:
         chance = random.Random(1)
         for file, _ in SAME * 4:

@@ -32,6 +32,7 @@ private func rows(of file: [UInt8]) throws -> [[Cell]]? {
     do {
         let source = try scoreSource(.memory(file), ImportOptions(), .unlimited)
         var reader = try? RowReader(source, ImportOptions(), usualBoard: "race")
+        do { try reader?.survey(source) } catch is ImportProblem { reader = nil }
         var (rows, last) = ([source.names.map(Cell.text)], 0)
         try source.forEachRow { number, row in
             try requireEqual(number > last, true, "row \(number) follows row \(last)")

@@ -1,14 +1,24 @@
-package import Formats
+import Formats
 import Leaderboards
 
 extension RowReader {
-    /// Surveys a whole source.
-    package init(_ source: any ScoreSource, _ options: ImportOptions, usualBoard: String) throws {
+    private struct Stop: Error {}
+
+    convenience init(_ source: any ScoreSource, _ options: ImportOptions, usualBoard: String) throws {
         var options = options
         if !source.hasTexts { options.hasLiteralUsers = true }
         self.init(names: source.names, options, usualBoard: usualBoard, prefersPoints: source.prefersPoints)
         try checkColumns()
-        if source.hasTexts { try source.forEachRow { _, row in try survey(row) } }
+    }
+
+    func survey(_ source: any ScoreSource, through lastRow: Int = .max) throws {
+        guard source.hasTexts else { return }
+        do {
+            try source.forEachRow { number, row in
+                guard number <= lastRow else { throw Stop() }
+                try survey(row)
+            }
+        } catch is Stop {}
     }
 }
 

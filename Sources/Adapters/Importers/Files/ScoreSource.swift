@@ -5,7 +5,7 @@ package protocol ScoreSource {
     /// What it is, for people.
     var kind: String { get }
     var names: [String] { get }
-    /// Whether numbers and dates may be written by the rules of some country. It is read twice then.
+    /// Whether numbers and dates may be written by the rules of some country. It is surveyed then.
     var hasTexts: Bool { get }
     /// Whether 1.234 has a decimal point, unless other rows show a decimal comma.
     var prefersPoints: Bool { get }

@@ -29,12 +29,13 @@ extension RowReader {
     }
 
     private func damage(to user: Cell) -> String? {
-        if case .date = user { return "date" }
-        if case .serial(let digits, _) = user, digits.utf8.count > 15 { return "rounded number" }
+        if case .date = user.kind { return "date" }
+        if case .serial = user.kind, user.text.utf8.count > 15 { return "rounded number" }
         // An export has its users as they are, unless a spreadsheet has saved it again: 7.65612E+16.
         if isExport, !user.text.utf8.contains(where: ".,".utf8.contains) { return nil }
-        if user.text.utf8.first == UInt8(ascii: "#"), Self.formulaErrors.contains(user.text) { return "error" }
-        guard user.text.utf8.first?.isDigit == true, user.text.utf8.contains(UInt8(ascii: "+")) else { return nil }
+        let first = user.text.scanned { $0.first }
+        if first == UInt8(ascii: "#"), Self.formulaErrors.contains(user.text) { return "error" }
+        guard first?.isDigit == true, user.text.utf8.contains(UInt8(ascii: "+")) else { return nil }
         // Spreadsheets show up to 11 digits in full.
         return ClientNumber.decimal(user.text.replacing(",", with: "."), in: 1e11...) != nil ? "rounded number" : nil
     }

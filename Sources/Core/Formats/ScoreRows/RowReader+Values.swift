@@ -7,12 +7,15 @@ extension RowReader {
     }
     var dateOrder: DateOrder? { options.dateOrder ?? (findings.orders.count == 1 ? findings.orders.first : nil) }
 
-    func readScores(_ row: [Cell], _ map: ColumnMap, into score: inout ScoreRow) throws(ImportProblem) {
+    func readScores(_ row: [Cell], _ map: ColumnMap, _ first: ParsedValues.Numbers?, into score: inout ScoreRow)
+        throws(ImportProblem)
+    {
         for index in map.scores {
             // One upload can serve leaderboards with different numbers of columns.
             if options.channel == .upload, row.text(at: index) == nil, map.hasOnlyPlainScores { continue }
             let column = score.scores.count
-            var isTimed = findings.timedColumns[score.leaderboard]?.contains(index) == true
+            var isTimed =
+                !findings.timedColumns.isEmpty && findings.timedColumns[score.leaderboard]?.contains(index) == true
             // A new leaderboard takes durations in milliseconds.
             var unit: DurationUnit? = isTimed ? .milliseconds : nil
             if let units = map.units { unit = column < units.count ? units[column] : nil }
@@ -20,23 +23,23 @@ extension RowReader {
             if unit != nil, headings.names.last == "error" { isTimed = true }
             if isTimed || unit != nil && options.unit != nil {
                 score.scores.append(try duration(row, index, in: unit ?? options.unit, isTimed: isTimed))
-                score.durations.insert(column)
+                score.durations |= 1 << column
             } else {
-                score.scores.append(try number(row, index))
+                score.scores.append(try number(row, index, index == map.scores[0] ? first : nil))
             }
         }
-        if score.scores.isEmpty { throw ImportProblem("The row has no score.", code: .missingField) }
+        if score.scores.count == 0 { throw ImportProblem("The row has no score.", code: .missingField) }
         if options.channel != .command, let index = map.countIndex, index < score.scores.count,
-            score.scores[index].double != 1
+            score.scores.value(index).double != 1
         {
             throw ImportProblem(
                 "\(place(row, map.scores[index])) is a count, and the row would count as 1. Use laurel import.")
         }
     }
 
-    func time(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) -> Timestamp? {
+    func time(_ row: [Cell], _ map: ColumnMap, _ parsed: WrittenTime.Readings?) throws(ImportProblem) -> Timestamp? {
         guard let index = map.time, row.text(at: index) != nil else { return nil }
-        var (first, second) = times.readings(of: row[index])
+        var (first, second) = parsed ?? times.readings(of: row[index])
         if first != second, let dateOrder { if dateOrder == .dayFirst { second = nil } else { first = nil } }
         guard let time = first ?? second else {
             throw ImportProblem("\(place(row, index)) isn't a time such as 2026-11-23 19:59.", code: .invalidTime)
@@ -68,16 +71,18 @@ extension RowReader {
             "\(place(row, index)) has no unit, and the column mixes durations and plain numbers. ")
     }
 
-    private func number(_ row: [Cell], _ index: Int) throws(ImportProblem) -> Column.Value {
+    private func number(_ row: [Cell], _ index: Int, _ parsed: ParsedValues.Numbers? = nil) throws(ImportProblem)
+        -> Column.Value
+    {
         let cell = row[cell: index]
         if let mark = mark(for: cell) {
-            if let value = cell.number(mark) { return value }
+            if let value = (mark == .point ? parsed?.point : parsed?.comma) ?? cell.number(mark) { return value }
             // An upload's parameter applies only to ambiguous numbers.
             if options.decimalMark != nil, options.channel != .upload {
                 throw ImportProblem("\(place(row, index)) isn't a number with a decimal \(mark.rawValue).")
             }
         }
-        let (point, comma) = (cell.number(.point), cell.number(.comma))
+        let (point, comma) = parsed ?? (cell.number(.point), cell.number(.comma))
         guard let value = point ?? comma else {
             throw ImportProblem(
                 "\(place(row, index)) isn't a number, or a duration such as 1:23.456.", code: .wrongType)

@@ -4,19 +4,20 @@ import Leaderboards
 ///
 /// Rows are surveyed first and then read. A value that could mean two things is read as the surveyed rows show, or
 /// refused with the option that settles it.
-package struct RowReader {
+package final class RowReader {
     let options: ImportOptions
     let prefersPoints: Bool
     let times: WrittenTime
     let headings: Headings
-    private(set) var findings = Survey()
+    let findings = Survey()
     private let usualBoard: String
     private let boardColumn: Int?
     /// For leaderboards that aren't known.
     private let usualMap: Result<ColumnMap, ImportProblem>
     private var maps: [String: Result<ColumnMap, ImportProblem>] = [:]
     /// The next row usually has the same leaderboard.
-    private var last: (id: String, map: ColumnMap)?
+    private var lastMap: ColumnMap?
+    private var lastID = ""
     /// The leaderboard that the first row names.
     private var firstBoard: String?
     /// Whether one leaderboard was chosen, and the rows name several.
@@ -34,14 +35,14 @@ package struct RowReader {
         for (id, board) in options.boards { learn(board, of: id) }
     }
 
-    package mutating func learn(_ board: BoardShape, of id: String) {
+    package func learn(_ board: BoardShape, of id: String) {
         maps[id] = Self.map(headings, options, for: board)
-        last = nil
+        lastMap = nil
     }
 
     /// Keeps only the leaderboards of the options, so that an endless upload takes bounded memory.
-    package mutating func forgetBoards() {
-        last = nil
+    package func forgetBoards() {
+        lastMap = nil
         maps = maps.filter { options.boards[$0.key] != nil }
         findings.timedColumns = findings.timedColumns.filter { options.boards[$0.key] != nil }
     }
@@ -60,22 +61,28 @@ package struct RowReader {
     package func checkColumns() throws(ImportProblem) { _ = try mainMap.get() }
 
     /// Throws if the row puts the whole file in doubt.
-    package mutating func survey(_ row: [Cell]) throws(ImportProblem) {
+    @discardableResult
+    package func survey(_ row: [Cell]) throws(ImportProblem) -> ParsedValues? {
         let id = options.leaderboard ?? namedBoard(row)
         // `read` reports a row without a map.
-        guard !isFiller(row), let map = try? map(of: id) else { return }
-        try findings.add(row, of: id, map, times)
+        guard !isFiller(row), let map = try? map(of: id) else { return nil }
+        return try findings.add(row, of: id, map, times)
     }
 
+    /// While it stays the same, `survey` has found nothing that changes the results of `read`.
+    package var revision: Int { findings.revision }
+
     /// Returns nil for an empty row, and for the header again on a later page.
-    package mutating func read(_ row: [Cell]) throws(ImportProblem) -> ScoreRow? {
-        if isFiller(row) { return nil }
+    ///
+    /// - Parameter parsed: what `survey` has just returned for the row
+    package func read(_ row: [Cell], _ parsed: ParsedValues? = nil) throws(ImportProblem) -> ScoreRow? {
+        if parsed == nil, isFiller(row) { return nil }
         let id = try board(of: row)
         let map = try map(of: id)
         try checkCells(row, map)
         var score = ScoreRow(leaderboard: id, user: try user(row, map))
-        try readScores(row, map, into: &score)
-        score.at = try time(row, map)
+        try readScores(row, map, parsed?.firstScore, into: &score)
+        score.at = try time(row, map, parsed?.time)
         score.name = row.text(at: map.name)
         if map.metadata != nil || map.name != nil || !map.extras.isEmpty { score.metadata = try metadata(row, map) }
         if !map.dimensions.isEmpty { score.dimensions = try dimensions(row, map) }
@@ -97,15 +104,16 @@ package struct RowReader {
     }
 
     private func isFiller(_ row: [Cell]) -> Bool {
-        row.allSatisfy(\.text.isEmpty)
-            || row.count > 1 && zip(row, headings.names).allSatisfy { $0.text == $1 }
+        row.indices.allSatisfy { row[$0].text.isEmpty }
+            || row.count > 1
+                && (0..<min(row.count, headings.names.count)).allSatisfy { row[$0].text == headings.names[$0] }
     }
 
     private func namedBoard(_ row: [Cell]) -> String {
         row.text(at: boardColumn) ?? (boardColumn == nil || options.channel == .upload ? usualBoard : "")
     }
 
-    private mutating func board(of row: [Cell]) throws(ImportProblem) -> String {
+    private func board(of row: [Cell]) throws(ImportProblem) -> String {
         let named = namedBoard(row)
         if firstBoard == nil { firstBoard = named }
         if options.leaderboard != nil, named != firstBoard {
@@ -116,12 +124,12 @@ package struct RowReader {
         return options.leaderboard ?? named
     }
 
-    private mutating func map(of id: String) throws(ImportProblem) -> ColumnMap {
+    private func map(of id: String) throws(ImportProblem) -> ColumnMap {
         // `==` also takes the Kelvin sign for a K.
-        if let last, last.id == id, last.id.utf8.count == id.utf8.count { return last.map }
+        if lastID == id, lastID.utf8.count == id.utf8.count, let lastMap { return lastMap }
         if LeaderboardDefinition.isID(id.utf8) {
             let map = try (maps[id] ?? usualMap).get()
-            last = (id, map)
+            (lastID, lastMap) = (id, map)
             return map
         }
         let cause = "\(quoted(id)) isn't 1 to 128 of A-Z a-z 0-9 _ - . : as a leaderboard's id must be."
@@ -133,13 +141,13 @@ package struct RowReader {
 
     private func checkCells(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) {
         let names = headings.names
-        for (index, cell) in row.enumerated() where !cell.text.isEmpty {
+        for index in row.indices where !row[index].text.isEmpty {
             if index >= names.count || options.channel == .upload && names[index].isEmpty {
                 throw ImportProblem(
                     "The row has \(row.count) cells for \(names.count { !$0.isEmpty }) columns. A text with the separator in it needs quotes."
                 )
             }
-            if case .error = cell, map.uses(index) {
+            if case .error = row[index].kind, map.uses(index) {
                 throw ImportProblem("\(place(row, index)) is an error, not a value.")
             }
         }

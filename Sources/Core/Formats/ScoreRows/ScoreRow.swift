@@ -5,9 +5,9 @@ package struct ScoreRow: Sendable {
     package var leaderboard: String
     /// With the API's escapes for bytes that aren't UTF-8.
     package var user: String
-    package var scores: [Column.Value] = []
-    /// The indices of the scores that were read as durations.
-    package var durations: Set<Int> = []
+    package var scores = Score()
+    /// A bit for each score that was read as a duration.
+    package var durations: UInt8 = 0
     package var at: Timestamp?
     /// The display name, if another column has the user.
     package var name: String?
@@ -28,8 +28,9 @@ package struct ScoreRow: Sendable {
             writer.member("leaderboard", leaderboard)
             writer.member("user", user)
             writer.name("scores")
-            writer.array(scores) { writer, score in
-                if case .decimal(let decimal) = score { writer.value(.decimal(decimal)) } else { writer.number(score) }
+            writer.array(0..<scores.count) { writer, index in
+                let score = scores.value(index)
+                if case .decimal(let decimal) = score { writer.decimal(decimal) } else { writer.number(score) }
             }
             if at != nil { writer.member("at", at) }
             if let metadata {

@@ -1,3 +1,5 @@
+internal import CIntrinsics
+
 extension UnsafeRawBufferPointer {
     @inlinable @inline(__always)
     package func part(_ range: Range<Int>) -> UnsafeRawBufferPointer { UnsafeRawBufferPointer(rebasing: self[range]) }
@@ -5,19 +7,17 @@ extension UnsafeRawBufferPointer {
     @inlinable @inline(__always)
     package func part(from offset: Int) -> UnsafeRawBufferPointer { part(offset..<count) }
 
-    /// All bytes, if none is this ASCII character. Compares eight at a time.
+    /// All bytes, if none is this ASCII character. Compares 16 at a time.
     package func count(before character: Unicode.Scalar) -> Int {
-        let (ones, byte): (UInt64, UInt8) = (0x0101_0101_0101_0101, UInt8(ascii: character))
+        let byte = UInt8(ascii: character)
+        guard count >= 16 else { return firstIndex(of: byte) ?? count }
         var index = 0
-        while count &- index >= 8 {
-            let word: UInt64 =
-                loadUnaligned(fromByteOffset: index, as: UInt64.self).littleEndian ^ (ones &* UInt64(byte))
-            let zeros: UInt64 = (word &- ones) & ~word & (ones << 7)
-            if zeros != 0 { return index &+ zeros.trailingZeroBitCount >> 3 }
-            index &+= 8
+        while true {
+            // The range wraps around, and so has all other bytes.
+            let span = intrinsic_span16(baseAddress! + index, byte &+ 1, byte &- 1)
+            if span < 16 || index == count &- 16 { return index &+ span }
+            index = Swift.min(index &+ 16, count &- 16)
         }
-        while index < count, self[index] != byte { index &+= 1 }
-        return index
     }
 
     package func has(_ character: Unicode.Scalar) -> Bool { count(before: character) < count }

@@ -111,9 +111,7 @@ struct Import: AsyncParsableCommand {
             guard let name = readLine(), !name.isEmpty else { break }
             if role == .user { options.user = name } else { options.scores = [name] }
         }
-        let reader = try RowReader(rows, options, usualBoard: usualBoard)
-        let ledger = ImportLedger(keepsRefusals: refused != nil)
-        return (rows, try PreparedImport(rows, reader, targets: targets, ledger: ledger))
+        return (rows, try .read(rows, options, usualBoard: usualBoard, targets: targets, keepsRefusals: refused != nil))
     }
 
     private func existingBoards(_ ids: [String]) async throws -> [String: DescribedBoard] {

@@ -6,21 +6,21 @@ struct ImportSender {
     let prepared: PreparedImport
     let client: AdminClient
 
-    private typealias Post = (_ lines: ArraySlice<ImportLine>, _ part: Int) async throws -> Void
+    private typealias Post = (_ batch: ImportBatch, _ part: Int) async throws -> Void
 
     func sendScores(key: String) async throws {
-        try await send(prepared.scores) { lines, part in
+        try await send(prepared.scores) { batch, part in
             let response = try await client.post(
-                lines.updates, to: "scores/update",
-                headers: [("Idempotency-Key", "\(key)-\(part)-\(lines.startIndex)"), ("Prefer", "laurel-brief")])
-            try prepared.ledger.settle(lines, response)
+                batch.updates, to: "scores/update",
+                headers: [("Idempotency-Key", "\(key)-\(part)-\(batch.places.lowerBound)"), ("Prefer", "laurel-brief")])
+            try prepared.ledger.settle(batch, response)
         }
     }
 
     func sendNames() async throws {
         do {
-            try await send(prepared.names) { lines, _ in
-                try prepared.ledger.settleNames(lines, await client.post(lines.players, to: "players"))
+            try await send(prepared.names) { batch, _ in
+                try prepared.ledger.settleNames(batch, await client.post(batch.players, to: "players"))
             }
         } catch let failure as Failure {
             throw Failure(failure.code, "The scores are imported, but not all names: \(failure)")
@@ -31,26 +31,26 @@ struct ImportSender {
         var progress = Progress()
         defer { progress.end() }
         for part in 0..<spool.partCount {
-            try await send(spool.part(part)[...], of: part, post)
+            try await send(spool.part(part), of: part, post)
             let percent = 100 * (part + 1) / spool.partCount
+            guard spool.partCount > 5, part == 0 || percent > 100 * part / spool.partCount else { continue }
             let bar = String(repeating: "#", count: percent / 4) + String(repeating: "·", count: 25 - percent / 4)
-            if spool.partCount > 5 { progress.show("\(bar) \(percent) %") }
+            progress.show("\(bar) \(percent) %")
         }
     }
 
     /// Halves a batch until it fits the node's limits.
-    private func send(_ lines: ArraySlice<ImportLine>, of part: Int, _ post: Post) async throws {
+    private func send(_ batch: ImportBatch, of part: Int, _ post: Post) async throws {
         do {
             try await patiently(throughOutages: true) {
-                do { try await post(lines, part) } catch let interruption as ImportLedger.Interruption {
+                do { try await post(batch, part) } catch let interruption as ImportLedger.Interruption {
                     throw Failure(.unavailable, Output.printable(interruption.reason))
                 }
             }
         } catch let failure as Failure
-            where lines.count > 1 && ["too_many", "body_too_large"].contains(failure.problemCode)
+            where batch.places.count > 1 && ["too_many", "body_too_large"].contains(failure.problemCode)
         {
-            try await send(lines.prefix(lines.count / 2), of: part, post)
-            try await send(lines.dropFirst(lines.count / 2), of: part, post)
+            for half in batch.halves { try await send(half, of: part, post) }
         }
     }
 }

@@ -44,19 +44,25 @@ struct DelimitedText: ScoreSource {
     private func forEachLine(_ goesOn: (Int, UnsafeRawBufferPointer) throws -> Bool) throws {
         let text = try open()
         var cutter = RowCutter(end: Self.lineEnd(in: try text.peek(1 << 16)))
-        for number in 1... {
-            if header.number > 0, number == header.number + 1 { cutter.separators = [separator] }
-            let isDone = try text.peek(FileLimits.rowByteCountMax + 1).withUnsafeBytes { bytes in
-                let end = cutter.end(in: bytes) ?? bytes.count
-                guard end <= FileLimits.rowByteCountMax else {
-                    let cause = cutter.isInQuotes ? ", or opens a quote that is never closed" : ""
-                    throw ImportProblem("Row \(number) has more than 1 MiB\(cause).")
+        var (number, isDone) = (0, false)
+        while !isDone {
+            try text.peek(ByteStream.chunkByteCount + FileLimits.rowByteCountMax).withUnsafeBytes { window in
+                var start = 0
+                while !isDone, start < ByteStream.chunkByteCount {
+                    number += 1
+                    if header.number > 0, number == header.number + 1 { cutter.separators = [separator] }
+                    let bytes = window.part(start..<min(window.count, start + FileLimits.rowByteCountMax + 1))
+                    let end = cutter.end(in: bytes) ?? bytes.count
+                    guard end <= FileLimits.rowByteCountMax else {
+                        let cause = cutter.isInQuotes ? ", or opens a quote that is never closed" : ""
+                        throw ImportProblem("Row \(number) has more than 1 MiB\(cause).")
+                    }
+                    if cutter.isInQuotes { throw ImportProblem("Row \(number) opens a quote that is never closed.") }
+                    start += min(end + 1, bytes.count)
+                    isDone = try bytes.isEmpty || !goesOn(number, bytes.part(0..<end))
                 }
-                if cutter.isInQuotes { throw ImportProblem("Row \(number) opens a quote that is never closed.") }
-                text.consume(min(end + 1, bytes.count))
-                return try bytes.isEmpty || !goesOn(number, UnsafeRawBufferPointer(rebasing: bytes[..<end]))
+                text.consume(start)
             }
-            if isDone { return }
         }
     }
 
@@ -81,10 +87,13 @@ struct DelimitedText: ScoreSource {
         _ line: UnsafeRawBufferPointer, _ number: Int, _ separator: UInt8, into cells: inout [Cell]
     ) throws {
         let hasApostrophes = line.has("'")
-        cells.removeAll(keepingCapacity: true)
+        var count = 0
         Cells.forEach(in: line, separator: separator) {
-            cells.append(.text(hasApostrophes ? TableCell.original($0) : $0))
+            let cell = Cell.text(hasApostrophes ? TableCell.original($0) : $0)
+            if count < cells.count { cells[count] = cell } else { cells.append(cell) }
+            count += 1
         }
+        if count < cells.count { cells.removeLast(cells.count - count) }
         guard cells.count <= FileLimits.columnCountMax else { throw FileLimits.tooWide(row: number) }
     }
 }

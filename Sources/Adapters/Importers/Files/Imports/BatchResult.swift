@@ -1,7 +1,9 @@
 import Formats
+import Glibc
 
-/// An element of a response's `results`. It is scanned, because building a `JSONValue` costs more than the score does.
+/// Consecutive equal elements of a response's `results`. They are scanned, because building a `JSONValue` costs more than the score does.
 struct BatchResult {
+    private(set) var count = 1
     /// In any of its rankings.
     private(set) var isAccepted = false
     private(set) var isReplay = false
@@ -17,9 +19,19 @@ struct BatchResult {
         while let name = try scanner.nextName(&isFirstName), !name.equals("results") { try scanner.skipValue() }
         try scanner.beginArray()
         var results: [BatchResult] = []
+        var last = 0..<0
         while try scanner.nextElement(&isFirst) {
-            results.append(BatchResult())
-            try results[results.count - 1].read(&scanner)
+            let (bytes, start) = (response.baseAddress!, scanner.offset)
+            if !last.isEmpty, last.count <= response.count - start,
+                memcmp(bytes + last.lowerBound, bytes + start, last.count) == 0
+            {
+                results[results.count - 1].count += 1
+                scanner.offset += last.count
+            } else {
+                results.append(BatchResult())
+                try results[results.count - 1].read(&scanner)
+                last = start..<scanner.offset
+            }
         }
         return results
     }

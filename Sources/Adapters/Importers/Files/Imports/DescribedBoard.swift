@@ -74,20 +74,24 @@ extension DescribedBoard {
     func furtherRuns(of entry: ScoreRow) throws -> (run: ScoreRow, count: Int)? {
         guard entry.scores.count == columns.count, let index = columns.firstIndex(where: { $0.operator == "count" })
         else { return nil }
-        guard let count = Int(exactly: entry.scores[index].double), 1...Self.runCountMax ~= count else {
+        guard let count = Int(exactly: entry.scores.value(index).double), 1...Self.runCountMax ~= count else {
             throw ImportProblem("The count isn't a whole number from 1 to \(Self.runCountMax).")
         }
         if count == 1 { return nil }
-        var run = entry
+        var values = columns.indices.map(entry.scores.value)
         for (index, column) in columns.enumerated()
         where column.operator != "count" && (entry.operator ?? column.operator) == "sum" {
             // The node would refuse some of the runs, and count the others.
-            let (sum, lowest, highest) = (entry.scores[index].double, column.min ?? -.infinity, column.max ?? .infinity)
+            let (sum, lowest, highest) = (
+                entry.scores.value(index).double, column.min ?? -.infinity, column.max ?? .infinity
+            )
             guard lowest <= Swift.min(sum, 0), Swift.max(sum, 0) <= highest else {
                 throw ImportProblem("Remove the bounds of the column \(quoted(column.name)) until the import is done.")
             }
-            run.scores[index] = .integer(0)
+            values[index] = .integer(0)
         }
+        var run = entry
+        run.scores = Score(values)
         return (run, count - 1)
     }
 }

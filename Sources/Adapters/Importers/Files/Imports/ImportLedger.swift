@@ -23,7 +23,7 @@ package final class ImportLedger {
     package private(set) var unnamedCount = 0
     package private(set) var nameProblems: [String] = []
 
-    package init(keepsRefusals: Bool) { refusals = keepsRefusals ? [:] : nil }
+    init(keepsRefusals: Bool) { refusals = keepsRefusals ? [:] : nil }
 
     package subscript(outcome: Outcome) -> Int { counts[outcome.rawValue] }
 
@@ -39,30 +39,33 @@ package final class ImportLedger {
     package func takeExamples(of outcome: Outcome) -> [String] { examples.removeValue(forKey: outcome) ?? [] }
 
     /// Counts the results of a batch of scores, or none of them if it throws.
-    package func settle(_ lines: ArraySlice<ImportLine>, _ response: [UInt8]) throws {
-        for (line, result) in zip(lines, try results(in: response, count: lines.count)) {
+    package func settle(_ batch: ImportBatch, _ response: [UInt8]) throws {
+        for (lines, result) in try results(of: batch, in: response) {
             if let reason = result.reason {
-                count(line.row, as: .refused, reason)
+                for line in lines { count(line.row, as: .refused, reason) }
             } else if let window = result.lateWindow {
                 let (name, season) = (window["window"]?.string ?? "", window["season"]?.string ?? "")
-                count(line.row, as: .late, "The season \(season) of the window \(name) is closed.")
+                for line in lines {
+                    count(line.row, as: .late, "The season \(season) of the window \(name) is closed.")
+                }
             } else if result.isReplay {
-                count(line.row, as: .importedBefore)
+                for line in lines { count(line.row, as: .importedBefore) }
             } else {
-                count(line.row, as: line.isMerged ? .merged : result.isAccepted ? .entered : .unchanged)
+                for line in lines {
+                    count(line.row, as: line.isMerged ? .merged : result.isAccepted ? .entered : .unchanged)
+                }
             }
         }
     }
 
-    package func settleNames(_ lines: ArraySlice<ImportLine>, _ response: [UInt8]) throws {
-        for (line, result) in zip(lines, try results(in: response, count: lines.count))
-        where result.code != "condition_failed" {
+    package func settleNames(_ batch: ImportBatch, _ response: [UInt8]) throws {
+        for (lines, result) in try results(of: batch, in: response) where result.code != "condition_failed" {
             guard let reason = result.reason else {
-                namedCount += 1
+                namedCount += lines.count
                 continue
             }
-            unnamedCount += 1
-            if nameProblems.count < Self.exampleCountMax { nameProblems.append("row \(line.row): \(reason)") }
+            unnamedCount += lines.count
+            nameProblems += lines.prefix(Self.exampleCountMax - nameProblems.count).map { "row \($0.row): \(reason)" }
         }
     }
 
@@ -80,12 +83,19 @@ package final class ImportLedger {
         }
     }
 
-    private func results(in response: [UInt8], count: Int) throws -> [BatchResult] {
-        guard let results = try? response.withUnsafeBytes({ try BatchResult.all(in: $0) }), results.count == count
+    private func results(of batch: ImportBatch, in response: [UInt8]) throws -> [(
+        ArraySlice<ImportBatch.Line>, BatchResult
+    )] {
+        guard let results = try? response.withUnsafeBytes({ try BatchResult.all(in: $0) }),
+            results.reduce(0, { $0 + $1.count }) == batch.lines.count
         else {
             throw ImportProblem("The response doesn't have a result for each row. Run the same command again.")
         }
         if let failure = results.first(where: \.isTransient) { throw Interruption(reason: failure.reason ?? "") }
-        return results
+        var end = batch.lines.startIndex
+        return results.map { result in
+            end += result.count
+            return (batch.lines[end - result.count..<end], result)
+        }
     }
 }

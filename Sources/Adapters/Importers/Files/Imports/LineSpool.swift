@@ -1,28 +1,28 @@
+import Cryptography
 import Formats
 import Foundation
 import ShardModel
 
-/// A JSON object that an import sends for a row of its source.
-package struct ImportLine: Sendable {
-    let row: Int
-    /// An earlier row has the same user and leaderboard.
-    let isMerged: Bool
-    let json: ArraySlice<UInt8>
-}
-
 /// Lines that wait in a temporary file, in parts that fit into one request.
 ///
-/// A line is stored as `ROW`, then `+` if it is merged or else a space, its JSON and a line feed.
+/// A part is stored as the JSON of its lines, followed by the memory of their `ImportBatch.Line`s.
 package final class LineSpool {
     // A score's idempotency key has its part and its place there. So these limits and a line's length must not change.
     private static let lineCountMax = 1000
     private static let byteCountMax = 512 << 10
 
     private let file: UnsafeMutablePointer<FILE>
-    private var parts: [Range<Int>] = []
+    private var parts: [(text: Range<Int>, lineCount: Int)] = []
+    private var fileByteCount = 0
     /// The part that is being filled.
-    private var open = ByteWriter()
-    private var openLineCount = 0
+    private var text = ByteWriter()
+    private var lines: [ImportBatch.Line] = []
+    private var userHashes: [UInt64] = []
+    /// A line counts with two more bytes and the digits of its row.
+    private var extraByteCount = 0
+    private var users = HashSet()
+    /// Of the JSON in all closed parts.
+    private(set) var hash = SHA256()
     /// Whether the last line is read first.
     var isReversed = false
 
@@ -35,63 +35,52 @@ package final class LineSpool {
 
     package var partCount: Int { parts.count }
 
-    func append(_ json: UnsafeRawBufferPointer, row: Int, isMerged: Bool = false) {
-        String(row).scanned { open.write(bytes: $0) }
-        open.write(UInt8(ascii: isMerged ? "+" : " "))
-        open.write(bytes: json)
-        open.write(UInt8(ascii: "\n"))
-        openLineCount += 1
-        if openLineCount == Self.lineCountMax || open.count >= Self.byteCountMax { closePart() }
+    /// - Parameter userHash: of the leaderboard and the user; nil for a line that never counts as merged
+    func append(_ json: UnsafeRawBufferPointer, row: Int, userHash: UInt64? = nil) {
+        let start = Int32(text.count)
+        text.write(bytes: json)
+        lines.append(.init(row: row, start: start, end: Int32(text.count), isMerged: userHash != nil))
+        if let userHash { userHashes.append(userHash) }
+        var rest = row
+        repeat { (rest, extraByteCount) = (rest / 10, extraByteCount + 1) } while rest > 0
+        extraByteCount += 2
+        if lines.count == Self.lineCountMax || text.count + extraByteCount >= Self.byteCountMax { closePart() }
     }
 
     private func closePart() {
-        let start = parts.last?.upperBound ?? 0
-        _ = open.withBytes { fwrite($0.baseAddress, 1, $0.count, file) }
-        parts.append(start..<start + open.count)
-        open.truncate(to: 0)
-        openLineCount = 0
+        // Until here, each line with a user is marked as merged.
+        var areKnown = users.insert(userHashes, countMax: PreparedImport.rememberedCountMax).makeIterator()
+        for index in lines.indices where lines[index].isMerged { lines[index].isMerged = areKnown.next() == true }
+        text.withBytes { hash.update($0) }
+        parts.append((fileByteCount..<fileByteCount + text.count, lines.count))
+        lines.withUnsafeBytes { text.write(bytes: $0) }
+        _ = text.withBytes { fwrite($0.baseAddress, 1, $0.count, file) }
+        (fileByteCount, extraByteCount) = (fileByteCount + text.count, 0)
+        text.truncate(to: 0)
+        lines.removeAll(keepingCapacity: true)
+        userHashes.removeAll(keepingCapacity: true)
     }
 
     func finish() throws {
-        if openLineCount > 0 { closePart() }
+        if !lines.isEmpty { closePart() }
+        users = HashSet()
         guard fflush(file) == 0, ferror(file) == 0 else { throw systemProblem("The temporary file can't be written") }
     }
 
-    package func part(_ index: Int) throws -> [ImportLine] {
-        let part = parts[isReversed ? parts.count - 1 - index : index]
-        var bytes = [UInt8](repeating: 0, count: part.count)
-        guard pread(fileno(file), &bytes, part.count, part.lowerBound) == part.count else {
-            throw systemProblem("The temporary file can't be read")
-        }
-        var (lines, index) = ([ImportLine](), 0)
-        lines.reserveCapacity(Self.lineCountMax)
-        while index < bytes.count {
-            var row = 0
-            while bytes[index] >= UInt8(ascii: "0") { (row, index) = (row * 10 + Int(bytes[index] & 15), index + 1) }
-            let end = index + bytes.withUnsafeBytes { $0.part(from: index).count(before: "\n") }
-            lines.append(
-                ImportLine(row: row, isMerged: bytes[index] == UInt8(ascii: "+"), json: bytes[index + 1..<end]))
-            index = end + 1
-        }
-        return isReversed ? lines.reversed() : lines
+    package func part(_ index: Int) throws -> ImportBatch {
+        let (text, lineCount) = parts[isReversed ? parts.count - 1 - index : index]
+        var lines: [ImportBatch.Line] = try read(lineCount, at: text.upperBound)
+        if isReversed { lines.reverse() }
+        return ImportBatch(text: try read(text.count, at: text.lowerBound), lines: lines[...])
     }
-}
 
-extension ArraySlice<ImportLine> {
-    /// The body for `POST /v1/scores/update`.
-    package var updates: [UInt8] { body(after: #"{"updates":["#) }
-
-    /// The body for `POST /v1/players`. It doesn't replace a name that was set directly or reset.
-    package var players: [UInt8] { body(after: #"{"from_metadata":true,"players":["#) }
-
-    private func body(after start: String) -> [UInt8] {
-        var bytes = [UInt8](start.utf8)
-        bytes.reserveCapacity(reduce(bytes.count + 2) { $0 + $1.json.count + 1 })
-        for index in indices {
-            if index != startIndex { bytes.append(UInt8(ascii: ",")) }
-            bytes += self[index].json
+    private func read<Element: BitwiseCopyable>(_ count: Int, at offset: Int) throws -> [Element] {
+        try Array(unsafeUninitializedCapacity: count) { elements, readCount in
+            let byteCount = count * MemoryLayout<Element>.stride
+            guard pread(fileno(file), elements.baseAddress, byteCount, offset) == byteCount else {
+                throw systemProblem("The temporary file can't be read")
+            }
+            readCount = count
         }
-        bytes += "]}".utf8
-        return bytes
     }
 }

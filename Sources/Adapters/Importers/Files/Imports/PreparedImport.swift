@@ -20,19 +20,18 @@ package final class PreparedImport {
         /// Those of the last row, which the sets have.
         fileprivate var noted: (operator: String?, minute: Int64?)
         fileprivate let id: String
-        /// Has the id, and is continued with a user.
-        fileprivate var hasher = Hasher()
+        /// For the hashes of its users.
+        fileprivate let seed = UInt64.random(in: 0 ... .max)
 
-        fileprivate init(_ id: String) {
-            self.id = id
-            hasher.combine(id)
-        }
+        fileprivate init(_ id: String) { self.id = id }
     }
 
     /// Bounds memory. Beyond it, the merged rows of further users count as entered or unchanged.
-    fileprivate static let rememberedCountMax = 3_000_000
+    static let rememberedCountMax = 3_000_000
+    /// These usually show how the file writes numbers and dates.
+    private static let leadingRowCount = 1000
 
-    package private(set) var reader: RowReader
+    package let reader: RowReader
     package let ledger: ImportLedger
     package let scores: LineSpool
     /// The display names of an export.
@@ -44,47 +43,66 @@ package final class PreparedImport {
     /// The leaderboards that exist.
     package let targets: [String: DescribedBoard]
 
-    private var hash = SHA256()
-    private var userHashes = HashSet()
+    private let hasEntries: Bool
     private var writer = JSONWriter()
     private var last: Board?
 
-    package init(
-        _ source: any ScoreSource, _ reader: RowReader, targets: [String: DescribedBoard], ledger: ImportLedger
-    )
-        throws
-    {
-        (self.reader, self.targets, self.ledger) = (reader, targets, ledger)
+    /// Surveys and reads the rows in one pass. A second one follows if a late row changes what earlier ones mean.
+    package static func read(
+        _ source: any ScoreSource, _ options: ImportOptions, usualBoard: String, targets: [String: DescribedBoard],
+        keepsRefusals: Bool
+    ) throws -> PreparedImport {
+        let reader = try RowReader(source, options, usualBoard: usualBoard)
+        try reader.survey(source, through: leadingRowCount)
+        var lastSurveyed = source.hasTexts ? leadingRowCount : .max
+        while true {
+            let (prepared, revision) = (try PreparedImport(reader, targets, keepsRefusals), reader.revision)
+            try source.forEachRow { number, cells in
+                let parsed = number > lastSurveyed ? try reader.survey(cells) : nil
+                if reader.revision == revision { try prepared.add(cells, parsed, number) }
+            }
+            lastSurveyed = .max
+            guard reader.revision == revision else { continue }
+            try prepared.finish()
+            return prepared
+        }
+    }
+
+    private init(_ reader: RowReader, _ targets: [String: DescribedBoard], _ keepsRefusals: Bool) throws {
+        (self.reader, self.targets, hasEntries) = (reader, targets, reader.hasEntries)
+        ledger = ImportLedger(keepsRefusals: keepsRefusals)
         scores = try LineSpool()
         names = try LineSpool()
-        let hasEntries = reader.hasEntries
-        try source.forEachRow { number, cells in
-            do {
-                guard let row = try self.reader.read(cells) else { return }
-                if hasEntries { try add(entry: row, number) } else { add(row, number) }
-            } catch let problem as ImportProblem {
-                ledger.count(number, as: .refused, problem.description)
-            }
-        }
-        try scores.finish()
-        try names.finish()
-        // Among equal scores with the same time, the one that arrives last leads there.
-        scores.isReversed = hasEntries && boards.keys.allSatisfy { targets[$0]?.tie == "last" }
-        userHashes = HashSet()
     }
 
     /// The same for the same scores and salt, however the file was saved.
     package func requestKey(salt: String) -> String {
-        var hash = hash
+        var hash = scores.hash
         hash.update(salt.utf8)
         return "import-" + hash.digest.bytes.prefix(16).hexadecimal
+    }
+
+    private func finish() throws {
+        try scores.finish()
+        try names.finish()
+        // Among equal scores with the same time, the one that arrives last leads there.
+        scores.isReversed = hasEntries && boards.keys.allSatisfy { targets[$0]?.tie == "last" }
+    }
+
+    private func add(_ cells: [Cell], _ parsed: ParsedValues?, _ number: Int) throws {
+        do {
+            guard let row = try reader.read(cells, parsed) else { return }
+            if hasEntries { try add(entry: row, number) } else { add(row, number) }
+        } catch let problem as ImportProblem {
+            ledger.count(number, as: .refused, problem.description)
+        }
     }
 
     private func add(entry: ScoreRow, _ number: Int) throws {
         let further = try targets[entry.leaderboard]?.furtherRuns(of: entry)
         add(entry, number)
         if let further {
-            for _ in 0..<further.count { append(further.run, number, isMerged: false) }
+            for _ in 0..<further.count { append(further.run, number, userHash: nil) }
         }
         guard reader.isExport, let name = entry.name else { return }
         let player: JSONValue = ["user": .string(entry.user), "name": .string(name)]
@@ -93,12 +111,7 @@ package final class PreparedImport {
 
     private func add(_ row: ScoreRow, _ number: Int) {
         let board = board(row.leaderboard)
-        let userHash = row.user.scanned { bytes in
-            var hasher = board.hasher
-            hasher.combine(bytes: bytes)
-            return UInt64(truncatingIfNeeded: hasher.finalize())
-        }
-        append(row, number, isMerged: userHashes.insert(userHash, countMax: Self.rememberedCountMax))
+        append(row, number, userHash: row.user.scanned { HashSet.hash(of: $0, seed: board.seed) })
         if rowCount < 3 { samples.append(("row \(number)", writer.text)) }
         rowCount += 1
         board.note(row)
@@ -111,35 +124,10 @@ package final class PreparedImport {
         return board
     }
 
-    private func append(_ row: ScoreRow, _ number: Int, isMerged: Bool) {
+    private func append(_ row: ScoreRow, _ number: Int, userHash: UInt64?) {
         writer.removeAll(keepingAtMost: .max)
         row.write(to: &writer)
-        hash.update(writer.written)
-        scores.append(writer.written, row: number, isMerged: isMerged)
-    }
-}
-
-/// A set of hashes, with linear probing. `Set` would hash them again, also whenever it grows.
-private struct HashSet {
-    /// 0 if free. Invariant: their number is a power of two, and a quarter are free.
-    private var slots = [UInt64](repeating: 0, count: 1024)
-    private var count = 0
-
-    /// Returns whether the hash was there before.
-    mutating func insert(_ hash: UInt64, countMax: Int) -> Bool {
-        let index = slot(for: max(hash, 1))
-        guard slots[index] == 0, count < countMax else { return slots[index] != 0 }
-        (slots[index], count) = (max(hash, 1), count + 1)
-        guard count > slots.count / 4 * 3 else { return false }
-        let larger = [UInt64](repeating: 0, count: 2 * slots.count)
-        for old in exchange(&slots, with: consume larger) where old != 0 { slots[slot(for: old)] = old }
-        return false
-    }
-
-    private func slot(for hash: UInt64) -> Int {
-        var index = Int(truncatingIfNeeded: hash) & (slots.count - 1)
-        while slots[index] != 0, slots[index] != hash { index = (index + 1) & (slots.count - 1) }
-        return index
+        scores.append(writer.written, row: number, userHash: userHash)
     }
 }
 
@@ -153,9 +141,10 @@ extension PreparedImport.Board {
         noted = (row.operator, minute)
         rowCount += 1
         columnCount = row.scores.count
-        if !row.durations.isEmpty { durations.formUnion(row.durations) }
         for dimension in row.dimensions { dimensions.insert(dimension.name) }
-        for (index, score) in row.scores.enumerated() {
+        for index in 0..<row.scores.count {
+            let score = row.scores.value(index)
+            if row.durations & 1 << index != 0 { durations.insert(index) }
             if case .decimal = score, !fractions.contains(index) { fractions.append(index) }
             if case .integer(let whole) = score, whole.magnitude > 1 << 53 { longIntegers.insert(index) }
         }

@@ -50,11 +50,11 @@ package final class RefusedRowsFile {
 
 extension Cell {
     fileprivate func csv(hasCommas: Bool) -> String {
-        switch self {
-        case .text(let text), .error(let text): TableCell.text(text)
-        case .number(let text), .serial(let text, _): TableCell.text(hasCommas ? text.replacing(".", with: ",") : text)
+        switch kind {
+        case .text, .error: TableCell.text(text)
+        case .number, .serial: TableCell.text(hasCommas ? text.replacing(".", with: ",") : text)
         // Without the Z, because the import's time zone applies.
-        case .date(_, let local): String(CivilTime(local).iso8601.dropLast())
+        case .date(let local): String(CivilTime(local).iso8601.dropLast())
         }
     }
 }

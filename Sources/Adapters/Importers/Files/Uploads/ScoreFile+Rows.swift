@@ -10,7 +10,8 @@ extension ScoreFile {
     private static let reasonCountMax = 10
 
     mutating func read(_ source: any ScoreSource, _ options: ImportOptions, for board: LeaderboardDescription) throws {
-        var reader = try RowReader(source, options, usualBoard: board.key.id)
+        let reader = try RowReader(source, options, usualBoard: board.key.id)
+        try reader.survey(source)
         try reader.check(against: board.definition)
         var hash = SHA256()
         try source.forEachRow { number, cells in
@@ -52,9 +53,9 @@ extension SubmissionBatch {
         throws(ImportProblem)
     {
         var submission = Submission()
-        for value in row.scores { submission.score.append(value) }
+        submission.score = row.scores
         do throws(ScoreError) { _ = try definition.score(of: submission.score) } catch {
-            if case .type = error, row.scores.allSatisfy(\.double.isFinite) {
+            if case .type = error, (0..<row.scores.count).allSatisfy({ row.scores.value($0).double.isFinite }) {
                 throw ImportProblem("The leaderboard takes whole numbers of up to 64 bits.")
             }
             throw ImportProblem("The score is outside the leaderboard’s bounds.")

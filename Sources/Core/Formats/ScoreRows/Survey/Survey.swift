@@ -1,20 +1,30 @@
 import Leaderboards
 
+/// What the survey has parsed of one row, so that reading it needn't do that again.
+package struct ParsedValues {
+    typealias Numbers = (point: Column.Value?, comma: Column.Value?)
+
+    var firstScore: Numbers?
+    var time: WrittenTime.Readings?
+}
+
 /// What the rows of a file show about each other. Its size doesn't depend on the number of rows.
-struct Survey {
+final class Survey {
+    /// Increases with each finding that may change how an earlier row is read.
+    private(set) var revision = 0
     /// The marks and orders that some value can't be read without.
-    private(set) var marks: [DecimalMark] = []
-    private(set) var orders: Set<DateOrder> = []
+    private(set) var marks: [DecimalMark] = [] { didSet { revision += 1 } }
+    private(set) var orders: [DateOrder] = [] { didSet { revision += 1 } }
     /// Whether some value has two readings.
     private(set) var (hasAmbiguousPoint, hasAmbiguousComma, hasAmbiguousDate) = (false, false, false)
     /// Whether some user is named like a total.
     private(set) var hasLabel = false
     /// Whether a point certainly separates thousands somewhere, as in `1.234,5`.
-    private(set) var groupsWithPoints = false
+    private(set) var groupsWithPoints = false { didSet { if !oldValue { revision += 1 } } }
     /// By leaderboard, the file's columns that have a duration.
     var timedColumns: [String: Set<Int>] = [:]
     /// False if the column `operator` has something else, such as a game's characters.
-    private(set) var hasOperators = false
+    private(set) var hasOperators = false { didSet { if !oldValue { revision += 1 } } }
     private(set) var repeatedName: String?
     private(set) var paddedUser: String?
     /// The decimal mark isn't known yet, so there are sums for both.
@@ -28,14 +38,23 @@ struct Survey {
     /// The order that the rank column shows; nil if it shows none.
     var lowestLeads: Bool? { rises == falls ? nil : rises }
 
-    mutating func add(_ row: [Cell], of board: String, _ map: ColumnMap, _ times: WrittenTime) throws(ImportProblem) {
+    func add(_ row: [Cell], of board: String, _ map: ColumnMap, _ times: WrittenTime) throws(ImportProblem)
+        -> ParsedValues
+    {
+        var parsed = ParsedValues()
         let user = row[cell: map.user].text
         for index in map.scores {
-            let (point, comma) = addScore(row[cell: index], in: index, of: board)
+            let seconds = row[cell: index].duration(in: .seconds)
+            if seconds != nil, timedColumns[board, default: []].insert(index).inserted { revision += 1 }
+            let numbers = seconds == nil ? addNumber(row[cell: index]) : nil
             guard index == map.scores[0] else { continue }
+            parsed.firstScore = numbers
+            let (point, comma) = ((seconds ?? numbers?.point)?.double, (seconds ?? numbers?.comma)?.double)
             let rank = ClientNumber.opaque(row.text(at: map.rank), as: Int.self)
             let label = rank == nil ? Totals.Label(of: user) : nil
             if label != nil { hasLabel = true }
+            // Each further score changes what the total would be.
+            if hasLabel { revision += 1 }
             if let score = point ?? comma { totals.point.add(score, label) }
             if let score = comma ?? point { totals.comma.add(score, label) }
             guard let rank else { continue }
@@ -44,9 +63,11 @@ struct Survey {
             if let score = marks == [.comma] ? comma : point { addRank(rank, score) }
         }
         if let index = map.time, row.text(at: index) != nil {
-            switch times.readings(of: row[index]) {
-            case (_?, nil): orders.insert(.dayFirst)
-            case (nil, _?): orders.insert(.monthFirst)
+            let readings = times.readings(of: row[index])
+            parsed.time = readings
+            switch readings {
+            case (_?, nil): if !orders.contains(.dayFirst) { orders.append(.dayFirst) }
+            case (nil, _?): if !orders.contains(.monthFirst) { orders.append(.monthFirst) }
             case (let first, let second): if first != second { hasAmbiguousDate = true }
             }
         }
@@ -59,11 +80,12 @@ struct Survey {
             paddedUser = user
         }
         if map.hasNamesAsUsers { try addName(user, id: row.text(at: map.possibleID), of: board, map) }
+        return parsed
     }
 
     /// The label of a row that sums up others. A row with a rank is a player's.
     func summary(_ row: [Cell], _ map: ColumnMap) -> Totals.Label? {
-        guard let label = Totals.Label(of: row[cell: map.user].text),
+        guard hasLabel, let label = Totals.Label(of: row[cell: map.user].text),
             ClientNumber.opaque(row.text(at: map.rank), as: Int.self) == nil
         else { return nil }
         let cell = row[cell: map.scores[0]]
@@ -74,13 +96,9 @@ struct Survey {
     }
 
     /// Returns the value with either decimal mark.
-    private mutating func addScore(_ cell: Cell, in column: Int, of board: String) -> (point: Double?, comma: Double?) {
-        if let seconds = cell.duration(in: .seconds)?.double {
-            timedColumns[board, default: []].insert(column)
-            return (seconds, seconds)
-        }
-        let (point, comma) = (cell.number(.point)?.double, cell.number(.comma)?.double)
-        if let point, let comma, point != comma {
+    private func addNumber(_ cell: Cell) -> ParsedValues.Numbers {
+        let (point, comma) = (cell.number(.point), cell.number(.comma))
+        if let point, let comma, point.double != comma.double {
             if cell.text.utf8.contains(UInt8(ascii: ",")) { hasAmbiguousComma = true } else { hasAmbiguousPoint = true }
         }
         if point != nil, comma == nil, !marks.contains(.point) { marks.append(.point) }
@@ -91,15 +109,14 @@ struct Survey {
         return (point, comma)
     }
 
-    private mutating func addRank(_ rank: Int, _ score: Double) {
+    private func addRank(_ rank: Int, _ score: Double) {
         if let previous, rank != previous.rank, score != previous.score {
             if (rank > previous.rank) == (score > previous.score) { rises = true } else { falls = true }
         }
         previous = (rank, score)
     }
 
-    private mutating func addName(_ name: String, id: String?, of board: String, _ map: ColumnMap) throws(ImportProblem)
-    {
+    private func addName(_ name: String, id: String?, of board: String, _ map: ColumnMap) throws(ImportProblem) {
         guard 1...LeaderboardDefinition.userByteCountMax ~= name.utf8.count else { return }
         let (key, shortID) = ("\(board) \(name)", String(decoding: (id ?? "").utf8.prefix(64), as: UTF8.self))
         guard let earlier = idsByName[key] else {

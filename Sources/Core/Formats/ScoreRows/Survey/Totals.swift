@@ -18,6 +18,10 @@ struct Totals {
 
         init?(of user: String) {
             let word: String? = user.scanned { bytes in
+                switch Unicode.Scalar((bytes.first ?? 0) | 0x20) {
+                case "a", "d", "g", "s", "t": break
+                default: return nil
+                }
                 let word = bytes.prefix(12).prefix { $0 != UInt8(ascii: " ") && $0 != UInt8(ascii: ":") }
                 return word.count > 11 || word.contains(where: \.isDigit) ? nil : String(decoding: word, as: UTF8.self)
             }

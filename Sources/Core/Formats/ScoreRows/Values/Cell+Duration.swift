@@ -5,7 +5,7 @@ extension Cell {
     ///
     /// `2M` and `5'11` aren't durations, because they may be millions, metres or feet.
     func duration(in unit: DurationUnit) -> Column.Value? {
-        guard case .text(let text) = self, text.utf8.count <= 64,
+        guard case .text = kind, text.utf8.count <= 64,
             text.scanned({ $0.contains { $0 > UInt8(ascii: "9") || $0 == UInt8(ascii: "'") } })
         else { return nil }
         let compact = text.lowercased().filter { !$0.isWhitespace }

@@ -3,10 +3,10 @@ import Leaderboards
 extension Cell {
     /// Nil if it isn't a number with this decimal mark.
     func number(_ mark: DecimalMark) -> Column.Value? {
-        switch self {
+        switch kind {
         case .date, .error: nil
-        case .number(let text), .serial(let text, _): Column.Value(plain: text)
-        case .text(let text):
+        case .number, .serial: Column.Value(plain: text)
+        case .text:
             ClientNumber.opaque(text, as: Int64.self).map { .integer($0) }
                 ?? mark.plain(text).flatMap { Column.Value(plain: $0) }
         }

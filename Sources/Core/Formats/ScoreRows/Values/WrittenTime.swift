@@ -1,7 +1,9 @@
 import Leaderboards
 
 /// Times as people and programs write them.
-struct WrittenTime {
+final class WrittenTime {
+    typealias Readings = (dayFirst: Timestamp?, monthFirst: Timestamp?)
+
     let zone: TimeZoneRules
 
     private let clock =
@@ -11,10 +13,14 @@ struct WrittenTime {
         "december",
     ]
 
+    init(zone: TimeZoneRules) { self.zone = zone }
+
     /// Each is nil if the cell isn't a time with days and months in that order.
-    func readings(of cell: Cell) -> (dayFirst: Timestamp?, monthFirst: Timestamp?) {
-        if let time = unambiguous(cell) { return (time, time) }
-        let text = cell.text.lowercased()
+    func readings(of cell: Cell) -> Readings {
+        unambiguous(cell).map { ($0, $0) } ?? readings(ofLowercase: cell.text.lowercased())
+    }
+
+    private func readings(ofLowercase text: String) -> Readings {
         guard text.utf8.count <= 64 else { return (nil, nil) }
         let match = text.contains(":") ? text.firstMatch(of: clock) : nil
         func number(_ digits: Substring?) -> Int { ClientNumber.integer(digits, in: 0...999) ?? 0 }
@@ -34,9 +40,9 @@ struct WrittenTime {
     }
 
     private func unambiguous(_ cell: Cell) -> Timestamp? {
-        if case .date(_, let local) = cell { return zone.timestamp(ofLocal: CivilTime(local)) }
+        if case .date(let local) = cell.kind { return zone.timestamp(ofLocal: CivilTime(local)) }
         if let time = Timestamp(rfc3339: cell.text) { return time }
-        if case .serial(let text, let epoch) = cell, let days = ClientNumber.decimal(text, in: 10_000.0..<100_000.0) {
+        if case .serial(let epoch) = cell.kind, let days = ClientNumber.decimal(cell.text, in: 10_000.0..<100_000.0) {
             return zone.timestamp(
                 ofLocal: CivilTime(Timestamp(milliseconds: Int64(((days + Double(epoch)) * 86_400_000).rounded()))))
         }

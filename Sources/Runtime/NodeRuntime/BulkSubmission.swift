@@ -9,14 +9,15 @@ internal import ShardModel
 final class BulkSubmission: ShardWork, @unchecked Sendable {
     let project: String
     var refusableByteCount = 0
-    var continuation: CheckedContinuation<Result<Positioned<[SubmissionOutcome]>, ServiceError>, Never>?
+    var continuation: CheckedContinuation<Result<[SubmissionAnswer], ServiceError>, Never>?
 
     private let batch: SubmissionBatch
     private let upload: String?
     /// With the idempotency keys that an upload needs in the next step.
     private var prepared: SubmissionBatch
     private var rest: [Int]
-    private var outcomes: [SubmissionOutcome] = []
+    /// They get their position once the record is durable.
+    private var answers: [SubmissionAnswer] = []
 
     init(_ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?) {
         (self.batch, prepared, rest, self.project, self.upload) = (batch, batch, indices, project, upload)
@@ -35,14 +36,20 @@ final class BulkSubmission: ShardWork, @unchecked Sendable {
     }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) {
-        let entered = step.shard.submit(prepared, at: rest, project: project, upload: upload, into: &record) {
+        let earlierCount = answers.count
+        answers.reserveCapacity(earlierCount + rest.count)
+        step.shard.submit(prepared, at: rest, project: project, upload: upload, into: &record) {
             step.slice?.pause(after: 1) == true
+        } report: {
+            answers.append(SubmissionAnswer(.success($0), at: .start))
         }
-        outcomes += entered
-        rest.removeFirst(entered.count)
+        rest.removeFirst(answers.count - earlierCount)
     }
 
     func finish(_ result: Result<LogPosition, ServiceError>) {
-        continuation.take()?.resume(returning: result.map { Positioned(outcomes, at: $0) })
+        if case .success(let position) = result {
+            for index in answers.indices { answers[index].position = position }
+        }
+        continuation.take()?.resume(returning: result.map { _ in answers })
     }
 }

@@ -64,14 +64,14 @@ package struct SubmissionRouting {
 
     package init(_ batch: SubmissionBatch, project: String, places: ShardPlaces) {
         var known: [Int: Int] = [:]
-        var last: (id: ArraySlice<UInt8>, part: Int)?
+        var last: (id: Submission.Slice, part: Int)?
         for index in batch.submissions.indices {
-            let id = batch.text(batch.submissions[index].leaderboard)
-            if let last, last.id == id {
+            let id = batch.submissions[index].leaderboard
+            if let last, last.id == id || batch.text(last.id) == batch.text(id) {
                 parts[last.part].indices.append(index)
                 continue
             }
-            let key = LeaderboardKey(project: project, id: String(decoding: id, as: UTF8.self))
+            let key = LeaderboardKey(project: project, id: batch.string(id))
             let place = places.place(of: key)
             let part = known[place.index] ?? parts.count
             if part == parts.count {

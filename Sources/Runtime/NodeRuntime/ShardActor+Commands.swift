@@ -11,7 +11,7 @@ extension ShardActor {
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace
     ) async throws(ServiceError) -> [SubmissionAnswer] {
         if batch.hasAttachment { return try await submitWithAttachment(batch, project: project, place).answers }
-        var answers = try await submitSome(batch, at: indices, project: project, upload: upload, place).answers
+        var answers = try await submitSome(batch, at: indices, project: project, upload: upload, place)
         var fruitlessCount = 0
         while answers.count < indices.count {
             let rest = Array(indices[answers.count...])
@@ -20,8 +20,7 @@ extension ShardActor {
                 // The scores may only have used up their time slice.
                 if fruitlessCount > 0 || commits.openByteCount >= bulkBytesMax { try await awaitNextRecord() }
                 let more = try await submitSome(
-                    batch, at: rest, project: project, upload: upload, place, hasBegun: true
-                ).answers
+                    batch, at: rest, project: project, upload: upload, place, hasBegun: true)
                 if more.isEmpty { fruitlessCount += 1 }
                 answers += more
             } catch {
@@ -36,7 +35,7 @@ extension ShardActor {
     private func submitSome(
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace,
         hasBegun: Bool = false
-    ) async throws(ServiceError) -> Positioned<[SubmissionOutcome]> {
+    ) async throws(ServiceError) -> [SubmissionAnswer] {
         let byteCount = hasBegun ? 0 : batch.loggedByteCount / max(batch.count, 1) * indices.count
         // A trace names one range of a record's operations.
         if batch.count >= TimeSlice.costMin, Tracer.current == nil {
@@ -69,7 +68,7 @@ extension ShardActor {
         try admitWaiter(of: project)
         return try await write("submit", project: project) { shard, record in
             shard.submit(prepared, at: indices, project: project, upload: upload, into: &record)
-        }
+        }.answers
     }
 
     /// Closes due seasons and removes expired entries, for about 2 ms. Returns how long it worked, or nil if it has no

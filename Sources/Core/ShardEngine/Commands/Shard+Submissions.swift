@@ -10,25 +10,41 @@ extension Shard {
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?,
         into record: inout RecordBuilder, stops: () -> Bool = { false }
     ) -> [SubmissionOutcome] {
-        var outcomes = Array(repeating: SubmissionOutcome(status: .refused(.alreadyUploaded)), count: indices.count)
+        var outcomes: [SubmissionOutcome] = []
+        outcomes.reserveCapacity(indices.count)
+        submit(batch, at: indices, project: project, upload: upload, into: &record, stops: stops) {
+            outcomes.append($0)
+        }
+        return outcomes
+    }
+
+    /// The same, but hands each outcome over, so that a long list needn't be copied.
+    package func submit(
+        _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?,
+        into record: inout RecordBuilder, stops: () -> Bool, report: (consuming SubmissionOutcome) -> Void
+    ) {
         var attempts = upload.map { uploads.begin($0, batch, at: indices, project: project, now: record.time) }
         batch.bytes.withUnsafeBytes { bytes in
             var lookahead = Lookahead(in: bytes)
             let end = record.batchEnd
             for (place, index) in indices.enumerated() {
-                guard record.isBefore(end), place == 0 || !stops() else { return outcomes.removeSubrange(place...) }
+                guard record.isBefore(end), place == 0 || !stops() else { return }
                 let line = batch.submissions[index].line
-                if attempts?[index].take(line, in: uploads.table) == false { continue }
-                enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[place], into: &record)
+                if attempts?[index].take(line, in: uploads.table) == false {
+                    report(SubmissionOutcome(status: .refused(.alreadyUploaded)))
+                    continue
+                }
+                var outcome = SubmissionOutcome(status: .refused(.alreadyUploaded))
+                enter(index, of: batch, project: project, &lookahead, outcome: &outcome, into: &record)
                 if record.isPutOff {
                     attempts?[index].putBack(line)
-                    return outcomes.removeSubrange(place...)
+                    return
                 }
-                attempts?.settle(&outcomes[place], of: index, line: line)
+                attempts?.settle(&outcome, of: index, line: line)
+                report(consume outcome)
             }
         }
         if let attempts { uploads.finish(attempts, into: &record) }
-        return outcomes
     }
 
     /// The same for a whole batch. Overwrites `outcomes` in place, so that a caller who keeps them allocates nothing.

@@ -16,10 +16,15 @@ package enum MissingPiece: Hashable, Sendable {
 extension Shard {
     /// The pieces to load for a batch of submissions.
     package func missing(for batch: SubmissionBatch, from first: Int = 0, project: String) -> [MissingPiece] {
-        missing(for: batch, at: first..<batch.count, project: project)
+        missing(for: batch, among: first..<batch.count, project: project)
     }
 
-    package func missing(for batch: SubmissionBatch, at indices: some Collection<Int>, project: String)
+    /// Not generic, because other modules couldn't specialise it.
+    package func missing(for batch: SubmissionBatch, at indices: [Int], project: String) -> [MissingPiece] {
+        missing(for: batch, among: indices, project: project)
+    }
+
+    private func missing(for batch: SubmissionBatch, among indices: some Collection<Int>, project: String)
         -> [MissingPiece]
     {
         let stored = hasStored ? missingLeaderboards(for: batch, at: indices, project: project) : []

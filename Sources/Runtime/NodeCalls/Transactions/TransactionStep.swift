@@ -19,7 +19,7 @@ package struct TransactionStep: LeaderboardChange, FieldCoded {
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
         batch.count == 0
-            ? shard.missing(for: key) : shard.missing(for: batch, at: batch.submissions.indices, project: key.project)
+            ? shard.missing(for: key) : shard.missing(for: batch, project: key.project)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [SubmissionOutcome] {

@@ -90,14 +90,11 @@ struct RequestDigester: ~Copyable {
 
     /// Finds a final `/0` to `/999`, without leading zeros.
     private static func suffix(of key: UnsafeRawBufferPointer) -> (start: Int, index: Int)? {
-        let zero = UInt8(ascii: "0")
-        let earliest = max(key.count - 4, 1)
-        var slash = key.count - 1
-        while slash >= earliest, key[slash] != UInt8(ascii: "/") { slash -= 1 }
-        guard slash >= earliest else { return nil }
-        let digits = key[(slash + 1)...]
-        guard let first = digits.first, first != zero || digits.count == 1, digits.allSatisfy({ $0 &- zero < 10 })
-        else { return nil }
-        return (slash, digits.reduce(0) { $0 * 10 + Int($1 - zero) })
+        var (start, index, weight) = (key.count &- 1, 0, 1)
+        while start > 0, weight < 1000, case let digit = key[start] &- UInt8(ascii: "0"), digit < 10 {
+            (start, index, weight) = (start &- 1, index &+ Int(digit) &* weight, weight &* 10)
+        }
+        guard start > 0, key[start] == UInt8(ascii: "/"), weight == 10 || index &* 10 >= weight else { return nil }
+        return (start, index)
     }
 }

@@ -39,6 +39,7 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/IdempotencyAge"
         - $ref: "#/components/parameters/Signature"
+        - {name: Prefer, in: header, description: "With `laurel-brief`, the results of a batch leave out users, all-time scores and all-time ranks. Other preferences are ignored.", schema: {type: string}}
       requestBody:
         required: true
         content:
@@ -70,6 +71,7 @@ paths:
                         items:
                           oneOf:
                             - $ref: "#/components/schemas/Outcome"
+                            - $ref: "#/components/schemas/BriefOutcome"
                             - $ref: "#/components/schemas/ProblemElement"
         default: {$ref: "#/components/responses/Problem"}
   /v1/scores/atomic:
@@ -1803,6 +1805,16 @@ components:
             user: {type: string}
             replayed: {type: boolean}
             name_error: {type: string, description: "With `names.from_metadata`, the error code if `metadata.name` wasn't stored. The score counts."}
+    BriefOutcome:
+      type: object
+      description: "A result of a batch that was sent with `Prefer: laurel-brief`."
+      not: {required: [user]}
+      required: [accepted]
+      properties:
+        accepted: {type: boolean, description: Whether the entry changed.}
+        windows: {type: array, items: {$ref: "#/components/schemas/WindowOutcome"}}
+        replayed: {type: boolean}
+        name_error: {type: string}
     Season:
       type: object
       required: [window, season, begin, end, entries, final]

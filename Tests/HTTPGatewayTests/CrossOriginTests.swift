@@ -36,6 +36,7 @@ import Testing
                 #expect(answer.headers[.accessControlAllowOrigin] == origin)
                 #expect(answer.headers[.accessControlAllowMethods] == "POST")
                 #expect(answer.headers[.accessControlAllowHeaders]?.contains("X-Api-Key") == true)
+                #expect(answer.headers[.accessControlAllowHeaders]?.contains("Prefer") == true)
                 #expect(answer.headers[.vary]?.hasPrefix("Origin") == true)
                 #expect(answer.headers[.requestID] != nil)
             }

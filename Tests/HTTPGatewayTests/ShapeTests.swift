@@ -1,5 +1,6 @@
 import Formats
 import HTTPTypes
+import ShardModel
 import Testing
 
 @testable import HTTPGateway
@@ -201,12 +202,22 @@ import Testing
         try await Gateway().run { client in
             try await client.createSum("career")
             let body = #"{"updates":[{"leaderboard":"career","user":"ann","score":1}]}"#
-            for result in [#"{"accepted":true}"#, #"{"accepted":true,"replayed":true}"#] {
+            let results = [#"{"accepted":true}"#, #"{"accepted":true,"replayed":true}"#]
+            for (preferences, result) in zip(["laurel-brief", "wait=5, Laurel-Brief"], results) {
                 let answer = try await client.post(
-                    "/v1/scores/update", body, headers: [.idempotencyKey: "k1", .prefer: "laurel-brief"])
+                    "/v1/scores/update", body, headers: [.idempotencyKey: "k1", .prefer: preferences])
                 #expect(answer.body == #"{"results":[\#(result)]}"#)
             }
         }
+    }
+
+    @Test("Each element's idempotency key ends with its index, also after an invalid one")
+    func elementKeys() throws {
+        let scores = Array(repeating: #"{"leaderboard":"career","user":"ann","score":1}"#, count: 1000)
+        let body = Array(#"{"updates":[{},\#(scores.joined(separator: ","))]}"#.utf8)
+        let batch = try body.withUnsafeBytes { try Updates($0, requestKey: "k9", countMax: 1001) }.batch
+        let keys: [String] = batch.submissions.map { batch.string($0.requestKey) }
+        #expect(keys == (1...1000).map { "k9/\($0)" })
     }
 
     @Test("Health checks need no key")

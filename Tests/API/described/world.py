@@ -44,7 +44,7 @@ WORDS: dict[str, list[Any]] = {
     "type": ["score.changed", "reward.claimed,group.changed", "season.opened,season.closed", "entry.removed,user.erased,user.hidden",
              "season.settled,reward.upgraded,score.struck,score.restored"],
     "subscription": ["board=race&window=weekly", "board=cup&radius=1&user=ann", "board=none"],
-    "Idempotency-Key": [f"k{number}" for number in range(30)],
+    "Idempotency-Key": [f"k{number}" for number in range(30)], "Prefer": ["wait=5", "laurel-brief"],
     "If-Match": ["*", '"1"', 'W/"2"'], "If-None-Match": ["*", '"1"'], "cursor": [], "ticket": [], "replay": [], "review": [],
 }
 

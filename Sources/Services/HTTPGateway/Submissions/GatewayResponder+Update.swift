@@ -19,7 +19,7 @@ extension GatewayResponder {
         // Only now, or a slow client would look like a queue.
         guard let ticket = inquiry.context.ticket ?? shedder.admit(inquiry.caller) else { throw Problem.overload }
         var updates = try await admittedUpdates(in: body, key, inquiry)
-        updates.wantsBriefResults = inquiry.request.headers.value(of: .prefer) == "laurel-brief"
+        updates.wantsBriefResults = inquiry.request.headers.prefers("laurel-brief")
         if let age { try await refuseForgotten(&updates, age: age, project: inquiry.project) }
         let answers = updates.batch.count == 0 ? [] : try await submit(updates.batch, by: inquiry.caller)
         let response = try answer(answers, to: updates)
@@ -125,6 +125,16 @@ extension GatewayResponder {
     }
 }
 
+extension HTTPFields {
+    /// Whether `Prefer` lists a preference (RFC 7240), whose name is given in lowercase.
+    fileprivate func prefers(_ name: Substring) -> Bool {
+        guard let list = value(of: .prefer) else { return false }
+        return list.lowercased().split(separator: ",").contains {
+            $0.split(whereSeparator: " \t;=".contains).first == name
+        }
+    }
+}
+
 extension SubmissionOutcome {
     /// The value for the anomaly detection. Nil unless this request changed the entry.
     @inline(__always)
@@ -206,7 +216,7 @@ struct Updates {
     ) throws(JSONError) {
         batch.bytes.reserveCapacity(scanner.bytes.count)
         batch.submissions.reserveCapacity(min(countMax, scanner.bytes.count / 64))
-        let stem = requestKey.map { Array($0.utf8) + [UInt8(ascii: "/")] }
+        var key = requestKey.map { Array("\($0)/0".utf8) }
         var index = 0
         var isFirst = true
         do {
@@ -221,7 +231,7 @@ struct Updates {
             let start = scanner
             do {
                 var submission = try reader.read(&scanner, into: &batch)
-                if let stem { submission.requestKey = batch.appendKey(stem, index) }
+                key?.withUnsafeBytes { submission.requestKey = batch.append($0) }
                 batch.submissions.append(submission)
             } catch {
                 // The next element begins after this one, whatever was wrong with it, as long as it is JSON.
@@ -230,6 +240,7 @@ struct Updates {
                 failures.append((index, Problem(error.within("updates[\(index)]"))))
             }
             index += 1
+            key?.incrementSuffix()
         }
     }
 
@@ -299,14 +310,19 @@ struct Updates {
     }
 }
 
-extension SubmissionBatch {
-    fileprivate mutating func appendKey(_ stem: [UInt8], _ index: Int) -> Submission.Slice {
-        let start = bytes.count
-        stem.withUnsafeBytes { bytes += $0 }
-        String(index).scanned { bytes += $0 }
-        return Submission.Slice(offset: start, count: bytes.count - start)
+extension [UInt8] {
+    /// Adds 1 to the decimal number after the last slash.
+    fileprivate mutating func incrementSuffix() {
+        var place = count - 1
+        while self[place] == UInt8(ascii: "9") {
+            self[place] = UInt8(ascii: "0")
+            place -= 1
+        }
+        if self[place] == UInt8(ascii: "/") { insert(UInt8(ascii: "1"), at: place + 1) } else { self[place] += 1 }
     }
+}
 
+extension SubmissionBatch {
     mutating func appendText(_ text: String) -> Submission.Slice {
         let slice = Submission.Slice(offset: bytes.count, count: text.utf8.count)
         bytes.append(contentsOf: text.utf8)

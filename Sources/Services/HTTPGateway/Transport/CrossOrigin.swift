@@ -94,7 +94,7 @@ package struct CrossOrigin: Sendable {
     private static let fetchSite = HTTPField.Name("Sec-Fetch-Site")!
     private static let allowedHeaders =
         "Accept, Authorization, Content-Encoding, Content-Type, Idempotency-Age, Idempotency-Key, If-Match, "
-        + "Laurel-Project, Laurel-Signature, X-Api-Key, X-Request-Id, baggage, traceparent, tracestate"
+        + "Laurel-Project, Laurel-Signature, Prefer, X-Api-Key, X-Request-Id, baggage, traceparent, tracestate"
     static let exposedHeaders: StaticString = """
         ETag, RateLimit, RateLimit-Policy, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset, Retry-After, \
         X-Request-Id, Idempotency-Replayed, Laurel-Age

@@ -17,7 +17,8 @@ extension GatewayResponder {
         let age = key == nil ? nil : try idempotencyAge(inquiry.request.headers)
         let body = try await body(of: inquiry, withAttachment: true)
         // Only now, or a slow client would look like a queue.
-        guard let ticket = inquiry.context.ticket ?? shedder.admit(inquiry.caller) else { throw Problem.overload }
+        guard let ticket = inquiry.context.ticket ?? shedder.admit(inquiry.caller, byteCount: body.readableBytes)
+        else { throw Problem.overload }
         var updates = try await admittedUpdates(in: body, key, inquiry)
         updates.wantsBriefResults = inquiry.request.headers.prefers("laurel-brief")
         if let age { try await refuseForgotten(&updates, age: age, project: inquiry.project) }

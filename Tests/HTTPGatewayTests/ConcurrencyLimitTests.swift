@@ -13,6 +13,16 @@ struct ConcurrencyLimitTests {
         #expect(server.run(seconds: 3, rate: 1).refused == 0 && !server.limit.isLimited)
     }
 
+    @Test("A flood of lists is refused from its start, and leaves nothing counted")
+    func lists() {
+        var server = Server(byteCount: 5000)
+        let start = server.run(seconds: 1, rate: 8)
+        #expect(start.served >= 1950 && start.longest < 150)
+        server.run(seconds: 3, rate: 0)
+        (server.byteCount, server.capacity) = (100, 0)
+        #expect(server.run(seconds: 1, rate: 1).refused == 0)
+    }
+
     @Test("The queue that a stall leaves behind is served")
     func stall() {
         var server = Server()
@@ -25,7 +35,7 @@ struct ConcurrencyLimitTests {
 
     @Test("A few hundred connections are never refused, however slow the server", arguments: [0, 1])
     func connections(excess: Int) {
-        var server = Server(capacity: 1, connectionCount: ConcurrencyLimit.freeCount + excess)
+        var server = Server(capacity: 1, connectionCount: ConcurrencyLimit.freeCount + excess, byteCount: 1 << 16)
         #expect((server.run(seconds: 3, rate: 10).refused > 0) == (excess > 0))
     }
 
@@ -50,6 +60,7 @@ private struct Server {
     var capacity = 2
     var delay = 5
     var connectionCount = Int.max
+    var byteCount = 100
     var limit = ConcurrencyLimit(at: 0)
     var starts: ArraySlice<Int> = []
     var now = 0
@@ -61,11 +72,12 @@ private struct Server {
             now += 1
             for _ in 0..<capacity where (starts.first ?? now) + delay <= now {
                 let latency = now - starts.removeFirst()
-                limit.end(after: Double(latency) / 1000, at: Double(now) / 1000)
+                limit.end(byteCount: byteCount, after: Double(latency) / 1000, at: Double(now) / 1000)
                 (served, longest) = (served + 1, max(longest, latency))
             }
             for _ in 0..<rate where starts.count < connectionCount {
-                if limit.admit(at: Double(now) / 1000) { starts.append(now) } else { refused += 1 }
+                let isAdmitted = limit.admit(byteCount: byteCount, at: Double(now) / 1000)
+                if isAdmitted { starts.append(now) } else { refused += 1 }
             }
         }
         return (served, refused, longest)

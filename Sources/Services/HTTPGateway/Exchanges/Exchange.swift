@@ -109,7 +109,7 @@ final class Exchange: @unchecked Sendable {
         guard case .admitted(let admitted, let figures) = verdict else { return handOver(.judged(verdict)) }
         inFlight.identify(admitted)
         if kind == .score, pool!.busyCount > LoadShedder.quietCount || gateway.shedder.isAlert {
-            ticket = gateway.shedder.admit(admitted)
+            ticket = gateway.shedder.admit(admitted, byteCount: request.body.count)
             if ticket == nil { return shed(admitted) }
         }
         if kind == .score, !takesScore(of: admitted) { return handOver(.judged(verdict)) }

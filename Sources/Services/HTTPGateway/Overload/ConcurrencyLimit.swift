@@ -2,9 +2,14 @@
 ///
 /// There is no limit until the sender has a *standing queue*: many slow requests, whose number doesn't fall although
 /// requests keep ending. Their rate is then the capacity, and the limit seeks the shortest queue that sustains it.
+/// Recognising one takes half a second, so the bytes in flight have a fixed bound too.
 struct ConcurrencyLimit {
     /// A sender who never has more requests in flight is never limited.
     static let freeCount = 256
+    /// Beyond `freeCount`, a sender's bodies may add up to this, which is over 10,000 scores.
+    static let byteCountMax = 1 << 20
+    /// A longer body counts as this much, so that a few attachments don't look like a queue.
+    private static let bodyByteCountMax = 8 << 10
 
     /// A period lasts for at least this long, and until a request succeeds. So a stall is a single period.
     private static let periodMin = 0.1
@@ -41,6 +46,7 @@ struct ConcurrencyLimit {
     }
 
     private(set) var count = 0
+    private var byteCount = 0
     private var period: Period
     private var queue: Queue?
     private var limit: Limit?
@@ -56,7 +62,8 @@ struct ConcurrencyLimit {
     func isIdle(at now: Double) -> Bool { count == 0 && now - period.start > Self.calmTime }
 
     /// If it returns true, `end` must follow.
-    mutating func admit(at now: Double) -> Bool {
+    mutating func admit(byteCount: Int, at now: Double) -> Bool {
+        if count > Self.freeCount, self.byteCount >= Self.byteCountMax { return false }
         if let limit {
             if now - limit.lastRefusal > Self.calmTime {
                 self.limit = nil
@@ -66,13 +73,15 @@ struct ConcurrencyLimit {
             }
         }
         count += 1
+        self.byteCount += min(byteCount, Self.bodyByteCountMax)
         period.peakCount = max(period.peakCount, count)
         return true
     }
 
-    /// - Parameter latency: nil unless the request succeeded
-    mutating func end(after latency: Double?, at now: Double) {
+    /// `latency` is nil unless the request succeeded.
+    mutating func end(byteCount: Int, after latency: Double?, at now: Double) {
         count -= 1
+        self.byteCount -= min(byteCount, Self.bodyByteCountMax)
         if let earlierCount = limit?.earlierCount, earlierCount > 0 {
             limit?.earlierCount = earlierCount - 1
             period = Period(start: now)

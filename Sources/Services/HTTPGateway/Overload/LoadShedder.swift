@@ -11,17 +11,20 @@ final class LoadShedder: Sendable {
     /// An admitted request. It counts until `end` is called, or until it is released.
     final class Ticket: Sendable {
         private let flow: Flow
+        private let byteCount: Int
         private let start: Double
         private let hasEnded = Atomic(false)
 
-        fileprivate init(_ flow: Flow, at start: Double) { (self.flow, self.start) = (flow, start) }
+        fileprivate init(_ flow: Flow, byteCount: Int, at start: Double) {
+            (self.flow, self.byteCount, self.start) = (flow, byteCount, start)
+        }
 
         deinit { end(isSuccess: false) }
 
         func end(isSuccess: Bool) {
             if hasEnded.exchange(true, ordering: .relaxed) { return }
             let now = LoadShedder.now
-            flow.limit.withLock { $0.end(after: isSuccess ? now - start : nil, at: now) }
+            flow.limit.withLock { $0.end(byteCount: byteCount, after: isSuccess ? now - start : nil, at: now) }
         }
     }
 
@@ -49,7 +52,7 @@ final class LoadShedder: Sendable {
     var isAlert: Bool { alert.load(ordering: .relaxed) }
 
     /// Nil if the request must be refused.
-    func admit(_ caller: Caller) -> Ticket? {
+    func admit(_ caller: Caller, byteCount: Int) -> Ticket? {
         let (sender, now) = (Sender(project: caller.project, key: caller.key), Self.now)
         return state.withLock { state in
             if now - state.lastSweep > 1 {
@@ -60,11 +63,11 @@ final class LoadShedder: Sendable {
             let flow = known ?? Flow()
             if known == nil { state.flows[sender] = flow }
             let (isAdmitted, isBusy) = flow.limit.withLock {
-                ($0.admit(at: now), $0.isLimited || $0.count > Self.quietCount)
+                ($0.admit(byteCount: byteCount, at: now), $0.isLimited || $0.count > Self.quietCount)
             }
             if isBusy { state.alertUntil = now + 1 }
             alert.store(now < state.alertUntil, ordering: .relaxed)
-            return isAdmitted ? Ticket(flow, at: now) : nil
+            return isAdmitted ? Ticket(flow, byteCount: byteCount, at: now) : nil
         }
     }
 }

@@ -64,6 +64,17 @@ struct VisitQueueTests {
         #expect(buckets == buckets.sorted() && Set(buckets) == Set(0..<16))
     }
 
+    @Test("Visits are sorted by player, and a player's by day", arguments: [0, 1, 2, 3, 64, 1000])
+    func sorting(count: Int) {
+        let players = (0..<count).map { PlayerDigest(of: Array("player-\($0)".utf8), in: "game") }
+        var visits = Visits()
+        for day in [100, 300] { visits.groups[Visits.Group(project: "game", day: day)] = players }
+        let sorted = SortedVisits(visits)
+        #expect(sorted.players == players.sorted())
+        let changes = sorted.changes(to: [PlayerDays?](repeating: nil, count: count)).players
+        #expect(changes.map(\.group) == [Int](repeating: 0, count: count))
+    }
+
     @Test(arguments: Engine.allCases)
     func `Queued visits count once, through erasures and purges`(_ engine: Engine) async throws {
         try await with(engine) { one, other in

@@ -9,7 +9,7 @@ package struct PlayerDigest: Hashable, Comparable, Sendable {
     private static let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
     private static let buckets = (0...UInt8.max).map { letter in min(alphabet.count { $0 < letter }, 63) / 4 }
 
-    private var high: UInt64 = 0
+    private(set) var high: UInt64 = 0
     private var low: UInt64 = 0
 
     private init() {}

@@ -22,6 +22,8 @@ package struct Visits: Sendable {
 
 /// Visits in the order of their players, which is that of the table that they are merged with.
 package struct SortedVisits {
+    private typealias Visit = (player: PlayerDigest, group: Int)
+
     package struct Change {
         package let player: PlayerDigest
         package let days: PlayerDays
@@ -34,7 +36,7 @@ package struct SortedVisits {
     package let groups: [Visits.Group]
     /// Each player once, in order.
     package private(set) var players: [PlayerDigest] = []
-    private var visits: [(player: PlayerDigest, group: Int)] = []
+    private var visits: [Visit] = []
 
     package init(_ unsorted: Visits) {
         groups = unsorted.groups.keys.sorted { $0.day < $1.day }
@@ -44,8 +46,36 @@ package struct SortedVisits {
             for player in unsorted.groups[group] ?? [] { visits.append((player, index)) }
         }
         // The sort is stable, so a player's days stay in order.
-        visits.sort { $0.player < $1.player }
+        visits = Self.bucketSorted(visits)
         for (player, _) in visits where player != players.last { players.append(player) }
+    }
+
+    /// Digests are spread evenly, so dividing their range into about a bin for each leaves few comparisons.
+    private static func bucketSorted(_ visits: [Visit]) -> [Visit] {
+        if visits.isEmpty { return [] }
+        var (least, greatest) = (UInt64.max, UInt64.min)
+        for (player, _) in visits { (least, greatest) = (min(least, player.high), max(greatest, player.high)) }
+        let shift = max(0, visits.count.leadingZeroBitCount - (greatest - least).leadingZeroBitCount)
+        // Each bin's size, then its next free place, and finally its end.
+        var places = [Int](repeating: 0, count: Int((greatest - least) >> shift) + 1)
+        for (player, _) in visits { places[Int((player.high - least) >> shift)] += 1 }
+        var total = 0
+        for bin in places.indices { (places[bin], total) = (total, total + places[bin]) }
+        var sorted = visits
+        sorted.withUnsafeMutableBufferPointer { sorted in
+            for visit in visits {
+                let bin = Int((visit.player.high - least) >> shift)
+                sorted[places[bin]] = visit
+                places[bin] += 1
+            }
+            var start = 0
+            for end in places where end > start {
+                var bin = UnsafeMutableBufferPointer(rebasing: sorted[start..<end])
+                bin.sort { $0.player < $1.player }
+                start = end
+            }
+        }
+        return sorted
     }
 
     /// The players whose days change, in order, and what that adds to the sums of each project's days.

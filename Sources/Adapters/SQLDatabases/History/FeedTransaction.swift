@@ -7,7 +7,7 @@ internal import ShardModel
 struct FeedTransaction: Sendable {
     typealias Outcome = (taken: Set<ShardID>, isVolumeNew: Bool)
 
-    private let parts: [FeedPart]
+    private var parts: [FeedPart]
     private let end: LogPosition?
     private let volumes: VolumeChoice
     private let clock: TurnClock
@@ -20,6 +20,12 @@ struct FeedTransaction: Sendable {
         self.parts = parts.sorted { $0.shard < $1.shard }
         (self.end, self.volumes, self.clock) = (end, volumes, clock)
         whole = EventBatch(self.parts, packs: packs, compresses: compresses)
+    }
+
+    /// Keeps the events only in their encoding. They are then missed by erasures, and lost unless all parts are taken.
+    mutating func releaseEvents() {
+        precondition(parts.allSatisfy(\.erased.isEmpty) || whole.projects.isEmpty, "erasures are stored by themselves")
+        for index in parts.indices { (parts[index].events, parts[index].reserve) = ([], []) }
     }
 
     /// The repair of gaps relies on one order for all projects.

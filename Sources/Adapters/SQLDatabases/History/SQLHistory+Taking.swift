@@ -17,6 +17,24 @@ extension SQLHistory {
         let volumes = VolumeChoice(at: now, location.volumes, keepingDays: keptDays)
         let isSQLite = database is SQLiteDatabase
         let transaction = FeedTransaction(parts, upTo: end, volumes, clock, packs: packs, compresses: isSQLite)
+        return try await take(transaction, at: now)
+    }
+
+    /// Encodes parts for a restore, which is the only writer. The result stores them, and needs little memory to wait.
+    ///
+    /// Precondition: they don't have both events and erasures.
+    package func prepare(_ parts: [FeedPart], at now: Timestamp) -> @Sendable () async throws -> Void {
+        let volumes = VolumeChoice(at: now, location.volumes, keepingDays: keptDays)
+        let isSQLite = database is SQLiteDatabase
+        var transaction = FeedTransaction(parts, upTo: nil, volumes, clock, packs: true, compresses: isSQLite)
+        transaction.releaseEvents()
+        return { [transaction, count = parts.count] in
+            let taken = try await self.take(transaction, at: now)
+            guard taken.count == count else { throw FeedError.failed("another process is writing to it") }
+        }
+    }
+
+    private func take(_ transaction: FeedTransaction, at now: Timestamp) async throws(FeedError) -> Set<ShardID> {
         let outcome = try await commit(transaction)
         await dropExpiredVolumes(at: now, isVolumeNew: outcome.isVolumeNew)
         return outcome.taken

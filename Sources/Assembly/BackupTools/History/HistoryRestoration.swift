@@ -103,8 +103,11 @@ final class HistoryRestoration: Sendable {
         let stored = try await FeedCoverage(of: history)
         try await history.rewind(rewind(stored, to: ends), loaded) { projects?.timeZone(of: $0) ?? .utc }
         try await history.reconcile(loaded, served: servedEndpoints(of: projects, loaded))
-        var roll = HistoryRollForward(history, counted: counted, stored: stored, projects: projects, say: say)
-        try await roll.run(to: ends, from: backup, manifest, pending: snapshot)
+        // Each transaction needs a shared thread to start, and the shards may occupy all but one.
+        try await DedicatedThread.run { [self] in
+            var roll = HistoryRollForward(history, counted: counted, stored: stored, projects: projects, say: say)
+            try await roll.run(to: ends, from: backup, manifest, pending: snapshot)
+        }
     }
 
     /// Lets the feed continue after the checkpoints of the new node.

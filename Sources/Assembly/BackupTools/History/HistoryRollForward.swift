@@ -15,8 +15,9 @@ import Tenancy
 ///
 /// All of them count for analytics and erasures. They only yield the events that the loaded changes didn't have.
 struct HistoryRollForward {
-    private static let eventCountMax = 50_000
-    /// Transactions without events that may wait, with under 1 MB each. The database counts visits in bursts.
+    private static let eventCountMax = 10_000
+    private static let playCountMax = 50_000
+    /// Encoded transactions that may wait, usually with under 1 MB each. The database counts visits in bursts.
     private static let waitingCountMax = 64
 
     /// The progress in one shard.
@@ -38,7 +39,8 @@ struct HistoryRollForward {
     private var parts: [ShardID: FeedPart] = [:]
     private var placed: Set<ShardID>
     private var eventCount = 0
-    /// Transactions run while the next records are decoded. Each waits for the one before, and `run` for all.
+    private var playCount = 0
+    /// Transactions run while the next ones are prepared. Each waits for the one before, and `run` for all.
     private var storing: [Task<Void, any Error>] = []
     /// The last erasure of each player. Every shard logs it, so it is applied once, after all of them.
     private var erasures: [ErasedUser: Timestamp] = [:]
@@ -126,11 +128,16 @@ struct HistoryRollForward {
 
         let (uncounted, unstored) = (counted.deferredProjects(in: record), stored.deferredProjects(in: record))
         var events: EventDecoder?
+        var (scope, backlogPlays) = (EventScope(deferred: uncounted), [Play]())
         if unstored != [], unstored != uncounted {
             var copy = reading
-            events = try await decode(entry, onlyScoresOf: unstored, withEvents: true, &copy)
+            events = try await decode(entry, in: EventScope(deferred: unstored), withEvents: true, &copy)
+            // The scores of a backlog needn't be decoded again for their plays.
+            if uncounted == nil, let unstored, let events {
+                (scope, backlogPlays) = (.allButScores(of: unstored), events.plays)
+            }
         }
-        let decoder = try await decode(entry, onlyScoresOf: uncounted, withEvents: unstored == uncounted, &reading)
+        let decoder = try await decode(entry, in: scope, withEvents: unstored == uncounted, &reading)
         if unstored == uncounted { events = decoder }
         for user in decoder.erased {
             let (player, time) = (ErasedUser(project: user.project, name: user.name), user.at ?? SystemClock().now())
@@ -139,20 +146,20 @@ struct HistoryRollForward {
         change(id) { [projects] part in
             part.events += events?.events ?? []
             part.reserve += events?.reserve ?? []
-            part.plays.add(decoder.plays, at: .start) { projects?.timeZone(of: $0) ?? .utc }
+            for plays in [backlogPlays, decoder.plays] {
+                part.plays.add(plays, at: .start) { projects?.timeZone(of: $0) ?? .utc }
+            }
         }
-        let before = eventCount
-        eventCount += max(decoder.plays.count, events?.events.count ?? 0)
-        // The next transaction needs a thread to start, and the shards may have the only other one.
-        if eventCount / 1000 > before / 1000 { await Task.yield() }
-        if eventCount >= Self.eventCountMax { try await flush() }
+        eventCount += events.map { $0.events.count + $0.reserve.count } ?? 0
+        playCount += backlogPlays.count + decoder.plays.count
+        if eventCount >= Self.eventCountMax || playCount >= Self.playCountMax { try await flush() }
     }
 
     private mutating func decode(
-        _ entry: LogEntry, onlyScoresOf deferred: Set<String>?, withEvents: Bool, _ reading: inout Reading
+        _ entry: LogEntry, in scope: EventScope, withEvents: Bool, _ reading: inout Reading
     ) async throws -> EventDecoder {
-        var decoder = EventDecoder(entry, onlyScoresOf: deferred, projects)
-        decoder.makesScoreEvents = withEvents
+        var decoder = EventDecoder(entry, onlyScoresOf: nil, projects)
+        (decoder.scope, decoder.makesScoreEvents) = (scope, withEvents)
         do {
             try await decoder.decode(&reading.boards) { [notes = reading.notes] in
                 try await board($0, before: entry.record, notes)
@@ -199,17 +206,16 @@ struct HistoryRollForward {
 
     private mutating func flush() async throws {
         if parts.isEmpty { return }
-        let hasEvents = parts.values.contains { !$0.events.isEmpty || !$0.reserve.isEmpty }
-        while storing.count >= (hasEvents ? 1 : Self.waitingCountMax) { try await storing.removeFirst().value }
-        let task = Task { [history, previous = storing.last, batch = Array(parts.values)] in
+        while storing.count >= Self.waitingCountMax { try await storing.removeFirst().value }
+        let store = history.prepare(Array(parts.values), at: SystemClock().now())
+        let task = Task { [previous = storing.last] in
             try await previous?.value
             try Task.checkCancellation()
-            let taken = try await history.take(batch, upTo: nil, at: SystemClock().now())
-            guard taken.count == batch.count else { throw FeedError.failed("another process is writing to it") }
+            try await store()
         }
         storing.append(task)
         placed.formUnion(parts.keys)
-        (parts, eventCount) = ([:], 0)
+        (parts, eventCount, playCount) = ([:], 0, 0)
     }
 }
 
@@ -219,6 +225,11 @@ extension EventDecoder {
         self.init(entry.record, hash: entry.hash) {
             ProjectID($0).flatMap { projects?.historyChoice(of: $0) } ?? .changes
         }
-        if let deferred { scope = .onlyScores(of: deferred) }
+        scope = EventScope(deferred: deferred)
     }
+}
+
+extension EventScope {
+    /// - Parameter deferred: see `FeedCoverage.deferredProjects`
+    fileprivate init(deferred: Set<String>?) { self = deferred.map { EventScope.onlyScores(of: $0) } ?? .all }
 }

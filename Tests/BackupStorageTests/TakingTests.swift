@@ -87,6 +87,26 @@ struct TakingTests {
         }
     }
 
+    @Test("An extension has the same records in a transient directory, but no seal", arguments: [false, true])
+    func extending(isTransient: Bool) async throws {
+        try await TemporaryDirectory.with { directory in
+            let backup = BackupDirectory(directory.path + "/backup", isTransient: isTransient)
+            var place = Place()
+            try await place.append(1, to: 0)
+            _ = try await place.take(to: backup.path)
+            let extended = try BackupExtension(backup)
+            let frame: [UInt8] = [0, 0, 1, 0, 0, 0, 0, 0] + place.chains[0].next([1]).bytes
+            try extended.add(records: frame[...])
+            try extended.add(control: [7])
+            try backup.commit(try extended.finish(shardCount: 2))
+            let manifest = try backup.existingManifest()
+            #expect(try numbers(manifest.shards[0], to: .end, backup.path) == [1, 2])
+            #expect(try backup.control(manifest) == [7])
+            let isSealed = (try? backup.check(manifest.shards[0].logs[1].file)) != nil
+            #expect(isSealed != isTransient)
+        }
+    }
+
     @Test("A quiet or empty shard goes on with records, although the log was cut meanwhile", arguments: [0, 2])
     func quietShard(count: Int) async throws {
         try await TemporaryDirectory.with { directory in

@@ -104,7 +104,7 @@ extension BackupArchive {
         return try replay.commit()
     }
 
-    /// Downloads up to 32 segments or 32 MiB at once.
+    /// Downloads up to 32 segments or 32 MiB at once, while it applies those before them.
     private func apply(
         _ span: SegmentSpan, andLater: Bool, to replay: inout SegmentReplay, _ say: @escaping @Sendable (String) -> Void
     ) async throws {
@@ -121,19 +121,25 @@ extension BackupArchive {
         }
         let progress = TransferProgress("Log", total: sizes.values.reduce(0, +), say: say)
         let last = max(sizes.keys.max() ?? 0, span.segments.upperBound)
-        while next <= last, !replay.isComplete {
+        var results: [Result<ArchiveSegment, any Error>] = []
+        while next <= last || !results.isEmpty, !replay.isComplete {
             let first = next
             var byteCount = 0
             while next <= last, next - first < 32, byteCount < 32 << 20 {
                 byteCount += sizes[next] ?? 0
                 next += 1
             }
-            let results: [Result<ArchiveSegment, any Error>] = await (first..<next).concurrentResults {
-                try await segment($0, in: span.timeline)
-            }
-            try Task.checkCancellation()
+            let numbers = first..<next
+            async let following = segments(numbers, in: span.timeline)
             for result in results where !replay.isComplete { try replay.apply(result.get()) }
-            progress.add(byteCount)
+            if replay.isComplete { return }
+            results = await following
+            try Task.checkCancellation()
+            if !numbers.isEmpty { progress.add(byteCount) }
         }
+    }
+
+    private func segments(_ numbers: Range<Int>, in timeline: Int) async -> [Result<ArchiveSegment, any Error>] {
+        await numbers.concurrentResults { try await segment($0, in: timeline) }
     }
 }

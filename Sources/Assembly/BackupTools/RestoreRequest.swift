@@ -39,7 +39,7 @@ package struct RestoreRequest: Sendable {
         var workspaces: [RestoreWorkspace] = []
         defer { for workspace in workspaces { workspace.discard() } }
         for target in targets { workspaces.append(try RestoreWorkspace(target: target)) }
-        let backup = BackupDirectory(archive == nil ? location : workspaces[0].backupPath)
+        let backup = BackupDirectory(archive == nil ? location : workspaces[0].backupPath, isTransient: archive != nil)
         _ = try await archive?.fetch(to: backup, at: time, timeline: timeline, say: say)
         let pepper = try await archive?.pepper()
         let manifest = try backup.existingManifest()

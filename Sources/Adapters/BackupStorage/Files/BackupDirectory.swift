@@ -13,8 +13,11 @@ package import Leaderboards
 /// Invariant: a file that matches the manifest is neither changed nor removed, so a run can stop at any point.
 package struct BackupDirectory: Sendable {
     package let path: String
+    /// A restore's own copy of an archive. Nobody compares the files that it assembles from checked segments with the
+    /// manifest, and another attempt fetches them again, so they needn't be sealed.
+    let isTransient: Bool
 
-    package init(_ path: String) { self.path = path }
+    package init(_ path: String, isTransient: Bool = false) { (self.path, self.isTransient) = (path, isTransient) }
 
     static let manifestName = "manifest.json"
     /// Name of the dump in older backups, and with `partial` while it is being fetched.

@@ -24,7 +24,11 @@ package final class BackupExtension {
     package func grow(to shardCount: Int) {
         while shards.count < shardCount {
             let number = UInt16(shards.count)
-            shards.append(ShardCollection(ShardID(number), manifest.shards.first { $0.shard == number }, in: directory))
+            let known = manifest.shards.first { $0.shard == number }
+            // Reading a cluster's layout checks the files of the first shard that has any.
+            let mayBeFirst = manifest.source.cluster != nil && number <= (manifest.shards.first?.shard ?? .max)
+            let isSealed = !directory.isTransient || mayBeFirst
+            shards.append(ShardCollection(ShardID(number), known, in: directory, isSealed: isSealed))
         }
     }
 
@@ -47,7 +51,7 @@ package final class BackupExtension {
 
     package func add(historyChanges bytes: ArraySlice<UInt8>) throws {
         if bytes.isEmpty || manifest.history == nil { return }
-        if history == nil { history = try FileInTheMaking("history", in: directory) }
+        if history == nil { history = try FileInTheMaking("history", in: directory, isSealed: !directory.isTransient) }
         try history?.write(bytes)
     }
 

@@ -22,12 +22,15 @@ package struct FileSeal: Hashable, Sendable, Codable {
 final class FileInTheMaking {
     private let directory: String
     let temporary: String
-    private var hash = SHA256()
+    private var hash: SHA256?
     private(set) var byteCount = 0
     private var buffer: [UInt8] = []
 
-    /// - Parameter name: for the path while it is being written; an existing file is replaced
-    init(_ name: String, in backup: BackupDirectory) throws(BackupError) {
+    /// - Parameters:
+    ///   - name: for the path while it is being written; an existing file is replaced
+    ///   - isSealed: if false, the file is neither hashed nor synced, and fails `BackupDirectory.check`
+    init(_ name: String, in backup: BackupDirectory, isSealed: Bool = true) throws(BackupError) {
+        hash = isSealed ? SHA256() : nil
         directory = backup.path
         temporary = backup.path + "/" + name + BackupDirectory.partial
         try Disk.remove(temporary)
@@ -46,7 +49,7 @@ final class FileInTheMaking {
     func flush() throws(BackupError) {
         if buffer.isEmpty { return }
         try Disk.append(buffer, to: temporary)
-        hash.update(buffer)
+        hash?.update(buffer)
         byteCount += buffer.count
         buffer.removeAll(keepingCapacity: true)
     }
@@ -54,10 +57,10 @@ final class FileInTheMaking {
     /// Makes the file durable under its final name, which may contain the start of its SHA-256.
     func finish(as name: (_ digest: Substring) -> String) throws(BackupError) -> FileSeal {
         try flush()
-        let sha256 = hash.digest.bytes.hexadecimal
+        let sha256 = hash?.digest.bytes.hexadecimal ?? String(repeating: "0", count: 2 * SHA256.byteCount)
         let seal = FileSeal(path: name(sha256.prefix(16)), bytes: byteCount, sha256: sha256)
         if byteCount == 0 { try Disk.append([], to: temporary) }
-        try Disk.sync(temporary)
+        if hash != nil { try Disk.sync(temporary) }
         try Disk.rename(temporary, to: directory + "/" + seal.path)
         return seal
     }

@@ -8,6 +8,7 @@ final class ShardCollection {
     let shard: ShardID
     private(set) var backup: ShardBackup
     private let directory: BackupDirectory
+    private let isSealed: Bool
     private var file: FileInTheMaking?
     private var log: ShardBackup.Log?
     /// The record that new ones must follow.
@@ -15,7 +16,9 @@ final class ShardCollection {
     /// The next record was truncated before it was read.
     private(set) var lacksRecords = false
 
-    init(_ shard: ShardID, _ backup: ShardBackup?, in directory: BackupDirectory) {
+    /// - Parameter isSealed: for new files of records; see `FileInTheMaking`
+    init(_ shard: ShardID, _ backup: ShardBackup?, in directory: BackupDirectory, isSealed: Bool = true) {
+        self.isSealed = isSealed
         self.shard = shard
         self.backup = backup ?? ShardBackup(shard: shard.number)
         self.directory = directory
@@ -138,7 +141,7 @@ final class ShardCollection {
         }
         if file == nil {
             try Disk.makeDirectory(folder)
-            file = try FileInTheMaking(BackupDirectory.folder(of: shard) + "/log", in: directory)
+            file = try FileInTheMaking(BackupDirectory.folder(of: shard) + "/log", in: directory, isSealed: isSealed)
         }
         try file!.write(encoded ?? record.encoded().bytes[...])
         let time = record.time?.milliseconds

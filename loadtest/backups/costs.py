@@ -1,6 +1,7 @@
 """Measures what shipping to S3 costs in throughput, and how a restore compares with a restart. The S3 server shares the cores."""
 
 import argparse
+import shutil
 import signal
 import statistics
 import sys
@@ -12,6 +13,8 @@ from buckets import S3Server
 
 WRITERS = 8
 PAUSE_SECONDS = 240
+# A restore reads the log for 10 s beyond its moment.
+SHIPPING_SECONDS = 15
 
 
 def fill(node: BackedUp, members: int, batch: int) -> float:
@@ -67,12 +70,28 @@ def restart(node: BackedUp, members: int) -> float:
     return time.monotonic() - start
 
 
+def load(node: BackedUp, members: int) -> str:
+    """Returns the time of the last score."""
+    print(f"filled at {fill(node, members, 1000):,.0f} scores/s", flush=True)
+    with node.connect() as client:
+        return str(client.ask("GET /v1/leaderboards/xp/rank/last")["updated_at"])
+
+
+def restore_import(s3: S3Server, members: int) -> None:
+    """Only the worst case of `compare_restore`, which needs no later base."""
+    with running(s3) as node:
+        filled = load(node, members)
+        time.sleep(SHIPPING_SECONDS)
+        node.stop(signal.SIGTERM)
+        shutil.rmtree(node.data(0))
+        seconds = node.bring_back("--at", filled) + count(node, members + 1)
+        print(f"{members:,} members: a restore to the end of the load takes {seconds:.1f} s", flush=True)
+
+
 def compare_restore(s3: S3Server, members: int) -> None:
     """Restores the latest state after a pause, and then the worst case: the end of the load, when most of the data is log."""
     with running(s3) as node:
-        print(f"filled at {fill(node, members, 1000):,.0f} scores/s", flush=True)
-        with node.connect() as client:
-            filled = client.ask("GET /v1/leaderboards/xp/rank/last")["updated_at"]
+        filled = load(node, members)
         time.sleep(PAUSE_SECONDS)
         usual = statistics.median(restart(node, members + 1) for _ in range(3))
         print(f"{members:,} members: a restart takes {usual:.1f} s", flush=True)
@@ -87,10 +106,14 @@ def main() -> None:
     parser.add_argument("--pairs", type=int, default=5, help="of throughput runs; 0 skips them")
     parser.add_argument("--scores", type=int, default=300_000, help="in each throughput run")
     parser.add_argument("--members", type=int, default=10_000_000, help="to restore; 0 skips that")
+    parser.add_argument("--only-import", action="store_true", help="only time the restore to the end of the load")
     options = parser.parse_args()
     if min(options.pairs, options.members) < 0 or options.scores < 1:
         parser.error("counts can't be negative, and a run needs at least one score")
     with S3Server() as s3:
+        if options.only_import:
+            restore_import(s3, options.members)
+            return
         if options.pairs:
             compare_throughput(s3, options.pairs, options.scores)
         if options.members:

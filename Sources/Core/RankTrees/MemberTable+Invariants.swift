@@ -11,6 +11,7 @@ extension MemberTable {
         var names = 0
         var holes = 0
         var liveBytes = 0
+        var nameBytes = 0
         for slot in 0..<UInt32(slotCapacity) {
             guard contains(slot) else {
                 holes += 1
@@ -19,11 +20,13 @@ extension MemberTable {
             names += 1
             let name = unsafe name(of: slot)
             liveBytes += (name.count + NameArena.unitBytes) / NameArena.unitBytes * NameArena.unitBytes
+            nameBytes += name.count
             let found = unsafe find(name)
             try require(found == slot, "the name of slot \(slot) leads to \(found.map(String.init) ?? "no slot")")
         }
         try require(names == count, "\(names) slots have names and \(count) are counted")
         try require(liveBytes == self.names.liveBytes, "\(liveBytes) bytes are alive, \(self.names.liveBytes) counted")
+        try require(nameBytes == self.nameBytes, "names have \(nameBytes) bytes, \(self.nameBytes) counted")
         try require(self.names.usedBytes >= liveBytes, "more bytes are alive than used")
         let (slots, isCounted) = index.contents()
         try require(isCounted, "a segment does not count its cells")

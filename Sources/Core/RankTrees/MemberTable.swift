@@ -67,6 +67,9 @@ package struct MemberTable: ~Copyable {
     /// Whether it has ever had a name that is empty or has more than 255 bytes.
     package var hasUnusualNames: Bool { names.hasUnusualNames }
 
+    /// Total length of all names. O(1).
+    package var nameBytes: Int { names.nameBytes }
+
     /// Memory in use, in bytes.
     package var memoryBytes: Int {
         names.memoryBytes + index.memoryBytes + slotCapacity * 4 + snapshot.memoryBytes

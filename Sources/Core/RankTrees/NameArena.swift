@@ -22,6 +22,8 @@ struct NameArena: ~Copyable {
     private var tail = -1
     private(set) var usedBytes = 0
     private(set) var liveBytes = 0
+    /// `liveBytes` without lengths and padding.
+    private(set) var nameBytes = 0
     private(set) var memoryBytes = 0
     /// Whether it has ever had one.
     private(set) var hasUnusualNames = false
@@ -84,6 +86,7 @@ struct NameArena: ~Copyable {
         unsafe chunk.pointee.live &+= size
         usedBytes &+= size
         liveBytes &+= size
+        nameBytes &+= name.count
         if _fastPath(1...255 ~= name.count) {
             unsafe address.storeBytes(of: UInt8(name.count), as: UInt8.self)
             unsafe Self.copy(name.baseAddress!, to: address + 1, count: name.count)
@@ -123,6 +126,7 @@ struct NameArena: ~Copyable {
         unsafe chunks[tail].live += used - chunk.used
         usedBytes += used - chunk.used
         liveBytes += used - chunk.used
+        nameBytes += read - count
         return (count, read)
     }
 
@@ -144,9 +148,11 @@ struct NameArena: ~Copyable {
 
     /// Counts a name as waste.
     mutating func discard(_ offset: Offset) {
-        let size = unsafe size(ofName: name(at: offset).count)
+        let count = unsafe name(at: offset).count
+        let size = size(ofName: count)
         unsafe chunks[Int(offset) >> chunkShift].live -= size
         liveBytes -= size
+        nameBytes -= count
     }
 
     private mutating func openChunk() {

@@ -13,7 +13,7 @@ struct ClosingRun {
     /// The bytes of metadata that go with a sealed season. What one on disk has isn't known without reading it, so
     /// each counts by its entries.
     fileprivate mutating func takeMetadataBytes(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard) -> Int {
-        if let board = slot.board { return board.metadata.values.reduce(0) { $0 + $1.count } }
+        if let board = slot.board { return board.metadataByteCount }
         let all = onDisk ?? leaderboard.measureSeasonsOnDisk()
         let bytes = all.entryCount == 0 ? 0 : all.metadataBytes * slot.entryCount / all.entryCount
         onDisk = (all.metadataBytes - bytes, all.entryCount - slot.entryCount)

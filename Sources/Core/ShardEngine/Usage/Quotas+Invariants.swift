@@ -15,6 +15,10 @@ extension Quotas {
         var problems: [String] = []
         for number in shard.sortedNumbers {
             let leaderboard = shard.residentLeaderboard(number)
+            let boards: [Board] = [leaderboard.allTime] + leaderboard.seasons.compactMap { $0.board }
+            for board in boards where board.metadata.values.reduce(0, { $0 + $1.count }) != board.metadataByteCount {
+                problems.append("the metadata of \(leaderboard.key) is miscounted")
+            }
             var size = leaderboard.measureSize()
             // The metadata of withdrawn members in sealed seasons is still counted.
             if !leaderboard.members.withdrawn.isEmpty { size.storedBytes = leaderboard.members.size.storedBytes }

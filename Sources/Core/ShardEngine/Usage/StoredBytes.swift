@@ -63,12 +63,10 @@ package struct LeaderboardSize: Hashable, Sendable {
 
 extension Leaderboard {
     /// Measures the size again, as a check of `members.size`. For sealed seasons that are only on disk, counts the
-    /// entries without metadata.
+    /// entries without metadata. It visits no entry, because dropping a season calls it.
     func measureSize() -> LeaderboardSize {
         var size = LeaderboardSize(storedBytes: StoredBytes.ofLeaderboard(key) + members.notes.byteCount)
-        for member in 0..<UInt32(members.table.slotCapacity) where members.table.contains(member) {
-            size.storedBytes += StoredBytes.ofMember(nameByteCount: members.table.withName(of: member) { $0.count })
-        }
+        size.storedBytes += members.table.count * StoredBytes.ofMember(nameByteCount: 0) + members.table.nameBytes
         size.storedBytes += members.attachments?.byteCount ?? 0
         if members.countsValues { size.storedBytes += members.storedValueBytes + seasons.counts.storedBytes }
         size.add(rows: allTime.count, of: rules, in: allTime)
@@ -84,10 +82,7 @@ extension Leaderboard {
 extension LeaderboardSize {
     fileprivate mutating func add(rows: Int, of rules: BoardRules, in board: Board?) {
         entries += rows
-        storedBytes += rows * rules.entryBytes
-        guard let metadata = board?.metadata else { return }
-        // The sum doesn't depend on the dictionary's order.
-        for bytes in metadata.values { storedBytes += bytes.count }
+        storedBytes += rows * rules.entryBytes + (board?.metadataByteCount ?? 0)
     }
 }
 

@@ -25,6 +25,29 @@ struct MemoryTests {
         #expect(leaderboard == nil)
     }
 
+    @Test("Only large seasons and leaderboards are left to another thread to free", arguments: [1, 1100])
+    func freedElsewhere(entryCount: Int) async throws {
+        let harness = Examples.harness(LeaderboardDefinition(columns: [Examples.column()], windows: [Self.daily]))
+        let metadata = String(repeating: "1", count: 1000)
+        for number in 0..<entryCount {
+            let entrant = Entrant(user: "member-\(number)", score: [.integer(Int64(number))], metadata: metadata)
+            _ = try harness.submit(SubmissionBatch([entrant]))
+            harness.commit()
+        }
+        harness.now = harness.now.advanced(by: .seconds(86_400))
+        try harness.closeDueSeasons()
+        harness.checkpoint()
+        await confirmation(expectedCount: entryCount == 1 ? 0 : 2) { confirm in
+            let willFree: @Sendable () -> Void = { confirm() }
+            Allocator.$willFree.withValue(willFree) {
+                harness.shard.evictSealedSeasons()
+                #expect(harness.delete(Examples.key) == nil)
+                harness.commit()
+                settle(harness)
+            }
+        }
+    }
+
     @Test("A season closes on time even if its leaderboard went to disk right after it was opened")
     func closing() throws {
         let harness = ShardHarness(at: Examples.start)

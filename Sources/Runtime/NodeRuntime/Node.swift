@@ -1,6 +1,5 @@
 internal import AsyncIO
 internal import ClusterTopology
-internal import Dispatch
 internal import Leaderboards
 package import Logging
 package import NIOCore
@@ -80,10 +79,7 @@ package final class Node: Service, Sendable {
         let policy: SchedulingPolicy = environment.ownership == nil ? .normal : .batch
         policy.apply(toThreadsOf: environment.threads.start)
         environment.loadingThreads.start()
-        Allocator.freeLargeStructures { garbage in
-            // By then the shard's step has dropped its own references.
-            DispatchQueue.global().asyncAfter(deadline: .now() + .milliseconds(50)) { withExtendedLifetime(garbage) {} }
-        }
+        BackgroundFreeing.start()
         environment.ownership?.exchange.verifier.start()
         do {
             try await serve()

@@ -6,9 +6,13 @@ package enum Allocator {
     /// Returns freed memory to the system. Blocks.
     package static func returnFreed() { intrinsic_return_freed() }
 
-    /// A structure that is no longer used. Sendable because its holder can only release it.
-    package struct Garbage: @unchecked Sendable {
-        let value: Any
+    /// A structure that is no longer used. Sendable because its holder can only release it, once.
+    package final class Garbage: @unchecked Sendable {
+        private var value: Any?
+
+        fileprivate init(value: Any) { self.value = value }
+
+        package func release() { value = nil }
     }
 
     /// Smaller structures are freed within about a millisecond.
@@ -23,5 +27,11 @@ package enum Allocator {
         collector.withLock { $0 = Collector(collect: collect) }
     }
 
-    static func free(_ value: Any) { collector.withLock { $0 }?.collect(Garbage(value: value)) }
+    /// For tests, which share the collector with every node in their process.
+    @TaskLocal static var willFree: (@Sendable () -> Void)?
+
+    static func free(_ value: Any) {
+        willFree?()
+        collector.withLock { $0 }?.collect(Garbage(value: value))
+    }
 }

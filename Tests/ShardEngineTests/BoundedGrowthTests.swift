@@ -53,4 +53,18 @@ struct BoundedGrowthTests {
         }
         #expect(requests.runs.map { $0.pages.count } == [64, 16])
     }
+
+    @Test("A segmented array keeps its elements, and grows by less than a segment")
+    func array() {
+        var (array, growthMax) = (SegmentedArray<Int>(), 0)
+        for index in 0..<13_000 {
+            let before = array.capacity
+            array.append(index)
+            array[index] += 1
+            growthMax = max(growthMax, array.capacity - before)
+        }
+        #expect(array.count == 13_000)
+        #expect((0..<13_000).allSatisfy { array[$0] == $0 + 1 })
+        #expect(growthMax < 4096)
+    }
 }

@@ -18,7 +18,7 @@ struct LeaderboardIndex: ~Copyable {
     /// A bit for each key that was ever here. In a shard with few keys, most searches for other keys end with it.
     private var hashBits: UInt64 = 0
     /// Nil for a free slot.
-    private var entries: [Entry?] = []
+    private var entries = SegmentedArray<Entry?>()
     private var freeSlots: [UInt32] = []
     private var table = SlotTable()
     /// Numbers of all projects that have ever had a key here.

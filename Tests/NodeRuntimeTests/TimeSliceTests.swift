@@ -90,6 +90,33 @@ struct TimeSliceTests {
         }
     }
 
+    @Test("Other tasks run between the writes of a backlog")
+    func backlog() async throws {
+        let place = NodePlace()
+        (place.configuration.timeSlice, place.configuration.pendingBytesMax) = (.zero, 1000)
+        try await place.run { node async throws in
+            #expect(await node.start(.enter("ann")).end() == nil)
+            place.log.step()
+            _ = node.start(.enter("bob"))
+            await place.log.arrival()
+            _ = node.start(.enterMany(100))
+            let (shard, pending) = (try node.shards()[0], Counter())
+            let writes = (0..<3).map { _ in
+                Bulk { count in
+                    guard count == 1 else { return }
+                    #expect(pending.value == 0)
+                    pending.value += 1
+                    shard.eventLoop.execute { pending.value -= 1 }
+                }
+            }
+            for write in writes { node.enqueue(write, at: ShardPlace(index: 0)) }
+            try await node.catchUp()
+            #expect(writes.allSatisfy { $0.count.value == 0 })
+            place.log.run()
+            for write in writes { #expect(await write.outcome.end() == nil) }
+        }
+    }
+
     @Test("An upload counts each line once", arguments: [Durability.durable, .relaxed])
     func upload(durability: Durability) async throws {
         let place = NodePlace()

@@ -62,7 +62,8 @@ struct WriteBacklog {
     }
 }
 
-// Invariant: while there is a backlog, `drainBacklog` is running, or waits for a record or for a task that it has resumed.
+// Invariant: while there is a backlog, `drainBacklog` is running, or waits for a record, for a time slice or for a task
+// that it has resumed.
 extension ShardActor {
     /// Large writes leave the rest of a record to small ones.
     var bulkBytesMax: Int { environment.configuration.pendingBytesMax / 2 }
@@ -121,12 +122,20 @@ extension ShardActor {
     private func drainBacklog(upTo limit: Int) {
         while commits.openByteCount < limit, let write = backlog?.next() {
             switch write {
-            case .work(let work, let place): attempt(work, at: place, mayWaitForRoom: false)
+            case .work(let work, let place):
+                let (isBulk, project) = (work.isBulk, work.project)
+                attempt(work, at: place, mayWaitForRoom: false)
+                if isBulk, limit != .max, state.isServing, !bulkQueue.hasTime, backlog?.isEmpty == false {
+                    return bulkQueue.add(for: project) { self.assumeIsolated { $0.resumeDrain(upTo: limit) } }
+                }
             case .task(let continuation): return continuation.resume(returning: limit)
             }
         }
         if backlog?.isEmpty == false { scheduleDrain() } else { backlog = nil }
     }
+
+    /// Another record may be open by now, which must keep its room for small writes.
+    private func resumeDrain(upTo limit: Int) { drainBacklog(upTo: min(limit, commits.openByteCount + bulkBytesMax)) }
 }
 
 extension ShardWork {

@@ -65,4 +65,28 @@ struct AppendPaceTests {
             await until { entrants.names == [1, 2, 3] }
         }
     }
+
+    @Test("At most four large records are on their way, and scores, leases and other groups pass those that wait")
+    func lanes() async {
+        let (lanes, size) = (AppendLanes(groupCount: 2), BulkState.byteCountMax)
+        let large = Entrants(lanes.pace(inGroup: 0, byteCount: size, isLease: false))
+        await large.enter(1)
+        await large.enter(2)
+        await withTaskGroup(of: Void.self) { group in
+            for name in 3...6 {
+                group.addTask { await large.enter(name) }
+                await until { large.pace.waitingCount == name - 2 }
+            }
+            let others = [
+                lanes.pace(inGroup: 0, byteCount: size - 1, isLease: false),
+                lanes.pace(inGroup: 0, byteCount: 0, isLease: true),
+                lanes.pace(inGroup: 1, byteCount: size, isLease: false),
+            ]
+            #expect(others.allSatisfy { $0.waitingCount == 0 })
+            #expect(others[0] !== others[1])
+            large.leave(1)
+            #expect(large.pace.waitingCount == 1)
+            large.pace.expire(at: AppendPace.keptFor)
+        }
+    }
 }

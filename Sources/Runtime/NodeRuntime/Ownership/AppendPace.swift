@@ -61,6 +61,25 @@ final class AppendPace: Sendable {
     }
 }
 
+/// An `AppendPace` for each log group and kind of record. So a score waits neither behind uploads nor behind a list
+/// that has woken every shard, and finds only a few of their records ahead of it in the stream.
+struct AppendLanes {
+    private enum Lane: Int, CaseIterable { case small, large, lease }
+
+    let paces: [AppendPace]
+
+    init(groupCount: Int) {
+        paces = (0..<groupCount).flatMap { _ in
+            Lane.allCases.map { $0 == .large ? AppendPace(batchCount: 3) : AppendPace() }
+        }
+    }
+
+    func pace(inGroup group: Int, byteCount: Int, isLease: Bool) -> AppendPace {
+        let lane: Lane = isLease ? .lease : byteCount >= BulkState.byteCountMax ? .large : .small
+        return paces[Lane.allCases.count * group + lane.rawValue]
+    }
+}
+
 extension AppendPace.State {
     fileprivate mutating func take(at now: Duration) -> UInt64 {
         lastTicket += 1

@@ -47,10 +47,6 @@ extension ShardActor {
         commits.isBulk && commits.openByteCount < BulkState.byteCountMax && state.isSteady && !state.isHandingOver
     }
 
-    private var lane: SharedOwnership.Lane {
-        commits.isLease ? .lease : commits.openByteCount >= BulkState.byteCountMax ? .large : .small
-    }
-
     /// Appends the open record with the next bulk batch, or else at the log's pace.
     func appendRecordInTurn() async throws(AppendError) {
         guard let ownership = environment.ownership else { return try await appendRecord() }
@@ -58,7 +54,8 @@ extension ShardActor {
         defer { load?.delay.withLock { $0.leave(at: BulkLoad.now) } }
         let isDelayed = load?.enter(self) ?? false
         if isDelayed { await withUnsafeContinuation { bulk.delay = $0 } }
-        let pace = ownership.pace(of: id, in: lane)
+        let pace = ownership.lanes.pace(
+            inGroup: ownership.group(of: id), byteCount: commits.openByteCount, isLease: commits.isLease)
         let ticket = isDelayed && mayDelay ? nil : await pace.enter(at: clock.uptime())
         defer { if let ticket { pace.leave(ticket, at: clock.uptime()) } }
         guard commits.hasRecord else { return }

@@ -164,7 +164,7 @@ actor ShardKeeper {
                 }
                 handOver(wishes, &group)
                 watchOwners(view)
-                for pace in environment.ownership?.paces ?? [] { pace.expire(at: now) }
+                for pace in environment.ownership?.lanes.paces ?? [] { pace.expire(at: now) }
                 if !notes.isEmpty { cluster.membership.publish(notes) }
                 cluster.membership.tell(reachesLog: cluster.logs.indices.allSatisfy(reachesLog))
                 try? await environment.clock.sleep(for: view.expectsFailover ? Self.interval / 4 : Self.interval)

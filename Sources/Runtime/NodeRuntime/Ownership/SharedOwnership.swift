@@ -10,15 +10,14 @@ struct SharedOwnership: Sendable {
     let terms: LeaseTerms
     let exchange: CheckpointExchange
     let orders: (any ClusterOrders)?
-    /// One for each log and `Lane`.
-    let paces: [AppendPace]
+    let lanes: AppendLanes
     let bulkLoads = BulkLoads()
     let revision = ClusterRevision()
 
     init(_ cluster: NodeCluster, store: any CheckpointStore, me: NodeID) {
         (logs, terms, orders) = (cluster.logs, cluster.terms, cluster.orders)
         exchange = CheckpointExchange(cluster, store: store, me: me)
-        paces = logs.flatMap { _ in Lane.allCases.map { $0 == .large ? AppendPace(batchCount: 3) : AppendPace() } }
+        lanes = AppendLanes(groupCount: logs.count)
     }
 
     func group(of shard: ShardID) -> Int { Int(shard.number) % logs.count }
@@ -30,13 +29,6 @@ struct SharedOwnership: Sendable {
     }
 
     func losses(of shard: ShardID) -> AcceptedLosses { orders?.current().losses[shard] ?? AcceptedLosses() }
-    func pace(of shard: ShardID, in lane: Lane) -> AppendPace {
-        paces[Lane.allCases.count * group(of: shard) + lane.rawValue]
-    }
-
-    /// Kinds of records that are paced apart. So a score waits neither behind uploads nor behind a list that has woken
-    /// every shard, and finds only a few of their records ahead of it in the stream.
-    enum Lane: Int, CaseIterable { case small, large, lease }
 }
 
 extension ShardEnvironment {

@@ -1,21 +1,32 @@
 #!/usr/bin/env python3
 """Lets the week of many leaderboards end at the same moment, and measures when everybody knows.
 
-    midnight.py LAURELD [--count 1000000] [--minutes 14] [--directory /tmp/laurel-midnight]
+    midnight.py LAURELD [--count 1000000] [--directory /tmp/laurel-midnight]
 
 Each leaderboard gets a score before the end. A client sends single durable scores one after another, before and after. Prints how
 long the end took until the history had the event of every leaderboard, each once, and what the client noticed. The node listens on
 free ports of 127.0.0.1 only.
+
+Once the history and the checkpoints have caught up with the preparation, the node's calendar jumps to 40 s before the end. That
+needs `cc`, and a LAURELD that links the C library dynamically.
 """
 
 import argparse
 import datetime
 import multiprocessing
+import os
+import pathlib
 import shutil
+import sys
 import threading
 import time
 
 from node import Node, name
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "tenfold"))
+from clock import Clock
+
+MINUTE = datetime.timedelta(minutes=1)
 
 
 class Player(threading.Thread):
@@ -52,6 +63,22 @@ def prepare(node: Node, count: int, end: datetime.datetime) -> None:
     node.upload(count, "first")
 
 
+def await_rest(node: Node, clock: Clock, end: datetime.datetime) -> None:
+    """Waits until no work of the preparation is left to compete with the end."""
+    while node.administer("GET", "feed")["waiting_bytes"] > 0 and time.time() < end.timestamp():
+        time.sleep(1)
+    if time.time() > end.timestamp() - 120:
+        raise SystemExit("The history wasn't ready in time. Lower --count.")
+    # Makes the last checkpoints due.
+    clock.advance(end - 5 * MINUTE)
+    while time.time() < clock.real_time(end) - 120:
+        before = node.processor_time()
+        time.sleep(3)
+        if node.processor_time() - before < 0.5:
+            return
+    print("The node is still busy, which may delay the end.", flush=True)
+
+
 def ended(node: Node, count: int, end: float, patience: float) -> tuple[int, float]:
     """How many leaderboards have told their end, and the seconds that it took."""
     connection = node.connect()
@@ -75,36 +102,36 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("laureld")
     parser.add_argument("--count", type=int, default=1_000_000)
-    parser.add_argument("--minutes", type=int, help="until the end: time to make them all, and for the history to hear of it")
     parser.add_argument("--directory", default="/tmp/laurel-midnight")
     parser.add_argument("--patience", type=float, default=1200, help="seconds after the end at which to give up")
     options = parser.parse_args()
     shutil.rmtree(options.directory, ignore_errors=True)
-    node = Node(options.laureld, options.directory, "--admin", "127.0.0.1:0")
+    directory = pathlib.Path(options.directory).resolve()
+    directory.mkdir(parents=True)
+    clock = Clock(directory, None)
+    os.environ.update(clock.environment)
+    node = Node(options.laureld, str(directory / "data"), "--admin", "127.0.0.1:0")
     try:
-        minutes = options.minutes or 2 + options.count * 12 // 1_000_000
-        now = datetime.datetime.now(datetime.UTC).replace(second=0, microsecond=0)
-        end = now + datetime.timedelta(minutes=minutes)
-        prepare(node, options.count, end)
-        while node.administer("GET", "feed")["waiting_bytes"] > 0 and time.time() < end.timestamp():
-            time.sleep(1)
-        ready = time.time()
-        if ready > end.timestamp() - 40:
-            raise SystemExit(f"The history wasn't ready in time. Give it more than --minutes {minutes}.")
-        print(f"{options.count} leaderboards are ready {end.timestamp() - ready:.0f} s before their end at {end:%H:%M}", flush=True)
-        time.sleep(max(0, end.timestamp() - 40 - time.time()))
+        begun = time.time()
+        # Well under an hour, or the node's hourly jobs would always coincide with the end.
+        midnight = datetime.datetime.now(datetime.UTC).replace(second=0, microsecond=0) + 40 * MINUTE
+        prepare(node, options.count, midnight)
+        await_rest(node, clock, midnight)
+        print(f"{options.count} leaderboards are ready after {time.time() - begun:.0f} s", flush=True)
+        clock.advance(midnight - datetime.timedelta(seconds=40))
+        end = clock.real_time(midnight)
         # In a process of its own: while Python decodes a page of events, the player's thread would have to wait.
         processes = multiprocessing.get_context("fork")
         result, sender = processes.Pipe()
-        processes.Process(target=lambda: sender.send(ended(node, options.count, end.timestamp(), options.patience))).start()
+        processes.Process(target=lambda: sender.send(ended(node, options.count, end, options.patience))).start()
         sender.close()
         player = Player(node)
         player.start()
         count, seconds = result.recv()
         player.is_over = True
-        print(f"{count} ends were told, each once, within {seconds:.0f} s")
-        print(f"before: {player.summary(0, end.timestamp())}")
-        print(f"after:  {player.summary(end.timestamp(), time.time())}")
+        print(f"{count} ends were told, each once, within {seconds:.1f} s")
+        print(f"before: {player.summary(0, end)}")
+        print(f"after:  {player.summary(end, time.time())}")
         print(f"memory: {node.resident() / 1e9:.1f} GB")
     finally:
         node.process.kill()

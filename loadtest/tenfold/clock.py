@@ -27,6 +27,10 @@ class Clock:
         """Does nothing if it is later already."""
         self.seconds_ahead[0] = max(self.seconds_ahead[0], int(to.timestamp() - time.time()) + 1)
 
+    def real_time(self, moment: datetime.datetime) -> float:
+        """The value of `time.time()` at which the node's calendar shows `moment`."""
+        return moment.timestamp() - self.seconds_ahead[0]
+
 
 def next_new_year() -> datetime.datetime:
     return datetime.datetime(datetime.datetime.now(datetime.UTC).year + 1, 1, 1, tzinfo=datetime.UTC)

@@ -41,6 +41,25 @@ struct HousekeepingTests {
         #expect(await place.verify() == [])
     }
 
+    @Test("seasons that need many turns all close, and the log has them")
+    func manySeasons() async throws {
+        let place = NodePlace(shardCount: 2)
+        // A turn takes 128 at most, and the ninth waits for the log.
+        let keys = (0..<1400).map { LeaderboardKey(project: "p", id: "board-\($0)") }
+        try await place.run { node async throws in
+            for key in keys {
+                _ = try await node.create(key, .points([daily]))
+                try await node.add("ann", to: key)
+            }
+            await place.pass(.seconds(2 * 86_400))
+            for key in keys {
+                let seasons = try await node.seasons(key, window: "daily").value
+                #expect(seasons.filter(\.isClosed).map(\.entryCount) == [1])
+            }
+        }
+        #expect(await place.verify() == [])
+    }
+
     @Test("the season of a leaderboard that is on disk only closes as well")
     func storedSeasons() async throws {
         let place = NodePlace()

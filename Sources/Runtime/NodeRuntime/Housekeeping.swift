@@ -24,10 +24,12 @@ struct Housekeeping: Sendable {
                     if !isBehind { try await environment.clock.sleep(for: .milliseconds(500)) }
                     let due = await shards.matching { $0.hasDueWork() }
                     isBehind = try await doDueWork(in: due)
-                    await attempt("delete expired sets", in: due) { try await $0.deleteExpiredSets() }
+                    // Each visit waits for two threads, which adds up when all shards are closing seasons.
+                    let others = await due.matching { $0.hasOtherDueWork }
+                    await attempt("delete expired sets", in: others) { try await $0.deleteExpiredSets() }
                     let deadline = environment.clock.uptime() + .milliseconds(250)
-                    for shard in due { await shard.searchLeaders(until: deadline) }
-                    for shard in due { await shard.sweepValues(until: deadline) }
+                    for shard in others { await shard.searchLeaders(until: deadline) }
+                    for shard in others { await shard.sweepValues(until: deadline) }
                 }
             }
             group.addTask {
@@ -61,16 +63,20 @@ struct Housekeeping: Sendable {
         let clock = environment.clock
         let deadline = clock.uptime() + .milliseconds(500)
         var (unfinished, turnCount) = (shards, 0)
+        var earlier: ShardActor?
         repeat {
             await attempt("close seasons", in: exchange(&unfinished, with: [])) { shard in
-                // Several turns share a sync, but the log sets the pace.
-                guard !Task.isCancelled, let work = try await shard.doDueWork(waitsForLog: turnCount % 8 == 7)
-                else { return }
-                turnCount += 1
+                guard !Task.isCancelled, let work = try await shard.doDueWork() else { return }
                 unfinished.append(shard)
+                // The log sets the pace. Unless it is slow, it has synced a record of eight turns ago.
+                if turnCount % 8 == 0 {
+                    await earlier?.awaitLog()
+                    earlier = shard
+                }
+                turnCount += 1
                 // The feed can't defer closings, so all projects' events would wait behind them.
-                let rest = (feed?.sharedLag ?? .zero) > .seconds(2) ? work * 4 : work / 8
-                if rest > .zero { try? await clock.sleep(for: min(rest, .milliseconds(100))) }
+                guard let feed, feed.sharedLag > .seconds(2), work > .zero else { return }
+                try? await clock.sleep(for: min(work * 4, .milliseconds(100)))
             }
         } while !unfinished.isEmpty && clock.uptime() < deadline
         try Task.checkCancellation()
@@ -163,16 +169,24 @@ extension ShardActor {
             flushableBytes: flushableRequestBytes)
     }
 
-    /// Whether `doDueWork`, `deleteExpiredSets`, `sweepValues` or `searchLeaders` may do anything.
+    /// The shard handles a failed append itself.
+    fileprivate func awaitLog() async {
+        if mayDoOwnWork { _ = try? await durable(commits.newest) }
+    }
+
     fileprivate func hasDueWork() -> Bool {
         resumeWrites()
         if role != .owner { leaderSearches = [:] }
+        return mayDoOwnWork && (shard.mayHaveDueWork(at: environment.clock.now()) || hasOtherDueWork)
+    }
+
+    /// Whether `deleteExpiredSets`, `sweepValues` or `searchLeaders` may do anything.
+    fileprivate var hasOtherDueWork: Bool {
         guard mayDoOwnWork else { return false }
         if !leaderSearches.isEmpty { return true }
         let now = environment.clock.now()
         if !shard.dimensionValues.due(at: now).isEmpty { return true }
-        return shard.mayHaveDueWork(at: now) || hasExpiredRequests
-            || shard.keyspace.nextExpiry.map { $0 <= now } ?? false
+        return hasExpiredRequests || shard.keyspace.nextExpiry.map { $0 <= now } ?? false
     }
 
     fileprivate var logPositions: (checkpoint: LogPosition?, needed: LogPosition?) {

@@ -73,9 +73,7 @@ extension ShardActor {
 
     /// Closes due seasons and removes expired entries, for about 2 ms. Returns how long it worked, or nil if it has no
     /// more to do for now.
-    ///
-    /// - Parameter waitsForLog: whether to return only when the changes are durable
-    func doDueWork(waitsForLog: Bool) async throws(ServiceError) -> Duration? {
+    func doDueWork() async throws(ServiceError) -> Duration? {
         resumeWrites()
         let clock = environment.clock
         let begun = clock.uptime()
@@ -104,7 +102,8 @@ extension ShardActor {
             stepsLeft -= 1
         } while stepsLeft > 0 && hasRoom && clock.uptime() - begun < .milliseconds(2)
         let work = clock.uptime() - begun
-        if waitsForLog || !hasRoom { _ = try await durable(commits.newest) }
+        if !hasRoom { _ = try await durable(commits.newest) }
+        await giveWay()
         return work
     }
 

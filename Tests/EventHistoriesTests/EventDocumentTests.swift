@@ -82,4 +82,19 @@ struct EventDocumentTests {
         let rest = EventDocument(FeedEvent(id: id, at: event.at, key: key, content: .seasonClosed(end))).details
         #expect(EventDocument.details(details, without: "a\"%_\\") == rest)
     }
+
+    @Test("the end of a season mentions the users of its first places, and nothing else")
+    func mentionedUsers() {
+        func users(_ details: String) -> [String] {
+            let event = EventDocument(
+                id: "e", type: .seasonClosed, at: Timestamp(milliseconds: 0), leaderboard: "race", user: nil,
+                details: details)
+            return event.mentionedUsers.map { String(decoding: $0, as: UTF8.self) }
+        }
+        let places = #"[{"rank":1,"user":"a\"é","prize":{"user":"x"}},{"user":null},{},{"user":"bob"}]"#
+        #expect(users(#""window":"first","first":\#(places),"user":"y""#) == ["a\"é", "bob"])
+        for details in ["", #""entries":0"#, #""first":[]"#, #""first":null"#, #""first":[{"user":"a"#] {
+            #expect(users(details) == [])
+        }
+    }
 }

@@ -32,6 +32,38 @@ extension EventDocument {
 
     private var placedUsers: [String] {
         guard type == .seasonClosed || type == .seasonSettled else { return [] }
-        return (firstPlaces?.first ?? []).compactMap { $0.string(at: "user") }
+        // Building a tree of the details would cost more than reading and sending the event.
+        var object = "{\(details)}"
+        return object.withUTF8 { text -> [String] in
+            var scanner = JSONScanner(UnsafeRawBufferPointer(text))
+            return (try? scanner.placedUsers()) ?? []
+        }
+    }
+}
+
+extension JSONScanner {
+    /// The `user` of each element of the member `first`.
+    fileprivate mutating func placedUsers() throws(JSONError) -> [String] {
+        var (users, isFirstMember, isFirstPlace) = ([String](), true, true)
+        try beginObject()
+        guard try skip(toMember: "first", &isFirstMember) else { return [] }
+        try beginArray()
+        while try nextElement(&isFirstPlace) {
+            isFirstMember = true
+            try beginObject()
+            while try skip(toMember: "user", &isFirstMember) {
+                if try kind() == .string { users.append(try string().string) } else { try skipValue() }
+            }
+        }
+        return users
+    }
+
+    /// False if the object ends first.
+    private mutating func skip(toMember wanted: StaticString, _ isFirst: inout Bool) throws(JSONError) -> Bool {
+        while let name = try nextName(&isFirst) {
+            if name.equals(wanted) { return true }
+            try skipValue()
+        }
+        return false
     }
 }

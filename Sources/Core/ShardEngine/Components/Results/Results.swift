@@ -103,8 +103,9 @@ extension Leaderboard {
     func hasResult(_ slot: SeasonSlot) -> Bool {
         guard slot.isClosed else { return false }
         let tournament = form.definition.contest.tournament
-        return members.notes[slot.note.result.bytes] != nil || members.notes[slot.note.rewards.bytes] != nil
-            || (tournament?.window == slot.window && tournament?.leagues != nil)
+        if tournament?.window == slot.window, tournament?.leagues != nil { return true }
+        return !members.notes.isEmpty
+            && (members.notes[slot.note.result.bytes] != nil || members.notes[slot.note.rewards.bytes] != nil)
     }
 
     func isHeld(_ slot: SeasonSlot) -> Bool { self[slot.note.result].map { $0.settlement == nil } ?? false }

@@ -291,6 +291,33 @@ class HistoryBackups(unittest.TestCase):
         self.assertEqual((self.scorers(), self.counted("scores")), (["ann", "bob", "cid", "dan"], 6))
         self.assertEqual(self.server.administer("GET /feed")["gaps"], [])
 
+    def test_a_backlog_that_began_after_the_snapshot_counts_once(self) -> None:
+        def sql(statement: str) -> list[object]:
+            with contextlib.closing(sqlite3.connect(self.server.data(0) / "history.sqlite", timeout=PATIENCE)) as history, history:
+                return history.execute(statement).fetchall()
+
+        def stall(name: str, condition: str = "1") -> None:
+            sql(f"CREATE TRIGGER {name} BEFORE UPDATE ON history_places WHEN {condition} BEGIN SELECT RAISE(ABORT, '{name}'); END")
+
+        self.start(Source(self.folder, backup=self.backup))
+        self.store("ann")
+        self.wait_for_archive()
+        stall("everything")
+        stall("draining", "NEW.record = OLD.record")
+        for _ in range(120):
+            self.submit(*[f"u{number}" for number in range(100)])
+        # Once the current round has failed, the feed meets all scores in one round, and defers the last.
+        stall("last_round")
+        sql("DROP TRIGGER everything")
+        eventually(lambda: "last_round" in str(self.server.administer("GET /feed").get("problem")))
+        sql("DROP TRIGGER last_round")
+        eventually(lambda: sql("SELECT * FROM history_backlogs"))
+        self.wait_for_archive()
+        self.restore()
+        events = self.ask("GET /v1/events?limit=1000&type=score.changed&user=u99")["events"]
+        self.assertEqual([event["data"]["score"] for event in events], list(range(1, 121)))
+        self.assertEqual((self.counted("scores"), self.counted("players")), (12_001, 101))
+
     def test_everything_in_a_data_directory_is_backed_up_or_left_out_on_purpose(self) -> None:
         self.start(Source(self.folder))
         self.store("ann")

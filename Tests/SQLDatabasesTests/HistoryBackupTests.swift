@@ -1,5 +1,7 @@
 import EventHistories
+import Events
 import Leaderboards
+import ShardModel
 import Testing
 
 @testable import SQLDatabases
@@ -80,6 +82,22 @@ struct HistoryBackupTests {
                     throw CancellationError()
                 }
             }
+        }
+    }
+
+    @Test func `A prepared transaction knows its size, and is stored only once`() async throws {
+        try await SQLHistory.with(.sqlite) { history in
+            let (key, user) = (LeaderboardKey(project: "p", id: "race"), [UInt8](repeating: 97, count: 100))
+            var part = FeedPart(shard: ShardID(0), after: nil, place: .start)
+            part.events = (0..<10).map {
+                let id = EventID(shard: ShardID(0), record: 1, operation: $0, type: .entryHidden, board: 0, chain: 1)
+                return FeedEvent(id: id, at: .example, key: key, content: .mark(user: user))
+            }
+            let (byteCount, store) = history.prepare([part], at: .example)
+            #expect((3000..<10_000).contains(byteCount))
+            try await store()
+            await #expect(throws: FeedError.self) { try await store() }
+            #expect(try await history.events(EventQuery(project: "p")).events.count == 10)
         }
     }
 

@@ -52,6 +52,14 @@ struct EventBatch: Sendable {
         }
     }
 
+    /// An estimate of its memory.
+    var byteCount: Int {
+        var count = rows.count * Self.columns.count * MemoryLayout<SQLValue>.stride
+        for case .text(let text) in rows.joined() { count += text.utf8.count }
+        for new in blocks.flatMap(\.blocks) { count += new.block.byteCount }
+        return count
+    }
+
     /// False if `insert` would begin an hour or a volume, or add tables. That takes an exclusive turn.
     func hasTables(_ volumes: VolumeChoice, _ connection: any SQLConnection) throws(SQLError) -> Bool {
         if rows.isEmpty, blocks.isEmpty { return true }

@@ -28,6 +28,9 @@ struct FeedTransaction: Sendable {
         for index in parts.indices { (parts[index].events, parts[index].reserve) = ([], []) }
     }
 
+    /// An estimate of its memory after `releaseEvents`.
+    var byteCount: Int { parts.reduce(whole.byteCount) { $0 + $1.plays.byteCount } }
+
     /// The repair of gaps relies on one order for all projects.
     var mayBeConcurrent: Bool {
         end == nil && !parts.isEmpty && parts.allSatisfy { $0.gap == nil }

@@ -20,18 +20,21 @@ extension SQLHistory {
         return try await take(transaction, at: now)
     }
 
-    /// Encodes parts for a restore, which is the only writer. The result stores them, and needs little memory to wait.
+    /// Encodes parts for a restore, which is the only writer. They take about `byteCount` of memory while they wait.
     ///
     /// Precondition: they don't have both events and erasures.
-    package func prepare(_ parts: [FeedPart], at now: Timestamp) -> @Sendable () async throws -> Void {
+    package func prepare(_ parts: [FeedPart], at now: Timestamp)
+        -> (byteCount: Int, store: @Sendable () async throws -> Void)
+    {
         let volumes = VolumeChoice(at: now, location.volumes, keepingDays: keptDays)
         let isSQLite = database is SQLiteDatabase
         var transaction = FeedTransaction(parts, upTo: nil, volumes, clock, packs: true, compresses: isSQLite)
         transaction.releaseEvents()
-        return { [transaction, count = parts.count] in
+        let store: @Sendable () async throws -> Void = { [transaction, count = parts.count] in
             let taken = try await self.take(transaction, at: now)
             guard taken.count == count else { throw FeedError.failed("another process is writing to it") }
         }
+        return (transaction.byteCount, store)
     }
 
     private func take(_ transaction: FeedTransaction, at now: Timestamp) async throws(FeedError) -> Set<ShardID> {

@@ -17,8 +17,10 @@ import Tenancy
 struct HistoryRollForward {
     private static let eventCountMax = 10_000
     private static let playCountMax = 50_000
-    /// Encoded transactions that may wait, usually with under 1 MB each. The database counts visits in bursts.
+    /// Encoded transactions may wait, because the database counts visits in bursts.
     private static let waitingCountMax = 64
+    /// A larger transaction waits alone.
+    private static let waitingByteCountMax = 64 << 20
 
     /// The progress in one shard.
     private struct Reading {
@@ -41,7 +43,7 @@ struct HistoryRollForward {
     private var eventCount = 0
     private var playCount = 0
     /// Transactions run while the next ones are prepared. Each waits for the one before, and `run` for all.
-    private var storing: [Task<Void, any Error>] = []
+    private var storing: [(task: Task<Void, any Error>, byteCount: Int)] = []
     /// The last erasure of each player. Every shard logs it, so it is applied once, after all of them.
     private var erasures: [ErasedUser: Timestamp] = [:]
 
@@ -62,11 +64,11 @@ struct HistoryRollForward {
         do {
             try await feed(to: ends, from: backup, manifest, pending: pending)
         } catch {
-            for task in storing { task.cancel() }
-            _ = await storing.last?.result
+            for (task, _) in storing { task.cancel() }
+            _ = await storing.last?.task.result
             throw error
         }
-        try await storing.last?.value
+        try await storing.last?.task.value
         try await history.finishErasures()
     }
 
@@ -206,16 +208,22 @@ struct HistoryRollForward {
 
     private mutating func flush() async throws {
         if parts.isEmpty { return }
-        while storing.count >= Self.waitingCountMax { try await storing.removeFirst().value }
-        let store = history.prepare(Array(parts.values), at: SystemClock().now())
-        let task = Task { [previous = storing.last] in
+        try Task.checkCancellation()
+        let (byteCount, store) = history.prepare(Array(parts.values), at: SystemClock().now())
+        while !hasRoom(for: byteCount) { try await storing.removeFirst().task.value }
+        let task = Task { [previous = storing.last?.task] in
             try await previous?.value
             try Task.checkCancellation()
             try await store()
         }
-        storing.append(task)
+        storing.append((task, byteCount))
         placed.formUnion(parts.keys)
         (parts, eventCount, playCount) = ([:], 0, 0)
+    }
+
+    private func hasRoom(for byteCount: Int) -> Bool {
+        let total: Int = storing.reduce(byteCount) { $0 + $1.byteCount }
+        return storing.isEmpty || storing.count < Self.waitingCountMax && total <= Self.waitingByteCountMax
     }
 }
 

@@ -72,6 +72,12 @@ package struct PlayTally: Sendable {
     package var isEmpty: Bool { projects.isEmpty }
     package var projectIDs: [String] { Array(projects.keys) }
 
+    /// An estimate of its memory.
+    package var byteCount: Int {
+        let minuteCount: Int = projects.values.reduce(0) { $0 + $1.minutes.count }
+        return visits.count * MemoryLayout<PlayerDigest>.stride + minuteCount * MemoryLayout<(Minute, ScoreSums)>.stride
+    }
+
     /// - Parameter position: of the record that has them
     package mutating func add(_ plays: [Play], at position: LogPosition, zone: (_ project: String) -> TimeZoneRules) {
         var end = 0

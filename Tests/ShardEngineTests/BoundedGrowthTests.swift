@@ -54,6 +54,45 @@ struct BoundedGrowthTests {
         #expect(requests.runs.map { $0.pages.count } == [64, 16])
     }
 
+    @Test("The numbers of values grow by segments, and stay with their names")
+    func valueNumbers() {
+        var (numbers, growthMax) = (ValueNumbers(), 0)
+        let names = (0..<26_000).map { Array("clan \($0)".utf8) }
+        for (index, name) in names.enumerated() {
+            let before = numbers.capacity
+            numbers[name] = UInt32(index)
+            growthMax = max(growthMax, numbers.capacity - before)
+        }
+        #expect(growthMax <= 6144)
+        #expect(names.indices.allSatisfy { numbers[names[$0]] == UInt32($0) })
+        for name in names.dropFirst(10) { numbers[name] = nil }
+        #expect(numbers.count == 10)
+        #expect(numbers.compacted()[names[9]] == 9)
+    }
+
+    @Test("Removing many books of notes leaves the totals of the others", arguments: [false, true])
+    func books(isRestored: Bool) {
+        var (notes, expected) = (Notes(), Notes())
+        for step in 0..<2000 {
+            let number = step * 7 % 2000
+            let prefix: UInt8 = number < 200 ? 0 : number < 1800 ? 1 : 2
+            let key: [UInt8] = [prefix, UInt8(number / 256), UInt8(number % 256)]
+            notes[key] = [UInt8](repeating: 7, count: 2100)
+            if prefix != 1 { expected[key] = notes[key] }
+        }
+        if isRestored {
+            let pages = Array(notes.pages)
+            notes = Notes()
+            for page in pages { notes.restore(page.bytes, serial: 1) }
+        }
+        notes.removeAll(withPrefix: [1, 3])
+        notes.removeAll(withPrefix: [1])
+        #expect(notes.content == expected.content)
+        #expect(notes.byteCount == expected.byteCount)
+        #expect(notes.pageCount == notes.serials.count)
+        #expect(notes.values(withPrefix: []).count == 400)
+    }
+
     @Test("A segmented array keeps its elements, and grows by less than a segment")
     func array() {
         var (array, growthMax) = (SegmentedArray<Int>(), 0)

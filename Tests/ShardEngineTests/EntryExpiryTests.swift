@@ -143,6 +143,24 @@ struct EntryExpiryTests {
         #expect(last.type == .entryExpired && last.user == Array("ann".utf8))
     }
 
+    @Test("After a change of the rule, a large leaderboard finds its next expiry in steps")
+    func largeLeaderboard() throws {
+        let column = Column(name: "points", type: .integer, order: .descending, operator: .best)
+        let harness = harness(LeaderboardDefinition(columns: [column], tie: TieRule.allCases[0]))
+        for batch in 0..<34 {
+            let entrants = (0..<500).map { Entrant(user: "m\(batch)-\($0)", score: [.integer(Int64($0))]) }
+            _ = try harness.submit(SubmissionBatch(entrants))
+            harness.commit()
+        }
+        try update(harness) { $0.expiry.idleDays = 10 }
+        #expect(harness.shard.nextDeadline == harness.now)
+        let recordCount = harness.payloads.count
+        for _ in 0..<4 { try harness.closeDueSeasons() }
+        harness.commit()
+        #expect(harness.shard.nextDeadline == Timestamp(rfc3339: "2026-11-13T00:00:00Z"))
+        #expect(harness.payloads.count == recordCount)
+    }
+
     @Test("The end of a season tells its first places, without those who are hidden", arguments: TieRule.allCases)
     func firstPlaces(tie: TieRule) throws {
         let column = Column(name: "points", type: .integer, order: .descending, operator: .best)

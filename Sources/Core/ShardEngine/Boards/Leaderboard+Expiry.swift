@@ -46,6 +46,14 @@ extension Leaderboard {
             .sorted { $0.closesAt > $1.closesAt }
     }
 
+    /// Call this when entries may expire earlier than expected. A search of several steps is left to the due work.
+    func restartExpiryScan(at time: Timestamp) {
+        guard form.expires, members.table.slotCapacity > ExpiryScan.stepCountMax else { return findNextExpiry() }
+        (nextExpiry, members.expiryScan) = (self.time(at: time), ExpiryScan())
+        enlist()
+    }
+
+    /// Looks at all members, if entries expire.
     func findNextExpiry() {
         awake?.members.expiryScan = ExpiryScan()
         let slots = form.expires ? openSeasonsWithGrace : []

@@ -201,7 +201,7 @@ final class Leaderboard {
         updatedAt = time
         awakeMembers?.priceValues(by: form)
         forgetCachedSeasons()
-        if definition.expiry != old.expiry || definition.windows != old.windows { findNextExpiry() }
+        if definition.expiry != old.expiry || definition.windows != old.windows { restartExpiryScan(at: time) }
     }
 
     // MARK: Seasons

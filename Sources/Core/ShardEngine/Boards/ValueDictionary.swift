@@ -1,10 +1,12 @@
+import ShardModel
+
 /// The values of one dimension, numbered from 1. Entries and their content hashes refer to the numbers.
 ///
 /// A freed value leaves a *gap* with an empty name. A new value takes the lowest gap, so its number depends on nothing
 /// but the stored names.
 struct ValueDictionary {
     private(set) var names: [[UInt8]] = []
-    private(set) var numbers: [[UInt8]: UInt32] = [:]
+    private(set) var numbers = ValueNumbers()
     /// As defined by `StoredBytes`.
     private(set) var storedBytes = 0
     /// How many members have each value.
@@ -73,9 +75,7 @@ struct ValueDictionary {
             memberCounts.removeLast()
         }
         // Collections never shrink by themselves.
-        if numbers.count < numbers.capacity / 8 {
-            numbers = Dictionary(uniqueKeysWithValues: numbers.map { ($0.key, $0.value) })
-        }
+        if numbers.count < numbers.capacity / 8 { numbers = numbers.compacted() }
         if names.count < names.capacity / 8 { (names, memberCounts) = (names.map(\.self), memberCounts.map(\.self)) }
     }
 
@@ -93,5 +93,53 @@ struct ValueDictionary {
         numbers[names[index]] = nil
         names[index] = name
         if !name.isEmpty { numbers[name] = UInt32(index + 1) }
+    }
+}
+
+/// Numbers by name. It grows by splitting one segment at a time (linear hashing), so no insertion rehashes all names.
+struct ValueNumbers {
+    private typealias Segment = [[UInt8]: UInt32]
+
+    private static let averageCountMax = 2048
+
+    private var segments: [Segment] = []
+    private(set) var count = 0
+
+    var capacity: Int { segments.reduce(0) { $0 + $1.capacity } }
+
+    subscript(name: [UInt8]) -> UInt32? {
+        get { segments.isEmpty ? nil : segments[place(of: name)][name] }
+        set {
+            if segments.isEmpty { segments = [Segment()] }
+            let index = place(of: name)
+            count -= segments[index].count
+            segments[index][name] = newValue
+            count += segments[index].count
+            if count > segments.count * Self.averageCountMax { split() }
+        }
+    }
+
+    func compacted() -> ValueNumbers {
+        var copy = ValueNumbers()
+        for (name, number) in segments.joined() { copy[name] = number }
+        return copy
+    }
+
+    /// The largest power of two that doesn't exceed the number of segments.
+    private var base: Int { 1 << (Int.bitWidth - 1 - segments.count.leadingZeroBitCount) }
+
+    private func place(of name: [UInt8]) -> Int {
+        if segments.count == 1 { return 0 }
+        let hash = name.withUnsafeBytes { ContentHasher.hash(of: $0).low }
+        let index = Int(truncatingIfNeeded: hash) & (2 * base - 1)
+        return index < segments.count ? index : index - base
+    }
+
+    private mutating func split() {
+        let index = segments.count - base
+        let old = segments[index]
+        segments[index] = Segment()
+        segments.append(Segment())
+        for (name, number) in old { segments[place(of: name)][name] = number }
     }
 }

@@ -1,3 +1,5 @@
+import ShardModel
+
 /// Neighbouring pages of notes, with their leads close together for the search.
 struct NoteBook {
     /// Call `noteLead` after changing one.
@@ -8,6 +10,9 @@ struct NoteBook {
     /// For the guess, which mustn't wait for the arrays: the last index, and the pages per unit of lead.
     private var lastIndex: Int32 = 0
     private var density: Float = 0
+    /// Its share of the totals of `Notes`, so that it can be removed without being read.
+    var content = ContentHash.zero
+    var byteCount = 0
 
     /// How far a guess is usually off where keys start with a hash.
     private static let tolerance = 8
@@ -15,6 +20,18 @@ struct NoteBook {
     init(_ pages: [NotePage]) {
         (self.pages, leads) = (pages, pages.map { $0.lead })
         measure()
+    }
+
+    var halves: [NoteBook] {
+        let middle = pages.count / 2
+        var (first, second) = (NoteBook(Array(pages[..<middle])), NoteBook(Array(pages[middle...])))
+        for page in pages[..<middle] {
+            first.content += page.hash(of: page.bytes.indices)
+            first.byteCount += page.bytes.count
+        }
+        (second.content, second.byteCount) = (content, byteCount - first.byteCount)
+        second.content -= first.content
+        return [first, second]
     }
 
     mutating func replace(_ range: Range<Int>, with new: [NotePage]) {

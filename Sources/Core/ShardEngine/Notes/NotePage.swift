@@ -38,6 +38,12 @@ struct NotePage {
         return runs.next().map { key.precedes($0) } ?? false
     }
 
+    /// Whether its first key has a prefix.
+    func begins(with prefix: [UInt8]) -> Bool {
+        var runs = Runs(memory)
+        return runs.next()?.starts(with: prefix) ?? false
+    }
+
     /// Calls `body` with each note and its place in `bytes`, until it returns false. Returns whether it never did.
     @inline(__always) @discardableResult
     func forEach(from start: Int = 0, _ body: (_ key: Bytes, _ value: Bytes, _ place: Range<Int>) -> Bool) -> Bool {

@@ -61,8 +61,9 @@ struct Notes {
         if value == nil, location.value == nil { return }
         if isEmpty { (books, pageCount) = ([NoteBook([NotePage([])])], 1) }
         let (book, page) = location.spot
-        let growth = books[book].pages[page].set(key, to: value, at: location.place, content: &content)
-        byteCount += growth
+        var change = ContentHash(low: 0, high: 0)
+        let growth = books[book].pages[page].set(key, to: value, at: location.place, content: &change)
+        addToTotals(change, growth: growth, in: book)
         if growth != 0 { balance(at: location.spot) }
     }
 
@@ -102,10 +103,11 @@ struct Notes {
 
     func decoded<Value: ByteCoded>(_ key: [UInt8]) -> Value? { self[key].map { Note.value(validated: $0) } }
 
-    /// A page at a time.
+    /// Reads only the first and the last book with such notes.
     mutating func removeAll(withPrefix prefix: [UInt8]) {
         while let first = firstKey(from: prefix), first.starts(with: prefix) {
             let spot = first.withUnsafeBytes(locate).spot
+            removeWholeBooks(withPrefix: prefix, after: spot.book)
             removeWholePages(withPrefix: prefix, after: spot)
             var range: Range<Int>?
             books[spot.book].pages[spot.page].forEach { key, _, place in
@@ -113,25 +115,36 @@ struct Notes {
                 return true
             }
             guard let range else { return }
-            books[spot.book].pages[spot.page].removeNotes(in: range, content: &content)
-            byteCount -= range.count
+            var change = ContentHash.zero
+            books[spot.book].pages[spot.page].removeNotes(in: range, content: &change)
+            addToTotals(change, growth: -range.count, in: spot.book)
             balance(at: spot)
         }
     }
 
-    /// Removes the book's next pages, as far as all their keys have the prefix. A large season has thousands.
+    /// Removes the next books, as far as all their keys have the prefix.
+    private mutating func removeWholeBooks(withPrefix prefix: [UInt8], after book: Int) {
+        var (end, freed) = (book + 1, 0)
+        while end + 1 < books.count, books[end + 1].pages[0].begins(with: prefix) {
+            content -= books[end].content
+            pageCount -= books[end].pages.count
+            freed += books[end].byteCount
+            end += 1
+        }
+        byteCount -= freed
+        if freed >= Allocator.largeByteCount { Allocator.free(Array(books[book + 1..<end])) }
+        books.removeSubrange(book + 1..<end)
+    }
+
+    /// The same for a book's next pages.
     private mutating func removeWholePages(withPrefix prefix: [UInt8], after spot: Spot) {
         var end = spot.page + 1
         for next in books[spot.book].pages.dropFirst(end + 1) {
-            var hasPrefix = false
-            next.forEach { key, _, _ in
-                hasPrefix = key.starts(with: prefix)
-                return false
-            }
-            guard hasPrefix else { break }
+            guard next.begins(with: prefix) else { break }
             let page = books[spot.book].pages[end]
-            content -= page.hash(of: page.bytes.indices)
-            byteCount -= page.bytes.count
+            var change = ContentHash.zero
+            change -= page.hash(of: page.bytes.indices)
+            addToTotals(change, growth: -page.bytes.count, in: spot.book)
             end += 1
         }
         if end > spot.page + 1 { replace(spot.page + 1..<end, of: spot.book, with: []) }
@@ -147,6 +160,14 @@ struct Notes {
     }
 
     // MARK: Pages
+
+    @inline(__always)
+    private mutating func addToTotals(_ change: ContentHash, growth: Int, in book: Int) {
+        content += change
+        byteCount += growth
+        books[book].content += change
+        books[book].byteCount += growth
+    }
 
     private func spot(after spot: Spot) -> Spot? {
         if spot.page + 1 < books[spot.book].pages.count { return (spot.book, spot.page + 1) }
@@ -176,9 +197,7 @@ struct Notes {
         if pages.isEmpty {
             books.remove(at: book)
         } else if pages.count > Self.bookPageCountMax {
-            let middle = pages.count / 2
-            books.replaceSubrange(
-                book...book, with: [NoteBook(Array(pages[..<middle])), NoteBook(Array(pages[middle...]))])
+            books.replaceSubrange(book...book, with: books[book].halves)
         }
     }
 }
@@ -244,7 +263,6 @@ extension Notes {
             books.append(NoteBook([page]))
         }
         pageCount += 1
-        byteCount += bytes.count
-        content += page.hash(of: bytes.indices)
+        addToTotals(page.hash(of: bytes.indices), growth: bytes.count, in: books.count - 1)
     }
 }

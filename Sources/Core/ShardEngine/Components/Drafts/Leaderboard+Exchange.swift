@@ -37,7 +37,7 @@ extension Leaderboard {
         store(replays)
         redefine(definition, at: time)
         // Only players who return can expire earlier than expected.
-        if allTime.count > playerCount { findNextExpiry() }
+        if allTime.count > playerCount { restartExpiryScan(at: time) }
         if reviewSummary != nil { indexRules() }
         let new = scoring
         for (slot, own) in zip(seasons, scorings) {

@@ -17,8 +17,8 @@ final class GroupRanking {
     /// `top`, and ranks behind tree n - 1. Otherwise all groups are in tree 0.
     private(set) var order: RankForest
     /// Of the visible entries. Only if all members count.
-    private var sums: [UInt32: ExactSum] = [:]
-    private var changed: Set<UInt32>
+    private var sums = SegmentedDictionary<ExactSum>()
+    private var changed = SegmentedDictionary<Bool>()
     /// By group, in order: the hidden entries of a closed season that still count, such as those of erased players.
     private var kept: [UInt32: [UInt32]] = [:]
 
@@ -30,31 +30,34 @@ final class GroupRanking {
             name: "score", type: scoring.rule.isAverage ? .decimal : rules.first.type, order: rules.first.order,
             operator: .sum)
         order = RankForest(limits: rules.limits)
-        changed = Set((0..<UInt32(ranking.forest.treeCount)).filter { ranking.count(in: $0) > 0 })
-        if rule.top == nil { for group in changed { sums[group] = sum(of: group, in: ranking) } }
+        for group in 0..<UInt32(ranking.forest.treeCount) where ranking.count(in: group) > 0 {
+            changed[group] = true
+            if rule.top == nil { sums[group] = sum(of: group, in: ranking) }
+        }
     }
 
     private var rule: GroupRule { scoring.rule }
 
-    var memoryBytes: Int { order.memoryBytes + sums.capacity * 80 + changed.capacity * 4 }
+    var memoryBytes: Int { order.memoryBytes + sums.capacity * 80 + changed.capacity * 5 }
 
     /// Call this before an entry leaves its group or is hidden, and after the opposite.
     func count(_ slot: UInt32, isLeaving: Bool, in ranking: Ranking) {
         guard let group = ranking.forest.tree(of: slot), let key = ranking.forest.key(of: slot)
         else { return }
-        changed.insert(group)
+        changed[group] = true
         if rule.top == nil, !ranking.isHidden(slot) {
-            sums[group, default: ExactSum()].add(score(ofKey: key), isNegated: isLeaving)
+            let value = score(ofKey: key)
+            sums.withSegment(of: group) { $0[group, default: ExactSum()].add(value, isNegated: isLeaving) }
         }
     }
 
     /// Brings `order` up to date. Equal groups are listed by name.
     func settle(in ranking: Ranking, kept new: [UInt32: [UInt32]], name: (_ group: UInt32) -> [UInt8]) {
-        changed.formUnion(Set(kept.keys).union(new.keys).filter { kept[$0] != new[$0] })
+        for group in Set(kept.keys).union(new.keys) where kept[group] != new[group] { changed[group] = true }
         kept = new
         // All of them first, because the name of an empty one may have been freed.
-        for group in changed { _ = order.remove(group) }
-        for group in changed {
+        for group in changed.keys { _ = order.remove(group) }
+        for group in changed.keys {
             let keptKeys = countedKeptKeys(of: group, in: ranking)
             let count = countedCount(of: group, in: ranking) + keptKeys.count
             var total = sums[group] ?? sum(of: group, in: ranking)
@@ -68,7 +71,7 @@ final class GroupRanking {
                 name($0).lexicographicallyPrecedes(name(group))
             }
         }
-        changed = []
+        changed = SegmentedDictionary()
     }
 
     func groups(at places: Range<Int>) -> [UInt32] {

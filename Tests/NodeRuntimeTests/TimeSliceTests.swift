@@ -17,9 +17,12 @@ struct TimeSliceTests {
         let count = Counter()
         /// Gets the result.
         let outcome = TestWork(.count)
+        private let name: String
         private let afterSlice: @Sendable (Int) -> Void
 
-        init(afterSlice: @escaping @Sendable (Int) -> Void = { _ in }) { self.afterSlice = afterSlice }
+        init(name: String = "member", afterSlice: @escaping @Sendable (Int) -> Void = { _ in }) {
+            (self.name, self.afterSlice) = (name, afterSlice)
+        }
 
         var project: String { outcome.project }
         var cost: Int { 10 }
@@ -32,7 +35,7 @@ struct TimeSliceTests {
         func run(_ step: ShardStep, into record: inout RecordBuilder) {
             repeat {
                 count.value += 1
-                TestWork(.enter("member \(count.value)")).run(step, into: &record)
+                TestWork(.enter("\(name) \(count.value)")).run(step, into: &record)
             } while count.value < 10 && step.slice?.pause(after: TimeSlice.costMin) != true
             afterSlice(count.value)
         }
@@ -101,8 +104,8 @@ struct TimeSliceTests {
             await place.log.arrival()
             _ = node.start(.enterMany(100))
             let (shard, pending) = (try node.shards()[0], Counter())
-            let writes = (0..<3).map { _ in
-                Bulk { count in
+            let writes = (0..<3).map { number in
+                Bulk(name: "member \(number)") { count in
                     guard count == 1 else { return }
                     #expect(pending.value == 0)
                     pending.value += 1

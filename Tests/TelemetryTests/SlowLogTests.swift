@@ -26,6 +26,16 @@ struct SlowLogTests {
         #expect(figures == [3, 100, 1, 40])
     }
 
+    @Test("A project's operations count together, and the longest is named")
+    func project() throws {
+        steps.charge(15 * millisecond, to: "parse scores", project: "race")
+        steps.charge(20 * millisecond, to: "submit", project: "race")
+        for operation in ["checkpoint", "send responses"] { steps.charge(22 * millisecond, to: operation, project: "") }
+        end(after: 100)
+        let entry = try #require(log.latest(9).first)
+        #expect(entry.operation == "submit" && entry.project == "race")
+    }
+
     @Test("Neither a small part nor an earlier step gets the blame")
     func other() {
         steps.charge(24 * millisecond, to: "submit", project: "race")

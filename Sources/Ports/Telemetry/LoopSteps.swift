@@ -52,8 +52,13 @@ final class LoopSteps: @unchecked Sendable {
     }
 
     private func entry(_ duration: Int64, processorTime: Int64) -> SlowLog.Entry {
-        // An operation with less than a quarter of the step didn't make it slow.
-        let largest = charges.filter { $0.duration >= duration / 4 }.max { $0.duration < $1.duration }
+        func share(_ charge: Charge) -> Int64 {
+            if charge.project.isEmpty { return charge.duration }
+            return charges.reduce(0) { $0 + ($1.project == charge.project ? $1.duration : 0) }
+        }
+        // A project or a shard's own work with less than a quarter of the step didn't make it slow.
+        let suspects = charges.filter { share($0) >= duration / 4 }
+        let largest = suspects.max { (share($0), $0.duration) < (share($1), $1.duration) }
         let cause: Charge = largest ?? ("other", "", duration)
         func milliseconds(_ part: Int64) -> Int { Int(min(part, duration) / 1_000_000) }
         return SlowLog.Entry(

@@ -38,7 +38,7 @@ final class StepWork<Value: Sendable>: ShardWork, @unchecked Sendable {
     }
 
     var project: String { keys[0].project }
-    var operation: String { "Redis transaction or cross-shard command" }
+    var operation: String { "Redis transaction, or large or cross-shard command" }
     var cost: Int { keys.count }
     var isForOwner: Bool { true }
 

@@ -2,6 +2,7 @@
 
 import random
 import signal
+import socket
 
 from redis import Redis
 from stage import PATIENCE
@@ -43,6 +44,18 @@ class Pipelines(RestoreTest):
             self.server.start()
             spread = self.client(self.key)
             self.assertEqual([replies(spread, commands) for commands in reads], expected)
+
+    def send_and_close(self, *commands: str) -> list[bytes]:
+        with socket.create_connection(("127.0.0.1", self.redis), PATIENCE) as client, client.makefile("rb") as received:
+            client.sendall("".join(f"{command}\r\n" for command in (f"AUTH {self.key}", *commands)).encode())
+            client.shutdown(socket.SHUT_WR)
+            return received.read().split()[1:]
+
+    def test_a_client_that_closes_its_side_gets_every_reply(self) -> None:
+        for count in (0, 1, 5000):
+            self.assertEqual(self.send_and_close(*(f"ZADD set{count} 1 {member}" for member in range(count))).count(b":1"), count)
+        self.assertEqual(self.send_and_close("INCR visits", "BZPOPMIN empty 0", "INCR visits")[0], b":1")
+        self.assertEqual(replies(self.client(self.key), ["GET visits", "ZADD empty 1 ann", "ZCARD empty"]), ["1", "1", "1"])
 
     def test_long_replies_arrive_in_order(self) -> None:
         redis = self.client(self.key)

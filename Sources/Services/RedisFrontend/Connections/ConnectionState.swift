@@ -33,6 +33,8 @@ struct ConnectionState {
         /// The client exceeded its rate limit, so reading pauses briefly. Otherwise the node would be busy refusing
         /// commands.
         case throttled
+        /// The client has closed its side. What it sent before still runs, up to a command that waits for entries.
+        case draining
         /// The connection closes once everything is sent. Final.
         case ended
     }
@@ -51,4 +53,5 @@ struct ConnectionState {
     var isBatchLeft: Bool { next < batchEnd }
     /// Whether commands may start, and messages may be pushed.
     var takesOutput: Bool { isWritable && input != .ended }
+    var isDrained: Bool { input == .draining && isIdle && isWritable }
 }

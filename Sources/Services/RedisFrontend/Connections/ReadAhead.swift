@@ -34,7 +34,7 @@ final class ReadAhead: ChannelDuplexHandler, @unchecked Sendable {
 
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
-        context.channel.setOption(.allowRemoteHalfClosure, value: true).whenComplete { _ in self.readIfStalled() }
+        readIfStalled()
     }
 
     func handlerRemoved(context: ChannelHandlerContext) {

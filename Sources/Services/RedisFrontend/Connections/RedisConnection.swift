@@ -140,6 +140,9 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         switch event {
+        case ChannelEvent.inputClosed where state.input != .ended && blockedPop == nil:
+            state.input = .draining
+            if state.isIdle { resume() }
         case is ChannelShouldQuiesceEvent, ChannelEvent.inputClosed: end()
         default: context.fireUserInboundEventTriggered(event)
         }
@@ -166,6 +169,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     /// - Parameter soon: batch them with the replies to other clients that are ready now
     private func send(soon: Bool = false) {
         guard let context else { return }
+        if state.isDrained { state.input = .ended }
         if !soon || state.input == .ended {
             sendOutput()
         } else if output.readableBytes > 0, !isInOutbox {
@@ -447,6 +451,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
             output.writeImmutableBuffer(reply)
             resume()
         }
+        if state.input == .draining, blockedPop != nil { end() }
     }
 
     /// - Parameter arguments: nil only to publish the messages of scripts

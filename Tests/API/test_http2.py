@@ -210,6 +210,15 @@ class Limits(SecureTest):
                 self.assertEqual(flood(name, 10_001).error, h2.ENHANCE_YOUR_CALM)
                 self.assertRaises((EOFError, ConnectionError), client.until)
 
+    def test_a_proxy_may_reset_the_request_that_the_notice_overtook(self) -> None:
+        self.serve()
+        client = self.client()
+        client.send(client.head(1, f"POST {UPDATE}"))
+        client.send(*(frame for n in range(3, 2103, 2) for frame in (client.head(n, f"POST {UPDATE}"), cancel(n))))
+        client.until(GOAWAY)
+        client.send(cancel(2103), Frame(DATA, END_STREAM, 1, SCORE))
+        self.assertEqual(json.loads(client.body())["rank"], 1)
+
     def test_a_client_that_ignores_the_notice_gets_no_more_streams(self) -> None:
         self.serve()
         client = self.client()

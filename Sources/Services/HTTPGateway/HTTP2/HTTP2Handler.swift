@@ -24,6 +24,7 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
     private var frameLimits = FrameLimits()
     /// For frames that follow the retirement. No request can cause many of those.
     private var lastFrameLimits = FrameLimits()
+    private var strayResets = StrayResets()
     /// By the slots of their streams.
     private var requests: [HTTP2Request?] = []
     /// When a request last ended, or the connection began.
@@ -79,7 +80,9 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let wasRetired = session.isRetired
-        let overheadCount = session.receive(unwrapInboundIn(data))
+        var bytes = unwrapInboundIn(data)
+        let strayCount = strayResets.scan(&bytes, hides: retiring != .distantFuture)
+        let overheadCount = strayCount + session.receive(bytes)
         if overheadCount > 0, wasRetired {
             guard lastFrameLimits.admit(overheadCount, at: eventLoop.now) else { return close(.enhanceYourCalm) }
         } else if overheadCount > 0, !frameLimits.admit(overheadCount, at: eventLoop.now) {

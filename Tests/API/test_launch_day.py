@@ -18,6 +18,7 @@ class LaunchDay(ConfiguredTest):
                      env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)})
         for words in ("passed:", "quiet webhook delay: median", "busy cheat visibility", "busy history lag", "cores", "bytes per event"):
             self.assertIn(words, report)
+        self.assertRegex(report, r"p99 by minute: ([^,\n]+)\nworst minute: p99 \1\n")
 
     def test_the_checks_notice_tampering(self) -> None:
         self.start("webhook-allow=127.0.0.1")

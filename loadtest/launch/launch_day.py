@@ -74,7 +74,7 @@ class ThreeNodes(OneNode, Cluster):
         print(f"killed {name}, the owner of shard {shard['shard']}", flush=True)
 
 
-def observe(server: OneNode, load: subprocess.Popen[str], seconds: int) -> None:
+def observe(server: OneNode, load: subprocess.Popen[str], seconds: int, *, keeps_owner: bool) -> None:
     start, before, step = time.monotonic(), server.usage(), seconds / SAMPLES
     for sample in range(1, SAMPLES + 1):
         with contextlib.suppress(subprocess.TimeoutExpired):
@@ -84,13 +84,14 @@ def observe(server: OneNode, load: subprocess.Popen[str], seconds: int) -> None:
         figures = [f"{name} {memory >> 20} MiB, {(used - before[name][1]) / step:.2f} cores" for name, (memory, used) in now.items()]
         print(f"{sample * step:.0f} s: {'; '.join(figures)}", flush=True)
         before = now
-        if sample == SAMPLES // 2 and isinstance(server, ThreeNodes):
+        if sample == SAMPLES // 2 and isinstance(server, ThreeNodes) and not keeps_owner:
             server.kill_owner()
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter, allow_abbrev=False)
     parser.add_argument("--cluster", action="store_true", help="three nodes with NATS and Postgres; kills the busy owner halfway")
+    parser.add_argument("--keep-owner", action="store_true", help="don't kill a node")
     parser.add_argument("--seconds", type=int, default=60)
     parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", help="a setting of the nodes")
     options, rest = parser.parse_known_args()
@@ -114,7 +115,7 @@ def main() -> int:
         # The first line comes when the load starts.
         print(load.stdout.readline(), end="", flush=True)
         output = pool.submit(load.stdout.read)
-        observe(server, load, max(1, options.seconds))
+        observe(server, load, max(1, options.seconds), keeps_owner=options.keep_owner)
         report = re.sub(r"(?m)^\d+ s: .*\n", "", output.result())
         print(report, end="")
         if events := re.search(r"([1-9][\d,]*) events", report):

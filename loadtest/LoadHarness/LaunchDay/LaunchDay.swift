@@ -10,6 +10,7 @@ package final class LaunchDay: Sendable {
         /// The busy project's acknowledged scores.
         var totals: ScoreTotals
         var latencies = LatencyHistogram()
+        var minutes = MinuteLatencies()
         var samples: [ProbeSample] = []
         /// The number of pages that each watcher has received.
         var pages: [Int]
@@ -139,8 +140,12 @@ package final class LaunchDay: Sendable {
             let scores = (0..<size).map { _ in (member: numbers.below(plan.members), points: 1 + numbers.below(100)) }
             if isDevice { client.credential = busy.token(for: scores[0].member) }
             try submit(scores, key: UUID().uuidString, client)
-            let nanoseconds = Int64((monotonicSeconds() - due) * 1e9)
-            state.withLock { $0.latencies.record(nanoseconds) }
+            let now = monotonicSeconds()
+            let nanoseconds = Int64((now - due) * 1e9)
+            state.withLock {
+                $0.latencies.record(nanoseconds)
+                $0.minutes.record(nanoseconds, at: min(Int(now - start), plan.seconds - 1))
+            }
             due += interval * Double(plan.connections)
         }
     }

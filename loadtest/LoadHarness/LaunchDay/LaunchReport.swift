@@ -15,6 +15,7 @@ package struct LaunchReport: Encodable {
     var scores: Int
     var scoresPerSecond: Double
     var latencyMicroseconds: LatencySummary
+    var minuteP99Microseconds: [Double]
     var retries: Int
     var watcherPages: Int
     var events: Int
@@ -26,6 +27,8 @@ package struct LaunchReport: Encodable {
         var lines = [
             "\(Figures.count(scores)) scores, \(Figures.count(Int(scoresPerSecond))) a second, \(Figures.count(events)) events",
             "latency: p50 \(Figures.latency(latency.p50)), p99 \(Figures.latency(latency.p99)), max \(Figures.latency(latency.max))",
+            "p99 by minute: \(minuteP99Microseconds.map { Figures.latency($0) }.joined(separator: ", "))",
+            "worst minute: p99 \(Figures.latency(minuteP99Microseconds.max() ?? 0))",
             "\(Figures.count(retries)) retries, \(Figures.count(watcherPages)) pages sent to watchers",
         ]
         for delay in delays {
@@ -49,6 +52,7 @@ extension LaunchDay {
         let audit = try events(members: expected.players.count)
         var report = LaunchReport(
             scores: expected.count, scoresPerSecond: Double(expected.count) / seconds, latencyMicroseconds: latency,
+            minuteP99Microseconds: state.withLock { $0.minutes.p99s },
             retries: fleet.retries.load(ordering: .relaxed), watcherPages: pages.reduce(0, +),
             events: audit.totals.count, delays: delays(of: .busy) + delays(of: .quiet),
             failures: state.withLock { $0.failures.sorted() })

@@ -69,14 +69,14 @@ let modules: [Target] = [
         "Sources/Adapters/Importers", "AsyncIO", "CExpat", "CZip", "Codecs", "Cryptography", "Formats", "Leaderboards",
         "NIOCore", "NIOPosix", "NIOSSL", "RedisProtocol", "ShardModel", "StoragePorts"),
     target(
-        "Sources/Adapters/LocalStorage", "CIntrinsics", "CRocksDB", "CUring", "Leaderboards", "ShardModel",
+        "Sources/Adapters/LocalStorage", "AsyncIO", "CIntrinsics", "CRocksDB", "CUring", "Leaderboards", "ShardModel",
         "StoragePorts"),
     target(
         "Sources/Adapters/NATS", "AsyncIO", "Cryptography", "EventHistories", "Events", "Formats", "HeapModule",
         "Leaderboards", "Logging", "NIOCore", "NIOPosix", "NIOSSL", "NIOTLS", "Randomness", "ShardModel", "StoragePorts"
     ),
     target(
-        "Sources/Adapters/SQLDatabases", "CPostgres", "CSQLite", "Codecs", "ControlPlane", "Cryptography",
+        "Sources/Adapters/SQLDatabases", "AsyncIO", "CPostgres", "CSQLite", "Codecs", "ControlPlane", "Cryptography",
         "DequeModule", "EventHistories", "Events", "Formats", "Leaderboards", "NIOCore", "Randomness", "ShardModel",
         "Telemetry"),
     target(

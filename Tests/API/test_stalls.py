@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import os
 import tempfile
 from pathlib import Path
 from typing import Any
@@ -24,6 +25,14 @@ class Stalls(ConfiguredTest):
         self.assertGreater(self.total("laurel_log_sync_duration_seconds_count"), 0)
         causes = ("log", "checkpoint", "history", "other")
         eventually(lambda: all(self.total("laurel_disk_written_bytes_total", f'cause="{cause}"') for cause in causes))
+        self.check_scheduling()
+
+    def check_scheduling(self) -> None:
+        policies = {}
+        for thread in Path(f"/proc/{self.node.process.pid}/task").iterdir():
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+                policies[(thread / "comm").read_text().strip()] = os.sched_getscheduler(int(thread.name))
+        self.assertEqual([policies[name] for name in ("history writer", "rocksdb:high", "rocksdb:low")], [os.SCHED_BATCH] * 3)
 
     def steps(self) -> Any:
         return self.ask("GET", "/admin/v1/slow-log?limit=1000")["items"]

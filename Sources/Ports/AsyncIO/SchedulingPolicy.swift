@@ -15,6 +15,9 @@ package enum SchedulingPolicy: CInt, Sendable {
         _ = sched_setscheduler(0, rawValue, &parameters)
     }
 
+    /// For a thread whose work no request waits for. A policy that the operator has chosen stays.
+    package static func yieldToRequests() { if current == .normal { batch.apply() } }
+
     /// Applies to the threads that `body` starts, unless the operator has chosen a policy.
     package func apply(toThreadsOf body: () -> Void) {
         guard Self.current == .normal else { return body() }

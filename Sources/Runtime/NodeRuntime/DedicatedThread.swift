@@ -1,3 +1,4 @@
+import AsyncIO
 import Glibc
 import NIOPosix
 
@@ -9,7 +10,7 @@ package final class DedicatedThread: TaskExecutor {
         async throws
     {
         let thread = DedicatedThread()
-        thread.pool.start()
+        SchedulingPolicy.batch.apply(toThreadsOf: thread.pool.start)
         defer { thread.pool.shutdownGracefully { _ in } }
         if isLowPriority { thread.pool.submit { _ in lowerPriority() } }
         try await withThrowingTaskGroup(of: Void.self) { group in

@@ -75,9 +75,8 @@ package final class Node: Service, Sendable {
     }
 
     package func run() async throws {
-        // In a cluster they apply followers' records, and would interrupt the event loop that hands them over.
-        let policy: SchedulingPolicy = environment.ownership == nil ? .normal : .batch
-        policy.apply(toThreadsOf: environment.threads.start)
+        // They store checkpoints and apply followers' records, and would interrupt the event loop that hands those over.
+        SchedulingPolicy.batch.apply(toThreadsOf: environment.threads.start)
         environment.loadingThreads.start()
         BackgroundFreeing.start()
         environment.ownership?.exchange.verifier.start()

@@ -155,7 +155,7 @@ enum HistoryLocation: Sendable {
     func open() async throws(SQLError) -> any SQLDatabase {
         switch self {
         case .sqlite(let path, isLoading: true): return try await SQLiteDatabase.open(path: path, for: .loading)
-        case .sqlite(let path, _): return try await SQLiteDatabase.open(path: path, name: "history")
+        case .sqlite(let path, _): return try await SQLiteDatabase.open(path: path, name: "history", isBackground: true)
         case .postgres(let configuration): return PostgresDatabase(configuration)
         }
     }

@@ -27,9 +27,11 @@ package final class SQLiteDatabase: SQLDatabase {
         calls = Mutex(Calls(readCounts: readers.map { _ in 0 }))
     }
 
-    /// - Parameter patienceSeconds: how long a transaction waits for another process's
+    /// - Parameters:
+    ///   - patienceSeconds: how long a transaction waits for another process's
+    ///   - isBackground: whether the writer yields to threads that serve requests
     package static func open(
-        path: String, name: String = "sqlite", patienceSeconds: Double = 5
+        path: String, name: String = "sqlite", patienceSeconds: Double = 5, isBackground: Bool = false
     ) async throws(SQLError) -> SQLiteDatabase {
         try makeFile(path)
         // The first one makes the other two files.
@@ -43,6 +45,7 @@ package final class SQLiteDatabase: SQLDatabase {
         }
         // SQLite goes on without one where the file system can't share memory.
         guard mode == [SQLRow([.text("wal")])] else { throw .failed("SQLite can't use a write-ahead log for \(path)") }
+        if isBackground { writer.yieldToRequests() }
         var readers: [SQLiteSession] = []
         for number in 0..<readerCount {
             readers.append(

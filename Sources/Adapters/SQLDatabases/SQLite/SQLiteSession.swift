@@ -1,3 +1,4 @@
+private import AsyncIO
 private import Glibc
 private import Synchronization
 
@@ -21,6 +22,8 @@ final class SQLiteSession: @unchecked Sendable {
     }
 
     private static let fullDisk = SQLError.unavailable("SQLite: the disk is full: make room")
+
+    func yieldToRequests() { thread.add { SchedulingPolicy.yieldToRequests() } }
 
     /// - Parameter settings: statements that the connection begins with
     init(_ name: String, path: String, patienceSeconds: Double, settings: String) async throws(SQLError) {

@@ -1,3 +1,4 @@
+internal import AsyncIO
 internal import CRocksDB
 internal import Glibc
 import StoragePorts
@@ -14,7 +15,7 @@ import StoragePorts
         setMemtable()
         setFiles()
         setBlobs()
-        _ = Self.compactionThread
+        _ = Self.backgroundThreads
         setTables(configuration)
         silenceInfoLog()
         neverStall()
@@ -32,11 +33,13 @@ import StoragePorts
         unsafe rocksdb_options_set_max_write_buffer_number(handle, 3)
     }
 
-    /// Starts RocksDB's compaction thread, which inherits the priority. With RocksDB's own low priority, nice 19, it would
-    /// starve on a busy node. Flushes keep the normal one, because shards wait for them.
-    private static let compactionThread: Void = LogThread(name: "rocksdb:start") {
-        _ = nice(5)
+    /// Starts RocksDB's threads, which inherit policy and priority. With RocksDB's own low priority, nice 19, compaction
+    /// would starve on a busy node. Flushes keep the normal one, because shards wait for them.
+    private static let backgroundThreads: Void = LogThread(name: "rocksdb:start") {
+        SchedulingPolicy.yieldToRequests()
         let environment = unsafe rocksdb_create_default_env()
+        unsafe rocksdb_env_set_high_priority_background_threads(environment, 1)
+        _ = nice(5)
         unsafe rocksdb_env_set_low_priority_background_threads(environment, 1)
         unsafe rocksdb_env_destroy(environment)
     }.join()

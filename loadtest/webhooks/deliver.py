@@ -115,7 +115,7 @@ def delays(node: Node, taken: Connection, seconds: float, boards: int) -> list[f
         score = int(time.time() * 1000)
         sent[score] = time.time()
         number = len(sent)
-        body = {"leaderboard": f"board{number % boards}", "user": f"user{number % (2 * boards)}", "score": score}
+        body = {"leaderboard": f"board{number % boards}", "user": f"user{score}", "score": score}
         status, answer = node.request(client, "POST", "/v1/scores/update", json.dumps(body))
         assert status == 200, answer
         time.sleep(0.02)

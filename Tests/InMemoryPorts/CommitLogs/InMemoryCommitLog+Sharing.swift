@@ -170,6 +170,10 @@ private struct WatchedEntries: LogEntries {
                 }
                 if isClosed { throw .failed("the log is closed") }
                 if Task.isCancelled { throw .failed("the task was cancelled") }
+                // `StreamLog` fails like this after its `readPatience`.
+                if let shard, let barrier, log.state.withLock({ $0.lost[shard]?.contains(barrier) == true }) {
+                    throw .failed("the record at \(barrier) was lost")
+                }
                 next = Swift.max(next, end)
                 await log.waitForRecord(at: next)
             }

@@ -27,6 +27,8 @@ package final class InMemoryCommitLog: CommitLog {
         var lastWatcher = 0
         var byteCountMax: Int?
         var foundations: [ShardID: LogTail] = [:]
+        /// The positions of lost records, which may have been reused since.
+        var lost: [ShardID: Set<LogPosition>] = [:]
         var consumers: [String: LogConsumer] = [:]
         /// If set, listing consumers fails with it.
         var consumersProblem: String?

@@ -66,7 +66,7 @@ private struct LossSimulation {
         for _ in 0..<count {
             userCount += 1
             let user = "u\(userCount)"
-            try await place.pass {
+            try await pass(members) {
                 try expectTakenUp()
                 guard let owner = await holder(members) else { return false }
                 _ = try? await owner.node.create(.a, .points())
@@ -99,11 +99,31 @@ private struct LossSimulation {
             if !forgetsOrders { orders.losses[id, default: AcceptedLosses()].all.append(loss) }
             orders.quarantines = [:]
         }
-        try await place.pass {
+        try await pass(members) {
             try expectTakenUp()
             return await holder(members) != nil
         }
         epochs.append(await holder(members)?.node.report(on: [0]).shards.first?.epoch ?? 0)
+    }
+
+    /// Lets time pass until something holds. If it never does, the error says what each member had.
+    private func pass(
+        _ members: [ClusterPlace.Member], line: Int = #line, until holds: () async throws -> Bool
+    ) async throws {
+        do {
+            try await place.pass(until: holds)
+        } catch is ClusterPlace.NeverHeld {
+            let end = try await place.records.tail(of: Self.id)
+            var facts = ["\(#fileID):\(line)", "log: \(String(describing: end))", "\(place.orders.current())"]
+            for member in members {
+                let sight = await member.node.report(on: [0]).shards.first
+                facts.append("node \(member.id.number): \(String(describing: sight))")
+                // Otherwise another thread may be using the shard.
+                guard sight?.role != .vacant, sight?.isBehind == false else { continue }
+                if let state = try? await member.node.state(ofShard: 0) { facts.append("\(state)") }
+            }
+            throw ClusterPlace.NeverHeld(condition: facts.joined(separator: "; "))
+        }
     }
 
     /// Ends waits that can't succeed.
@@ -114,7 +134,7 @@ private struct LossSimulation {
     private func quarantine(_ members: [ClusterPlace.Member]) async throws {
         let id = Self.id
         place.orders.change { $0.quarantines[id] = "a doubt" }
-        try await place.pass {
+        try await pass(members) {
             for member in members {
                 let sight = await member.node.report(on: [0]).shards.first
                 guard sight?.role == .vacant, sight?.log.quarantine != nil else { return false }
@@ -126,7 +146,7 @@ private struct LossSimulation {
     /// All nodes have exactly what was acknowledged and not lost.
     private mutating func compare(_ members: [ClusterPlace.Member]) async throws {
         let expected = Set(acknowledged.map { "\($0.user) 1" })
-        try await place.pass {
+        try await pass(members) {
             try expectTakenUp()
             guard let owner = await holder(members), let whole = try? await owner.node.state(ofShard: 0) else {
                 return false

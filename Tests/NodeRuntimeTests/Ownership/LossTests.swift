@@ -110,6 +110,20 @@ struct LossTests {
         }
     }
 
+    @Test("A read through a lost record fails, so that it can't hold a follower's shard", arguments: [true, false])
+    func lostBarrier(numbersAnew: Bool) async throws {
+        let place = place()
+        let members = [place.member(1)]
+        try await place.run(members) { _ = try await fill(place, members) }
+        let end = try #require(try await place.records.tail(of: id))
+        place.records.loseEnd(of: id, behind: 2, numbersAnew: numbersAnew)
+        let entries = try await place.records.entries(of: id, from: .start, through: end.position, following: nil)
+        var iterator = entries.makeRecoveryIterator()
+        let kept = try await iterator.next()
+        #expect(kept?.last?.record.number == 2)
+        await #expect(throws: ReadError.self) { _ = try await iterator.next() }
+    }
+
     @Test(
         "A shard whose log lost its end goes on from there when the loss is accepted, with a higher epoch; no later record survives",
         arguments: [true, false])

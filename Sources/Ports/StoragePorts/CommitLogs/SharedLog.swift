@@ -17,7 +17,8 @@ package protocol SharedLog: CommitLog {
     /// The records of one shard from `position` through `barrier`, the position of a committed record.
     ///
     /// Each record must continue the one before, and the first must follow `predecessor` if given, which is the record
-    /// that a checkpoint reflects. Ends with the record at `barrier`, and waits for it if necessary.
+    /// that a checkpoint reflects. Ends with the record at `barrier`, and waits for it if necessary. If that record was
+    /// lost, the read must fail eventually: a follower can't drop its shard while it reads.
     func entries(
         of shard: ShardID, from position: LogPosition, through barrier: LogPosition, following predecessor: LogTail?
     ) async throws(ReadError) -> any LogEntries

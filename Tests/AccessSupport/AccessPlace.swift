@@ -16,9 +16,16 @@ package final class AccessPlace: Sendable {
     package let directory: AccessDirectory
     package let gatekeeper: Gatekeeper
 
+    /// The default rate table has 7 MB, and clearing them takes longer than most tests.
+    package static var small: Gatekeeper.Configuration {
+        var configuration = Gatekeeper.Configuration()
+        configuration.rateCapacity = 1 << 14
+        return configuration
+    }
+
     package init(
         store: InMemoryControlStore = InMemoryControlStore(), clock: ManualClock = ManualClock(),
-        keySets: any KeySetFetcher = NoKeySets(), configuration: Gatekeeper.Configuration = .init(),
+        keySets: any KeySetFetcher = NoKeySets(), configuration: Gatekeeper.Configuration = AccessPlace.small,
         logger: Logger = Logger(label: "access") { _ in SwiftLogNoOpLogHandler() },
         monthlyRequests: AccessDirectory.MonthlyRequests? = nil
     ) {

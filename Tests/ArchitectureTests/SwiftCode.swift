@@ -6,6 +6,7 @@ struct SwiftCode {
 
     /// Several checks read the same files.
     private static let stripped = Mutex<[String: String]>([:])
+    private static let imported = Mutex<[String: [String]]>([:])
 
     init(_ source: String) {
         text = Self.stripped.withLock { stripped in
@@ -19,9 +20,11 @@ struct SwiftCode {
 
     /// The modules that the file imports, in order.
     var imports: [String] {
-        text.lines(throughLast: "import ").matches(of: /(?m)^ *(?:(?:@\w+|\w+) +)*import +(?:[a-z]+ +)?(\w+)/).map {
-            String($0.1)
-        }
+        let head = text.lines(throughLast: "import ")
+        if let known = Self.imported.withLock({ $0[head] }) { return known }
+        let modules = head.matches(of: /(?m)^ *(?:(?:@\w+|\w+) +)*import +(?:[a-z]+ +)?(\w+)/).map { String($0.1) }
+        Self.imported.withLock { $0[head] = modules }
+        return modules
     }
 
     /// The types that the file declares, nested ones as well.

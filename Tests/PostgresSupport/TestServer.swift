@@ -19,13 +19,17 @@ package final class TestServer: Sendable {
 
     package static let user = "laurel"
     package static let password = "s3cret'\\ &%/word"
+    /// `password` as Postgres stores it (RFC 5803), but with 1 iteration: each connection would compute all 4,096.
+    private static let verifier =
+        "SCRAM-SHA-256$1:bGF1cmVs$"
+        + "dVo/qagexpTcfnn/7Mn3Qc4XSHANQMsA4Y9lp+opqZ0=:rVccf3aTPxTLlYbAiNUrHvn2wS67n681IlmyoknoI6Y="
 
     package init() throws {
         directory = try TemporaryDirectory().path
         port = try freePort()
         let owner = Self.isRoot ? "postgres" : NSUserName()
         try Self.command(["chown", owner, directory])
-        try Self.password.write(toFile: "\(directory)/password", atomically: true, encoding: .utf8)
+        try Self.verifier.write(toFile: "\(directory)/password", atomically: true, encoding: .utf8)
         try Self.command(["chmod", "644", "\(directory)/password"])
         // A language whose order is not that of bytes: nothing may depend on it.
         try Self.command(

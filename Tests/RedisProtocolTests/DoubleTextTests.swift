@@ -93,7 +93,8 @@ struct DoubleTextTests {
             let written = UnsafeMutableRawBufferPointer(rebasing: bytes[..<32])
             let expected = UnsafeMutableRawBufferPointer(rebasing: bytes[32...])
             let count = writeDouble(value, to: written)
-            let expectedCount = withVaList([value]) { Int(vsnprintf(expected.baseAddress, 32, "%.17g", $0)) }
+            // glibc's `gcvt` prints with "%.17g", and needs no `va_list`, which Swift is slow to build.
+            let expectedCount = Int(strlen(gcvt(value, 17, expected.baseAddress!.assumingMemoryBound(to: CChar.self))))
             if count == expectedCount, memcmp(written.baseAddress!, expected.baseAddress!, count) == 0 { return }
             let texts = (
                 String(decoding: written[..<count], as: UTF8.self),

@@ -154,7 +154,12 @@ extension LimitSimulation {
                 let cost = spread == .pipelined ? 1 + random.below(15) : 1
                 request(cost, under: limit, at: node(for: spread))
                 count += cost
-                alone += (0..<cost).count { _ in standalone.decide(identity, limit, now: now(0)).isAllowed }
+                // In unoptimised code, iterating over a range costs more than the decision.
+                var left = cost
+                while left > 0 {
+                    if standalone.decide(identity, limit, now: now(0)).isAllowed { alone += 1 }
+                    left -= 1
+                }
             }
             advance()
         }

@@ -76,10 +76,15 @@ struct OwnershipSimulation {
     private let faults: Faults
     private let guards: Guards
     private var now: Duration = .zero
-    private var events: [(at: Duration, order: Int, event: Event)] = []
-    private var order = 0
+    /// Sorted by time, and then by the order of scheduling. The next event is last.
+    private var events: [(at: Duration, event: Event)] = []
     private var nodes: [Node] = []
     private var log: [Entry] = []
+    /// Indices into `log`.
+    private var placeOfSerial: [Int: Int] = [:]
+    private var firstPlaceOfOp: [Int: Int] = [:]
+    /// How many entries a node must have applied to show every acknowledged operation.
+    private var appliedMin = 0
     private var serial = 0
     private var nextOp = 0
     private var acknowledgedOps: [Int] = []
@@ -115,8 +120,10 @@ struct OwnershipSimulation {
     private func clock(_ node: Node) -> Duration { now * node.clockRate }
 
     private mutating func schedule(_ event: Event, in delay: Duration) {
-        order += 1
-        events.append((now + delay, order, event))
+        let time = now + delay
+        var place = events.count
+        while place > 0, events[place - 1].at <= time { place -= 1 }
+        events.insert((time, event), at: place)
     }
 
     /// Runs for some time, then checks the log and the answers.
@@ -124,18 +131,13 @@ struct OwnershipSimulation {
         for index in nodes.indices { schedule(.tick(index), in: milliseconds(0...100)) }
         schedule(.write, in: .milliseconds(10))
         schedule(.read, in: .milliseconds(10))
-        while let place = nextPlace {
-            let event = events.remove(at: place)
+        while let event = events.popLast() {
             now = event.at
             if now > duration { break }
             handle(event.event)
         }
         check()
         return findings
-    }
-
-    private var nextPlace: Int? {
-        events.indices.min { (events[$0].at, events[$0].order) < (events[$1].at, events[$1].order) }
     }
 
     private mutating func handle(_ event: Event) {
@@ -269,11 +271,13 @@ struct OwnershipSimulation {
         schedule(.arrive(index, serial: serial), in: milliseconds(255...270))
         if nodes[index].isCut || now < nodes[index].pausedUntil { return }
         var committed: LogPosition?
-        if let place = log.firstIndex(where: { $0.serial == serial }) {
+        if let place = placeOfSerial[serial] {
             committed = log[place].word.position
         } else if log.last?.word.position == append.after || !guards.fencing {
             var entry = append.entry
             if !guards.fencing { entry.word.position = LogPosition(UInt64(log.count + 1)) }
+            placeOfSerial[serial] = log.count
+            if let op = entry.op, firstPlaceOfOp[op] == nil { firstPlaceOfOp[op] = log.count }
             log.append(entry)
             committed = entry.word.position
         }
@@ -300,6 +304,7 @@ struct OwnershipSimulation {
         nodes[index].watch.saw(append.entry.word, at: clock(nodes[index]), spread: unit())
         if let op = append.entry.op {
             acknowledgedOps.append(op)
+            appliedMin = max(appliedMin, firstPlaceOfOp[op].map { $0 + 1 } ?? .max)
             findings.acknowledged += 1
         }
         send(index)
@@ -311,13 +316,7 @@ struct OwnershipSimulation {
         let isCovered = nodes[index].lease.use(at: clock(nodes[index]))
         guard isCovered || !guards.lease else { return send(index, evenEmpty: true) }
         findings.reads += 1
-        // Every operation acknowledged to any client before now. They are near the end of the log.
-        var unseen = Set(acknowledgedOps.suffix(20))
-        var shown = log.prefix(nodes[index].applied)
-        while !unseen.isEmpty, let record = shown.popLast() {
-            if let op = record.op { unseen.remove(op) }
-        }
-        if !unseen.isEmpty { findings.stale += 1 }
+        if nodes[index].applied < appliedMin { findings.stale += 1 }
     }
 
     // MARK: The end

@@ -110,7 +110,11 @@ struct Writer: Sendable {
     }
 
     func expectAll(in log: any CommitLog) async throws {
-        let entries = try await allEntries(of: log).filter { $0.record.shard == chain.shard }
+        try expectAll(among: try await allEntries(of: log))
+    }
+
+    func expectAll(among all: [LogEntry]) throws {
+        let entries = all.filter { $0.record.shard == chain.shard }
         try expect(entries.map(\.position) == written.map(\.position), "shard \(chain.shard) has other positions")
         for (entry, (_, record)) in zip(entries, written) {
             try expect(entry.record.encoded().bytes == record.bytes, "record \(record.number) reads back changed")

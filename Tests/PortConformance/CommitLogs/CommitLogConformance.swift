@@ -124,7 +124,8 @@ extension CommitLogConformance {
         Check(description: "many shards append at once") { subject in
             let log = try await subject.make()
             let writers = try await manyWriters(shards: 200, rounds: 10, to: log)
-            for writer in writers { try await writer.expectAll(in: log) }
+            let all = try await allEntries(of: log)
+            for writer in writers { try writer.expectAll(among: all) }
             let last = await log.lastPositions()
             for writer in writers {
                 try expect(last[writer.chain.shard] == writer.last, "shard \(writer.chain.shard) ends elsewhere")

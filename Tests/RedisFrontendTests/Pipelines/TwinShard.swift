@@ -29,7 +29,7 @@ final class TwinShard {
     func replies(to commands: [[String]]) -> String {
         var parser = CommandParser()
         let batch = CommandBatch()
-        parser.append(ByteBuffer(bytes: commands.flatMap(multibulk)))
+        parser.append(ByteBuffer(string: commands.map(multibulk).joined()))
         let isWhole = try? parser.next(into: batch)
         #expect(isWhole == true && batch.count == commands.count)
         let part = ShardBatch(
@@ -67,7 +67,7 @@ final class TwinShard {
         }
     }
 
-    private func multibulk(_ command: [String]) -> [UInt8] {
-        Array("*\(command.count)\r\n".utf8) + command.flatMap { Array("$\($0.utf8.count)\r\n\($0)\r\n".utf8) }
+    private func multibulk(_ command: [String]) -> String {
+        command.reduce(into: "*\(command.count)\r\n") { $0 += "$\($1.utf8.count)\r\n\($1)\r\n" }
     }
 }

@@ -76,9 +76,13 @@ struct ValueTwinTests {
 
     private func randomCommand(_ random: inout SplitMix64) -> [String] {
         let number = random.pick(["1", "2", "1", "900", "-7", "0", "01", "x", "", "9223372036854775807"])
-        let text =
-            random.chance(5)
-            ? String(repeating: "v", count: random.pick([126, 128, 2950 + random.below(30), 8170])) : number
+        let length: Int? = random.chance(5) ? random.pick([126, 128, 2950 + random.below(30), 8170]) : nil
+        // `String(repeating:count:)` would append one character at a time.
+        let text = length.map { String(decoding: [UInt8](repeating: UInt8(ascii: "v"), count: $0), as: UTF8.self) }
+        return randomCommand(number: number, text: text ?? number, &random)
+    }
+
+    private func randomCommand(number: String, text: String, _ random: inout SplitMix64) -> [String] {
         let names = (0...random.below(random.chance(6) ? 200 : 3)).map { "f\(random.below(4 + 4 * $0))" }
         let pairs = [names[0], text] + names.dropFirst().flatMap { [$0, number] }
         let options = (0..<random.below(3)).flatMap { _ in

@@ -21,8 +21,10 @@ struct RecordCodecTests {
 
     @Test("Payloads of every length are read back, with the hash they were written with")
     func roundTrip() throws {
+        var pattern = (0..<256).map { (index: Int) in UInt8(truncatingIfNeeded: index * 31) }
+        while pattern.count < LogRecord.payloadByteCountMax { pattern += pattern }
         for count in Array(0...40) + [4096, 100_001, LogRecord.payloadByteCountMax] {
-            let original = record(payload: (0..<count).map { UInt8(truncatingIfNeeded: $0 &* 31) })
+            let original = record(payload: Array(pattern[..<count]))
             let encoded = original.encoded()
             #expect(encoded.bytes.count % 8 == 0 && encoded.bytes.count <= LogRecord.byteCountMax)
             try encoded.bytes.withUnsafeBytes { bytes in

@@ -67,6 +67,8 @@ struct BoundedGrowthTests {
         #expect(names.indices.allSatisfy { numbers[names[$0]] == UInt32($0) })
         for name in names.dropFirst(10) { numbers[name] = nil }
         #expect(numbers.count == 10)
+        #expect(numbers.capacity <= 6144)
+        #expect((0..<10).allSatisfy { numbers[names[$0]] == UInt32($0) })
         #expect(numbers.compacted()[names[9]] == 9)
     }
 

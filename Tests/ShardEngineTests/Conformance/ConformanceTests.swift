@@ -38,7 +38,7 @@ struct ConformanceTests {
 
     @Test("No two components have the same letter for their notes")
     func letters() {
-        var letters: [Unicode.Scalar] = ["b", "s"]
+        var letters: [Unicode.Scalar] = ["b", "s", "\u{A7}"]
         for case .notes(let own) in Shard.componentTypes.flatMap({ $0.storage }) { letters += own.map { $0.key } }
         #expect(Set(letters).count == letters.count)
     }

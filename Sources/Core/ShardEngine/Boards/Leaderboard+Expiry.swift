@@ -69,6 +69,8 @@ extension Leaderboard {
     struct ExpiryScan {
         /// The number of members that one step looks at.
         static let stepCountMax = 16_384
+        /// The number of members that one step removes.
+        static let removalCountMax = 1024
 
         var nextMember: UInt32 = 0
         /// None of the members before it expires earlier.
@@ -131,28 +133,31 @@ extension Leaderboard {
         members.size.storedBytes -= seasons[index].entryCount * rules.entryBytes + metadataBytes
         let prefix = seasons[index].note.prefix
         changeNotes { $0.removeAll(withPrefix: prefix) }
+        if isCleaningUp { members.abandonAttachments(in: seasons[index].name) }
         removeSeason(at: index)
-        forgetDeparted()
+        if isCleaningUp { members.nextToCleanUp = 0 } else { forgetDeparted() }
     }
 
-    /// Forgets members who have lost their open entries, once no sealed season can have one.
-    private func forgetDeparted() {
-        guard members.hasDays, draftSlotCount == 0 else { return }
+    /// Tells from the day of a member's departure that no sealed season can have an entry of theirs. Nil if no member
+    /// can be forgotten.
+    func departureTest() -> ((_ day: UInt16) -> Bool)? {
+        guard members.hasDays, draftSlotCount == 0 else { return nil }
         let oldest = earliestClosedEnd
         // A replay may have put them into any season that was sealed by then.
         let exchangeDay = self[Note.lastExchange]?.at.day ?? 0
         // A season that ended later was open on that day, and has lost the entry as well.
-        func isGone(_ day: UInt16) -> Bool { Timestamp(day: max(Int(day), exchangeDay) + 1) <= oldest }
-        guard isGone(members.firstDepartureDay) else { return }
+        let isGone = { (day: UInt16) in Timestamp(day: max(Int(day), exchangeDay) + 1) <= oldest }
+        return isGone(members.firstDepartureDay) ? isGone : nil
+    }
+
+    /// Forgets members who have lost their open entries, once no sealed season can have one.
+    private func forgetDeparted() {
+        guard let isGone = departureTest() else { return }
         var firstDay = UInt16.max
-        let ranking = allTime.ranking
-        for member in 0..<UInt32(members.table.slotCapacity)
-        where !ranking.forest.contains(member) && members.table.contains(member) && members.days[Int(member)] > 0 {
-            guard isGone(members.days[Int(member)]) else {
-                firstDay = min(firstDay, members.days[Int(member)])
-                continue
-            }
-            if members.withdrawn[member] == nil { members.release(member) } else { members.forgetWithdrawn(member) }
+        let (members, ranking) = (members, allTime.ranking)
+        for member in 0..<UInt32(members.table.slotCapacity) {
+            guard let day = members.departureDay(of: member, from: ranking) else { continue }
+            if isGone(day) { members.releaseDeparted(member) } else { firstDay = min(firstDay, day) }
         }
         members.firstDepartureDay = firstDay
     }

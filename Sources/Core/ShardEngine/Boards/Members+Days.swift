@@ -18,6 +18,17 @@ extension Members {
         (hasDays, firstDepartureDay) = (true, 0)
     }
 
+    /// Nil unless the slot has a member who has left the all-time ranking on a known day.
+    func departureDay(of member: UInt32, from allTime: Ranking) -> UInt16? {
+        guard !allTime.forest.contains(member), table.contains(member), days[Int(member)] > 0 else { return nil }
+        return days[Int(member)]
+    }
+
+    /// Precondition: no board has an entry of the member.
+    func releaseDeparted(_ member: UInt32) {
+        if withdrawn[member] == nil { release(member) } else { forgetWithdrawn(member) }
+    }
+
     /// The same on every replica, whatever the members' slots.
     var daysFingerprint: UInt64 {
         guard hasDays else { return 0 }

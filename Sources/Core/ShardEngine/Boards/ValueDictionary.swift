@@ -74,8 +74,8 @@ struct ValueDictionary {
             names.removeLast()
             memberCounts.removeLast()
         }
-        // Collections never shrink by themselves.
-        if numbers.count < numbers.capacity / 8 { numbers = numbers.compacted() }
+        // Collections never shrink by themselves. With more values, `numbers` merges its segments instead.
+        if numbers.count < min(numbers.capacity / 8, ValueNumbers.averageCountMin) { numbers = numbers.compacted() }
         if names.count < names.capacity / 8 { (names, memberCounts) = (names.map(\.self), memberCounts.map(\.self)) }
     }
 
@@ -96,10 +96,11 @@ struct ValueDictionary {
     }
 }
 
-/// Numbers by name. It grows by splitting one segment at a time (linear hashing), so no insertion rehashes all names.
+/// Numbers by name. It splits or merges one segment at a time (linear hashing), so no change rehashes all names.
 struct ValueNumbers {
     private typealias Segment = [[UInt8]: UInt32]
 
+    fileprivate static let averageCountMin = 768
     private static let averageCountMax = 2048
 
     private var segments: [Segment] = []
@@ -116,6 +117,7 @@ struct ValueNumbers {
             segments[index][name] = newValue
             count += segments[index].count
             if count > segments.count * Self.averageCountMax { split() }
+            if count < (segments.count - 1) * Self.averageCountMin { merge() }
         }
     }
 
@@ -133,6 +135,11 @@ struct ValueNumbers {
         let hash = name.withUnsafeBytes { ContentHasher.hash(of: $0).low }
         let index = Int(truncatingIfNeeded: hash) & (2 * base - 1)
         return index < segments.count ? index : index - base
+    }
+
+    private mutating func merge() {
+        let last = segments.removeLast()
+        for (name, number) in last { segments[place(of: name)][name] = number }
     }
 
     private mutating func split() {

@@ -47,7 +47,7 @@ extension Shard {
         return apply(log(operation, into: &record))
     }
 
-    /// Removes entries of members who have sent no score for long, until the record is large enough. Returns how many,
+    /// Removes entries of members who have sent no score for long, until the step is large enough. Returns how many,
     /// and at least 1 if its search must go on.
     func removeExpired(from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
         if leaderboard.kind.holdsValues { return keyspace.removeExpiredValues(from: leaderboard, into: &record) }
@@ -68,7 +68,7 @@ extension Shard {
         }
         var count = 0
         let isComplete = leaderboard.scanForExpired(at: now) { member in
-            if !record.hasRoomForDueWork { return false }
+            if !record.hasRoomForDueWork || count == Leaderboard.ExpiryScan.removalCountMax { return false }
             count += 1
             let name = leaderboard.members.name(of: member)
             if let day = whole?.lastDay(ofActive: name, at: now), day > leaderboard.members.days[Int(member)] {
@@ -85,7 +85,7 @@ extension Shard {
             }
             return true
         }
-        record.work += min(leaderboard.members.table.slotCapacity / 64, Self.dueWorkMax)
+        record.work += min(leaderboard.members.table.slotCapacity / 64 + count / 4, Self.dueWorkMax)
         return isComplete ? count : max(count, 1)
     }
 

@@ -46,6 +46,7 @@ extension Shard {
             if leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true {
                 note(key, Milestone(reviewCount: leaderboard.reviewCount, at: end), in: leaderboard, &record)
             }
+            startCleanupIfLarge(of: leaderboard, into: &record)
             var operation = DropSeasonOperation(
                 leaderboard: leaderboard.number, window: slot.window, season: slot.season.id)
             if !isSnapshot { operation.metadataBytes = run.takeMetadataBytes(of: slot, in: leaderboard) }

@@ -105,6 +105,7 @@ extension Shard {
             close(slot, of: leaderboard, &run, into: &record)
             count += 1
         }
-        return count + removeExpired(from: leaderboard, into: &record)
+        count += removeExpired(from: leaderboard, into: &record)
+        return count + continueCleanup(of: leaderboard, into: &record)
     }
 }

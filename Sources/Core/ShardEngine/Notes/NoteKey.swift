@@ -1,7 +1,8 @@
 import Leaderboards
 import ShardModel
 
-/// The key of a note: a letter and runs. Components declare their letters in `storage`, and the kernel has `b` and `s`.
+/// The key of a note: a letter and runs. Components declare their letters in `storage`, and the kernel has `b`, `s`
+/// and 0xA7.
 struct NoteKey<Value> {
     let bytes: [UInt8]
 

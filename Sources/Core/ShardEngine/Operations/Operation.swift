@@ -67,6 +67,7 @@ enum OperationTag: UInt8 {
     case setEntries = 80
     case freeValues = 81
     case dropKeyAccount = 82
+    case cleanUp = 83
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

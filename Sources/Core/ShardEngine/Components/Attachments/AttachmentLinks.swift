@@ -38,6 +38,27 @@ extension Members {
         setTag(nil, of: ranking)
     }
 
+    /// Leaves a season's links to a cleanup. They get a name that no season can have, so a season that opens again
+    /// doesn't find them, but an erasure does.
+    func abandonAttachments(in ranking: SeasonName) {
+        guard let tag = attachments?.tags[ranking] else { return }
+        setTag(nil, of: ranking)
+        setTag(tag, of: .abandoned(tag))
+    }
+
+    var firstAbandonedTag: UInt32? { attachments?.tags.filter { $0.key == .abandoned($0.value) }.values.min() }
+
+    /// Removes the first links of one dropped season.
+    func removeAbandonedAttachments(limit: Int) {
+        guard let store = attachments, let tag = firstAbandonedTag else { return }
+        let links = notes.first(limit, withPrefix: AttachmentNote.linkPrefix(tag))
+        for note in links {
+            if let link: AttachmentLink = notes.decoded(note.key) { size.storedBytes -= store.release(link) }
+            changeNotes { $0[note.key] = nil }
+        }
+        if links.count < limit { setTag(nil, of: .abandoned(tag)) }
+    }
+
     fileprivate func setTag(_ tag: UInt32?, of ranking: SeasonName) {
         guard let store = attachments, store.tags[ranking] != tag else { return }
         store.tags[ranking] = tag
@@ -48,6 +69,8 @@ extension Members {
 
 extension SeasonName {
     static let allTimeRanking = SeasonName(window: "", id: Season.allTime.id)
+
+    fileprivate static func abandoned(_ tag: UInt32) -> SeasonName { SeasonName(window: "\u{2}", id: String(tag)) }
 
     /// The draft's name for a real ranking, and the reverse.
     var counterpart: SeasonName { SeasonName(window: window.otherSide, id: id) }

@@ -1,7 +1,6 @@
 """The examples of the documents, the samples, and the ways to install."""
 
 import base64
-import contextlib
 import functools
 import gzip
 import json
@@ -28,6 +27,7 @@ from languages import (
     UNITY,
     compile_runtime,
     examples,
+    mono,
     package,
     program,
     project,
@@ -94,9 +94,11 @@ class Documents(Reader):
         publish(origin, "99.0.0")
         for language in SDKS:
             (self.folder / language).mkdir()
-        run(*NPM, f"git+{origin.as_uri()}", cwd=self.folder / "javascript")
-        run(*PIP, f"git+{origin.as_uri()}#subdirectory=sdks/python", cwd=self.folder / "python")
-        run("git", "clone", "--depth=1", origin.as_uri(), cwd=self.folder)
+        # Git then borrows the objects. Otherwise each of five clones would transfer and hash all of them.
+        borrowing = os.environ | {"GIT_ALTERNATE_OBJECT_DIRECTORIES": str(origin / "objects")}
+        run(*NPM, f"git+{origin.as_uri()}", cwd=self.folder / "javascript", env=borrowing)
+        run(*PIP, f"git+{origin.as_uri()}#subdirectory=sdks/python", cwd=self.folder / "python", env=borrowing)
+        run("git", "clone", "--depth=1", origin.as_uri(), cwd=self.folder, env=borrowing)
         compile_runtime(self.folder / "csharp", self.folder / "laurel/sdks/unity", "-r:System.Net.Http")
         write_manifest(self.folder / "swift", "laurel", f'url: "{origin.as_uri()}", from: "99.0.0"')
         for language in SDKS:
@@ -307,17 +309,22 @@ class Samples(Stage):
             (self.folder / platform).mkdir()
             for faults, shown in [(["drop"] * 1000, "kept for later"), ([], "1. ann 6")]:
                 self.proxy.faults, self.proxy.seen = faults, []
-                with Child("mono", folder / "Scene.exe", script.stem, platform, "3", *values, cwd=self.folder / platform) as child:
+                with Child(*mono(), folder / "Scene.exe", script.stem, platform, "3", *values, cwd=self.folder / platform) as child:
                     child.line(shown)
                     child.end()
             self.assertEqual(any("/live" in seen.path for seen in self.proxy.seen), platform == "LinuxPlayer")
 
 
 class Browser(Reader):
+    browser: Any
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.browser = cls.enterClassContext(launch(cls.enterClassContext(sync_playwright())))
+
     def setUp(self) -> None:
         super().setUp()
-        browser = launch(self.enterContext(sync_playwright()))
-        self.context = self.enterContext(contextlib.closing(browser)).new_context()
+        self.context = self.enterContext(self.browser.new_context())
         self.context.set_default_timeout(PATIENCE * 1000)
         errors: list[object] = []
         self.context.on("weberror", lambda failure: errors.append(failure.error))
@@ -342,7 +349,7 @@ class Browser(Reader):
         (game / "index.html").write_text(html.replace("YOUR_KEY", key))
         eventually(lambda: "entries" in self.ask("GET", "/v1/leaderboards/harbour/top", None, {"Authorization": f"Bearer {key}"}))
 
-        mona, rival = self.context.new_page(), self.context.browser.new_page()
+        mona, rival = self.context.new_page(), self.enterContext(self.browser.new_page())
         rival.set_default_timeout(PATIENCE * 1000)
         for page in (mona, rival):
             with page.expect_response("**/live?*"):

@@ -10,6 +10,9 @@ extension RankForest {
     /// Number of entries per leaf in a bulk-built twig. Leaves some room for later updates.
     private var bulkLeafEntries: Int { max(1, limits.leaf - limits.leaf / 16) }
 
+    /// Number of entries that `append` puts into each twig but the last.
+    package var bulkTwigEntries: Int { bulkLeafEntries * max(1, limits.twig * 7 / 8) }
+
     /// Appends entries to a tree. They must be sorted by key, with equal keys in the desired order, and the slots must
     /// not have entries. O(n): over 100 million entries per second into memory that was used before, and a fifth of
     /// that into new memory, because of page faults.
@@ -17,7 +20,7 @@ extension RankForest {
         keys: UnsafeBufferPointer<UInt64>, slots: UnsafeBufferPointer<UInt32>, to tree: UInt32
     ) {
         precondition(keys.count == slots.count)
-        let chunk = bulkLeafEntries * max(1, limits.twig * 7 / 8)
+        let chunk = bulkTwigEntries
         var start = 0
         while start < keys.count {
             let end = min(start + chunk, keys.count)

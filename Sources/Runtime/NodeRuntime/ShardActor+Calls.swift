@@ -32,7 +32,8 @@ extension ShardActor {
             return try await apply(unpacked)
         }
         while true {
-            let missing = change.missing(in: shard, at: environment.clock.now())
+            var missing = change.missing(in: shard, at: environment.clock.now())
+            addSnapshots(to: &missing) { $0 == change.key }
             if missing.isEmpty { break }
             try await load(missing)
             try admitWrite()

@@ -59,7 +59,8 @@ extension ShardActor {
         while true {
             if upload != nil { followRevision() }
             prepared = shard.uploads.prepare(batch, at: indices, upload: upload, project: project)
-            let missing = shard.missing(for: prepared, at: indices, project: project)
+            var missing = shard.missing(for: prepared, at: indices, project: project)
+            addSnapshots(to: &missing) { key in batch.names(in: project, at: indices) { $0 == key } }
             if missing.isEmpty { break }
             try await load(missing)
             try admitWrite()
@@ -84,6 +85,7 @@ extension ShardActor {
                 // One that can't be read must not keep the others waiting.
                 do throws(ServiceError) { try await load([piece]) } catch { continue }
             }
+            if mayDoOwnWork { try await load(shard.missingSnapshotsForDueWork(at: clock.now())) }
             guard mayDoOwnWork else { return nil }
             let record = step("close seasons") { record in
                 hasMore = shard.doDueWork(into: &record) > 0 && shard.hasDueWork(at: record.time)

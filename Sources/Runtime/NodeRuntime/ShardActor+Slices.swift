@@ -64,6 +64,6 @@ extension ShardActor {
             return false
         }
         return backlog == nil && commits.openByteCount < bulkBytesMax && shard.holds.isEmpty
-            && !environment.quotas.isAnnouncing(work.project) && work.missing(in: shard).isEmpty
+            && !environment.quotas.isAnnouncing(work.project) && missingPieces(for: work).isEmpty
     }
 }

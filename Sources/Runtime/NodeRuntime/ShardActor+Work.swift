@@ -51,7 +51,7 @@ extension ShardActor: @preconcurrency WorkReceiver {
         if isChanging, environment.quotas.isAnnouncing(work.project) { return park(.work(work, place)) }
         StepInFlight.begin(project: work.project)
         let timer = OperationTimer()
-        let missing = work.missing(in: shard)
+        let missing = missingPieces(for: work)
         let number = missing.isEmpty ? work.looksAt.map { look(work, at: $0) } ?? carryOut(work, at: place) : nil
         timer.end(work.operation, project: work.project)
         StepInFlight.end()
@@ -69,6 +69,14 @@ extension ShardActor: @preconcurrency WorkReceiver {
             return work.finish(.failure(error))
         }
         answer(.work(work), after: number, isBulk: joinsBulkLoad(work))
+    }
+
+    /// Work that holds keys doesn't wait for a snapshot, because its holds could expire.
+    @inline(__always)
+    func missingPieces(for work: any ShardWork) -> [MissingPiece] {
+        var missing = work.missing(in: shard)
+        addSnapshots(to: &missing) { key in work.isChanging && work.holder == nil && work.touches { $0 == key } }
+        return missing
     }
 
     /// Returns the record that the answer depends on.

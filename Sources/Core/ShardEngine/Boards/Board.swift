@@ -25,6 +25,8 @@ final class Board {
     var content = ContentHash.zero
     /// Increases when one of the first or last `edgeCount` entries changes, appears or disappears.
     var edgeVersion: UInt64 = 0
+    /// Increases before an entry changes, moves or disappears, except in plain sets.
+    var touchCount: UInt64 = 0
     /// The chunks stored so far by a checkpoint in progress, with their serial numbers.
     var snapshot: BoardSnapshot?
     /// Nil unless exports are in progress.
@@ -46,6 +48,8 @@ final class Board {
     /// Nil unless `SeasonsByMember` lists its entries.
     var listing: SeasonsByMember.Listing?
     var keptCache: Standings.KeptCache?
+    /// Copies of this board for due snapshots, by window. Only a cache.
+    var copies: [String: BoardCopy] = [:]
     private var freeSlots: [UInt32] = []
     private var metadataBytes = 0
 

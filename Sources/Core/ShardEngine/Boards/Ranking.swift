@@ -184,14 +184,18 @@ final class Ranking {
     /// Finds all representatives after a bulk load.
     func representAll(in board: Board) {
         guard isDense else { return }
-        for tree in 0..<UInt32(forest.treeCount) {
-            var last: RankForest.Entry?
-            forest.forEach(in: tree) { entry in
-                if let last, last.key == entry.key, board.compareFurther(last.slot, entry.slot) == 0 { return true }
-                last = entry
-                insertRepresentative(entry.slot, key: entry.key, tree, in: board)
-                return true
-            }
+        for tree in 0..<UInt32(forest.treeCount) { represent(0..<forest.count(in: tree), of: tree, in: board) }
+    }
+
+    /// Finds the representatives among entries that were appended to a tree.
+    func represent(_ indices: Range<Int>, of tree: UInt32, in board: Board) {
+        guard isDense, !indices.isEmpty else { return }
+        var last = indices.lowerBound > 0 ? forest.entry(at: indices.lowerBound - 1, in: tree) : nil
+        forest.forEach(in: tree, at: indices) { entry in
+            if let last, last.key == entry.key, board.compareFurther(last.slot, entry.slot) == 0 { return true }
+            last = entry
+            insertRepresentative(entry.slot, key: entry.key, tree, in: board)
+            return true
         }
     }
 }

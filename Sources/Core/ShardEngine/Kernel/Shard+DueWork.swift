@@ -109,3 +109,82 @@ extension Shard {
         return count + continueCleanup(of: leaderboard, into: &record)
     }
 }
+
+// Copies for `LargeSnapshots`.
+extension Shard {
+    var largeSnapshots: LargeSnapshots {
+        get { usage.residents.largeSnapshots }
+        _modify { yield &usage.residents.largeSnapshots }
+    }
+
+    package var hasLargeSnapshots: Bool { !usage.residents.largeSnapshots.attempts.isEmpty }
+
+    /// The snapshots to copy before a write.
+    package func missingSnapshots(at now: Timestamp, where isWritten: (LeaderboardKey) -> Bool) -> [MissingPiece] {
+        let soon = max(now, time).advanced(by: LargeSnapshots.lead)
+        guard soon >= largeSnapshots.nextLook else { return [] }
+        // A new definition can move a closing.
+        var (missing, next) = ([MissingPiece](), soon.advanced(by: .milliseconds(100)))
+        for number in largeSnapshots.attempts.keys.sorted() {
+            if case nil = leaderboards[number] { largeSnapshots.attempts[number] = nil }
+            guard let leaderboard = withLargeSnapshots(number), let closing = leaderboard.nextClosing else { continue }
+            let due = leaderboard.form.definition.realTime(of: closing)
+            next = min(next, due)
+            if due <= soon, isWritten(whole(of: leaderboard.key)) { missing += uncopied(in: leaderboard, at: soon) }
+        }
+        largeSnapshots.nextLook = next
+        return missing
+    }
+
+    /// The snapshots to copy for the next call of `doDueWork`, once `missingForDueWork(at:)` is loaded.
+    package func missingSnapshotsForDueWork(at now: Timestamp) -> [MissingPiece] {
+        usage.residents.dueQueue.nextStep.compactMap(withLargeSnapshots).flatMap { uncopied(in: $0, at: now) }
+    }
+
+    /// Takes one step. Returns false if the snapshot isn't missing any more.
+    package func continueCopy(of piece: MissingPiece) -> Bool {
+        guard let (leaderboard, slot) = uncopiedSnapshot(piece) else { return false }
+        let current = leaderboard.currentCopy(for: slot)
+        if current == nil { largeSnapshots.attempts[leaderboard.number, default: [:]][slot.window, default: 0] += 1 }
+        let copy = current ?? leaderboard.startCopy(for: slot)
+        copy.advance(from: leaderboard.allTime)
+        leaderboard.lastUse = max(leaderboard.lastUse, time)
+        return !copy.isComplete
+    }
+
+    /// Call this when a leaderboard enters memory or opens a season, and now and then while it grows.
+    @inline(never)
+    func watchSnapshots(of leaderboard: Leaderboard) {
+        guard leaderboard.hasLargeSnapshots else { return }
+        if largeSnapshots.attempts[leaderboard.number] == nil { largeSnapshots.attempts[leaderboard.number] = [:] }
+        guard let closing = leaderboard.nextClosing else { return }
+        largeSnapshots.nextLook = min(largeSnapshots.nextLook, leaderboard.form.definition.realTime(of: closing))
+    }
+
+    func uncopiedSnapshot(_ piece: MissingPiece) -> (Leaderboard, Leaderboard.SeasonSlot)? {
+        guard case .snapshot(let number, let window, let season) = piece, let leaderboard = withLargeSnapshots(number),
+            let index = leaderboard.index(ofSeason: season, window: window), !leaderboard.seasons[index].isClosed
+        else { return nil }
+        let slot = leaderboard.seasons[index]
+        if let copy = leaderboard.currentCopy(for: slot) { return copy.isComplete ? nil : (leaderboard, slot) }
+        let attemptCount = largeSnapshots.attempts[number]?[window] ?? 0
+        return attemptCount < LargeSnapshots.attemptCountMax ? (leaderboard, slot) : nil
+    }
+
+    private func uncopied(in leaderboard: Leaderboard, at now: Timestamp) -> [MissingPiece] {
+        leaderboard.dueSlots(at: leaderboard.time(at: now), inWindows: leaderboard.showsAllTime)
+            .map { MissingPiece.snapshot(leaderboard: leaderboard.number, window: $0.window, season: $0.season.id) }
+            .filter(isMissing)
+    }
+
+    private func withLargeSnapshots(_ number: UInt32) -> Leaderboard? {
+        guard case .resident(let leaderboard)? = leaderboards[number], leaderboard.hasLargeSnapshots else { return nil }
+        return leaderboard
+    }
+}
+
+extension Leaderboard {
+    fileprivate var hasLargeSnapshots: Bool {
+        form.hasSnapshots && !isResting && !kind.isInTrash && allTime.count >= LargeSnapshots.entryCountMin
+    }
+}

@@ -7,6 +7,8 @@ package enum MissingPiece: Hashable, Sendable {
     case leaderboard(StoredLeaderboard)
     /// The board of a sealed season of a leaderboard in memory.
     case season(leaderboard: UInt32, window: String, season: String)
+    /// A large snapshot that is due. It isn't loaded, but copied by `continueCopy(of:)`.
+    case snapshot(leaderboard: UInt32, window: String, season: String)
     /// A transaction has yet to decide about a user's entries. There is nothing to load, only to wait for.
     case hold(leaderboard: UInt32, user: [UInt8])
     /// Pages or indexes of request keys.

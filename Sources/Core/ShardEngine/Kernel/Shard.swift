@@ -185,7 +185,9 @@ package final class Shard {
         isDirty = true
         quotas.noteScratch(of: leaderboard)
         leaderboard.settle()
-        if !leaderboard.isPlainSet { dimensionValues.noteChange(of: leaderboard) }
+        if leaderboard.isPlainSet { return }
+        dimensionValues.noteChange(of: leaderboard)
+        if leaderboard.changeCount % 256 == 0 { watchSnapshots(of: leaderboard) }
     }
 
     /// The record that must be durable before the current contents of `key` can be shown.

@@ -43,6 +43,7 @@ extension Board {
     /// Call this before removing an entry, or changing anything of it but its key.
     @inline(__always)
     func touch(_ slot: UInt32) {
+        touchCount &+= 1
         ranking.forest.touch(slot)
         if snapshot?.pendingCount ?? 0 > 0 { keepFormerRow(slot) }
     }

@@ -52,4 +52,4 @@ class LargeSnapshots(ConfiguredTest):
         if not page.get("entries"):
             return 0
         self.assertEqual(page["entries"][0]["score"], page["total"])
-        return page["total"]
+        return int(page["total"])

@@ -88,10 +88,14 @@ private struct LossSimulation {
         if !isOrderedBefore { try await quarantine(members) }
         lostCount += acknowledged.count { $0.number > kept }
         acknowledged.removeAll { $0.number > kept }
-        let survey = try await members[0].inspector(DirectLinks(members)).survey(shard: 0, removed: removed)
+        var survey = LossSurvey(shard: id)
+        // A node that was still loading the shard looked vacant, and follows it for one step before it lets go.
+        try await pass(members) {
+            survey = try await members[0].inspector(DirectLinks(members)).survey(shard: 0, removed: removed)
+            return !survey.problems.contains { $0.hasSuffix("has not let go of the shard yet: ask again.") }
+        }
         guard let loss = survey.loss else {
-            problems.append("not accepted: \(survey.problems)")
-            throw ClusterPlace.NeverHeld()
+            throw ClusterPlace.NeverHeld(condition: "not accepted: \(survey)")
         }
         // If nothing was lost, the owner could still hand the shard over.
         if loss.number != kept, end != kept { problems.append("the log ends with record \(loss.number), not \(kept)") }

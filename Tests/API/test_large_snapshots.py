@@ -21,8 +21,9 @@ class LargeSnapshots(ConfiguredTest):
         while self.count < PLAYERS:
             self.add_leaders(1000)
 
+        today = self.running_season()
         self.jump(to=DAY - 2)
-        eventually(lambda: self.snapshot_size() == PLAYERS)
+        self.check_reads_at_midnight(today)
 
         def is_replaced() -> bool:
             self.add_leaders(1)
@@ -34,6 +35,16 @@ class LargeSnapshots(ConfiguredTest):
         self.add_leaders(1)
         self.assertLess(self.snapshot_size(), self.count)
         self.assertEqual(self.ask("GET", "/v1/leaderboards/race/top")["total"], self.count)
+
+    def check_reads_at_midnight(self, today: str) -> None:
+        """They come before the snapshot is sealed, unless the machine is very busy."""
+        eventually(lambda: self.running_season() != today, steady=True)
+        self.assertEqual(self.snapshot_size(), PLAYERS)
+        self.assertEqual(self.ask("GET", "/v1/leaderboards/race/top?at=2100-01-01T00:00:00Z").get("season"), today)
+        eventually(lambda: any(season["final"] for season in self.ask("GET", "/v1/leaderboards/race/seasons")["seasons"]))
+
+    def running_season(self) -> str:
+        return str(self.ask("GET", "/v1/leaderboards/race/top?limit=1&window=days")["season"])
 
     def jump(self, to: int) -> None:
         """To a second of the day. A jump past its end would take the snapshot at once."""

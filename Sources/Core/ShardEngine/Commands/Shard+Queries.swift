@@ -108,6 +108,13 @@ extension Shard {
             return BoardView(
                 board: owner?.allTime, season: try whole.season(of: selector, now: now), sharesRanks: sharesRanks)
         }
+        // Until a due snapshot is taken, the all-time ranking is still as it was at the season's end.
+        if whole.showsAllTime(window), let owner,
+            let due = owner.dueSlots(at: now, inWindows: { $0 == window }).first,
+            let wanted = try whole.season(of: selector, now: now), due.season.start <= wanted.start
+        {
+            return BoardView(board: owner.allTime, season: due.season, sharesRanks: sharesRanks)
+        }
         // A part without the window has no entries in it.
         guard let owner, let index = try? owner.index(of: selector, now: now) else {
             return BoardView(board: nil, season: try whole.season(of: selector, now: now), sharesRanks: sharesRanks)

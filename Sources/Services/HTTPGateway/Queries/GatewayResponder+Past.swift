@@ -35,7 +35,8 @@ extension GatewayResponder {
         var latest: PastRanking?
         for window in definition.windows where window.snapshotsKept != nil {
             let seasons = try await service.seasons(key, window: window.name).value
-            for case let season in seasons where season.isClosed {
+            // The first is the running one. The next may have ended without being sealed yet.
+            for (age, season) in seasons.enumerated() where season.isClosed || age > 0 {
                 guard let end = season.season.end, end <= time, latest.map({ end > $0.end }) ?? true else { continue }
                 latest = (board: BoardSelector(window: window.name, season: season.season.id), end: end)
             }

@@ -85,7 +85,7 @@ extension ShardActor {
                 // One that can't be read must not keep the others waiting.
                 do throws(ServiceError) { try await load([piece]) } catch { continue }
             }
-            if mayDoOwnWork { try await load(shard.missingSnapshotsForDueWork(at: clock.now())) }
+            if mayDoOwnWork { try await load(shard.largeSnapshots.missingForDueWork(at: clock.now())) }
             guard mayDoOwnWork else { return nil }
             let record = step("close seasons") { record in
                 hasMore = shard.doDueWork(into: &record) > 0 && shard.hasDueWork(at: record.time)

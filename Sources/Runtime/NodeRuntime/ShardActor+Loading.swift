@@ -70,7 +70,7 @@ extension ShardActor {
             if role == .owner, !state.isLent { shard.idempotencyKeys.install(fetched) }
         case .hold: break
         case .snapshot:
-            while role == .owner, !state.isLent, shard.continueCopy(of: piece) { await giveWay() }
+            while role == .owner, !state.isLent, shard.largeSnapshots.continueCopy(of: piece) { await giveWay() }
         case .season(let leaderboard, let window, let season):
             guard let sealed = shard.season(season, of: window, leaderboard: leaderboard) else { return }
             try await onThread { () throws(LoadError) in try loader.read(sealed) }
@@ -86,8 +86,8 @@ extension ShardActor {
     /// Adds the snapshots that a write must wait for, unless it waits for other pieces first.
     @inline(__always)
     func addSnapshots(to missing: inout [MissingPiece], where isWritten: (LeaderboardKey) -> Bool) {
-        guard shard.hasLargeSnapshots, missing.isEmpty, role == .owner else { return }
-        missing = shard.missingSnapshots(at: environment.clock.now(), where: isWritten)
+        guard !shard.largeSnapshots.isEmpty, missing.isEmpty, role == .owner else { return }
+        missing = shard.largeSnapshots.missing(at: environment.clock.now(), where: isWritten)
     }
 
     /// How many entries of a season are checked before other commands get their turn: about a millisecond.

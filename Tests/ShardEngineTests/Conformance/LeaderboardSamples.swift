@@ -30,6 +30,32 @@ struct RunSample: StateSample {
     }
 }
 
+/// A copy is only a cache, so its window shows the same entries with and without it.
+struct SnapshotCopySample: StateSample {
+    var contract: Contract {
+        Contract(
+            scope: .leaderboard, endedBy: [], isRestored: true, erasure: .removes, selfErasure: .removes,
+            purge: .removes, export: .omits(because: "It copies entries"),
+            payer: .nobody(because: "A window has at most one, in memory"))
+    }
+
+    func fill(_ project: TestProject) throws {
+        let window = WindowDefinition(name: "past", schedule: .every(.daily), keepingSnapshots: 2)
+        try project.replaceBoard { $0.windows.append(window) }
+        for user in TestProject.players { try project.submit(project.batch(user, 5)) }
+        let leaderboard = try project.shard(of: project.board).resident(project.board, at: project.now)
+        let slot = try #require(leaderboard.seasons.first { $0.window == window.name })
+        leaderboard.startCopy(for: slot).advance(from: leaderboard.allTime)
+    }
+
+    func observe(_ user: [UInt8], in project: TestProject) throws -> String? {
+        guard try project.shard(of: project.board).resident(project.board, at: project.now).form.hasSnapshots else {
+            return nil
+        }
+        return try project.entry(of: user, in: project.board, BoardSelector(window: "past")).map { "\($0.score[0])" }
+    }
+}
+
 struct AttachmentSample: StateSample {
     var contract: Contract {
         Contract(

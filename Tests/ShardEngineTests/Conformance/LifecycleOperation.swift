@@ -141,13 +141,13 @@ extension TestProject {
             .commit { try $0.partialRestore.perform(step, of: key, unpacked: parcel, seed: 1, into: &$1) }
     }
 
-    /// Adopts another tie rule, which changes no rank. Leaderboards with run dimensions can't be re-ranked.
+    /// Adopts another tie rule, which changes no rank. Run dimensions and snapshots can't be re-ranked.
     private func rerank() throws {
         func step(_ body: (Shard, inout RecordBuilder) throws -> Void) throws {
             try cluster[board].loading { $0.drafts.missingForDraft(of: board) }.commit(body)
         }
         var rules = try shard(of: board).describe(board, now: now).definition
-        guard rules.runDimensions.isEmpty else { return }
+        guard rules.runDimensions.isEmpty, rules.windows.allSatisfy({ $0.snapshotsKept == nil }) else { return }
         let id = "replay-\(rules.version)"
         rules.tie = rules.tie == .first ? .last : .first
         try step { try $0.drafts.startDraft(id, of: board, DraftPlan(rules: rules), into: &$1) }

@@ -51,6 +51,10 @@ extension IdempotencyKeys: SampledComponent {
     static var samples: [any StateSample] { [false, true].map(IdempotencyKeySample.init) }
 }
 
+extension LargeSnapshots: SampledComponent {
+    static var samples: [any StateSample] { [SnapshotCopySample()] }
+}
+
 extension PlayerAccounts: SampledComponent {
     static var samples: [any StateSample] {
         [AccountSample(), DeviceSample(), DeviceKeySample(), MarkSample(kind: .block), MarkSample(kind: .source)]

@@ -30,7 +30,7 @@ struct SnapshotCopyTests {
         harness.now = harness.now.advanced(by: .seconds(86_400))
     }
 
-    private var missing: [MissingPiece] { harness.shard.missingSnapshots(at: harness.now) { $0 == Examples.key } }
+    private var missing: [MissingPiece] { harness.shard.largeSnapshots.missing(at: harness.now) { $0 == Examples.key } }
 
     private func leaderboard() throws -> Leaderboard { try harness.shard.resident(Examples.key, at: harness.now) }
 
@@ -66,14 +66,14 @@ struct SnapshotCopyTests {
     func adoption() throws {
         let (pieces, hash) = (missing, try harness.stateHash())
         try #require(pieces.count == 2)
-        #expect(harness.shard.missingSnapshots(at: harness.now, where: { _ in false }).isEmpty)
+        #expect(harness.shard.largeSnapshots.missing(at: harness.now, where: { _ in false }).isEmpty)
         _ = harness.shard.missingForDueWork(at: harness.now)
-        #expect(harness.shard.missingSnapshotsForDueWork(at: harness.now) == pieces)
-        for piece in pieces { #expect(harness.shard.continueCopy(of: piece)) }
+        #expect(harness.shard.largeSnapshots.missingForDueWork(at: harness.now) == pieces)
+        for piece in pieces { #expect(harness.shard.largeSnapshots.continueCopy(of: piece)) }
         let copies = try leaderboard().allTime.copies
         for copy in copies.values { #expect(copy.board.count <= BoardCopy.stepWork) }
         var stepCount = 2
-        while stepCount < 100, harness.shard.continueCopy(of: pieces[0]) { stepCount += 1 }
+        while stepCount < 100, harness.shard.largeSnapshots.continueCopy(of: pieces[0]) { stepCount += 1 }
         #expect(stepCount > 3 * count / BoardCopy.stepWork)
         #expect(missing == [pieces[1]])
         #expect(try harness.stateHash() == hash)
@@ -104,6 +104,32 @@ struct SnapshotCopyTests {
         let source = try leaderboard().allTime
         source.move(source.ranking.forest.entry(at: 0, in: 0)!.slot, toIndex: 1)
         #expect(missing.count == 2)
+    }
+
+    @Test("A copy counts as memory of the shard")
+    func memory() throws {
+        harness.shard.restAll()
+        let before = harness.shard.memoryBytes
+        try harness.load(missing)
+        #expect(harness.shard.memoryBytes > before + 2 * count * 12)
+    }
+
+    @Test("A snapshot has the same entries before and after it is sealed")
+    func unsealed() throws {
+        let (shard, key, now) = (harness.shard, Examples.key, harness.now)
+        let slot = try leaderboard().seasons[0]
+        let selector = BoardSelector(window: slot.window, season: slot.season.id)
+        func read() throws -> [Entry] {
+            let request = ExportRequest(name: "e", isReversed: false, offset: 0, limit: 2)
+            let page = try shard.page(key, selector, .from(offset: 0, limit: 2), metadata: true, now: now)
+            let export = try #require(try shard.exports.page(key, selector, of: request, now: now))
+            let own = try shard.entries(key, selector, users: [Array("m2".utf8)], metadata: true, now: now)
+            return page.entries + export.page.entries + own.entries.compactMap { $0 }
+        }
+        let before = try read()
+        #expect(before.count == 5)
+        try harness.closeDueSeasons()
+        #expect(try read() == before)
     }
 
     @Test("A restart loses the copies, and they are made again")

@@ -66,6 +66,7 @@ extension Shard {
             guard let slot = view.slot(of: user), let board = view.board, !view.isHidden(slot) else { return nil }
             var entry = BoardView.entry(
                 slot, rank: view.ranking(in: board).rank(of: slot, in: board), metadata, in: board)
+            if view.isDueSnapshot { entry.reduceToSnapshot() }
             entry.display = leaderboard.form.definition.display(of: entry.score)
             return entry
         }
@@ -113,7 +114,7 @@ extension Shard {
             let due = owner.dueSlots(at: now, inWindows: { $0 == window }).first,
             let wanted = try whole.season(of: selector, now: now), due.season.start <= wanted.start
         {
-            return BoardView(board: owner.allTime, season: due.season, sharesRanks: sharesRanks)
+            return BoardView(board: owner.allTime, season: due.season, sharesRanks: sharesRanks, isDueSnapshot: true)
         }
         // A part without the window has no entries in it.
         guard let owner, let index = try? owner.index(of: selector, now: now) else {
@@ -129,6 +130,8 @@ struct BoardView {
     let board: Board?
     let season: Season?
     let sharesRanks: Bool
+    /// The all-time board stands in for a snapshot, which has no metadata or attachments.
+    var isDueSnapshot = false
     var dimension: Int?
     /// The number of the dimension's value. A value that no member has leads to an empty tree.
     var tree: UInt32 = 0
@@ -196,10 +199,13 @@ struct BoardView {
             rows.add(range, in: tree, to: &entries)
         }
         if entries.count > rows.count { entries.removeSubrange(rows.count...) }
+        if isDueSnapshot { for index in entries.indices { entries[index].reduceToSnapshot() } }
     }
 }
 
 extension Entry {
+    mutating func reduceToSnapshot() { (metadata, attachmentByteCount) = (nil, nil) }
+
     fileprivate static var blank: Entry {
         Entry(rank: Rank(0), user: [], score: Score(), updatedAt: nil, metadata: nil)
     }

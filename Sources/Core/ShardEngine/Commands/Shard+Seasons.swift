@@ -141,7 +141,7 @@ extension Shard {
     func apply(_ operation: OpenSeasonOperation) {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         leaderboard.openSeason(operation)
-        watchSnapshots(of: leaderboard)
+        largeSnapshots.watch(leaderboard)
         if operation.isBackfill {
             let key = SeasonNote(window: operation.window, season: operation.season).backfill
             leaderboard.changeNotes { $0[key] = [] }
@@ -153,7 +153,7 @@ extension Shard {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         guard let index = leaderboard.index(ofSeason: operation.season, window: operation.window) else { return }
         leaderboard.closeSeason(at: index)
-        if hasLargeSnapshots { largeSnapshots.attempts[leaderboard.number]?[operation.window] = nil }
+        largeSnapshots.noteClosing(in: operation.window, of: leaderboard)
         if operation.identity != nil {
             leaderboard.setClosing(leaderboard.closing(of: leaderboard.seasons[index]), at: index)
         }

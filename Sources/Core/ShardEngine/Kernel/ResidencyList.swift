@@ -14,7 +14,6 @@ final class ResidencyList {
     /// Before that, nothing is due in unlisted leaderboards; nil if unknown.
     var dueBound: Timestamp?
     var dueQueue = DueQueue()
-    var largeSnapshots = LargeSnapshots()
     /// Counts calls of `Shard.beginStep`.
     var stepNumber: UInt64 = 0
 

@@ -15,6 +15,7 @@ extension Shard {
     package var fences: ErasureFences { ErasureFences(shard: self) }
     package var groups: Groups { Groups(shard: self) }
     package var idempotencyKeys: IdempotencyKeys { IdempotencyKeys(shard: self) }
+    package var largeSnapshots: LargeSnapshots { LargeSnapshots(shard: self) }
     package var profiles: Profiles { Profiles(shard: self) }
     package var results: Results { Results(shard: self) }
     package var reviews: Reviews { Reviews(shard: self) }
@@ -38,7 +39,7 @@ extension Shard {
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
         Tournaments.self, Groups.self, Strikes.self, Results.self, Reviews.self, Attachments.self, Drafts.self,
         AtomicSubmissions.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self, ErasureLog.self,
-        Trash.self, DimensionValues.self, ErasureFences.self,
+        Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
     ]
 
     var components: [any ShardComponent] { Self.componentTypes.map { $0.init(shard: self) } }
@@ -72,6 +73,7 @@ struct ComponentStates: ~Copyable {
     var strikes: [ScoreWatch] = []
     var exports: [FrozenRanking] = []
     var fences = ErasureFences.State()
+    var largeSnapshots = LargeSnapshots.State()
     var reviews = Reviews.State()
     var adoptions = Adoptions.State()
     var atomicSubmissions = AtomicSubmissions.State()

@@ -77,7 +77,8 @@ extension Leaderboard {
             384 + keptPages.byteCount + folded.capacity + (stored?.memoryBytes ?? 0)
             + seasonSlots.memoryBytes
         guard let awake else { return own }
-        return seasonSlots.reduce(own + 768 + awake.members.memoryBytes + awake.allTime.memoryBytes) {
+        let copyBytes: Int = awake.allTime.copies.values.reduce(0) { $0 + $1.board.memoryBytes }
+        return seasonSlots.reduce(own + 768 + copyBytes + awake.members.memoryBytes + awake.allTime.memoryBytes) {
             $0 + ($1.board?.memoryBytes ?? 0)
         }
     }

@@ -187,7 +187,7 @@ package final class Shard {
         leaderboard.settle()
         if leaderboard.isPlainSet { return }
         dimensionValues.noteChange(of: leaderboard)
-        if leaderboard.changeCount % 256 == 0 { watchSnapshots(of: leaderboard) }
+        if leaderboard.changeCount % 256 == 0 { largeSnapshots.watch(leaderboard) }
     }
 
     /// The record that must be durable before the current contents of `key` can be shown.

@@ -14,7 +14,7 @@ extension Attachments {
         else {
             throw .unknownUser
         }
-        return board.members.attachment(board.attachmentLink(at: slot))
+        return board.members.attachment(view.isDueSnapshot ? nil : board.attachmentLink(at: slot))
     }
 
     /// The attachment of a row of `data(of:in:at:)`. Precondition: the source's leaderboard is loaded, if it exists.

@@ -66,6 +66,7 @@ package struct Exports {
         // The next cursor is the offset plus the number of rows, and must also pass those of erased players.
         result.page.offset = export.nextOffset - rows.count
         (result.page.total, result.page.entries) = (export.total, rows.map(\.entry))
+        if view.isDueSnapshot { for index in rows.indices { result.page.entries[index].reduceToSnapshot() } }
         leaderboard.addDisplay(to: &result.page.entries)
         result.addDimensions(of: rows, selector, in: leaderboard)
         return result

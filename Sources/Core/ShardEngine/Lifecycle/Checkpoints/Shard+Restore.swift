@@ -69,7 +69,7 @@ extension Shard {
         bookkeeping.storedCount -= 1
         dimensionValues.noteChange(of: loaded.leaderboard, isLoaded: true)
         if loaded.leaderboard.hasNotes { mayHaveNotes = true }
-        watchSnapshots(of: loaded.leaderboard)
+        largeSnapshots.watch(loaded.leaderboard)
     }
 
     /// Whether a piece is still only on disk. It may have been loaded or deleted in the meantime.
@@ -77,7 +77,7 @@ extension Shard {
         switch piece {
         case .leaderboard(let stored): return leaderboards[stored.number]?.stored == stored
         case .season(let number, let window, let id): return season(id, of: window, leaderboard: number) != nil
-        case .snapshot: return uncopiedSnapshot(piece) != nil
+        case .snapshot: return largeSnapshots.isUncopied(piece)
         case .requests(let lookup): return idempotencyKeys.isCurrent(lookup)
         case .hold(let number, let user):
             guard case .resident(let leaderboard)? = leaderboards[number] else { return false }

@@ -289,7 +289,7 @@ extension Shard {
         register(leaderboard)
         if leaderboard.reviewSummary != nil { reviews.listAsReviewed(leaderboard.key) }
         if leaderboard.hasNotes { mayHaveNotes = true }
-        watchSnapshots(of: leaderboard)
+        largeSnapshots.watch(leaderboard)
         changed(leaderboard)
     }
 

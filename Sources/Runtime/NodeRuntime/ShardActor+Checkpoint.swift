@@ -59,8 +59,11 @@ extension ShardActor {
     /// How much log makes a checkpoint due. After one that wrote a great deal, because changes are spread over a large
     /// shard, the log must grow as much: at most half of all writes are for checkpoints.
     private var checkpointDistance: Int {
-        let isLarge = checkpoint.writtenBytes >= environment.configuration.largeCheckpointBytes
-        return max(environment.configuration.checkpointBytes, isLarge ? checkpoint.writtenBytes : 0)
+        max(environment.configuration.checkpointBytes, wasLastCheckpointLarge ? checkpoint.writtenBytes : 0)
+    }
+
+    private var wasLastCheckpointLarge: Bool {
+        checkpoint.writtenBytes >= environment.configuration.largeCheckpointBytes
     }
 
     /// Stores the shard as it is now, a few chunks at a time with commands in between. False if that failed.
@@ -75,10 +78,11 @@ extension ShardActor {
             SlowLog.measure("end checkpoint") { shard.restAll() }
             endCheckpoint()
         }
+        let slowStart = wasLastCheckpointLarge ? Self.slowStart : .zero
         guard let position = await startCheckpoint() else { return false }
         shard.setCheckpointPosition(position)
         do throws(CheckpointStoreError) {
-            try await storeChunks()
+            try await storeChunks(slowlyUntil: .now() + slowStart)
             try await storeManifests()
         } catch {
             shard.abandonCheckpoint()
@@ -145,12 +149,12 @@ extension ShardActor {
         if state.failure != nil { throw .failed("the shard failed") }
     }
 
-    private func storeChunks() async throws(CheckpointStoreError) {
-        let restFactor = environment.configuration.checkpointRest
+    private func storeChunks(slowlyUntil slowEnd: NIODeadline) async throws(CheckpointStoreError) {
         // Chunks that commands have set aside come all at once, and can fill many batches.
         var pieces: [(piece: StoredPiece, bytes: [UInt8])] = []
         while true {
             let begin = NIODeadline.now()
+            let restFactor = environment.configuration.checkpointRest * (begin < slowEnd ? 4 : 1)
             let stepsBefore = stepCount
             var waited = TimeAmount.zero
             // How much longer commands may run for the work on this batch.
@@ -188,6 +192,8 @@ extension ShardActor {
         }
     }
 
+    /// When a large checkpoint begins, scattered commands each copy a twig. Until most are copied, it rests longer.
+    private static let slowStart = TimeAmount.seconds(2)
     /// Upper limit, so that a node doesn't wait longer when it stops.
     private static let restMax = TimeAmount.milliseconds(500)
     /// So that catching up after one long step of others isn't a long step itself.

@@ -17,8 +17,8 @@ final class FormerRows {
     /// A row with its place in a chunk.
     typealias Placed = (place: Int, row: Row)
 
-    /// Commands encode one chunk for this many rows, which bounds the rows to a few percent of the board.
-    private static let rowsPerChunk = 32
+    /// Commands encode one chunk for this many rows, which bounds the rows to an eighth of the board.
+    private static let rowsPerChunk = 128
 
     /// A bit for each slot that was kept or encoded.
     private var seen = PagedColumn<UInt64>(absent: 0)

@@ -43,6 +43,16 @@ struct PoolerTests {
         await database.close()
     }
 
+    @Test func `A lookup uses its index even while the table is small`() throws {
+        let connection = try PostgresConnection(try server.configuration(database: "postgres"))
+        try connection.define("CREATE TEMPORARY TABLE few (id BIGINT PRIMARY KEY)")
+        try connection.define("INSERT INTO few VALUES (1)")
+        try connection.define("ANALYZE few")
+        var plan = try connection.run("EXPLAIN SELECT id FROM few WHERE id = 1")[0]
+        let step = try plan.text()
+        #expect(!step.hasPrefix("Seq Scan"))
+    }
+
     @Test func `A store works through a pooler in session mode`() async throws {
         let pooler = try Pooler(server, .session)
         let name = try server.makeDatabase().parameters["dbname"]!

@@ -237,6 +237,9 @@ extension PostgresConfiguration {
             ("default_transaction_isolation", "read committed"),
             ("statement_timeout", "\(statementTimeout.milliseconds)"),
             ("idle_in_transaction_session_timeout", "60000"),
+            // A prepared statement keeps the plan for a small table until the next ANALYZE, however fast that grows.
+            // Unavoidable scans now look so costly that Postgres would compile them.
+            ("enable_seqscan", "off"), ("jit", "off"),
         ]
     }
 

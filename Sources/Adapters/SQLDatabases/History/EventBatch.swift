@@ -14,24 +14,14 @@ struct EventBatch: Sendable {
 
     private static let columns = ["project", "number", "id", "type", "at", "leaderboard", "member", "details", "turn"]
 
+    /// - Parameter packs: false stores scores as rows too, which tests compare blocks with
     init(_ parts: [FeedPart], packs: Bool, compresses: Bool) {
-        self.init(packs: packs, compresses: compresses) { add in
-            for part in parts { part.forEachStored(add) }
+        var (streams, number, rows) = (Streams(), EventPlace.start.number, [[SQLValue]]())
+        for part in parts where packs {
+            streams.countScores(in: part.events, isReserve: false, compresses: compresses)
+            streams.countScores(in: part.reserve, isReserve: true, compresses: compresses)
         }
-    }
-
-    /// - Parameters:
-    ///   - packs: false stores scores as rows too, which tests compare blocks with
-    ///   - events: called twice, because the number of a project's scores decides the size of its blocks
-    init(packs: Bool, compresses: Bool, events: (_ add: (FeedEvent, _ isReserve: Bool) -> Void) -> Void) {
-        var (streams, number) = (Streams(), EventPlace.start.number)
-        events { event, isReserve in
-            guard packs, event.type.isScore, case .score = event.content else { return }
-            let stream = streams.stream(of: event.key.project, isReserve: isReserve)
-            if stream.packer == nil { stream.packer = ScorePacker(for: event, compresses: compresses) }
-            stream.packer?.total += 1
-        }
-        events { event, isReserve in
+        func add(_ event: FeedEvent, isReserve: Bool) {
             number += 1
             let stream = streams.stream(of: event.key.project, isReserve: isReserve)
             if !isReserve { stream.lastNumber = number }
@@ -45,6 +35,8 @@ struct EventBatch: Sendable {
                 .text(document.storedDetails),
             ])
         }
+        for part in parts { part.forEachStored(add) }
+        self.rows = rows
         for (name, stream) in streams.all.sorted(by: { $0.key < $1.key }) {
             projects.insert(stream.project)
             lastNumbers[name] = stream.lastNumber
@@ -115,6 +107,16 @@ private struct Streams {
     private(set) var all: [String: Stream] = [:]
     private var last: Stream?
     private var lastReserve: Stream?
+
+    /// The number of a project's scores decides the size of its blocks. Indices avoid a copy of each event.
+    mutating func countScores(in events: [FeedEvent], isReserve: Bool, compresses: Bool) {
+        for index in events.indices where events[index].id.type.isScore {
+            guard case .score = events[index].content else { continue }
+            let stream = stream(of: events[index].key.project, isReserve: isReserve)
+            if stream.packer == nil { stream.packer = ScorePacker(for: events[index], compresses: compresses) }
+            stream.packer?.total += 1
+        }
+    }
 
     mutating func stream(of project: String, isReserve: Bool) -> Stream {
         if let stream = isReserve ? lastReserve : last, stream.project == project { return stream }

@@ -77,9 +77,9 @@ extension SQLHistory: GapFilling {
             if found.isEmpty { return false }
             try connection.count(plays, at: now, keepingHoursSince: volumes.oldest)
             try connection.erase(Set(erased), in: turn)
-            let batch = EventBatch(packs: true, compresses: !connection.isPostgres) { add in
-                for event in events { add(event, false) }
-            }
+            var part = FeedPart(shard: gap.shard, after: nil, place: .start)
+            part.events = events
+            let batch = EventBatch([part], packs: true, compresses: !connection.isPostgres)
             _ = try batch.insert(in: turn, volumes, connection)
             return true
         }

@@ -17,10 +17,11 @@ import Tenancy
 struct HistoryRollForward {
     private static let eventCountMax = 10_000
     private static let playCountMax = 50_000
-    /// Encoded transactions may wait, because the database counts visits in bursts.
-    private static let waitingCountMax = 64
+    /// Encoded transactions may wait, because the database counts visits in bursts. A burst takes as long as
+    /// encoding 3 to 4 million scores, and a shorter queue would leave a core idle.
+    private static let waitingCountMax = 512
     /// A larger transaction waits alone.
-    private static let waitingByteCountMax = 64 << 20
+    private static let waitingByteCountMax = 128 << 20
 
     /// The progress in one shard.
     private struct Reading {

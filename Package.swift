@@ -283,7 +283,7 @@ let tests: [Target] = [
     target("Tests/PagePartsTests", "Leaderboards", "PageParts"),
     target("Tests/PublicPagesTests", "PublicPages", "TestSupport"),
     target("Tests/RandomnessTests", "Randomness"),
-    target("Tests/RankTreesTests", "RankTrees", "TestSupport"),
+    target("Tests/RankTreesTests", "CIntrinsics", "RankTrees", "TestSupport"),
     target(
         "Tests/RedisFrontendTests", "AccessSupport", "AsyncIO", "ControlPlane", "Leaderboards", "Logging", "NIOCore",
         "NIOEmbedded", "NodeCalls", "NodeRuntime", "Randomness", "RedisFrontend", "RedisProtocol", "ShardEngine",

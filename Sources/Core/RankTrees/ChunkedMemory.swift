@@ -36,7 +36,8 @@ struct ChunkedMemory: ~Copyable {
 
     deinit {
         guard let chunks = unsafe chunks else { return }
-        for index in 0..<chunkCount { unsafe chunks[index].deallocate() }
+        let chunkBytes = min(capacity, 1 << shift) * stride
+        for index in 0..<chunkCount { unsafe HugePages.retire(chunks[index], byteCount: chunkBytes) }
         unsafe chunks.deallocate()
     }
 

@@ -9,7 +9,9 @@ final class LinePool {
     /// Ranges of addresses.
     private var holes: [Range<UInt>] = []
 
-    deinit { for index in unsafe pages.indices { unsafe pages[index].deallocate() } }
+    deinit {
+        for index in unsafe pages.indices { unsafe HugePages.retire(pages[index], byteCount: HugePages.byteCount) }
+    }
 
     /// Precondition: `byteCount` is a multiple of 64, and at most a huge page.
     func allocate(byteCount: Int) -> UnsafeMutableRawPointer {

@@ -14,7 +14,7 @@ package struct RestoredHashes: ~Copyable {
             to: UInt64.self, capacity: slotCapacity)
     }
 
-    deinit { unsafe hashes.deallocate() }
+    deinit { unsafe HugePages.retire(hashes, byteCount: slotCapacity * 8) }
 
     /// Reads the name hashes of slots. False if one of them has no name.
     package func read(_ slots: UnsafeBufferPointer<UInt32>, into target: UnsafeMutableBufferPointer<UInt64>) -> Bool {

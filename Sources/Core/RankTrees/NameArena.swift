@@ -44,7 +44,9 @@ struct NameArena: ~Copyable {
     }
 
     deinit {
-        for index in 0..<chunkCount where !freeChunks.contains(index) { unsafe chunks[index].base.deallocate() }
+        for index in 0..<chunkCount where !freeChunks.contains(index) {
+            unsafe HugePages.retire(chunks[index].base, byteCount: chunks[index].capacity)
+        }
         unsafe chunks.deallocate()
     }
 

@@ -33,7 +33,7 @@ struct Housekeeping: Sendable {
                 }
             }
             group.addTask {
-                var freed = FreedMemory()
+                var freed = FreedMemory(budget: environment.configuration.memoryBytesMax)
                 try await every(.seconds(1)) {
                     let shards = shards
                     let checks = await shards.inspect { $0.check() }

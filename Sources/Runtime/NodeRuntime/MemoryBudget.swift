@@ -72,11 +72,17 @@ extension ShardActor {
 /// Returns freed memory to the system. Otherwise the allocator keeps it, and the process never shows that it holds the
 /// budget.
 struct FreedMemory {
+    /// How much of the retired tables a call frees, unless the process exceeds the budget.
+    private static let stepBytes = 16 << 20
+
+    private let budget: Int
     /// The least that the process has had beyond its leaderboards, since it last returned memory.
     private var otherBytes = Int.max
     private var previousBytes = 0
     /// For how many calls the size of the leaderboards has been steady.
     private var calmCount = 0
+
+    init(budget: Int) { self.budget = budget }
 
     /// A busy node would soon need the memory again.
     private var byteCountMin: Int { calmCount >= 3 ? 8 << 20 : 64 << 20 }
@@ -87,10 +93,15 @@ struct FreedMemory {
     mutating func giveBack(beyond leaderboards: Int, on threads: NIOThreadPool) async {
         calmCount = abs(leaderboards - previousBytes) < 64 << 10 ? calmCount + 1 : 0
         previousBytes = leaderboards
-        let resident = ProcessMemory.residentBytes
+        var retired = Allocator.releaseRetired(byteCount: 0)
+        if retired > 0 {
+            let count = max(Self.stepBytes, ProcessMemory.residentBytes - budget)
+            retired = (try? await threads.runIfActive { Allocator.releaseRetired(byteCount: count) }) ?? retired
+        }
+        let resident = ProcessMemory.residentBytes - retired
         otherBytes = min(otherBytes, resident - leaderboards)
         guard resident - leaderboards - otherBytes >= max(byteCountMin, resident / 16) else { return }
         try? await threads.runIfActive { Allocator.returnFreed() }
-        (otherBytes, calmCount) = (ProcessMemory.residentBytes - leaderboards, 0)
+        (otherBytes, calmCount) = (ProcessMemory.residentBytes - retired - leaderboards, 0)
     }
 }

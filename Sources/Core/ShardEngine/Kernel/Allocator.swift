@@ -1,10 +1,14 @@
 internal import CIntrinsics
+internal import RankTrees
 internal import Synchronization
 
 /// The memory allocator. It keeps freed memory for reuse, even after a million leaderboards have left.
 package enum Allocator {
     /// Returns freed memory to the system. Blocks.
     package static func returnFreed() { intrinsic_return_freed() }
+
+    /// Frees some of the large tables that are no longer used. Returns how many bytes are left.
+    package static func releaseRetired(byteCount: Int) -> Int { HugePages.releaseRetired(byteCount: byteCount) }
 
     /// A structure that is no longer used. Sendable because its holder can only release it, once.
     package final class Garbage: @unchecked Sendable {
@@ -22,9 +26,11 @@ package enum Allocator {
 
     private static let collector = Mutex<Collector?>(nil)
 
-    /// From now on `collect` gets large leaderboards and seasons, to release them on another thread.
+    /// From now on `collect` gets large leaderboards and seasons, to release them on another thread. Their largest
+    /// tables then wait for `releaseRetired`.
     package static func freeLargeStructures(with collect: @escaping @Sendable (Garbage) -> Void) {
         collector.withLock { $0 = Collector(collect: collect) }
+        HugePages.keepRetired()
     }
 
     /// For tests, which share the collector with every node in their process.

@@ -68,4 +68,20 @@ int intrinsic_add_long_doubles(const char *first, const char *second, char *sum,
 /// Gives what was freed back to the system. Takes milliseconds and more; allocations on other threads may wait meanwhile.
 void intrinsic_return_freed(void);
 
+/// Unused blocks that wait to be freed. Any thread may call its functions.
+typedef struct {
+    void *first;
+    size_t byte_count;
+    int is_enabled;
+} intrinsic_retired;
+
+/// The list of this process.
+intrinsic_retired *intrinsic_retired_shared(void);
+/// Until this call, blocks are freed at once.
+void intrinsic_retired_enable(intrinsic_retired *list);
+/// Takes a block from `malloc` whose size and alignment are at least 2 MiB.
+void intrinsic_retired_add(intrinsic_retired *list, void *memory, size_t byte_count);
+/// Frees `byte_count` bytes, or up to 2 MiB more. Returns how many are left.
+size_t intrinsic_retired_release(intrinsic_retired *list, size_t byte_count);
+
 #endif

@@ -267,7 +267,7 @@ private struct RestoredEntries: ~Copyable {
             to: Entry.self, capacity: count)
     }
 
-    deinit { memory.deallocate() }
+    deinit { HugePages.retire(memory, byteCount: count * MemoryLayout<Entry>.stride) }
 
     subscript(slot: Int) -> Entry {
         @inline(__always) get {

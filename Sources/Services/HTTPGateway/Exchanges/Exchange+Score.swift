@@ -46,11 +46,6 @@ struct ScoreState {
         }
         enteredCount = outcomes.count
     }
-
-    @inline(__always)
-    func withLeaderboard(_ body: (UnsafeRawBufferPointer) -> Void) {
-        batch.bytes.withUnsafeBytes { body($0[batch.submissions[0].leaderboard]) }
-    }
 }
 
 /// The short path of `POST /v1/scores/update`.
@@ -79,11 +74,18 @@ extension Exchange {
         score.batch.network = caller.network(of: client)
         try check(for: caller)
         if score.isList { return try submitList(for: caller) }
-        score.withLeaderboard { setKey(id: $0, of: caller) }
+        withLeaderboard { setKey(id: $0, of: caller) }
         let hasMetadata = !score.batch.submissions[0].metadata.isEmpty
         if hasMetadata && gateway.mayAdoptNames(from: score.batch, project: key.project) || !enqueue() {
             awaitScore(after: nil)
         }
+    }
+
+    /// As a method of `ScoreState`, it would copy the whole state.
+    @inline(__always)
+    private func withLeaderboard(_ body: (UnsafeRawBufferPointer) -> Void) {
+        let id = score.batch.submissions[0].leaderboard
+        score.batch.bytes.withUnsafeBytes { body($0[id]) }
     }
 
     /// In the order of `GatewayResponder.update`.
@@ -105,7 +107,7 @@ extension Exchange {
     func scoreDidRun() {
         if score.isList { return listDidRun() }
         if let value = score.outcomes[0].sample(of: score.batch.submissions[0]) {
-            score.withLeaderboard { gateway.gatekeeper.scores.add(value, to: $0, of: caller.project) }
+            withLeaderboard { gateway.gatekeeper.scores.add(value, to: $0, of: caller.project) }
         }
         replyWithOutcome()
     }

@@ -31,6 +31,15 @@ struct SignalTests {
         #expect(Tracer(.init(ratio: 0, slowSeconds: 1)).sample(parent: nil) == nil)
     }
 
+    @Test("A copy of the sampling rules selects the same requests as the tracer")
+    func selection() {
+        let tracer = Tracer(.init(ratio: 0.25, slowSeconds: 1))
+        let seeds: Range<UInt64> = 0..<100
+        let selected = seeds.filter { tracer.sampling.selects(parent: nil, seed: $0) }
+        let sampled = seeds.filter { tracer.sample(parent: nil, seed: $0, at: 1) != nil }
+        #expect(!selected.isEmpty && selected == sampled)
+    }
+
     @Test("What waits for a collector, and what is remembered for webhooks, is bounded")
     func bounds() {
         let (queue, operations) = (SignalQueue<Int>(.logs), TracedOperations())

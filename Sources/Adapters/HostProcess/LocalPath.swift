@@ -6,6 +6,8 @@ package enum LocalPath {
 
     /// What is wrong with the text, as a sentence without its subject. Nil if it is a path.
     package static func problem(_ text: String) -> String? {
+        // The pattern is compiled on each use, and metrics read many files.
+        guard text.utf8.contains(UInt8(ascii: ":")) else { return nil }
         guard text.prefixMatch(of: #/\s*[A-Za-z][A-Za-z0-9+.:_-]*:\/\//#) != nil else { return nil }
         return "is a URL, but a path on this machine is required"
     }

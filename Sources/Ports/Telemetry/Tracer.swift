@@ -15,6 +15,13 @@ package final class Tracer: Sendable {
             self.ratio = ratio
             self.slowSeconds = slowSeconds
         }
+
+        /// Whether a request is traced, unless too many are.
+        package func selects(parent: TraceContext?, seed: UInt64) -> Bool {
+            if followsParent, let parent { return parent.isSampled }
+            var generator = SplitMix64(seed: seed)
+            return Double(generator.next() >> 11) < ratio * 0x1p53
+        }
     }
 
     /// Of sampled requests, and as many of slow or failed ones. Any client can ask to be traced.
@@ -43,9 +50,7 @@ package final class Tracer: Sendable {
     package func sample(
         parent: TraceContext?, seed: UInt64? = nil, at now: @autoclosure () -> UInt64 = Stopwatch.now
     ) -> TraceContext? {
-        var generator = SplitMix64(seed: seed ?? random())
-        let wish = sampling.followsParent ? parent?.isSampled : nil
-        guard wish ?? (Double(generator.next() >> 11) < sampling.ratio * 0x1p53),
+        guard sampling.selects(parent: parent, seed: seed ?? random()),
             count(isSampled: true, at: now()) <= Self.tracesPerSecondMax
         else { return nil }
         return context(in: parent)

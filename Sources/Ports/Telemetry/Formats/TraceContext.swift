@@ -21,8 +21,10 @@ package struct TraceContext: Hashable, Sendable, CustomStringConvertible {
         self.init(trace: numbers[1], span: UInt64(numbers[2]), isSampled: numbers[3] & 1 == 1)
     }
 
-    package var traceID: String { Self.digits(trace) }
-    package var description: String { "00-\(traceID)-\(Self.digits(span))-\(isSampled ? "01" : "00")" }
+    package var traceID: String { Self.digits(trace, count: 32) }
+    package var description: String {
+        "00-\(traceID)-\(Self.digits(UInt128(span), count: 16))-\(isSampled ? "01" : "00")"
+    }
 
     /// Only small letters are allowed.
     private static func number(_ digits: Substring.UTF8View) -> UInt128? {
@@ -37,9 +39,15 @@ package struct TraceContext: Hashable, Sendable, CustomStringConvertible {
         return number
     }
 
-    private static func digits(_ number: some FixedWidthInteger) -> String {
-        let text = String(number, radix: 16)
-        return String(repeating: "0", count: number.bitWidth / 4 - text.count) + text
+    /// `String(_:radix:)` isn't specialised for 128 bits, and is far slower.
+    private static func digits(_ number: UInt128, count: Int) -> String {
+        var (bytes, rest) = ([UInt8](repeating: 0, count: count), number)
+        for index in bytes.indices.reversed() {
+            let digit = UInt8(truncatingIfNeeded: rest) & 15
+            bytes[index] = digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") + digit - 10
+            rest >>= 4
+        }
+        return String(decoding: bytes, as: UTF8.self)
     }
 }
 

@@ -13,7 +13,8 @@ final class RequestWatch: @unchecked Sendable {
     private var parent: TraceContext?
     private var stopwatch: Stopwatch
     private var isActive = false
-    private let tracer = Tracer.shared
+    /// A copy, because the cores would compete for the tracer's reference count on each request.
+    private let sampling = Tracer.shared?.sampling
     private lazy var activeCount = Instrument.httpActive.series(method, attributes)
     private var lastDurations: (number: Int, series: Instrument.Series)?
     /// Its place in `methods`.
@@ -47,9 +48,10 @@ final class RequestWatch: @unchecked Sendable {
     func restart(_ stopwatch: Stopwatch, traceparent: @autoclosure () -> String?) {
         (self.stopwatch, isActive) = (stopwatch, true)
         activeCount.add(1)
-        guard let tracer else { return }
+        guard let sampling else { return }
         if let header = traceparent() { parent = TraceContext(traceparent: header) } else { parent = nil }
-        context = tracer.sample(parent: parent, seed: stopwatch.start)
+        let isSelected = sampling.selects(parent: parent, seed: stopwatch.start)
+        context = isSelected ? Tracer.shared?.sample(parent: parent, seed: stopwatch.start) : nil
     }
 
     func stop() { if exchange(&isActive, with: false) { activeCount.add(-1) } }
@@ -59,7 +61,7 @@ final class RequestWatch: @unchecked Sendable {
     /// Counts a request that wasn't sampled. Returns false and does nothing if it was so slow that it needs `end`.
     func endWithoutSpan(status: Int = 200) -> Bool {
         let seconds = stopwatch.seconds
-        if let tracer, seconds > tracer.sampling.slowSeconds { return false }
+        if let sampling, seconds > sampling.slowSeconds { return false }
         count(seconds, status: status)
         return true
     }
@@ -75,7 +77,7 @@ final class RequestWatch: @unchecked Sendable {
     func end(_ response: inout Response, _ logger: Logger?) {
         let (seconds, status) = (stopwatch.seconds, response.status.code)
         count(seconds, status: status)
-        guard let tracer else { return }
+        guard let tracer = Tracer.shared else { return }
         // These take their time, or say with 503 what they were asked.
         let isNotable =
             (status >= 500 && route?.template != "/readyz")

@@ -30,12 +30,12 @@ class ConfiguredTest(unittest.TestCase):
     def connect(self, listener: str = "http") -> http.client.HTTPConnection:
         return self.enterContext(contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.ports[listener], timeout=PATIENCE)))
 
-    def ask(self, method: str, path: str, body: object = None) -> Any:
+    def ask(self, method: str, path: str, body: object = None, headers: dict[str, str] | None = None) -> Any:
         is_admin = path.startswith("/admin/")
         key = (self.folder / "laurel-data/operator.key").read_text().strip() if is_admin else self.key
         with contextlib.closing(self.connect("admin" if is_admin else "http")) as client:
             client.request(method, path, json.dumps(body) if body is not None else None,
-                           {"Authorization": f"Bearer {key}", "Content-Type": "application/json"})
+                           {"Authorization": f"Bearer {key}", "Content-Type": "application/json", **(headers or {})})
             return json.load(client.getresponse())
 
     def metrics(self) -> str:

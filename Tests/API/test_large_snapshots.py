@@ -22,8 +22,12 @@ class LargeSnapshots(ConfiguredTest):
             self.add_leaders(1000)
 
         today = self.running_season()
+        export, header = "/v1/leaderboards/race/top?limit=2&window=days", {"Laurel-Export": "begun-before-midnight"}
         self.jump(to=DAY - 2)
+        cursor = self.ask("GET", f"{export}&season={today}", headers=header)["next"]
         self.check_reads_at_midnight(today)
+        page = self.ask("GET", f"{export}&season={today}&cursor={cursor}", headers=header)
+        self.assertEqual([entry["score"] for entry in page.get("entries", [])], [PLAYERS - 2, PLAYERS - 3], page)
 
         def is_replaced() -> bool:
             self.add_leaders(1)

@@ -50,10 +50,16 @@ package struct Exports {
         defer { cover?.lift() }
         let view = try shard.view(of: leaderboard, selector, now: now)
         expireExports(at: now)
-        guard let board = view.board, request.offset > 0 || view.total > 0 else {
+        guard var board = view.board, request.offset > 0 || view.total > 0 else {
             return request.offset == 0 ? result : nil
         }
-        var export = board.exports?.last { $0.request == request.identity && !$0.isDiscarded }
+        var export = board.export(request.identity)
+        if export == nil, request.offset > 0, let window = selector.window, leaderboard.showsAllTime(window) {
+            // It began before the snapshot was sealed, so it reads the all-time board.
+            let allTime = BoardSelector(dimension: selector.dimension, value: selector.value)
+            board = try shard.view(of: leaderboard, allTime, now: now).board ?? board
+            export = board.export(request.identity)
+        }
         if request.offset == 0 {
             export?.discard()
             export = FrozenRanking(view, project: key.project, request: request.identity)
@@ -66,7 +72,7 @@ package struct Exports {
         // The next cursor is the offset plus the number of rows, and must also pass those of erased players.
         result.page.offset = export.nextOffset - rows.count
         (result.page.total, result.page.entries) = (export.total, rows.map(\.entry))
-        if view.isDueSnapshot { for index in rows.indices { result.page.entries[index].reduceToSnapshot() } }
+        if export.isOfSnapshot { for index in rows.indices { result.page.entries[index].reduceToSnapshot() } }
         leaderboard.addDisplay(to: &result.page.entries)
         result.addDimensions(of: rows, selector, in: leaderboard)
         return result

@@ -14,6 +14,8 @@ final class FrozenRanking {
     let project: String
     let request: ExportRequest.Identity
     let total: Int
+    /// The board stands in for a snapshot that wasn't sealed yet.
+    let isOfSnapshot: Bool
     var expiresAt = Timestamp.distantFuture
     private(set) var isDiscarded = false
     private var order: [RankForest.Entry] = []
@@ -26,7 +28,7 @@ final class FrozenRanking {
     private var last: (offset: Int, rows: [Row]) = (0, [])
 
     init(_ view: BoardView, project: String, request: ExportRequest.Identity) {
-        (self.project, self.request, total) = (project, request, view.total)
+        (self.project, self.request, total, isOfSnapshot) = (project, request, view.total, view.isDueSnapshot)
         guard let board = view.board, total > 0 else { return }
         var order: [RankForest.Entry] = []
         order.reserveCapacity(total)
@@ -76,6 +78,10 @@ final class FrozenRanking {
 }
 
 extension Board {
+    func export(_ identity: ExportRequest.Identity) -> FrozenRanking? {
+        exports?.last { $0.request == identity && !$0.isDiscarded }
+    }
+
     /// Call this before changing or removing an entry. Checkpoints and exports in progress may need the old one.
     @inline(__always)
     func willChange(_ slot: UInt32) {

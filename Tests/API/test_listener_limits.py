@@ -100,6 +100,12 @@ class ListenerLimits(SecureTest):
             client.sendall(bytes(32 << 20))
             self.assertEqual(status(client), 413)
 
+    def test_a_declared_length_beyond_the_limit_is_refused_before_the_body(self) -> None:
+        self.start(NEVER_IDLE)
+        for listener, path in (("http", "/v1/leaderboards"), ("admin", "/admin/v1/tenants"), ("dashboard", "/sign-in")):
+            with self.subTest(listener):
+                self.assertEqual(status(self.post(listener, path, 99_000_000)), 413)
+
     def test_a_handshake_has_a_deadline(self) -> None:
         self.serve(NEVER_IDLE, "admin-tls=on", "dashboard-tls=on")
         for client in [self.send(listener) for listener in ("http", "admin", "dashboard")]:

@@ -54,10 +54,14 @@ struct Visit: Sendable {
                 true
             }
         guard isOwn else { throw AdminProblem(.forbidden, "The form was sent from another site.") }
+        let tooLarge = AdminProblem(.bodyTooLarge, "A form can have at most \(Self.formByteCountMax >> 10) KiB.")
+        guard isUpload || Int(request.headers[.contentLength] ?? "") ?? 0 <= Self.formByteCountMax else {
+            throw tooLarge
+        }
         do {
             form = isUpload ? query : Form(String(buffer: try await request.body.collect(upTo: Self.formByteCountMax)))
         } catch is NIOTooManyBytesError {
-            throw AdminProblem(.bodyTooLarge, "A form can have at most \(Self.formByteCountMax >> 10) KiB.")
+            throw tooLarge
         }
     }
 

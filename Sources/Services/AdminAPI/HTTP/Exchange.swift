@@ -46,11 +46,11 @@ struct Exchange: Sendable {
     }
 
     private static func body(of request: Request, byteCountMax: Int) async throws -> JSONValue? {
+        var tooLarge: AdminProblem { AdminProblem(.bodyTooLarge, "A body may have at most \(byteCountMax) bytes.") }
+        guard Int(request.headers[.contentLength] ?? "") ?? 0 <= byteCountMax else { throw tooLarge }
         var bytes: [UInt8] = []
         for try await part in request.body {
-            guard bytes.count + part.readableBytes <= byteCountMax else {
-                throw AdminProblem(.bodyTooLarge, "A body may have at most \(byteCountMax) bytes.")
-            }
+            guard bytes.count + part.readableBytes <= byteCountMax else { throw tooLarge }
             bytes += part.readableBytesView
         }
         guard !bytes.isEmpty else { return nil }

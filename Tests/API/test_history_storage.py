@@ -86,6 +86,13 @@ class HistoryStorage(unittest.TestCase):
             history.execute("UPDATE history_blocks_1 SET numbers = x'ff'")
         self.assertEqual(self.client.ask("GET /v1/events?since=9999-01-01T00:00:00Z").get("more"), False)
 
+    def test_season_endings_are_found_without_reading_other_events(self) -> None:
+        self.start(Standalone)
+        self.store("ann")
+        query = "SELECT details FROM history_events_1 WHERE project = ? AND type IN ('e', 'f') AND at <= ?"
+        with contextlib.closing(sqlite3.connect(self.server.data(0) / "history.sqlite", timeout=PATIENCE)) as history:
+            self.assertIn("history_endings_1", history.execute(f"EXPLAIN QUERY PLAN {query}", ("default", 0)).fetchone()[3])
+
     def test_a_cursor_from_before_a_restore_continues_with_the_new_history(self) -> None:
         self.start(Standalone)
         with contextlib.closing(sqlite3.connect(self.server.data(0) / "history.sqlite", timeout=PATIENCE)) as history, history:

@@ -196,6 +196,9 @@ enum HistorySchema {
     /// Whether a row is no score. Queries repeat it letter by letter, so that the databases use the index.
     static let isNews = "type NOT IN ('\(EventType.scoreChanged.rawValue)', '\(EventType.scoreKept.rawValue)')"
 
+    /// Whether a row may list the first places of a season. Queries repeat it too.
+    static let isEnding = "type IN ('e', 'f')"
+
     /// The statements that make a volume.
     static func volume(_ number: Int64) -> [String] {
         [
@@ -219,6 +222,8 @@ enum HistorySchema {
             """,
             // What isn't a score is rare, and is looked for by itself.
             "CREATE INDEX history_news_\(number) ON history_events_\(number) (project, turn, number) WHERE \(isNews)",
+            // Each erasure searches these. Volumes of 0.2.0 lack this index, and use the one above.
+            "CREATE INDEX history_endings_\(number) ON history_events_\(number) (project, at) WHERE \(isEnding)",
         ]
     }
 }

@@ -200,8 +200,8 @@ extension SQLConnection {
         let name = EventDocument.text(of: user.name)
         let rows = try run(
             "SELECT turn, number, details FROM history_events_\(volume)"
-                + " WHERE project = $1 AND type IN ('e', 'f') AND \(HistorySchema.isNews) AND details LIKE $2 ESCAPE '\\'"
-                + " AND at <= $3",
+                + " WHERE project = $1 AND \(HistorySchema.isEnding) AND \(HistorySchema.isNews)"
+                + " AND details LIKE $2 ESCAPE '\\' AND at <= $3",
             .text(user.project), .text(user.mentionPattern), user.timeLimit)
         for var row in rows {
             let place: [SQLValue] = [.integer(try row.integer()), .integer(try row.integer())]

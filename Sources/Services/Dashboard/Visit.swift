@@ -3,6 +3,7 @@ import Admission
 import Formats
 import HTTPTypes
 import HummingbirdCore
+import Leaderboards
 import NIOCore
 import PageParts
 import UseCases
@@ -55,9 +56,8 @@ struct Visit: Sendable {
             }
         guard isOwn else { throw AdminProblem(.forbidden, "The form was sent from another site.") }
         let tooLarge = AdminProblem(.bodyTooLarge, "A form can have at most \(Self.formByteCountMax >> 10) KiB.")
-        guard isUpload || Int(request.headers[.contentLength] ?? "") ?? 0 <= Self.formByteCountMax else {
-            throw tooLarge
-        }
+        let length = ClientNumber.opaque(request.headers[.contentLength], as: Int.self) ?? 0
+        guard isUpload || length <= Self.formByteCountMax else { throw tooLarge }
         do {
             form = isUpload ? query : Form(String(buffer: try await request.body.collect(upTo: Self.formByteCountMax)))
         } catch is NIOTooManyBytesError {

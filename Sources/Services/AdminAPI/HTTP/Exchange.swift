@@ -47,7 +47,8 @@ struct Exchange: Sendable {
 
     private static func body(of request: Request, byteCountMax: Int) async throws -> JSONValue? {
         var tooLarge: AdminProblem { AdminProblem(.bodyTooLarge, "A body may have at most \(byteCountMax) bytes.") }
-        guard Int(request.headers[.contentLength] ?? "") ?? 0 <= byteCountMax else { throw tooLarge }
+        let length = ClientNumber.opaque(request.headers[.contentLength], as: Int.self) ?? 0
+        guard length <= byteCountMax else { throw tooLarge }
         var bytes: [UInt8] = []
         for try await part in request.body {
             guard bytes.count + part.readableBytes <= byteCountMax else { throw tooLarge }

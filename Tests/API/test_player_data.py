@@ -23,17 +23,18 @@ CLOSED = "window=weekly&season=2090-W10"
 class DataTest(ConfiguredTest):
     maxDiff = None
 
-    def request(self, method: str, path: str, body: object = None) -> tuple[int, bytes]:
+    def request(self, method: str, path: str, body: object = None,
+                headers: dict[str, str] | None = None) -> tuple[int, bytes]:
         is_admin = path.startswith("/admin/")
         key = (self.folder / "laurel-data/operator.key").read_text().strip() if is_admin else self.key
         with contextlib.closing(self.connect("admin" if is_admin else "http")) as client:
             client.request(method, path, json.dumps(body) if body else None,
-                           {"Authorization": f"Bearer {key}", "Content-Type": "application/json"})
+                           {"Authorization": f"Bearer {key}", "Content-Type": "application/json", **(headers or {})})
             response = client.getresponse()
             return response.status, response.read()
 
-    def ask(self, method: str, path: str, body: object = None) -> Any:
-        status, content = self.request(method, path, body)
+    def ask(self, method: str, path: str, body: object = None, headers: dict[str, str] | None = None) -> Any:
+        status, content = self.request(method, path, body, headers=headers)
         self.assertLess(status, 300, content)
         return json.loads(content or "null")
 

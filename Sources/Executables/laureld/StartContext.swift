@@ -1,6 +1,7 @@
 import Logging
 import NodeSettings
 import NodeStorage
+import Telemetry
 
 /// What every part of a node needs when it is opened.
 final class StartContext: Sendable {
@@ -8,6 +9,7 @@ final class StartContext: Sendable {
     let directory: DataDirectory
     let console: Console
     let logger: Logger
+    let checks = HealthChecks()
 
     init(settings: Settings, directory: DataDirectory, console: Console, logger: Logger) {
         self.settings = settings

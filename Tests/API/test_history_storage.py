@@ -145,7 +145,7 @@ class HistoryStorage(unittest.TestCase):
 
         def warns(state: str) -> bool:
             submit("other")
-            return any("can't be dropped yet" in line and state in line for line in self.server.complaints())
+            return any("can't delete expired events" in line and state in line for line in self.server.complaints())
 
         def has_dropped() -> bool:
             submit("other")

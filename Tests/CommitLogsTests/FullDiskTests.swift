@@ -183,7 +183,7 @@ struct FullDiskTests {
                 await early.close()
             } catch {
                 guard case .noSpace = error else { throw error }
-                #expect("\(error)".contains("make room"))
+                #expect("\(error)".contains("free some space"))
             }
             image.empty()
             try image.sync()

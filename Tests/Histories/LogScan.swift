@@ -66,7 +66,7 @@ package struct LogScan: Sendable {
     private static func problem(of record: ScannedRecord, after last: ScannedRecord?) -> String? {
         guard let last else {
             // A log that was truncated begins anywhere; one that was not begins with a claim.
-            return record.number == 1 && !record.isClaim ? "the first record is no claim" : nil
+            return record.number == 1 && !record.isClaim ? "the first record isn't a claim" : nil
         }
         if record.position <= last.position { return "position \(last.position) stood before" }
         if record.number != last.number + 1 { return "I2: \(last.number) stood before" }

@@ -84,7 +84,7 @@ struct LogScanTests {
         #expect(problems { $0[4].epoch = 3 }.first?.contains("I1: it claims 3 after 1") == true)
         #expect(problems { $0[6].writer.node = 1 }.first?.contains("I1: ") == true)
         #expect(problems { $0[6].writer.incarnation = 8 }.first?.contains("I1: ") == true)
-        #expect(problems { $0[0].isClaim = false } == ["shard 1, record 1 at 10: the first record is no claim"])
+        #expect(problems { $0[0].isClaim = false } == ["shard 1, record 1 at 10: the first record isn't a claim"])
     }
 
     @Test("I2: a gap, a doubled record, a fork and a changed record are found")

@@ -76,7 +76,7 @@ package struct GossipResolver: Sendable {
         guard let name = settings.cluster.announcedGossip, let current = await gossip.endpoint else { return }
         let found = await resolve((name.host, Int(current.port)))
         guard let own = found.first, !found.contains(current) else { return }
-        logger.notice("'\(name.host)' is \(own.host) now, and other nodes are told")
+        logger.notice("'\(name.host)' now resolves to \(own.host); notifying the other nodes")
         await gossip.move(to: own, services: services(at: own))
     }
 }

@@ -66,9 +66,9 @@ package final class StoredOrders: ClusterOrders, Service {
             try await read()
             state.withLock { $0.isReachable = true }
         } catch {
-            logger.debug("the orders of operators can't be read, and will be read later: \(error)")
+            logger.debug("can't read drains, pins and quarantines; will retry: \(error)")
             guard state.withLock({ exchange(&$0.isReachable, with: false) }) else { return }
-            logger.warning("the control database can't be reached: the last orders of operators hold")
+            logger.warning("the control database is unreachable; using the last known drains, pins and quarantines")
         }
     }
 

@@ -42,7 +42,7 @@ extension DataDirectory {
             if toleratesOutage, !isKnown { try? Self.write(digest, to: marker, mode: 0o600) }
             return history
         } catch let error as FeedError {
-            throw StartError("the history can't be opened: \(error.reason). The setting history names another, or off")
+            throw StartError("the history can't be opened: \(error.reason). Set history to another database, or to off")
         } catch let error as PostgresURLError {
             throw StartError("history: \(error)")
         }

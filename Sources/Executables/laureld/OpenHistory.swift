@@ -32,7 +32,7 @@ struct OpenHistory {
         let store = try await context.directory.openHistory(settings, toleratesOutage: true)
         closer.add { await store.close() }
         store.onExpiryFailure { [logger = context.logger] in
-            logger.warning("expired events can't be dropped yet: \($0)")
+            logger.warning("can't delete expired events; will retry: \($0)")
         }
         self.store = store
         if let cluster = settings.cluster.name, settings.cluster.eventBytesMax > 0 {

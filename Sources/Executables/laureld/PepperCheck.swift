@@ -17,7 +17,7 @@ struct PepperCheck {
         isGenerated = settings.pepper == nil && !DataDirectory.hasPepper(at: context.directory.path)
         if isGenerated, settings.cluster.name != nil {
             context.console.say(
-                "This node creates a pepper of its own, so keys of other nodes aren't valid here: give all nodes the same LAUREL_PEPPER."
+                "This node is generating its own pepper, so keys of other nodes aren't valid here: give all nodes the same LAUREL_PEPPER."
             )
         }
         if settings.pepper == nil, settings.backup.location != nil, settings.backup.key == nil {

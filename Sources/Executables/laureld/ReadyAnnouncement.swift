@@ -47,7 +47,7 @@ struct ReadyAnnouncement: Service, CustomStringConvertible {
         if let socket = ProcessInfo.processInfo.environment["NOTIFY_SOCKET"], !socket.isEmpty,
             let reason = ServiceManager.reportReadiness(to: socket)
         {
-            console.say("The service manager at \(socket) can't be told that Laurel is ready: \(reason)")
+            console.say("Can't notify the service manager at \(socket) that Laurel is ready: \(reason)")
         }
         whenReady()
         console.say("Laurel is ready.")

@@ -48,7 +48,7 @@ final class StopDeadline: Service {
         let failure = state.withLock { $0.failure }
         if let failure { StandardStreams.errors.say("Error: \(failure)") }
         StandardStreams.errors.say(
-            "Laurel did not stop within \(seconds) s and was ended. Everything acknowledged is in the log.")
+            "Laurel did not stop within \(seconds) s and was terminated. Everything acknowledged is in the log.")
         StandardStreams.flush(within: 0.1)
         _exit(failure == nil ? 0 : 1)
     }

@@ -78,6 +78,6 @@ package final class Bulkhead: Sendable {
 
     private func noteSuccess(of subject: String) {
         let failure = failures.withLock { $0.removeValue(forKey: subject) }
-        if failure != nil { logger.notice("\(job) works again for \(subject)") }
+        if failure != nil { logger.notice("\(job) has recovered for \(subject)") }
     }
 }

@@ -150,7 +150,7 @@ struct Housekeeping: Sendable {
         do throws(AppendError) {
             try await environment.log.truncate(below: needed)
         } catch {
-            environment.logger.error("old log is kept for now: \(error)")
+            environment.logger.error("can't truncate the log; will retry: \(error)")
         }
     }
 }

@@ -87,9 +87,9 @@ extension ShardActor {
         } catch {
             shard.abandonCheckpoint()
             if error == Self.stopping {
-                environment.logger.info("checkpoint of shard \(id) is not taken: the node is stopping")
+                environment.logger.info("skipping the checkpoint of shard \(id): the node is stopping")
             } else {
-                environment.logger.error("checkpoint of shard \(id) failed, the log keeps all: \(error)")
+                environment.logger.error("checkpoint of shard \(id) failed; the data is safe in the log: \(error)")
             }
             return false
         }
@@ -241,7 +241,7 @@ extension ShardActor {
                 try await commit(batch)
             } catch {
                 if error != Self.stopping {
-                    environment.logger.warning("old pieces of shard \(id) can't be removed yet: \(error)")
+                    environment.logger.warning("can't delete old checkpoint data of shard \(id) yet: \(error)")
                 }
                 return
             }

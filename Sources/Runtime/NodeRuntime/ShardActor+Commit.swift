@@ -204,7 +204,7 @@ extension ShardActor {
             transition(.reload(.noSpace))
             await reload(before: nil)
         case .rollBack(let error):
-            environment.logger.warning("shard \(id) reloads: \(error.text)", metadata: ["shard": "\(id)"])
+            environment.logger.warning("reloading shard \(id): \(error.text)", metadata: ["shard": "\(id)"])
             transition(.reload(error))
             await reload(before: nil)
         case .stepDownForNewOwner: await stepDownForNewOwner()

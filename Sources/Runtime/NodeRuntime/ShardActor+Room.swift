@@ -33,7 +33,8 @@ extension ShardActor {
         let retry = ServiceError.overloaded(retryAfter: 1)
         if overflow == nil {
             environment.logger.error(
-                "shard \(id) reloads: a step of \(byteCount) bytes overflowed its record", metadata: ["shard": "\(id)"])
+                "reloading shard \(id): a step of \(byteCount) bytes overflowed its record",
+                metadata: ["shard": "\(id)"])
             overflow = byteCount > room.byteCountMax ? .refused(room.refusal) : retry
             transition(.reload(retry))
         }

@@ -96,7 +96,7 @@ package final class DashboardResponder: Sendable {
 
     func log(_ problem: AdminProblem, of error: any Error) {
         guard problem.code.status >= 500 else { return }
-        logger.warning("a page of the dashboard failed: \(type(of: error)) \(problem.detail)")
+        logger.warning("a dashboard page failed: \(type(of: error)) \(problem.detail)")
     }
 }
 

@@ -1,6 +1,7 @@
 internal import Logging
 internal import NIOCore
 internal import NIOExtras
+internal import NIOSSL
 import NodeCalls
 internal import RedisProtocol
 
@@ -191,7 +192,11 @@ final class PeerConnection: ChannelDuplexHandler, @unchecked Sendable {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        shared.logger.warning("a connection of another node failed: \(error)")
+        if case NIOSSLError.uncleanShutdown = error {
+            shared.logger.info("another node disconnected abruptly")
+        } else {
+            shared.logger.warning("a connection from another node failed: \(error)")
+        }
         context.close(promise: nil)
     }
 }

@@ -113,7 +113,7 @@ package struct WebhookSender: Service {
             round.problem = nil
         } catch {
             let reason = error.plainText
-            if reason != round.problem, !Task.isCancelled { logger.warning("webhooks wait: \(reason)") }
+            if reason != round.problem, !Task.isCancelled { logger.warning("webhook delivery is delayed: \(reason)") }
             round.problem = reason
             try? await clock.sleep(for: Self.retryDelay)
             return

@@ -83,6 +83,6 @@ import Testing
                 #expect(!text.contains(secret.dropFirst(13).prefix(20)), "a part of \(name)")
             }
         }
-        #expect(site.log.text.contains("A wrong token was sent."))
+        #expect(site.log.text.contains("Rejected an invalid token."))
     }
 }

@@ -109,7 +109,7 @@ extension RealProcess {
             // One that can't be read is not used.
             try laureld.certificates.replace(laureld.certificates.certificate, with: "nonsense")
             laureld.process.signal(SIGHUP)
-            #expect(laureld.process.output.line(containing: "the certificate in use stays") != nil)
+            #expect(laureld.process.output.line(containing: "keeping the current certificate") != nil)
             #expect(try list(address, ca: laureld.certificates.certificate(of: "second")).code == 0)
             #expect(try laureld.stop() == .exited(0))
         }

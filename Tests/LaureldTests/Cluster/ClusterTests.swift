@@ -185,7 +185,7 @@ extension RealClusters {
                 data: cluster.data(of: 0), settings: cluster.settings(of: 0),
                 environment: LaureldCluster.environment.filter { $0.key != "LAUREL_PEPPER" })
             defer { node.kill() }
-            #expect(node.process.output.text.contains("creates a pepper of its own"), "\(node.process.output.text)")
+            #expect(node.process.output.text.contains("generating its own pepper"), "\(node.process.output.text)")
         }
 
         @Test("A node does not start on a log that would lose data")

@@ -182,7 +182,7 @@ extension RealProcess {
                         #expect(refusal.status == .exited(1), "\(place): \(refusal)")
                         // Damage that RocksDB meets while it opens it blames on any file that it has to do with; the
                         // directory is right.
-                        let isOpening = refusal.text.contains("corrupted(\"opening \(data)/checkpoints:")
+                        let isOpening = refusal.text.contains("corrupted data: opening \(data)/checkpoints:")
                         #expect(
                             isOpening || refusal.text.contains(name) || refusal.text.contains("shard"),
                             "\(place): \(refusal)")

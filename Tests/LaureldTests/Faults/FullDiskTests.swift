@@ -68,7 +68,8 @@ extension RealProcess {
             for _ in 0..<2 {
                 let refusal = try #require(try Laureld.refusal(data: data))
                 #expect(refusal.status == .exited(1), "\(refusal)")
-                #expect(refusal.text.contains("make room") || refusal.text.contains("are free, but"), "\(refusal)")
+                #expect(
+                    refusal.text.contains("free some space") || refusal.text.contains("are free, but"), "\(refusal)")
             }
             disk.empty()
             let again = try eventually("there is room") { try? Laureld(data: data, settings: Laureld.busySettings) }
@@ -96,7 +97,9 @@ extension RealProcess {
                 try disk.sync()
                 #expect(output.line(containing: "the control database is available again") != nil, "\(output.text)")
                 _ = try eventually("writes are taken again") { try? client.submit("race", "bob", 2) }
-                try eventually("the history goes on") { try client.get("/v1/events").text.contains("bob") ? () : nil }
+                try eventually("writing to the history has resumed") {
+                    try client.get("/v1/events").text.contains("bob") ? () : nil
+                }
             }
             #expect(try laureld.stop() == .exited(0), "\(output.text)")
         }

@@ -85,7 +85,7 @@ extension RealProcess {
             ])
             #expect(status == .exited(0), "\(text)")
             #expect(text.contains("the connection of the first certificate was used throughout"), "\(text)")
-            #expect(laureld.process.output.text.contains("the certificate in use stays"))
+            #expect(laureld.process.output.text.contains("keeping the current certificate"))
             #expect(try laureld.stop() == .exited(0))
         }
 

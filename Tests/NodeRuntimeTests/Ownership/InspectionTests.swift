@@ -257,6 +257,6 @@ struct RecordInvariantsTests {
         var foreign = writer
         #expect(problems([first, second, foreign.entry(.data, epoch: 2, node: 9)])[0].contains("node 1 claimed"))
         var fresh = Writer()
-        #expect(problems([fresh.entry(.data, epoch: 1)])[0].contains("no claim"))
+        #expect(problems([fresh.entry(.data, epoch: 1)])[0].contains("isn't a claim"))
     }
 }

@@ -92,7 +92,7 @@ private struct LossSimulation {
         // A node that was still loading the shard looked vacant, and follows it for one step before it lets go.
         try await pass(members) {
             survey = try await members[0].inspector(DirectLinks(members)).survey(shard: 0, removed: removed)
-            return !survey.problems.contains { $0.hasSuffix("has not let go of the shard yet: ask again.") }
+            return !survey.problems.contains { $0.hasSuffix("hasn't released the shard yet: try again.") }
         }
         guard let loss = survey.loss else {
             throw ClusterPlace.NeverHeld(condition: "not accepted: \(survey)")

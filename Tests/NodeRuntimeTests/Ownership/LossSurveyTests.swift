@@ -28,7 +28,7 @@ import Testing
     func nodes() {
         #expect(survey([letGo(1), letGo(2)]).problems == [])
         for busy in [node(2, .owner), node(2, .follower, quarantine: "a doubt"), node(2, .vacant)] {
-            #expect(survey([letGo(1), busy]).problems == ["Node 2 has not let go of the shard yet: ask again."])
+            #expect(survey([letGo(1), busy]).problems == ["Node 2 hasn't released the shard yet: try again."])
         }
         let dead = NodeSight(ClusterMember(id: NodeID(4), state: .dead), nil)
         #expect(survey([letGo(1), dead]).problems.count == 1)
@@ -47,7 +47,7 @@ import Testing
     func names() {
         var busy = node(2, .owner)
         busy.member.name = "db2"
-        #expect(survey([busy]).problems == ["Node db2 (2) has not let go of the shard yet: ask again."])
+        #expect(survey([busy]).problems == ["Node db2 (2) hasn't released the shard yet: try again."])
         let dead = NodeSight(ClusterMember(id: NodeID(4), name: "db4", state: .dead), nil)
         let problem = survey([dead]).problems.first ?? ""
         #expect(problem.hasPrefix("Node db4 (4) is dead") && problem.hasSuffix("(laurel nodes remove 4)."))

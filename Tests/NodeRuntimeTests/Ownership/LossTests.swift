@@ -349,7 +349,7 @@ struct LossTests {
             try await place.pass { await haveLetGo(members) }
             // It is asked, and hasn't let go of the shard.
             #expect(
-                try await survey(members + [deaf]).problems == ["Node 3 has not let go of the shard yet: ask again."])
+                try await survey(members + [deaf]).problems == ["Node 3 hasn't released the shard yet: try again."])
             var found = try await survey(members + [deaf])
             found.problems = []
             let loss = try #require(found.loss)
@@ -418,7 +418,8 @@ struct LossTests {
                 number: kept.number, position: kept.position, hash: kept.hash, epoch: kept.epoch + 1000)
             accept(loss, at: place.orders)
             try await place.pass { place.orders.current().quarantines[id] != nil }
-            #expect(place.orders.current().quarantines[id]!.hasPrefix("the log has records again that were given up"))
+            #expect(
+                place.orders.current().quarantines[id]!.hasPrefix("the log contains records that were declared lost"))
             #expect(try await survey([member]).loss == nil)
         }
     }
@@ -457,11 +458,11 @@ struct LossTests {
             place.records.lose(1...2, of: id)
             let headless = try await survey([member])
             #expect(headless.loss == nil)
-            #expect(headless.problems.count == 1 && headless.problems[0].contains("no node has a checkpoint that fits"))
+            #expect(headless.problems.count == 1 && headless.problems[0].contains("no node has a matching checkpoint"))
             place.records.lose(1...end.number, of: id)
             let empty = try await survey([member])
             #expect(empty.loss == nil && empty.lost == 1...end.number)
-            #expect(empty.problems == ["The log has no record of the shard: there is nothing to go on from."])
+            #expect(empty.problems == ["The log has no record of the shard: there is nothing to resume from."])
         }
     }
 }

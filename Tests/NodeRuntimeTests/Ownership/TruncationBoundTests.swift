@@ -127,14 +127,14 @@ struct TruncationBoundTests {
         }
         #expect(
             line(1)
-                == "log group 1 is nearly full and can't be cut further: what consumer hooks has acknowledged is not known; consumer rows has not acknowledged 3 records, from position 7 on"
+                == "log group 1 is nearly full and can't be truncated further: what consumer hooks has acknowledged is not known; consumer rows has not acknowledged 3 records, from position 7 on"
         )
         warnings.note([LogConsumer("rows", floor: nil)])
         #expect(line(60) == nil)
         #expect(line(61) == nil, "that was a round ago")
         #expect(
             line(62, "nobody answers")
-                == "the consumers of log group 1 can't be listed, and nothing of it is cut: nobody answers")
+                == "the consumers of log group 1 can't be listed, so it won't be truncated: nobody answers")
     }
 
     @Test(

@@ -71,7 +71,7 @@ struct UpgradeTests {
             for member in older {
                 #expect(await problem { try await member.oldAnswer(keys[0]) } == .moved(to: newer.id.number))
             }
-            #expect(said.lines.filter { $0.contains("shard 0 is left to nodes of a newer version") }.count == 2)
+            #expect(said.lines.filter { $0.contains("shard 0 needs a newer version of Laurel") }.count == 2)
             for key in keys {
                 try await members.owner(of: key)!.node.add("bob", to: key)
             }
@@ -133,7 +133,7 @@ struct UpgradeTests {
             for member in members {
                 #expect(await problem { try await member.node.table(keys[0]) } == .moved(to: 9))
             }
-            #expect(said.lines.filter { $0.contains("shard 0 is left to nodes of a newer version") }.count == 2)
+            #expect(said.lines.filter { $0.contains("shard 0 needs a newer version of Laurel") }.count == 2)
             #expect(place.orders.current().quarantines == [:])
             #expect(try await place.records.tail(of: ShardID(0)) == last)
             try await members.owner(of: keys[1])!.node.add("ann", to: keys[1])

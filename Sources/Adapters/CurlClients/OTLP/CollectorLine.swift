@@ -65,9 +65,9 @@ final class CollectorLine: Sendable {
         Instrument.drop(count, of: signal)
         guard isWell.exchange(count == 0, ordering: .relaxed) != (count == 0) else { return }
         if count > 0 {
-            logger.warning("OTLP: \(signal) are dropped: \(reason)")
+            logger.warning("OTLP: dropping \(signal): \(reason)")
         } else {
-            logger.notice("OTLP: \(signal) are taken again")
+            logger.notice("OTLP: the collector accepts \(signal) again")
         }
     }
 

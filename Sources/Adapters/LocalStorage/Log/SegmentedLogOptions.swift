@@ -142,7 +142,7 @@ extension LogOpenError: CustomStringConvertible {
         case .locked(let holder): "the log is open in \(holder.map { "process \($0)" } ?? "another process")"
         case .damaged(let damage): "the log is damaged: \(damage)"
         case .unknownVersion(let file, let version): "\(file) has format \(version), which this version can't read"
-        case .noSpace(let error): "the disk of the log is full (\(error)): make room there and start again"
+        case .noSpace(let error): "the log's disk is full (\(error)): free some space and restart"
         case .failed(let error): error.description
         }
     }

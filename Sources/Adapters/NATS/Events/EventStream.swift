@@ -52,7 +52,7 @@ package final class EventStream: EventOutlet {
         let reply: JetStreamAPI.GetReply = try await ask("STREAM.MSG.GET.\(name)", request)
         guard let message = reply.message else {
             if reply.error?.err_code == JetStreamAPI.Problem.messageNotFound { return nil }
-            throw .unavailable(reply.error?.text ?? "the stream of events doesn't answer")
+            throw .unavailable(reply.error?.text ?? "the event stream isn't responding")
         }
         // Only the last message of a batch has it, and batches are stored as a whole.
         let lines = String(decoding: message.hdrs ?? Data(), as: UTF8.self).split(separator: "\r\n")
@@ -99,9 +99,11 @@ package final class EventStream: EventOutlet {
                 let reply = JetStreamAPI.decode(JetStreamAPI.PublishReply.self, message.payload)
                 if let error = reply?.error {
                     if error.err_code == JetStreamAPI.Problem.wrongLastSequence { return false }
-                    throw .unavailable("the stream of events refuses them: \(error.text)")
+                    throw .unavailable("the event stream rejected the events: \(error.text)")
                 }
-                guard isLast, let sequence = reply?.seq else { throw .unavailable("an unknown answer of JetStream") }
+                guard isLast, let sequence = reply?.seq else {
+                    throw .unavailable("unexpected response from JetStream")
+                }
                 last.withLock { $0 = sequence }
             default: throw .unavailable("the stream of events: \(outcome)")
             }
@@ -141,7 +143,7 @@ package final class EventStream: EventOutlet {
                 }
             }
         } catch {
-            logger.warning("the stream of events can't be trimmed, and drops its oldest: \(error.reason)")
+            logger.warning("can't trim the event stream, so it will drop its oldest events: \(error.reason)")
         }
     }
 
@@ -176,7 +178,7 @@ package final class EventStream: EventOutlet {
             info = try await ask("STREAM.UPDATE.\(name)", resized(payload))
         }
         guard let state = info.state else {
-            throw .unavailable(info.error?.text ?? "the stream of events has no state")
+            throw .unavailable(info.error?.text ?? "the event stream reported no state")
         }
         last.withLock { $0 = state.last_seq }
         return state.last_seq
@@ -195,7 +197,7 @@ package final class EventStream: EventOutlet {
     /// An update replaces the whole configuration, so it repeats what the operator has set.
     private func resized(_ info: ByteBuffer) throws(FeedError) -> String {
         guard let current = info.withUnsafeReadableBytes({ try? JSONValue($0) })?["config"] else {
-            throw .unavailable("the configuration of the stream of events can't be read")
+            throw .unavailable("can't read the event stream's configuration")
         }
         return current.merged(with: ["max_bytes": .integer(byteCountMax)]).description
     }
@@ -206,7 +208,7 @@ package final class EventStream: EventOutlet {
 
     private func decoded<Reply: Decodable>(_ payload: ByteBuffer) throws(FeedError) -> Reply {
         guard let reply = JetStreamAPI.decode(Reply.self, payload) else {
-            throw .unavailable("an unknown answer of JetStream")
+            throw .unavailable("unexpected response from JetStream")
         }
         return reply
     }
@@ -215,7 +217,7 @@ package final class EventStream: EventOutlet {
         let outcome = await connection.request(
             Request(subject: "$JS.API.\(call)", payload: ByteBuffer(string: request), timeout: Self.timeout))
         guard case .reply(let message) = outcome else {
-            throw .unavailable("the servers of the events: \(outcome)")
+            throw .unavailable("the event stream's servers: \(outcome)")
         }
         return message.payload
     }

@@ -77,7 +77,7 @@ package enum StreamLogNotice: Hashable, Sendable, CustomStringConvertible {
         switch self {
         case .replicaDamaged(let problem): "a replica is damaged: \(problem)"
         case .quarantined(let shard, let reason): "shard \(shard) is quarantined: \(reason)"
-        case .unsettled(let shard, let answer): "a record of shard \(shard) is sent again; the log answered: \(answer)"
+        case .unsettled(let shard, let answer): "resending a record of shard \(shard); the log responded: \(answer)"
         case .held(let consumer):
             "the shards that consumer \(consumer) reads are not truncated: it has several filters and would lose records on a log server older than \(ServerVersion.keepsSeveralFilters). Upgrade the servers, or give it a single filter"
         case .unproven(let server): "log server \(server) did not report whether it syncs every write"

@@ -57,7 +57,7 @@ package actor GossipService: Service {
                 channel = try await open()
             } catch {
                 guard membership != nil else { throw error }
-                logger.error("the gossip socket can't be opened again", metadata: ["error": "\(error)"])
+                logger.error("can't reopen the gossip socket", metadata: ["error": "\(error)"])
                 await rest()
                 if Task.isCancelled || Task.isShuttingDownGracefully { break }
                 continue
@@ -70,7 +70,7 @@ package actor GossipService: Service {
             self.channel = nil
             guard !isStopping else { break }
             counters.reopened += 1
-            logger.warning("the gossip socket was lost and is opened again")
+            logger.warning("lost the gossip socket; reopening it")
             await rest()
         }
     }

@@ -48,7 +48,7 @@ package final class CertificateWatcher<Contexts: Sendable>: Service {
                 logger.notice("\(label): new connections use the certificate now in \(paths[0])")
             } catch {
                 current.withLock { $0.stamps = stamps }
-                logger.error("\(label): \(error); the certificate in use stays")
+                logger.error("\(label): \(error); keeping the current certificate")
             }
         }
     }

@@ -76,8 +76,8 @@ struct TakingOptions: ParsableArguments {
                 try directory.commit(manifest)
                 try manifest.checkHistory()
                 Output.say(
-                    "\(path) has all of \(manifest.source.name) that was acknowledged until \(manifest.begun)"
-                        + (noVerify ? "." : ", and was read again."))
+                    "\(path) contains every write that \(manifest.source.name) acknowledged before \(manifest.begun)"
+                        + (noVerify ? "." : ", and passed verification."))
             }
         }
     }

@@ -60,7 +60,7 @@ struct RemoteOrigin: BackupOrigin {
                     case "backup/history": "Is its history database available? --without-history leaves that out."
                     default: "Run the command again."
                     }
-                throw Failure(.unavailable, "\(client.address) has broken the connection during \(path). \(advice)")
+                throw Failure(.unavailable, "\(client.address) closed the connection during \(path). \(advice)")
             }
             guard let part else { return }
             try await body(part)

@@ -249,7 +249,7 @@ extension RestoreUpload.Obstacle {
                 "Replacing \(id) would purge one of its deleted copies. Choose one with laurel boards purge --deleted-at first."
             )
         case .unreadableResponse:
-            Failure(.unavailable, "The node gives a response that this version of laurel can't read.")
+            Failure(.unavailable, "The node sent a response that this version of laurel can't read.")
         }
     }
 }

@@ -34,7 +34,7 @@ struct Cluster: AsyncParsableCommand {
 
     private static func text(of status: JSONValue) -> String {
         let concerns = status[texts: "problems"] + status[texts: "warnings"].map { "warning: \($0)" }
-        var head = "Cluster \(status[cell: "cluster"]): \(concerns.isEmpty ? "all is well" : "look at this")"
+        var head = "Cluster \(status[cell: "cluster"]): \(concerns.isEmpty ? "all is well" : "needs attention")"
         for problem in concerns { head += "\n  \(Output.printable(problem))" }
         // The table of nodes has their numbers.
         let names = NodeNames(status[list: "nodes"])

@@ -4,7 +4,7 @@ import Formats
 struct Dashboard: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Print a link to the dashboard that signs you in.",
-        discussion: "It is good once, within a minute. Anyone who opens it has the rights of your token.")
+        discussion: "It works once, and expires after a minute. Anyone who opens it has the rights of your token.")
     @OptionGroup var options: AdminOptions
 
     func run() async throws {

@@ -16,7 +16,7 @@ extension Log {
         struct List: AsyncParsableCommand {
             static let configuration = CommandConfiguration(
                 abstract:
-                    "List durable consumers, what each hasn't acknowledged, and whether it keeps the log from being cut."
+                    "List durable consumers, what each hasn't acknowledged, and whether it blocks log truncation."
             )
             @OptionGroup var options: AdminOptions
 

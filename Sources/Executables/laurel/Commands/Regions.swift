@@ -56,7 +56,7 @@ struct Regions: AsyncParsableCommand {
     }
 
     private static func text(ofAll status: JSONValue) -> String {
-        let verdict = status[flag: "healthy"] ? "all is well" : "look at this"
+        let verdict = status[flag: "healthy"] ? "all is well" : "needs attention"
         var head = "Region \(status[cell: "region"]), epoch \(status[cell: "epoch"]): \(verdict)"
         for problem in status[texts: "problems"] { head += "\n  \(Output.printable(problem))" }
         let homes = status[field: "homes"]

@@ -45,7 +45,8 @@ extension Shards {
             let answer = try await options.admin.client().send(
                 .post, "shards/\(escaped(shard))/release", expecting: "orders")
             let order = answer[list: "orders"].first.map { Table.lines(of: $0, Shards.orders) }
-            try options.show(answer, text: order ?? "There is no such order; the nodes look at shard \(shard) again.")
+            try options.show(
+                answer, text: order ?? "No operator quarantined shard \(shard). The nodes will check it again.")
         }
 
         private func send(_ member: (String, JSONValue?), to client: AdminClient) async throws -> JSONValue {
@@ -60,7 +61,7 @@ extension Shards {
         private func show(_ loss: JSONValue, _ names: NodeNames) throws {
             let witnesses = Table(Self.witnesses, loss[list: "ahead"].map(names.named))
             var parts = [Table.lines(of: loss, Self.fields)]
-            if !witnesses.rows.isEmpty { parts += ["More than the log has was seen by", witnesses.text] }
+            if !witnesses.rows.isEmpty { parts += ["Nodes ahead of the log", witnesses.text] }
             parts += loss[texts: "problems"].map(Output.printable)
             try options.show(loss, text: parts.joined(separator: "\n\n"))
         }

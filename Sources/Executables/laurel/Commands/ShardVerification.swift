@@ -43,7 +43,7 @@ extension Shards {
             guard !unequal.isEmpty else { return }
             let numbers = unequal.map { $0[cell: "shard"] }.joined(separator: ", ")
             let differs = unequal.contains { $0[list: "followers"].contains { $0[text: "finding"] == "differs" } }
-            if differs { throw Failure(.unsound, "Nodes have different content of shards \(numbers).") }
+            if differs { throw Failure(.unsound, "Replicas differ for shards \(numbers).") }
             throw Failure(.unavailable, "Shards \(numbers) could not be compared.")
         }
     }

@@ -84,7 +84,7 @@ struct Webhooks: AsyncParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try confirmation.check("The endpoint is gone, with what it has yet to get.")
+            try confirmation.check("This deletes the endpoint and its pending deliveries.")
             let answer = try await options.client().send(
                 .delete, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))")
             try options.show(answer, text: "Deleted.")

@@ -72,7 +72,7 @@ package struct Bookkeeper: Service {
         let last = await share()
         if Task.isCancelled || last.isEmpty { return }
         do { _ = try await store.enter(meters.read(last, by: clock)) } catch {
-            logger.notice("the latest usage is counted with the next reading: \(error)")
+            logger.notice("can't record usage; the next reading will include it: \(error)")
         }
     }
 
@@ -117,7 +117,7 @@ package struct Bookkeeper: Service {
                 continue
             }
             try await store.noteClosed(month)
-            if count > 0 { logger.notice("\(month) is closed, with \(count) statements") }
+            if count > 0 { logger.notice("closed \(month) with \(count) statements") }
             next = try await store.firstOpenMonth()
         }
     }

@@ -147,7 +147,7 @@ struct ReplayRun {
             // Only a request that was withdrawn on its way is reversed. Otherwise the history is out of date.
             let wasWithdrawn = !replay.progress.isExchanging && replay.progress.isExchangeSent == true
             replay.progress.isExchanging = wasWithdrawn && replay.progress.isRestored != true
-            replayer.logger.notice("\(replay.key) has other rules now, and \(status.counts.scores) scores were ranked")
+            replayer.logger.notice("replayed \(replay.key) under its new rules: \(status.counts.scores) scores ranked")
         } else if let seen = replay.progress.draftChangedAt, seen < status.changedAt.milliseconds {
             // A restored history has a request that was carried out and reversed since.
             replay.progress.isExchanging = false

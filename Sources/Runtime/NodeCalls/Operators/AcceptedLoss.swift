@@ -52,7 +52,7 @@ package struct AcceptedLosses: Hashable, Sendable {
         if end.epoch > last.epoch { return nil }
         if end.number == last.number, end.hash == last.hash, end.position == last.position { return nil }
         return end.number > last.number
-            ? "the log has records again that were given up: record \(end.number) of epoch \(end.epoch), behind \(last.number)"
+            ? "the log contains records that were declared lost: record \(end.number) of epoch \(end.epoch), behind \(last.number)"
             : "the log ends with record \(end.number), and record \(last.number) was kept when a loss was accepted"
     }
 }

@@ -95,13 +95,13 @@ extension LossSurvey {
         var survey = self
         survey.problems.removeAll(where: damage.contains)
         guard let (node, order) = bridgeOrder else {
-            survey.problems.append("No node has a sound checkpoint of the shard.")
+            survey.problems.append("No node has a valid checkpoint of the shard.")
             return survey
         }
         if let end {
             survey.witnesses.append(Witness(.node(end.node), number: end.number, epoch: end.epoch))
             if damage.isEmpty, end.number >= order.reflected {
-                survey.problems.append("The log has as much as any checkpoint: go on from its end.")
+                survey.problems.append("No checkpoint is ahead of the log: resume from the log's end.")
             }
         }
         let epoch = witnesses.first { $0.source == .checkpoint(node: node, generation: order.generation) }?.epoch ?? 0
@@ -118,7 +118,7 @@ extension LossSurvey {
         let versions = Set(nodes.filter { $0.member.isPresent }.map(\.member.version)).sorted()
         if versions.count > 1 {
             // An older node may not be able to read the order, and so not obey it.
-            problems.append("Nodes have the versions \(versions.joined(separator: ", ")): finish the upgrade first.")
+            problems.append("Nodes are running versions \(versions.joined(separator: ", ")): finish the upgrade first.")
         }
         for node in nodes {
             let number = node.member.id.number
@@ -132,7 +132,7 @@ extension LossSurvey {
                 // A node that said it was leaving is gone.
                 if node.member.state == .left || isRemoved(number) { continue }
                 problems.append(
-                    "Node \(title) is \(node.member.state.rawValue), and may have more of the shard than the log: start it. If it never comes back and is certain not to run, remove it first (laurel nodes remove \(number))."
+                    "Node \(title) is \(node.member.state.rawValue), and may have more of the shard than the log: start it. If it is permanently shut down, remove it first (laurel nodes remove \(number))."
                 )
             }
         }
@@ -144,23 +144,23 @@ extension LossSurvey {
     package mutating func expect(_ writer: UInt64, isRemoved: Bool) {
         guard !isRemoved, heardOf.insert(writer).inserted else { return }
         problems.append(
-            "Node \(writer) has owned the shard, and the node that was asked has not heard of it: ask again, or another one. If it never comes back and is certain not to run, remove it first (laurel nodes remove \(writer))."
+            "Node \(writer) once owned the shard, but this node doesn't know it: try again, or ask another node. If it is permanently shut down, remove it first (laurel nodes remove \(writer))."
         )
     }
 
     private mutating func take(_ report: NodeReport, of node: UInt64) {
         let title = titles[node] ?? "\(node)"
         guard let sight = report.shards.first(where: { $0.shard == shard }) else {
-            problems.append("Node \(title) does not say what it has of the shard: it is \(report.state).")
+            problems.append("Node \(title) didn't report its state of the shard: it is \(report.state).")
             return
         }
         witnesses.append(
             Witness(
                 .node(node), number: max(sight.number, sight.log.number), epoch: max(sight.epoch, sight.log.epoch)))
         if let problem = sight.problem {
-            problems.append("Node \(title) has failed with the shard and has to be restarted first: \(problem).")
+            problems.append("Node \(title) had an error on this shard and must be restarted first: \(problem).")
         } else if sight.role != .vacant || sight.log.quarantine == nil {
-            problems.append("Node \(title) has not let go of the shard yet: ask again.")
+            problems.append("Node \(title) hasn't released the shard yet: try again.")
         }
     }
 
@@ -171,7 +171,7 @@ extension LossSurvey {
             switch node.result {
             case .failure(let error):
                 let title = titles[node.node] ?? "\(node.node)"
-                problems.append("Node \(title) does not say which checkpoints it has: \(error.text).")
+                problems.append("Node \(title) didn't list its checkpoints: \(error.text).")
             case .success(let sights):
                 for sight in sights where sight.shard == shard {
                     if case .damaged = sight.verdict { continue }
@@ -190,11 +190,11 @@ extension LossSurvey {
 
     package mutating func take(_ condition: LogCondition) {
         if let problem = condition.problem {
-            problems.append("The log does not say how it fares: \(problem).")
+            problems.append("The log's status is unavailable: \(problem).")
         }
         for replica in condition.replicas where !replica.isCurrent {
             problems.append(
-                "Server \(replica.name) of the log does not have all that the others have, or is not there: it may have the records."
+                "Log server \(replica.name) is behind or unreachable: it may have the records."
             )
         }
     }

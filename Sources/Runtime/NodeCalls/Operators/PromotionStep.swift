@@ -37,7 +37,7 @@ package enum PromotionStep: Hashable, Sendable {
         guard unfenced.isEmpty || acceptsLoss else {
             throw Refusal(
                 description:
-                    "the origin of \(unfenced.joined(separator: ", ")) can't be reached, so it can't be fenced. If you know that none of the old region's NATS servers runs, and none will be started again with what it has, accept the loss of what their mirrors lack"
+                    "the origin of \(unfenced.joined(separator: ", ")) can't be reached, so it can't be fenced. If you know that all of the old region's NATS servers are stopped, and none will be restarted with its data, accept the loss of what their mirrors lack"
             )
         }
         let writable = names { $0.origin?.isSealed == false }

@@ -57,7 +57,7 @@ actor FeedBookmarks {
     private func onDisk<Value: Sendable>(_ body: @escaping @Sendable (any SpoolStore) throws -> Value) async -> Value? {
         guard let store else { return nil }
         do { return .some(try await environment.threads.runIfActive { try body(store) }) } catch {
-            environment.logger.notice("the history's last places can't be kept on disk: \(error)")
+            environment.logger.notice("can't save the history's log positions: \(error)")
             return nil
         }
     }

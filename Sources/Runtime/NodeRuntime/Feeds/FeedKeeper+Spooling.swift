@@ -64,7 +64,7 @@ extension FeedKeeper {
                     peer, .spool, SpoolRequest.save(id, from: start, below: cut), within: Self.savingTime * 2)
                 return reached.number == cut.value
             } catch {
-                environment.logger.debug("node \(peer) keeps no copy of the events of shard \(id): \(error)")
+                environment.logger.debug("node \(peer) couldn't store a copy of shard \(id)'s events: \(error)")
             }
         }
         return own != nil

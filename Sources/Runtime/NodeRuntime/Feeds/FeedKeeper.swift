@@ -198,9 +198,9 @@ final class FeedKeeper: Sendable {
         let last = problem.withLock { exchange(&$0, with: reason) }
         guard reason != last else { return }
         if let reason {
-            environment.logger.warning("the history waits: \(reason)")
+            environment.logger.warning("can't write to the history; will retry: \(reason)")
         } else if last != nil {
-            environment.logger.notice("the history goes on")
+            environment.logger.notice("writing to the history has resumed")
         }
     }
 

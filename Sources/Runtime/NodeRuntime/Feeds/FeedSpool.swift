@@ -74,7 +74,7 @@ actor FeedSpool {
             return try await condense(range, of: id, for: keeper)
         } catch {
             retryAt = environment.clock.uptime() + Self.retryPause
-            environment.logger.warning("the log is kept until its events are saved: \(error.reason)")
+            environment.logger.warning("can't truncate the log until its events are saved: \(error.reason)")
             return nil
         }
     }
@@ -175,7 +175,7 @@ actor FeedSpool {
             }
         }
         do { return (try SpoolFile.decode(bytes), bytes.count) } catch {
-            environment.logger.error("file \(number) of the feed's spool is damaged or gone: \(error)")
+            environment.logger.error("event spool file \(number) is damaged or missing: \(error)")
             files[number] = nil
             return nil
         }
@@ -184,7 +184,7 @@ actor FeedSpool {
     private func remove(_ number: UInt64) async {
         files[number] = nil
         do { try await onDisk { try $0.remove(number) } } catch {
-            environment.logger.warning("file \(number) of the feed's spool stays until the next start: \(error)")
+            environment.logger.warning("can't delete event spool file \(number) until the next start: \(error)")
         }
     }
 

@@ -78,11 +78,11 @@ final class LogHold: Sendable {
     private func say(_ stage: Stage, _ state: inout State, _ held: UInt64) {
         defer { state.said = stage }
         guard stage > state.said else { return }
-        let size = "\(held >> 20) MiB of the log, of at most \(byteCountMax >> 20) MiB"
+        let size = "\(held >> 20) MiB of the log (limit: \(byteCountMax >> 20) MiB)"
         switch stage {
         case .held: break
-        case .warned: logger.warning("the history is behind and holds \(size); beyond that it loses score events")
-        case .letGo: logger.error("the history is too far behind and loses score events: it held \(size)")
+        case .warned: logger.warning("the history is behind and retains \(size); past that, it will drop score events")
+        case .letGo: logger.error("the history is too far behind and is dropping score events: it retained \(size)")
         }
     }
 }

@@ -108,7 +108,7 @@ extension ShardActor {
 
     private func catchUp(with answer: TailAnswer, for reads: [FreshReads.Read]) async {
         do throws(RecoveryError) { try await apply(answer.entries ?? []) } catch {
-            environment.logger.warning("shard \(id) can't be followed yet: \(error)")
+            environment.logger.warning("can't follow shard \(id) yet: \(error)")
         }
         await waitUntilReturned()
         end(reads, answer)

@@ -182,7 +182,7 @@ package struct ClusterInspector: ClusterInspection {
             return try await routed.ask(other, operation, request, within: time)
         }
         guard let answer = await node.inspect(operation, request.encoded) else {
-            throw .unavailable("the node doesn't know the question", retryAfter: 60)
+            throw .unavailable("the node doesn't support this query", retryAfter: 60)
         }
         return try decodeAnswer(answer)
     }

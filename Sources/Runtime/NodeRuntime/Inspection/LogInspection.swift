@@ -25,7 +25,7 @@ struct RecordInvariants {
             if record.kind == .claim, record.epoch == epoch { problem("epoch \(epoch) is claimed again") }
             if record.kind != .claim, record.epoch > epoch { problem("epoch \(record.epoch) without a claim") }
         } else if record.number == 1, record.kind != .claim {
-            problem("the first record is no claim")
+            problem("the first record isn't a claim")
         }
         if record.kind == .claim {
             claim = (record.epoch, record.node, record.incarnation)
@@ -60,9 +60,9 @@ extension Node {
             switch error {
             case .corrupted(let at, let reason): inspection.problems.append("at \(at): \(reason)")
             case .truncated(let first):
-                throw .unavailable("the log begins at \(first), and the records before are gone", retryAfter: 60)
+                throw .unavailable("the log starts at \(first); earlier records were truncated", retryAfter: 60)
             case .newer(_, let at, let what):
-                let problem = "a newer version has written, and this one reads no further: \(what)"
+                let problem = "the remaining records were written by a newer version: \(what)"
                 inspection.problems.append("at \(at) \(problem)")
             case .failed(let reason): throw .unavailable("the log can't be read: \(reason)", retryAfter: 1)
             }

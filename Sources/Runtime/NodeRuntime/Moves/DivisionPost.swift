@@ -29,7 +29,7 @@ struct DivisionPost: Sendable {
                 try await shard.divide(layout, self)
             } catch {
                 if Task.isCancelled { return }
-                environment.logger.warning("shard \(shard.id) will be divided later: \(error.text)")
+                environment.logger.warning("can't divide shard \(shard.id) yet; will retry: \(error.text)")
                 try? await environment.clock.sleep(for: .seconds(1))
             }
             if environment.table.layout == layout { return }

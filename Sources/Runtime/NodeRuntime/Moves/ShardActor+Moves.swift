@@ -7,7 +7,7 @@ internal import StoragePorts
 
 // The owner's part in moves of leaderboards: it takes their steps, and lends its checkpoints to those who pack parcels.
 extension ShardActor {
-    static var outOfTurn: ServiceError { .unavailable("another move has come between", retryAfter: 1) }
+    static var outOfTurn: ServiceError { .unavailable("another move started in the meantime", retryAfter: 1) }
 
     /// Returns the number of the shard's last record when the operation is durable.
     ///

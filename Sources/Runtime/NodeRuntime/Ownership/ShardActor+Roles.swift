@@ -99,7 +99,7 @@ extension ShardActor {
     /// Leaves the shard to any node that can claim it: the log accepts nothing from this one, and memory may be ahead
     /// of it.
     func stepDown(with error: ServiceError) async {
-        environment.logger.error("this node gives shard \(id) up: \(error)", metadata: ["shard": "\(id)"])
+        environment.logger.error("releasing shard \(id): \(error)", metadata: ["shard": "\(id)"])
         await dropMemory(telling: error)
     }
 

@@ -12,7 +12,7 @@ extension ShardKeeper {
         for id in shardSet.ids {
             let known = kept[id].quarantine
             if let reason = orders[id], known?.isOrdered != true || known?.reason != reason {
-                if known == nil { environment.logger.warning("shard \(id) is quarantined by an order: \(reason)") }
+                if known == nil { environment.logger.warning("shard \(id) was quarantined by an operator: \(reason)") }
                 kept[id].quarantine = Quarantine(reason: reason, isOrdered: true)
             } else if known?.isOrdered == true {
                 kept[id].quarantine?.isLifted = orders[id] == nil

@@ -111,7 +111,7 @@ extension ShardKeeper {
             let survey: LogSurvey
             do throws(ReadError) { survey = try await cluster.logs[place].survey(ids, from: position) } catch {
                 if !Task.isCancelled, Swift.exchange(&surveys[place].failure, with: error) != error {
-                    environment.logger.warning("the owners in log group \(place) can't be looked up: \(error)")
+                    environment.logger.warning("can't look up the owners in log group \(place): \(error)")
                 }
                 return
             }

@@ -38,7 +38,7 @@ extension ShardKeeper {
         if !kept[shard.id].isTooNew {
             kept[shard.id].isTooNew = true
             environment.logger.error(
-                "shard \(shard.id) is left to nodes of a newer version, this one has to be upgraded: \(what)",
+                "shard \(shard.id) needs a newer version of Laurel; upgrade this node: \(what)",
                 metadata: ["shard": "\(shard.id)"])
         }
         await shard.vacate()

@@ -38,7 +38,7 @@ extension ShardKeeper {
                     next = cluster.isMirror ? LogPosition(position.value + 1) : nil
                     continue
                 }
-                environment.logger.warning("log group \(place) can't be watched: \(error)")
+                environment.logger.warning("can't watch log group \(place): \(error)")
                 lostSight(of: place)
                 // Continue at the end: records missed are read for each shard separately.
                 next = nil
@@ -197,7 +197,7 @@ extension ShardKeeper {
     func note(_ error: RecoveryError, at shard: ShardActor) async {
         if case .gap = error { return await quarantine(shard, "\(error)") }
         if case .newer(_, let what) = error { return await leaveToNewerNodes(shard, what) }
-        environment.logger.warning("shard \(shard.id) can't be followed yet: \(error)")
+        environment.logger.warning("can't follow shard \(shard.id) yet: \(error)")
     }
 
     func saw(_ word: LastWord, of shard: ShardActor) async {

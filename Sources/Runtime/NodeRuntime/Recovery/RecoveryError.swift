@@ -40,9 +40,9 @@ package enum RecoveryError: Error, Sendable, Hashable, CustomStringConvertible {
         case .store(let reason): "the checkpoints can't be read: \(reason)"
         case .gap(let shard, let reason): "shard \(shard): \(reason)"
         case .stopping: ServiceError.stoppingReason
-        case .unreachable(let shard, let reason): "shard \(shard) can't be followed yet: \(reason)"
+        case .unreachable(let shard, let reason): "can't follow shard \(shard) yet: \(reason)"
         case .busy: "too many checkpoints are being fetched from other nodes"
-        case .early(let shard): "the mirror of shard \(shard) ends before the checkpoints that there are"
+        case .early(let shard): "the mirror of shard \(shard) ends before every available checkpoint"
         case .hole(let shard, let numbers):
             "the mirror of shard \(shard) lacks records \(numbers.lowerBound) to \(numbers.upperBound)"
         case .newer(let shard, let what): "shard \(shard) has a record of a newer version: \(what)"

@@ -23,7 +23,7 @@ extension ShardRecovery {
                     }
                     return recovered
                 }
-                environment.logger.error("checkpoint \(generation) of shard \(id) can't be used, trying the one before")
+                environment.logger.error("checkpoint \(generation) of shard \(id) is unusable; trying the previous one")
             }
         } catch {
             throw .store("\(error)")
@@ -78,7 +78,7 @@ extension ShardRecovery {
         } catch {
             guard error is CheckpointStoreError else { throw .stopping }
             // The disk may be full, which doesn't prevent serving what is on it.
-            environment.logger.warning("unused pieces of checkpoints are kept for now: \(error)")
+            environment.logger.warning("can't delete unused checkpoint data yet: \(error)")
         }
     }
 }

@@ -37,7 +37,7 @@ extension ShardRecovery {
                 switch error {
                 case .hole(_, let numbers):
                     guard try await fetch(id, reaching: numbers.upperBound, before: end) else {
-                        throw .unreachable(id, "\(error), and its region has no checkpoint behind them")
+                        throw .unreachable(id, "\(error), and its region has no later checkpoint")
                     }
                 case .log where !isMirror:
                     if try await !bridge(behind: recovered.tail.number, of: id, before: end) { throw error }

@@ -94,7 +94,7 @@ package struct HomeMover: Service {
                         .arrival, step.encoded, to: move.to, within: ArrivalRequest.answerTime)
                     let _: PeerNothing = try decodeAnswer(answer)
                 }
-                logger.notice("\(move.key) is at home in region \(move.to) now")
+                logger.notice("\(move.key) has moved to region \(move.to)")
             } catch {
                 logger.warning("\(move.key) isn't served until it has reached region \(move.to): \(error.text)")
                 await service.pause(.seconds(1))

@@ -105,7 +105,7 @@ package actor UsageWriter: Service {
             isWell = false
             return
         }
-        if !isWell { logger.notice("writing the usage of projects works again") }
+        if !isWell { logger.notice("writing project usage has resumed") }
         isWell = true
         for (day, _) in ended { unwritten[day] = nil }
         written = counts

@@ -334,7 +334,7 @@ package final class LiveBoards: Service {
             for seat in audience.seats.values { seat.watcher.leave() }
         } catch {
             // The next look may succeed.
-            logger.debug("a watched page can't be read now: \(error)")
+            logger.debug("can't refresh a live leaderboard: \(error)")
         }
         let now = NIODeadline.now()
         for seat in audience.seats.values {

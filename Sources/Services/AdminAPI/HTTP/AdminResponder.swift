@@ -86,7 +86,7 @@ final class AdminResponder: Sendable {
         } catch let error where !HTTP1Pipeline.isBodyError(error) {
             // The text of the error may quote the request, so only its type is logged.
             logger.error(
-                "A request of the admin API failed.",
+                "An admin API request failed.",
                 metadata: ["error": "\(type(of: error))", "request_id": "\(context.requestID)"])
             response = refusal(AdminProblem(.storeFailed, "The server's log has the details."), context)
         }

@@ -142,7 +142,7 @@ extension AccessLog: Service {
             let new = try Self.open(path)
             close(file.withLock { exchange(&$0, with: new) })
         } catch {
-            logger.error("\(error.description); it continues in the old file")
+            logger.error("\(error.description); still writing to the old file")
         }
     }
 }

@@ -241,7 +241,7 @@ final class Exchange: @unchecked Sendable {
             do {
                 self.end(with: try result.get())
             } catch {
-                self.logger?.error("a request has failed: \(error)")
+                self.logger?.error("request failed: \(error)")
                 self.end(with: Response(status: .internalServerError))
             }
         }

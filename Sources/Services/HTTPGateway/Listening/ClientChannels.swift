@@ -71,7 +71,7 @@ final class ClientChannels: Sendable {
         } catch {
             if let error = error as? HTTPParserError { throw error }
             // Usually the client has left.
-            logger.debug("a request has failed: \(error)")
+            logger.debug("request failed: \(error)")
             return Response(status: .internalServerError)
         }
     }

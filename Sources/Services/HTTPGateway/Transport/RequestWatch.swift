@@ -93,7 +93,7 @@ final class RequestWatch: @unchecked Sendable {
         response.headers[Self.header] = context.description
         guard noticed?.isFirst == true else { return }
         Tracer.$current.withValue(context) {
-            logger?.warning("\(name) was answered with \(status) after \(Int(seconds * 1000)) ms")
+            logger?.warning("\(name) returned \(status) after \(Int(seconds * 1000)) ms")
         }
     }
 

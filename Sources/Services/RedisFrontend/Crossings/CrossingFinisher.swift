@@ -45,7 +45,7 @@ package final class CrossingFinisher: Service {
         do throws(ServiceError) {
             try await courier.finish(intent)
         } catch {
-            logger.warning("a Redis transaction is finished later: \(error.text)")
+            logger.warning("can't finish a Redis transaction yet; will retry: \(error.text)")
         }
     }
 }

@@ -152,7 +152,7 @@ def hole(cluster: Launched) -> None:
         until("it has moved", lambda: cluster.try_laurel("shards", "move", "0", "--to=node-2", "--timeout=60").returncode == 0)
         assert cluster.add(1, "race", "in-the-hole", "again") == 2
         send_many_keys(cluster, 1, "race", is_retry=True)
-        assert "was fetched" in (cluster.directory / "logs/node-2.log").read_text()
+        assert "fetched checkpoint" in (cluster.directory / "logs/node-2.log").read_text()
 
 
 def erasure(cluster: Launched) -> None:

@@ -36,7 +36,7 @@ extension LogReader {
         for start in stride(from: 0, to: subjects.count, by: Self.subjectCountMax) {
             let some = Array(subjects[start...].prefix(Self.subjectCountMax))
             guard let found = try await ends(of: some, choice, answerByteCount) else {
-                throw Trouble(reason: "the server doesn't tell the ends of \(some.count) shards at once")
+                throw Trouble(reason: "the server can't return the last records of \(some.count) shards in one request")
             }
             positions.merge(found) { $1 }
         }

@@ -92,7 +92,7 @@ package final class CheckpointCopy: @unchecked Sendable {
         guard let manifest, manifest.generation == assembly.source,
             pieceCount == namedCount + manifest.requestPieces.count
         else {
-            throw .damaged("not all pieces of the checkpoint came")
+            throw .damaged("the checkpoint arrived incomplete")
         }
         try commit()
         do throws(ByteReader.Problem) {

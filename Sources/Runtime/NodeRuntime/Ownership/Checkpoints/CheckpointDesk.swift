@@ -46,7 +46,7 @@ final class CheckpointDesk: Sendable {
             return (readings[key]?.reader, readings.count >= Self.readingCountMax)
         }
         if let found { return found }
-        if isFull { throw .unreadable(.failed("too many checkpoints are read already")) }
+        if isFull { throw .unreadable(.failed("too many checkpoints are being read")) }
         let reader = try CheckpointReader(store, shard: key.shard, generation: key.serial)
         readings.withLock { $0[key] = Reading(reader: reader, since: now, lastUse: now) }
         return reader

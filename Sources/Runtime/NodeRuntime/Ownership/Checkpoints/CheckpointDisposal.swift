@@ -91,7 +91,7 @@ extension ShardActor {
             try store.remove(store.pieces(of: id), of: id)
             return true
         }
-        if isDeleted { environment.logger.info("this node has deleted its checkpoints of shard \(id)") }
+        if isDeleted { environment.logger.info("deleted the local checkpoints of shard \(id)") }
         return isDeleted
     }
 }

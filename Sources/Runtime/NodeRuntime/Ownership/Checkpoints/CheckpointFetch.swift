@@ -29,13 +29,13 @@ extension ShardRecovery {
             switch try await fit(checkpoint.record, of: id, before: end) {
             case .tooOld: continue
             case .contradicts(let reason):
-                environment.logger.error("\(name) is refused for shard \(id): \(reason)")
+                environment.logger.error("rejected \(name) for shard \(id): \(reason)")
                 continue
             case .fits: break
             }
             do throws(CheckpointTransferError) {
                 let (generation, byteCount) = try await copy(offer, of: id)
-                environment.logger.info("\(name) was fetched for shard \(id), \(byteCount) bytes")
+                environment.logger.info("fetched \(name) for shard \(id) (\(byteCount) bytes)")
                 exchange.shelf.noteVerified(
                     id,
                     HeldCheckpoint(

@@ -22,8 +22,8 @@ struct ConsumerWarnings {
         guard problem != nil || !heldFor.isEmpty else { return nil }
         if let nextTime, now < nextTime { return nil }
         nextTime = now + Self.interval
-        if let problem { return "the consumers of \(log) can't be listed, and nothing of it is cut: \(problem)" }
+        if let problem { return "the consumers of \(log) can't be listed, so it won't be truncated: \(problem)" }
         let holders = heldFor.values.sorted { $0.name < $1.name }.map(\.debt)
-        return "\(log) is nearly full and can't be cut further: \(holders.joined(separator: "; "))"
+        return "\(log) is nearly full and can't be truncated further: \(holders.joined(separator: "; "))"
     }
 }

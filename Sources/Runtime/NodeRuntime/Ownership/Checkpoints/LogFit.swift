@@ -30,10 +30,10 @@ extension ShardRecovery {
         switch found.record.number {
         case record.number:
             let isSame = found.position == record.position && found.hash == record.hash
-            return isSame ? .fits : .contradicts("record \(record.number) is another one in the log")
+            return isSame ? .fits : .contradicts("the log has a different record \(record.number)")
         case record.number + 1:
             return found.record.previousHash == record.hash && found.position > record.position
-                ? .fits : .contradicts("record \(record.number + 1) of the log follows another one")
+                ? .fits : .contradicts("record \(record.number + 1) of the log has a different predecessor")
         case ...record.number:
             return .contradicts("record \(found.record.number) is behind the place of record \(record.number)")
         default: return .tooOld

@@ -187,7 +187,7 @@ actor LogTruncation {
         case .failure(let obstacle):
             if bound.isNearlyFull, obstacle != .consumers, progress[index].obstacle != obstacle {
                 environment.logger.warning(
-                    "the log of shard \(shard.id) is nearly full and can't be cut: \(obstacle)",
+                    "the log of shard \(shard.id) is nearly full and can't be truncated: \(obstacle)",
                     metadata: ["shard": "\(shard.id)"])
             }
             progress[index].obstacle = obstacle
@@ -202,7 +202,7 @@ actor LogTruncation {
                 await shard.releasePair()
                 return true
             } catch {
-                environment.logger.warning("the log of shard \(shard.id) can't be cut yet: \(error)")
+                environment.logger.warning("can't truncate the log of shard \(shard.id) yet: \(error)")
                 return false
             }
         }

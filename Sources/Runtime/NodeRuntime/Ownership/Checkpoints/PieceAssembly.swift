@@ -22,7 +22,7 @@ struct PieceAssembly {
         _ chunk: CheckpointChunk
     ) throws(CheckpointTransferError) -> [(piece: StoredPiece?, bytes: [UInt8])] {
         guard chunk.shard == shard, chunk.place == place, chunk.generation == source ?? chunk.generation else {
-            throw .damaged("a chunk of another checkpoint, or another place of it")
+            throw .damaged("a chunk from the wrong checkpoint or offset")
         }
         guard !isComplete, !chunk.fragments.isEmpty else { throw .damaged("a chunk without pieces") }
         source = chunk.generation
@@ -34,7 +34,7 @@ struct PieceAssembly {
     private mutating func take(
         _ fragment: CheckpointChunk.Fragment
     ) throws(CheckpointTransferError) -> (piece: StoredPiece?, bytes: [UInt8])? {
-        guard !isComplete else { throw .damaged("a piece behind the shard's manifest") }
+        guard !isComplete else { throw .damaged("a piece after the shard's manifest") }
         if place.bytes == 0 { piece = (fragment.piece, fragment.byteCount, []) }
         guard var current = piece, current.piece == fragment.piece, current.byteCount == fragment.byteCount,
             current.bytes.count + fragment.bytes.count <= current.byteCount,

@@ -17,7 +17,7 @@ extension Node {
             await shard.role == .vacant,
             var manifest = try await shard.blocking({ try? self.environment.store.manifest(key.serial, of: key.shard) }
             ), manifest.number == order.reflected
-        else { throw .unavailable("The shard or its checkpoint has changed: ask again", retryAfter: 1) }
+        else { throw .unavailable("The shard or its checkpoint has changed: try again", retryAfter: 1) }
 
         let log = ownership.log(of: shard.id)
         let record = LogRecord(
@@ -32,7 +32,7 @@ extension Node {
             ownership.exchange.shelf.forget(shard.id, order.generation)
             try await log.truncate(shard.id, below: manifest.position)
         } catch {
-            throw .outcomeUnknown("The log can't go on from the checkpoint yet, ask again: \(error)")
+            throw .outcomeUnknown("The log can't resume from the checkpoint yet; try again: \(error)")
         }
         var sight = CheckpointSight(shard: shard.id, generation: order.generation)
         (sight.position, sight.number, sight.hash, sight.epoch) = (

@@ -31,19 +31,20 @@ extension Node {
             return
         }
         guard let end = survey.end else {
-            survey.note(damage: "The log has no record of the shard: there is nothing to go on from.")
+            survey.note(damage: "The log has no record of the shard: there is nothing to resume from.")
             return
         }
         survey.expect(end.node, isRemoved: removed.contains(end.node))
         if losses.voids(number: end.number, epoch: end.epoch) {
-            survey.problems.append("The log has records again that were given up: it ends with record \(end.number).")
+            survey.problems.append(
+                "The log contains records that were declared lost: it ends with record \(end.number).")
             return
         }
         do throws(RecoveryError) {
             guard let basis = try await basis(of: id, checkpoints, before: end) else {
                 survey.note(
                     damage:
-                        "The shard can't be made again up to record \(end.number), where its log ends: the log begins behind its first record, and no node has a checkpoint that fits."
+                        "The shard can't be rebuilt up to record \(end.number), where its log ends: its first records were truncated, and no node has a matching checkpoint."
                 )
                 return
             }

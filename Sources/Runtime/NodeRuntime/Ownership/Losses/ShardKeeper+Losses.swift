@@ -44,7 +44,7 @@ extension ShardKeeper {
         kept[id].remembersLoss = false
         let number = kept[id].losses.all.max { $0.epoch < $1.epoch }?.number ?? 0
         environment.logger.critical(
-            "records of shard \(id) behind \(number) were given up by an operator", metadata: ["shard": "\(id)"])
+            "an operator accepted the loss of shard \(id)'s records after \(number)", metadata: ["shard": "\(id)"])
         rewatch[place].yield()
     }
 }
@@ -61,7 +61,7 @@ extension ShardActor {
             // This node was away for long: it heard neither of the quarantine nor of the new owner. It must not append
             // a release after a record that was given up.
             if state.failure != nil { return false }
-            failShard(.corrupted("records that this node has were given up meanwhile: it has to be restarted"))
+            failShard(.corrupted("this node has records that were since declared lost: restart it"))
             return false
         }
     }

@@ -47,7 +47,7 @@ final class Authenticator: Sendable {
             throw AdminProblem(.tooManyAttempts, "Wait, and check your token.", retryAfter: seconds)
         }
         logger.notice(
-            "A wrong token was sent.",
+            "Rejected an invalid token.",
             metadata: ["address": "\(context.address)", "request_id": "\(context.requestID)"])
     }
 

@@ -111,11 +111,13 @@ package struct FeedGap: Hashable, Sendable {
     package func affects(_ project: String) -> Bool { self.project ?? project == project }
 }
 
-package enum FeedError: Error, Hashable, Sendable {
+package enum FeedError: Error, Hashable, Sendable, CustomStringConvertible {
     /// Worth another try, for hours if necessary.
     case unavailable(String)
     /// A mistake in the data or in the program.
     case failed(String)
+
+    package var description: String { reason }
 
     package var reason: String {
         switch self {

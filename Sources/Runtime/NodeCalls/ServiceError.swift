@@ -1,7 +1,7 @@
 package import ShardModel
 
 /// Why a node didn't do what it was asked.
-package enum ServiceError: Error, Sendable, Hashable {
+package enum ServiceError: Error, Sendable, Hashable, CustomStringConvertible {
     /// The command is valid but can't be done. Nothing changed; the same command will be refused again.
     case refused(Refusal)
     /// Too many requests are waiting. Nothing changed; try again after this many seconds.
@@ -60,11 +60,13 @@ extension ServiceError {
     var isRefusal: Bool { if case .refused = self { true } else { false } }
     var isUnknownLeaderboard: Bool { self == .refused(.unknownLeaderboard) }
 
+    package var description: String { text }
+
     /// Text for people.
     package var text: String {
         switch self {
         case .refused(let refusal): "refused: \(refusal)"
-        case .overloaded: "too much is under way to the node"
+        case .overloaded: "the node is overloaded"
         case .unavailable(let reason, _), .outcomeUnknown(let reason), .corrupted(let reason): reason
         case .noSpace: "the disk is full"
         case .moved(let owner): owner.map { "node \($0) owns it" } ?? "no node owns it"

@@ -79,7 +79,7 @@ package struct CheckpointReader: Sendable {
 }
 
 /// Why a checkpoint couldn't be transferred.
-package enum CheckpointTransferError: Error, Hashable, Sendable {
+package enum CheckpointTransferError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The checkpoint or a piece of it doesn't exist any more.
     case gone(String)
     /// The maximum number of transfers is under way.
@@ -93,6 +93,15 @@ package enum CheckpointTransferError: Error, Hashable, Sendable {
 
     init(reading error: CheckpointStoreError) {
         if case .corrupted(let reason) = error { self = .damaged(reason) } else { self = .unreadable(error) }
+    }
+
+    package var description: String {
+        switch self {
+        case .gone(let reason): "the checkpoint is gone: \(reason)"
+        case .busy: "too many checkpoints are being transferred"
+        case .damaged(let reason): "the checkpoint is damaged: \(reason)"
+        case .store(let error), .unreadable(let error): error.description
+        }
     }
 }
 

@@ -356,10 +356,10 @@ torture-cluster: programs ## Inject faults into a cluster under load (root): ROU
 	$(if $(ARGS),,python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--shards 64 --boards 256 --pause-limit 1.5 --set cluster-hot-reads=2 --schedule cluster/faults/growing.yaml)
 
-drill: programs ## Play a fault for each alert on three nodes that Prometheus watches, and mend it by its runbook (root)
-	.ci/install openssl postgresql prometheus python3 python3-pip util-linux
+drill: programs ## Inject each fault of the runbooks, and check the alerts and doctor (root; ARGS="--list" or "nodes.dead_node")
+	.ci/install gcc mount openssl postgresql prometheus python3 python3-pip python3-yaml util-linux
 	.ci/install-nats
-	PYTHONPATH=cluster python3 -B Tests/LaureldTests/Telemetry/drill.py .build-release/release .build-nats/nats-server
+	PYTHONPATH=Tests/API:Tests/SDKs:cluster:Tests/LaureldTests/Telemetry /usr/bin/python3 -B Tests/Drill/play.py $(ARGS)
 
 fuzz: ## Feed random bytes to each parser of untrusted input (SECONDS=600 PARSERS="resp json")
 	.ci/install $(packages)

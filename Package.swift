@@ -318,7 +318,7 @@ let excluded: [String: [String]] = [
         "Billing/months.py", "Cluster/Growing/growing.py", "Cluster/Growing/launched.py", "Dashboard/newcomer.py",
         "Dashboard/pages.py", "Dashboard/requirements.txt", "Live/demo.py", "Live/public.py", "Quickstart/expected.py",
         "Redis/Programs", "Redis/differential.py", "Redis/random_commands.py", "Telemetry/collector.py",
-        "Telemetry/drill.py", "Telemetry/panels.py", "Telemetry/requirements.txt", "Telemetry/stage.py",
+        "Telemetry/panels.py", "Telemetry/requirements.txt",
         "Telemetry/watching.py", "Transport/swap.py", "Webhooks/receiver.py", "Webhooks/requirements.txt",
     ],
 ]

@@ -185,6 +185,10 @@ extension Setting {
         number(
             "stuck-seconds", \.stuckSeconds, 1...3600, unit: .seconds, .node,
             "How long an event loop or task can be blocked before the health checks fail."),
+        number(
+            "clock-confirm-seconds", \.clockConfirmSeconds, 0...86_400, unit: .seconds, .node,
+            "How long a clock that has jumped ahead must go uncorrected before the node accepts it. "
+                + "NTP or other nodes can confirm it sooner. 0 accepts every jump at once."),
         word("log-level", \.logLevel, .node, "Minimum severity of the messages logged to standard error."),
     ]
 }

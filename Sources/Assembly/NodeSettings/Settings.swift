@@ -115,6 +115,7 @@ package struct Settings: Sendable {
     package var redisReadOnlyAgeMilliseconds = 5000
     package var shutdownSeconds = 30
     package var stuckSeconds = 10
+    package var clockConfirmSeconds = 300
     package var logLevel = Logger.Level.info
     /// Paths of the certificate and its key: both, or neither for clear text.
     package var tlsCertificate: String?

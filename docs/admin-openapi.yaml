@@ -1384,6 +1384,7 @@ paths:
                   restorable_from: {type: [string, "null"], format: date-time}
                   restorable_until: {type: [string, "null"], format: date-time, description: The latest time that `--at` accepts. An idle node advances it once a minute.}
                   complete_until: {type: [string, "null"], format: date-time, description: The backup has every write that was acknowledged before this time.}
+                  copy: {type: boolean, description: "Whether the installation was restored with `--as-copy`, which turns backups off."}
                   last_base: {type: [string, "null"], format: date-time}
                   last_verification: {type: [string, "null"], format: date-time}
                   problems: {type: array, items: {type: string}}

@@ -83,6 +83,10 @@ package struct Settings: Sendable {
     package var restoreLocation: String?
     /// The moment to restore, since 1970. Nil: the latest.
     package var restoreMilliseconds: Int64?
+    package var restoreTimeline: Int?
+    package var restoresAsCopy = false
+    /// Whether the node belongs to a copy of another installation. Its data decides that, not a setting.
+    package var isCopy = false
     package var shardCount = 256
     package var memoryBytesMax = 4 << 30
     package var checkpointBytes = 64 << 20

@@ -129,6 +129,7 @@ extension OpenNode {
         }
         hooks.cluster = ClusterInspector(node, routed: peers?.service, clusterName: context.settings.cluster.name)
         hooks.backupStatus = { [shipper] in shipper?.status }
+        hooks.isCopy = context.settings.isCopy
         hooks.partialRestore = PartialRestoreHooks(service, history: history?.store)
         hooks.regions = peers?.regions
         hooks.purgeDelay = .seconds(context.settings.purgeAfterSeconds)

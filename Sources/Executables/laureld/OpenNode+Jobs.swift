@@ -137,7 +137,8 @@ extension OpenNode {
         return history.map { history in
             var sender = WebhookSender(
                 history.store, changes: { [store = history.store] in store.observeChanges() },
-                endpoints: { directory.endpoints }, leaderboards: service, names: names, rules: webhookRules,
+                endpoints: { [isCopy = context.settings.isCopy] in isCopy ? [:] : directory.endpoints },
+                leaderboards: service, names: names, rules: webhookRules,
                 client: CurlHTTPClient(.thirdParties(trust: trust)),
                 trace: { await traces.context(of: $0) }, clock: SystemClock(),
                 share: share, logger: context.logger)

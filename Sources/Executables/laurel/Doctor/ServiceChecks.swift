@@ -121,6 +121,10 @@ struct ServiceChecks {
     private static func check(_ backup: JSONValue) -> Finding {
         let (state, problems) = (backup[cell: "state"], backup[texts: "problems"])
         return switch state {
+        case "off" where backup[flag: "copy"]:
+            .warning(
+                .backup, "This installation is a copy: webhooks, mail, payments and backups are off.",
+                "To replace the original, restore its backup without --as-copy.")
         case "off": .warning(.backup, "There is no continuous backup.", "Set backup, for example to s3://bucket/path.")
         case "ok": .ok(.backup, "\(backup[text: "location"] ?? "The backup") is current.")
         case "missing":

@@ -30,12 +30,10 @@ struct StorageChecks {
             : .warning(.sync, "A crash can lose acknowledged writes.", "Set durability to durable.")
     }
 
-    /// Unless `shards` is set, a node takes the count from its data directory. Nil if a restore will supply it.
+    /// Unless `shards` is set, a node takes the count from its data directory. Nil if the cluster will supply it.
     private var shardCount: Int? {
         guard settings.sources["shards"] == nil else { return settings.shardCount }
-        guard let identity = try? TextFile.read(settings.dataDirectory + "/node.yaml") else {
-            return settings.restoreLocation == nil ? settings.shardCount : nil
-        }
+        guard let identity = try? TextFile.read(settings.dataDirectory + "/node.yaml") else { return nil }
         return identity.firstMatch(of: /shards: *(\d+)/).flatMap { Int($0.1) }
     }
 

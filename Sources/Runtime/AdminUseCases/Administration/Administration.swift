@@ -62,6 +62,8 @@ package final class Administration: Sendable {
         package var backup: BackupHooks?
         /// Returns nil if there is no continuous backup.
         package var backupStatus: @Sendable () -> BackupStatus? = { nil }
+        /// Whether the installation was restored as a copy of another.
+        package var isCopy = false
         package var partialRestore: PartialRestoreHooks?
         package var payments = PaymentHooks()
         /// The node and its cluster.

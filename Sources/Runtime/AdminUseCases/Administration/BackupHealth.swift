@@ -16,6 +16,8 @@ package struct BackupHealth: Sendable {
     package let status: BackupStatus?
     /// How many seconds of writes a restore would lose. Nil if nothing can be restored.
     package let ageSeconds: Int?
+    /// A copy's backup is always off.
+    package var isCopy = false
 
     package init(_ status: BackupStatus?, at now: Timestamp) {
         self.status = status
@@ -45,6 +47,8 @@ package struct BackupHealth: Sendable {
 extension Administration {
     package func backupHealth(_ call: AdminCall) throws -> BackupHealth {
         try call.administrator.check(.operate, in: nil)
-        return BackupHealth(hooks.backupStatus(), at: clock())
+        var health = BackupHealth(hooks.backupStatus(), at: clock())
+        health.isCopy = hooks.isCopy
+        return health
     }
 }

@@ -14,7 +14,7 @@ extension BackupHealth: AdminDocument {
             "restorable_from": moment(status?.restorableFrom), "restorable_until": moment(restorableUntil),
             "complete_until": moment(status?.completeUntil),
             "last_base": moment(status?.lastBase), "last_verification": moment(status?.lastVerification),
-            "problems": .array(problems.map(JSONValue.string)),
+            "problems": .array(problems.map(JSONValue.string)), "copy": .boolean(isCopy),
         ]
     }
 }

@@ -112,8 +112,8 @@ let modules: [Target] = [
         "Sources/Runtime/Routing", "AsyncIO", "ClusterTopology", "Leaderboards", "Logging", "NodeCalls", "NodeRuntime",
         "Randomness", "ServiceLifecycle", "ShardEngine", "ShardModel", "StoragePorts", "Telemetry"),
     target(
-        "Sources/Runtime/Tenancy", "Admission", "ControlPlane", "Cryptography", "Formats", "Leaderboards", "Logging",
-        "NIOCore", "NameRules", "ServiceLifecycle", "ShardModel", "Telemetry"),
+        "Sources/Runtime/Tenancy", "Admission", "AsyncIO", "ControlPlane", "Cryptography", "Formats", "Leaderboards",
+        "Logging", "NIOCore", "NameRules", "ServiceLifecycle", "ShardModel", "Telemetry"),
     target(
         "Sources/Runtime/UseCases", "Admission", "Codecs", "ControlPlane", "Cryptography", "EventHistories", "Events",
         "Formats", "Leaderboards", "Logging", "NIOCore", "NameRules", "NodeCalls", "ServiceLifecycle", "ShardModel",

@@ -12,6 +12,9 @@ extension Metric {
     package static let processorTime = Metric(
         "process.cpu.time", .counter, .seconds, "Processor time that the node has used.")
     package static let memory = Metric("process.memory.usage", .level, .bytes, "Resident memory.")
+    package static let memoryLimit = Metric(
+        "laurel.memory.limit", .gauge, .bytes, "Memory limit of the control group, or the machine's memory.")
+    package static let faults = Metric("laurel.faults", .gauge, .none, "Faults that the node's health checks report.")
     package static let uptime = Metric("process.uptime", .gauge, .seconds, "Time since the start.")
     package static let info = Metric("laurel.info", .gauge, .none, "Always 1, with the versions of Laurel and tzdata.")
     package static let ready = Metric("laurel.ready", .gauge, .none, "1 if the node serves.")

@@ -66,6 +66,8 @@ package final class Administration: Sendable {
         package var isCopy = false
         package var partialRestore: PartialRestoreHooks?
         package var payments = PaymentHooks()
+        /// The faults of all live nodes.
+        package var diagnostics: @Sendable () async -> [NodeDiagnosis] = { [] }
         /// The node and its cluster.
         package var cluster: (any ClusterInspection)?
         /// The regions; nil if the node isn't in one.

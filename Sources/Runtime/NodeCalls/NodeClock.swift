@@ -1,3 +1,4 @@
+internal import AsyncIO
 import Glibc
 package import Leaderboards
 
@@ -13,15 +14,11 @@ package protocol NodeClock: Sendable {
     func sleep(for duration: Duration) async throws
 }
 
-/// The machine's clock and randomness.
+/// The machine's clock and randomness. In a node, the calendar doesn't follow an unconfirmed jump (`ClockGuard`).
 package struct SystemClock: NodeClock {
     package init() {}
 
-    package func now() -> Timestamp {
-        var time = timespec()
-        clock_gettime(CLOCK_REALTIME, &time)
-        return Timestamp(milliseconds: Int64(time.tv_sec) * 1000 + Int64(time.tv_nsec) / 1_000_000)
-    }
+    package func now() -> Timestamp { Timestamp(milliseconds: WallClock.now) }
 
     package func uptime() -> Duration {
         var time = timespec()

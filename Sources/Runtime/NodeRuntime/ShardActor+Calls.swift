@@ -32,7 +32,7 @@ extension ShardActor {
             return try await apply(unpacked)
         }
         while true {
-            var missing = change.missing(in: shard, at: environment.clock.now())
+            var missing = change.missing(in: shard, at: currentTime)
             addSnapshots(to: &missing) { $0 == change.key }
             if missing.isEmpty { break }
             try await load(missing)

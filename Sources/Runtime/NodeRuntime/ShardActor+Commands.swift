@@ -185,7 +185,7 @@ extension ShardActor {
         while true {
             await outlastHold(on: key)
             try await admitRead(of: key.project)
-            let now = environment.clock.now()
+            let now = currentTime
             let missing = shard.missing(for: key, board, now: now)
             if missing.isEmpty { return now }
             try await load(missing)

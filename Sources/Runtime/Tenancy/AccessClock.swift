@@ -1,5 +1,5 @@
 package import Admission
-internal import Glibc
+internal import AsyncIO
 package import Leaderboards
 internal import NIOCore
 internal import ServiceLifecycle
@@ -29,11 +29,12 @@ package struct AccessClock: Sendable {
 
     /// The clocks of this machine.
     package static let system = AccessClock(
-        now: {
-            var time = timespec()
-            clock_gettime(CLOCK_REALTIME, &time)
-            return Timestamp(milliseconds: Int64(time.tv_sec) * 1000 + Int64(time.tv_nsec) / 1_000_000)
-        },
+        now: { Timestamp(milliseconds: WallClock.now) },
         uptime: { MonotonicTime(nanoseconds: NIODeadline.now().uptimeNanoseconds) },
         sleep: { try await Task.sleep(for: $0) })
+}
+
+extension Timestamp {
+    /// What the machine's clock shows at this guarded time, for comparisons with the clocks of clients.
+    package var byMachineClock: Timestamp { WallClock.isUnconfirmed ? advanced(by: WallClock.lead) : self }
 }

@@ -1,3 +1,4 @@
+import AsyncIO
 import ControlPlane
 import EventHistories
 import Events
@@ -164,7 +165,8 @@ final class EndpointPost: Sendable {
         guard let body = try await history.body(of: delivery, isLate: sending.isLate, names) else {
             return .unsent("The event isn't kept any longer.", isFinal: true)
         }
-        let now = clock.now()
+        // The receiver compares the timestamp with its own clock.
+        let now = clock.now().advanced(by: WallClock.lead)
         let secrets = endpoint.secrets(at: now).compactMap { WebhookSecret($0) }
         if secrets.isEmpty { return .unsent("The signing secret isn't valid.") }
         let signatures = secrets.map { $0.signature(of: body, id: delivery.event, at: now) }

@@ -119,7 +119,7 @@ extension Accounts {
     /// Accepts each code once, across all nodes.
     private func redeem(_ code: String, secret: String) async throws -> Bool {
         let totp = TOTP(secret: secret, hasher: hooks.hasher)
-        guard let step = totp.step(of: code.filter { !$0.isWhitespace }, at: now) else { return false }
+        guard let step = totp.step(of: code.filter { !$0.isWhitespace }, at: now.byMachineClock) else { return false }
         return try await retryTime(afterCharging: [limit("step \(step) \(secret)", to: 1, minutes: 5)]) == nil
     }
 

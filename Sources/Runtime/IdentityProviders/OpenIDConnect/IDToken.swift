@@ -25,7 +25,8 @@ struct IDToken: Decodable {
             throw .provider("the ID token is for another sign-in (nonce)")
         }
         let now = Double(time.milliseconds) / 1000
-        guard now - Self.leewaySeconds < exp, max(iat, nbf ?? iat) <= now + Self.leewaySeconds else {
+        let latest = Double(time.byMachineClock.milliseconds) / 1000 + Self.leewaySeconds
+        guard now - Self.leewaySeconds < exp, max(iat, nbf ?? iat) <= latest else {
             throw .provider("the ID token has expired or isn't valid yet: check the clocks")
         }
     }

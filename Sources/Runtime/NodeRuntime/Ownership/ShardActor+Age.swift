@@ -63,7 +63,7 @@ extension ShardActor {
                 continue
             }
             do throws(ServiceError) { try expect(key) } catch { return nil }
-            let now = environment.clock.now()
+            let now = currentTime
             let missing = shard.missing(for: key, board, now: now)
             if !missing.isEmpty {
                 guard try await bring(missing, for: key.project) else { return nil }

@@ -49,7 +49,7 @@ package final class Gatekeeper: Service {
         self.pepper = pepper
         sessionSigner = SessionSigner(key: pepper.digest(of: "player sessions").bytes)
         clock = directory.clock
-        start = clock.now()
+        start = clock.now().byMachineClock
         rates = RateTable(capacity: configuration.rateCapacity)
         hasher = LimitHasher(secret: pepper.digest(of: "limits").bytes)
         cluster = configuration.sharesLimits ? ClusterLimits(rates: rates, clock: clock) : nil

@@ -103,7 +103,7 @@ final class TokenRules: Sendable {
             throw .refused("The project doesn't accept the token's audience (aud): \(found).")
         }
         let now = Double(time.milliseconds) / 1000
-        let latest = now + Self.leewaySeconds
+        let latest = Double(time.byMachineClock.milliseconds) / 1000 + Self.leewaySeconds
         guard let expiry = claims.exp, expiry.isFinite else { throw .refused("The token has no expiry (exp).") }
         guard expiry > now else { throw .refused(Self.expired) }
         guard expiry <= latest + Double(lifetimeSecondsMax) else {

@@ -24,7 +24,7 @@ extension Gatekeeper {
         guard let signature = SubmitSignature(header) else {
             return .invalidSignature("Laurel-Signature has the format t=<seconds>,n=<nonce>,v1=<hexadecimal>.")
         }
-        let now = clock.now()
+        let now = clock.now().byMachineClock
         guard signature.isCurrent(at: now) else {
             return .invalidSignature("Its time differs from the server's clock by more than five minutes.")
         }
@@ -32,7 +32,9 @@ extension Gatekeeper {
         guard signature.signs(body, with: secret) else {
             return .invalidSignature("It doesn't match this time, nonce and body.")
         }
-        if hasKey, signature.seconds * 1000 < start.milliseconds {
+        // A start far in the future was read from a clock that has been corrected since.
+        let isStartPlausible = start.milliseconds - now.milliseconds <= NonceTable.periodMilliseconds
+        if hasKey, isStartPlausible, signature.seconds * 1000 < start.milliseconds {
             return .invalidSignature("It was created before the server started. Sign the request again.")
         }
         switch project.state.nonces.withLock({ $0.enter(signature.mark, from: address, at: now) }) {
@@ -45,7 +47,7 @@ extension Gatekeeper {
     /// Frees expired nonces and refreshes the key sets until the service shuts down.
     func maintainCredentials() async {
         await clock.every(players.keySets.configuration.keySetInterval) { [self] in
-            let now = clock.now()
+            let now = clock.now().byMachineClock
             for project in directory.projects { project.state.nonces.withLock { $0.expire(at: now) } }
             await players.keySets.fetchAgain()
         }

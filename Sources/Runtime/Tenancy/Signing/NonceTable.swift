@@ -33,6 +33,9 @@ struct NonceTable: Sendable {
             previous = period == self.period &+ 1 ? current : []
             (current, reserve) = ([], FairShare(capacity: capacity))
             self.period = period
+        } else if period + 2 < self.period {
+            // The clock was corrected. Waiting for it to catch up would fill the table.
+            self.period = period
         }
     }
 

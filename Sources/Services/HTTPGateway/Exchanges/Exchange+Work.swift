@@ -20,7 +20,7 @@ extension Exchange: ShardWork {
     func missing(in shard: Shard) -> [MissingPiece] {
         inFlight.touch()
         if kind == .score { return shard.missing(for: score.batch, from: score.enteredCount, project: key.project) }
-        read.now = SystemClock().now()
+        read.now = max(SystemClock().now(), shard.time)
         return shard.missing(for: key, read.board, now: read.now)
     }
 

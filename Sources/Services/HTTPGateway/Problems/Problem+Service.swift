@@ -1,3 +1,4 @@
+import AsyncIO
 import Formats
 import Leaderboards
 import NodeCalls
@@ -52,6 +53,8 @@ extension Problem {
         case .objection(let objection): self.init(objection: objection)
         case .seasonClosed(let window, let season):
             self.init(.seasonClosed, "Season \(season) of window \(window) takes no more scores.")
+        case .timeInFuture where WallClock.isUnconfirmed:
+            self.init(.unavailable, "`at` can't be checked until the server's clock is confirmed.", retryAfter: 30)
         case .timeInFuture: self.init(.timeInFuture, "`at` is more than five minutes ahead of the server's clock.")
         case .requestKeyReused:
             self.init(.idempotencyKeyReused, "The key was already used for a different submission.")

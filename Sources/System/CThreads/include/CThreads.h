@@ -18,6 +18,9 @@ typedef struct {
 
 int laurel_thread_id(void);
 
+/// The kernel's time if NTP has synchronized it, 0 if not, and -1 if the process may not ask.
+int64_t laurel_synchronized_seconds(void);
+
 /// Names the calling thread. The kernel keeps 15 bytes.
 void laurel_name_thread(const char *name);
 

@@ -34,8 +34,10 @@ extension LeaderboardService {
         of project: String, _ user: [UInt8], _ change: UserRequest.Change
     ) async throws(ServiceError) {
         var told: [LeaderboardKey] = []
+        // A former home still has events to erase.
+        let former = change == .ban || change == .pardon ? [] : otherRegions?.formerRegions(of: project) ?? []
         // A shard that was divided meanwhile may have been told after its children left.
-        while case let keys = try await keysOfShards(of: project), keys != told {
+        while case let keys = try await keysOfShards(of: project, alsoIn: former), keys != told {
             let results = await keys.dropFirst().concurrentResults { key throws(ServiceError) in
                 try await self.apply(UserRequest(key: key, user: user, change: change, isTold: false))
             }
@@ -46,9 +48,9 @@ extension LeaderboardService {
     }
 
     /// Names that reach every shard of every region of a project. Only the first one reaches the first shard.
-    func keysOfShards(of project: String) async throws(ServiceError) -> [LeaderboardKey] {
+    func keysOfShards(of project: String, alsoIn more: [String] = []) async throws(ServiceError) -> [LeaderboardKey] {
         var all: [LeaderboardKey] = []
-        for region in [nil] + furtherRegions(of: project).map(Optional.some) {
+        for region in [nil] + (furtherRegions(of: project) + more).map(Optional.some) {
             var keys = LeaderboardKey.besideEach(of: shardCount, project: project, in: region)
             // No shard is divided further than the first.
             while !keys[0].liesTogether, shardService?.routing != nil,

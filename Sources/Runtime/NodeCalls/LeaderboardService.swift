@@ -43,6 +43,9 @@ package protocol LeaderboardService: Sendable {
     /// The region that is home to a leaderboard. Nil if it is this node's.
     func foreignHome(of key: LeaderboardKey) -> String?
 
+    /// Nil if there is only one region.
+    var otherRegions: (any OtherRegions)? { get }
+
     /// Whether all running nodes of this region read a `LogRevision`. Ask before using what it introduced.
     func clusterSupports(revision: Int) -> Bool
 
@@ -60,6 +63,7 @@ package protocol LeaderboardService: Sendable {
 extension LeaderboardService {
     package func clusterSupports(revision: Int) -> Bool { true }
     package var hasOlderRegions: Bool { false }
+    package var otherRegions: (any OtherRegions)? { nil }
     package func furtherRegions(of project: String) -> [String] { [] }
     package func foreignHome(of key: LeaderboardKey) -> String? { nil }
     package var shardService: (any SortedSetService)? { nil }
@@ -139,6 +143,9 @@ package struct UserEntries: SeasonAnswer {
 }
 
 package struct ReadOptions: Sendable, Hashable {
+    /// An `ageMax` that also accepts a follower of unknown age. Clients can't ask for it.
+    package static let anyAge = Duration.seconds(1_000_000_000)
+
     package var metadata = false
     /// Answers from memory, even if a crash could still undo what it shows.
     package var relaxed = false

@@ -50,6 +50,7 @@ package struct PlayerService: LeaderboardService {
 
     package func clusterSupports(revision: Int) -> Bool { base.clusterSupports(revision: revision) }
     package var hasOlderRegions: Bool { base.hasOlderRegions }
+    package var otherRegions: (any OtherRegions)? { base.otherRegions }
     package var shardCount: Int { base.shardCount }
     package func furtherRegions(of project: String) -> [String] { base.furtherRegions(of: project) }
     package func foreignHome(of key: LeaderboardKey) -> String? { base.foreignHome(of: key) }

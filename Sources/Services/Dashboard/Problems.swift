@@ -30,7 +30,6 @@ extension AdminProblem {
             self.init(
                 .notFound,
                 "The history doesn’t have this score. The oldest expire, or are dropped at your plan’s limit.")
-        case .foreignHistory(let region): self.init(.notPossible, "Use the dashboard of region \(region) for this.")
         case .liveProject: self.init(.forbidden, "This is for test projects only.")
         case .noHistory: self.init(.notPossible, "This server keeps no history.")
         case .unknownReview, .unknownReplay: self = .notFound

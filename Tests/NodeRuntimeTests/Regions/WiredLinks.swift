@@ -28,6 +28,7 @@ final class WiredLinks: RegionLinks {
         state.withLock { ($0.latencies, $0.mirrors) = (latencies, mirrors) }
     }
     func latency(to region: String) -> Duration? { state.withLock { $0.latencies[region] } }
+    func isUnreachable(_ region: String) -> Bool { false }
     func mirrors(of region: String) -> [String] { state.withLock { $0.mirrors } }
 
     func call(

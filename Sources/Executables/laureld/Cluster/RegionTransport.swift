@@ -10,11 +10,13 @@ import NodeSettings
 import RedisFrontend
 import Routing
 import ServiceLifecycle
+import Telemetry
 
 /// The connections to other regions, and the gateway that takes their calls.
 struct RegionTransport {
     let service: RegionalService
     let inspector: RegionInspector
+    let monitor: RegionMonitor
     /// In the order in which they start.
     let services: [any Service]
 
@@ -26,7 +28,7 @@ struct RegionTransport {
     init?(
         _ context: StartContext, _ routed: RoutedService, forClients: RoutedService,
         _ configuration: NodeLinkConfiguration,
-        _ mirrors: OpenMirrors, redis: RedisConfiguration
+        _ mirrors: OpenMirrors, redis: RedisConfiguration, history: HistoryGateway
     ) throws {
         let cluster = context.settings.cluster
         guard let path = cluster.regionsFile, let (name, map) = try RegionsFile.region(of: cluster) else { return nil }
@@ -44,7 +46,10 @@ struct RegionTransport {
         let watcher = RegionsWatcher(path, map, logger: context.logger) { gateways.use($0) }
         inspector = RegionInspector(
             routing: routing, gateways: gateways, watcher: watcher, mirrors: mirrors, mover: mover)
-        var services: [any Service] = [gateways, watcher, mover]
+        let monitor = RegionMonitor(inspector, service, logger: context.logger)
+        self.monitor = monitor
+        context.checks.add { monitor.faults }
+        var services: [any Service] = [gateways, watcher, mover, monitor]
         if let listen = cluster.regionListen {
             var configuration = configuration
             (configuration.host, configuration.port) = listen
@@ -53,7 +58,8 @@ struct RegionTransport {
             services.append(
                 PeerServer(
                     configuration: configuration,
-                    handlers: [gateway, RedisGatewayService(routed, gateway, configuration: redis)], eventLoops: loops,
+                    handlers: [gateway, RedisGatewayService(routed, gateway, configuration: redis), history],
+                    eventLoops: loops,
                     onRunning: whenListening {
                         context.console.say("Laurel takes calls of other regions on \($0) for region \(name)")
                     }, logger: context.logger))

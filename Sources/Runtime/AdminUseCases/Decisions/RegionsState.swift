@@ -90,9 +90,6 @@ package struct RegionState: Sendable {
 }
 
 extension MirrorSight {
-    /// Far more than usual: a mirror learns twice a second where its origin ends, while it can reach it.
-    static let usualAgeMax: Duration = .seconds(30)
-
     func problems(of region: String) -> [String] {
         guard state == "ready" else { return ["the mirror of region \(region) is \(state)"] }
         guard let age else { return ["the mirror of region \(region) isn't complete, so its age is unknown"] }

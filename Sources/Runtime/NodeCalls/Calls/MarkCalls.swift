@@ -124,6 +124,6 @@ extension LeaderboardService {
     package func revocations(in project: String, known: UInt64?) async throws(ServiceError) -> Revocations {
         let options = ReadOptions(relaxed: true, ageMaxOnError: known == nil ? .seconds(86_400) : nil)
         let question = RevocationsQuestion(project: project, known: known ?? 0, options: options)
-        return try await run(question) { $0 == .unknownOperation } ?? Revocations(revision: 0, bytes: [])
+        return try await forPlay.run(question) { $0 == .unknownOperation } ?? Revocations(revision: 0, bytes: [])
     }
 }

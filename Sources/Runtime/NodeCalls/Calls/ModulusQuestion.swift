@@ -8,6 +8,8 @@ package struct ModulusQuestion: LeaderboardQuestion, Hashable, FieldCoded {
 
     package var key: LeaderboardKey
 
+    package init(key: LeaderboardKey) { self.key = key }
+
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> PeerNumber {
         PeerNumber(UInt64(shard.moves.division?.modulus ?? 0))
     }

@@ -62,6 +62,9 @@ package struct GatewaySight: Hashable, Sendable {
 
 /// A mirror of another region, in a node.
 package struct MirrorSight: Hashable, Sendable {
+    /// Far more than usual: a mirror learns twice a second where its origin ends, while it can reach it.
+    package static let usualAgeMax: Duration = .seconds(30)
+
     /// `ready`, or why not.
     package var state: String
     package var shardCount: Int

@@ -10,8 +10,17 @@ package protocol RegionLinks: Sendable {
     /// The latency to a region; nil if none of its gateways has answered lately.
     func latency(to region: String) -> Duration?
 
+    /// Whether all of a region's gateways have missed several probes in a row.
+    func isUnreachable(_ region: String) -> Bool
+
     /// The other regions whose gateways have said that they mirror a region.
     func mirrors(of region: String) -> [String]
+}
+
+extension ServiceError {
+    package static func unreachable(region: String) -> ServiceError {
+        .unavailable("region \(region) can't be reached", retryAfter: 1)
+    }
 }
 
 /// Which leaderboards are at home in this region.

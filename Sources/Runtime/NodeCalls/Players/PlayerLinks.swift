@@ -42,7 +42,8 @@ package struct PlayerLinks: Sendable {
 
         let age = ReadOptions(ageMax: reading?.ageMax, ageMaxOnError: reading == nil ? nil : Self.linkAgeMax)
         let question = LinksQuestion(project: project, options: age, ids: UserNames(Array(logins)))
-        let players = try await service.run(question) { $0 == .unknownOperation }?.names ?? []
+        let directory = reading == nil ? service : service.forPlay
+        let players = try await directory.run(question) { $0 == .unknownOperation }?.names ?? []
         var guests: [[UInt8]: [UInt8]] = [:]
         for (login, player) in zip(question.ids.names, players) where player != login { guests[login] = player }
         // An earlier release banned only the login, whose scores must not escape to the guest.

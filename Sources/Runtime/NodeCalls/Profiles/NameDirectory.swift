@@ -197,7 +197,7 @@ package final class NameDirectory: Sendable {
             project: project, users: users, revision: state.revision,
             options: ReadOptions(ageMax: state.hasNames ? nil : Self.replicaAgeMax))
         do {
-            let answer = try await service.answer(question)
+            let answer = try await service.forPlay.answer(question)
             learn(answer.value, from: question, at: start - (answer.age ?? .zero))
             return answer.value
         } catch {

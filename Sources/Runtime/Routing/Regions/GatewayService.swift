@@ -24,6 +24,7 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
         case .regionGreeting:
             return await carryOut(request) { (greeting: RegionGreeting) async throws(ServiceError) in
                 regions.note(epoch: greeting.epoch, of: greeting.region)
+                regions.updateContact(with: greeting.region) { $0.greetedAt = routed.clock.uptime() }
                 return RegionGreeting(region: regions.me, epoch: regions.map.epoch)
             }
         // Regions on 0.2.0+2 send no viewers and move no leaderboards until they hear this.

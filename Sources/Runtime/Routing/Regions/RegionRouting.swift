@@ -16,6 +16,7 @@ package final class RegionRouting: Sendable {
     package let moved: MovedHomes
     private let newest: Mutex<(epoch: UInt64, region: String)?> = Mutex(nil)
     private let older = Mutex<Set<String>>([])
+    private let contacts = Mutex<[String: RegionContact]>([:])
 
     /// Precondition: `me` is one of the map's regions.
     package init(_ me: String, of map: RegionMap, links: any RegionLinks, moved: MovedHomes = MovedHomes()) {
@@ -39,6 +40,13 @@ package final class RegionRouting: Sendable {
     }
 
     var hasOlder: Bool { older.withLock { !$0.isEmpty } }
+
+    func contact(with region: String) -> RegionContact { contacts.withLock { $0[region] } ?? RegionContact() }
+
+    func updateContact(with region: String, _ change: (inout RegionContact) -> Void) {
+        guard map.region(named: region) != nil else { return }
+        contacts.withLock { change(&$0[region, default: RegionContact()]) }
+    }
 
     /// A higher epoch than this node's, and a region that has it.
     package var newestElsewhere: (epoch: UInt64, region: String)? { newest.withLock { $0 } }
@@ -78,6 +86,13 @@ package final class RegionRouting: Sendable {
     func homes(ofProject project: String) -> [String] {
         let reached = Set(moved.all.lazy.filter { $0.key.project == project }.map(\.to))
         return map.regions.map(\.name).filter { reached.contains($0) || map.mayBeHome($0, ofProject: project) }
+    }
+
+    /// The regions that a leaderboard may have left, the latest last.
+    func formerHomes(before move: HomeMove) -> [String] {
+        // Only the last move is known, so after an earlier one it may have been anywhere.
+        let former = map.regions.map(\.name).filter { $0 != move.home && (move.turn > 1 || $0 == move.from) }
+        return former.filter { $0 != move.from } + former.filter { $0 == move.from }
     }
 
     /// The nearest other region that mirrors a home.

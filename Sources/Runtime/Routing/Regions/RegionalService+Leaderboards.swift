@@ -2,6 +2,7 @@ import AsyncIO
 package import Leaderboards
 package import NodeCalls
 import NodeRuntime
+import ShardEngine
 package import ShardModel
 
 extension RegionalService: LeaderboardService {
@@ -85,6 +86,11 @@ extension RegionalService: LeaderboardService {
         guard let home = try regions.awayHome(of: question.key) else { return try await routed.answer(question) }
         let options = question.options
         if let answer = await mirrored(question, in: home, within: options.ageMax, onlyIfNearer: true) { return answer }
+        if playTwin == nil, question.key == LeaderboardKey(directoryOf: question.key.project), isMirrored(home),
+            let answer = await answerWithoutWaiting(question, from: home)
+        {
+            return answer
+        }
         do throws(ServiceError) {
             return try await ask(region: home, Question.operation, question, isRepeatable: true)
         } catch {
@@ -95,7 +101,7 @@ extension RegionalService: LeaderboardService {
     }
 
     /// Asks this node's mirror, then that of the nearest region. Nil if neither has an answer: then the home region decides.
-    private func mirrored<Question: LeaderboardQuestion>(
+    func mirrored<Question: LeaderboardQuestion>(
         _ question: Question, in home: String, within bound: Duration?, onlyIfNearer: Bool = false
     ) async -> Positioned<Question.Answer>? {
         guard let bound else { return nil }

@@ -98,6 +98,7 @@ extension RegionalService: ShardRouting {
     package func ask<Request: PeerMessage, Value: PeerMessage>(
         region: String, _ operation: PeerOperation, _ request: Request, isRepeatable: Bool
     ) async throws(ServiceError) -> Value {
+        if isDown(region) { throw .unreachable(region: region) }
         let bytes = request.encoded
         return try await routed.retry(isRepeatable: isRepeatable) { (time) async throws(ServiceError) in
             do throws(ServiceError) {

@@ -10,8 +10,17 @@ package final class RegionalService: Sendable {
     package let regions: RegionRouting
     /// This node's mirrors of other regions, by name.
     let mirrors: [String: Node]
+    /// The service that `forPlay` returns. Nil if this is it.
+    let playTwin: RegionalService?
 
-    package init(_ routed: RoutedService, _ regions: RegionRouting, mirrors: [String: Node] = [:]) {
+    package convenience init(_ routed: RoutedService, _ regions: RegionRouting, mirrors: [String: Node] = [:]) {
+        self.init(routed, regions, mirrors, playTwin: RegionalService(routed, regions, mirrors, playTwin: nil))
+    }
+
+    private init(
+        _ routed: RoutedService, _ regions: RegionRouting, _ mirrors: [String: Node], playTwin: RegionalService?
+    ) {
+        self.playTwin = playTwin
         self.routed = routed
         self.regions = regions
         self.mirrors = mirrors

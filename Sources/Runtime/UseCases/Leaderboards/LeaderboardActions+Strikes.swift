@@ -29,9 +29,10 @@ extension LeaderboardActions {
         let key = try principal.authorize(id)
         let board = try await service.describe(key).value
         if board.definition.isPlainSet { throw ServiceError.refused(.objection(.plainSet)) }
-        if let home = service.foreignHome(of: key) { throw ActionError.foreignHistory(region: "\(home)") }
+        var history = try LeaderboardHistory(of: key, local: history(), service: service)
+        if order.isForced { await history.skipUnavailableFormerHomes() }
         for _ in 0..<Self.attemptCountMax {
-            var command = try await command(for: order, on: board, in: principal.project)
+            var command = try await command(for: order, on: board, in: principal.project, from: history)
             (command.isForced, command.isDryRun) = (order.isForced, order.isDryRun)
             do {
                 let result = try await audited(
@@ -51,28 +52,27 @@ extension LeaderboardActions {
     }
 
     /// Has the shard collect the player's new scores, and reads the earlier ones from the history.
-    private func command(for order: StrikeOrder, on board: LeaderboardDescription, in project: ProjectID) async throws
-        -> StrikeCommand
-    {
+    private func command(
+        for order: StrikeOrder, on board: LeaderboardDescription, in project: ProjectID,
+        from history: LeaderboardHistory
+    ) async throws -> StrikeCommand {
         let key = board.key
         guard order.score.hasPrefix("evt_"), !order.score.utf8.contains(0) else { throw ActionError.unknownScore }
         let review = try await review(order.score, on: key)
         let struck = try await service.answer(StrikesQuestion(key, id: order.score)).value.first
         var user = struck?.user ?? review.flatMap { EventDocument.name(of: $0.finding.user) } ?? order.user
         if user == nil {
-            user = try await history().scoreEvent(order.score, of: nil, on: key)?.user.flatMap(EventDocument.name(of:))
+            user = try await history.event(order.score, of: nil)?.user.flatMap(EventDocument.name(of:))
         }
-        guard let user, user == order.user ?? user else { throw ActionError.unknownScore }
+        guard let user, user == order.user ?? user else { throw history.skippedFailure ?? ActionError.unknownScore }
 
         let mark = try await watch(user, on: key)
         try await waitForHistory(toReach: "this leaderboard") {
-            guard try await history().places().shards[mark.shard]?.number ?? 0 >= mark.record else { return false }
-            return try await !history().backlogs().contains {
-                $0.project == key.project && $0.shard == mark.shard && $0.next <= mark.record
-            }
+            guard let isReached = try await history.hasReached(mark) else { throw ActionError.noHistory }
+            return isReached
         }
         let absences = try await service.absences(of: key)
-        let own = try PlayerScores(of: user, on: board, in: history())
+        let own = PlayerScores(of: user, on: board, in: history)
         // The review's other breaches get a new review, however many lesser scores have followed them.
         let coversOthers = (review?.breachCount ?? 1) > 1
         let (scores, unreadable, isCut) = try await own.evidence(
@@ -89,13 +89,11 @@ extension LeaderboardActions {
         if target == nil, let id = unreadable.first(where: { review != nil || $0 == order.score }) {
             throw ServiceError.corrupted("the history's event \(id) is unreadable")
         }
-        guard let target else { throw ActionError.unknownScore }
+        guard let target else { throw history.skippedFailure ?? ActionError.unknownScore }
         var command = StrikeCommand(striking: order.isStriking, target, of: user, scores: scores, before: mark)
-        command.hasUnreadableScores = !unreadable.isEmpty
+        command.hasUnreadableScores = !unreadable.isEmpty || history.isPartial
         if !isCut, let since = gatekeeper.keepsAllScores(of: project) {
-            let gaps = try await history().gaps().filter { $0.gap.affects(key.project) }
-            let trimmed = try await history().trims(of: key.project)[.scores] ?? since
-            command.completeSince = gaps.map(\.at).reduce(max(since, trimmed), max)
+            command.completeSince = try await history.complete(since: since)
         }
         return command
     }

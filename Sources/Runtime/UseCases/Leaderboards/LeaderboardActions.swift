@@ -73,8 +73,6 @@ package enum ActionError: Error {
     /// The action is for test projects only.
     case liveProject
     case unknownScore
-    /// The leaderboard's scores are in another region's history.
-    case foreignHistory(region: String)
     case noHistory
     case unknownReview(String)
     case reviewChanged

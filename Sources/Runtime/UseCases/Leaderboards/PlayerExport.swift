@@ -9,12 +9,13 @@ import Tenancy
 
 /// Everything that a project stores about a player, as one JSON document.
 ///
-/// A player can have any number of events, so all but their first page are read while the document is sent.
+/// A player can have any number of events, so only each region's first page is read before the document is sent.
 package struct PlayerExport: Sendable {
     private let project: String
     private let user: String
     private let time: Timestamp
     private let history: (any EventHistory)?
+    fileprivate var otherRegions: (any OtherRegions)?
     fileprivate var isBanned = false
     fileprivate var profile = ProfileData()
     fileprivate var accounts: [String] = []
@@ -33,8 +34,9 @@ package struct PlayerExport: Sendable {
 
     private struct EventList {
         let name: String
-        var query: EventQuery
-        var page: EventPage?
+        var question: PlayerEventsQuestion
+        /// The next page of each region that has one. Nil stands for this region.
+        var pages: [(region: String?, page: EventPage)] = []
         var hasBegun = false
         var separator = ""
     }
@@ -46,13 +48,13 @@ package struct PlayerExport: Sendable {
     fileprivate var isEmpty: Bool {
         !isBanned && leaderboards.isEmpty && deleted.isEmpty && reviews.isEmpty && profile == ProfileData()
             && accounts.isEmpty && devices.isEmpty && marks.isEmpty && linkedGuest == nil
-            && lists.allSatisfy { $0.page?.events.isEmpty != false }
+            && lists.allSatisfy { $0.pages.allSatisfy(\.page.events.isEmpty) }
     }
 
     /// For a linked login, whether it has more than bans under its own id.
     fileprivate var hasPlayed: Bool {
         profile.name != nil || (leaderboards + deleted).contains { $0.data.hasPlayed }
-            || lists.contains { $0.page?.events.contains { $0.type.isForPlayers } == true }
+            || lists.contains { $0.pages.contains { $0.page.events.contains(where: \.type.isForPlayers) } }
     }
 
     /// The next part of the document. Nil after the last.
@@ -64,7 +66,7 @@ package struct PlayerExport: Sendable {
         guard var list = lists.first else { return nil }
         var text = (hasBegun ? "" : head) + (list.hasBegun ? "" : ",\"\(list.name)\":[")
         (hasBegun, list.hasBegun) = (true, true)
-        var events = list.page?.events ?? []
+        var events = list.pages.first?.page.events ?? []
         if let reader {
             events = events.filter { reader.mayUse(leaderboard: $0.leaderboard.utf8) }.map(\.withoutHiddenFlag)
         }
@@ -72,22 +74,34 @@ package struct PlayerExport: Sendable {
             text += list.separator + Self.text(of: events)
             list.separator = ","
         }
-        guard let page = list.page, page.hasMore else {
+        if !list.pages.isEmpty, case let (region, sent) = list.pages.removeFirst(), sent.hasMore {
+            list.question.after = sent.end
+            if let next = try await page(list.question, in: region) { list.pages.insert((region, next), at: 0) }
+        }
+        if list.pages.isEmpty {
             lists.removeFirst()
             return text + (lists.isEmpty ? "]}\n" : "]")
         }
-        list.query.after = page.end
-        list.page = try await history?.events(list.query)
         lists[0] = list
         return text
     }
 
-    fileprivate mutating func addList(_ name: String, ofEventsIn project: String) async throws {
-        var query = EventQuery(project: project)
-        (query.user, query.limit) = (user, 1000)
-        if reader != nil { query.types = Set(EventType.allCases.filter(\.isForPlayers)) }
-        let page = try await history?.events(query)
-        lists.append(EventList(name: name, query: query, page: page))
+    fileprivate mutating func addList(_ name: String, ofEventsIn project: String, alsoFrom regions: [String])
+        async throws
+    {
+        let question = PlayerEventsQuestion(project: project, user: user, isForPlayer: reader != nil)
+        var list = EventList(name: name, question: question)
+        for region in [nil] + regions.map(Optional.some) {
+            if let first = try await page(question, in: region) { list.pages.append((region, first)) }
+        }
+        lists.append(list)
+    }
+
+    /// Nil if the region keeps no history.
+    private func page(_ question: PlayerEventsQuestion, in region: String?) async throws -> EventPage? {
+        if let region { return try await otherRegions?.answer(question, in: region) }
+        guard let history else { return nil }
+        return try await question.answer(from: history)
     }
 
     fileprivate mutating func restrict(to player: Caller) {
@@ -154,8 +168,17 @@ extension LeaderboardActions {
         try await waitForHistory(toReach: "this project's scores") {
             try await history?.defersScores(of: project, upTo: askedAt) != true
         }
+        let others = service.otherRegions
+        let regions = others?.historyRegions(ofProject: project) ?? []
+        for region in regions {
+            try await waitForHistory(toReach: "this project's scores in region \(region)") {
+                let found = try await others?.answer(HistoryCoverageQuestion(project: project), in: region)
+                return found?.deferredSince.map { $0 > askedAt } ?? true
+            }
+        }
         var export = PlayerExport(
             project: project, user: EventDocument.text(of: user), time: clock.now(), history: history)
+        export.otherRegions = others
         export.isBanned = try await service.isBanned(user, in: project)
         export.profile = try await service.profile(of: user, in: project)
         export.leaderboards = try await service.data(of: user, in: project)
@@ -176,8 +199,8 @@ extension LeaderboardActions {
         export.marks = try await service.marks(of: .player, user, in: project)
         if isForPlayer, let caller = principal.caller { export.restrict(to: caller) }
         export.attachments = AttachmentExport(of: export.leaderboards + export.deleted, in: project, from: service)
-        try await export.addList("events", ofEventsIn: project)
-        try await export.addList("unranked_scores", ofEventsIn: EventQuery.reserve(of: project))
+        try await export.addList("events", ofEventsIn: project, alsoFrom: regions)
+        try await export.addList("unranked_scores", ofEventsIn: EventQuery.reserve(of: project), alsoFrom: regions)
         if let guest = export.linkedGuest, !export.hasPlayed {
             export = try await collectExport(of: guest, isForPlayer: isForPlayer, history, principal)
             export.linkedGuest = guest

@@ -8,9 +8,9 @@ package import ShardModel
 package struct PlayerScores: Sendable {
     private let user: [UInt8]
     private let board: LeaderboardDescription
-    private let history: any PlayerScoreStore
+    private let history: LeaderboardHistory
 
-    package init(of user: [UInt8], on board: LeaderboardDescription, in history: any PlayerScoreStore) {
+    package init(of user: [UInt8], on board: LeaderboardDescription, in history: LeaderboardHistory) {
         (self.user, self.board, self.history) = (user, board, history)
     }
 
@@ -59,11 +59,12 @@ package struct PlayerScores: Sendable {
             scores: [RecordedScore], unreadable: [String], isCut: Bool
         )
     {
-        let latest = try await rows(before: nil, limit: StrikeCommand.scoreCountMax)
+        let latest = try await history.latestEvents(of: name, limit: StrikeCommand.scoreCountMax)
+            .filter { $0.event.at >= board.createdAt }
         var events = latest.map(\.event)
         let isCut = events.count == StrikeCommand.scoreCountMax
         if isCut, let id = try await target(),
-            let event = try await history.scoreEvent(id, of: EventDocument.text(of: user), on: board.key),
+            let event = try await history.event(id, of: name),
             event.at >= board.createdAt
         {
             events.append(event)
@@ -91,7 +92,7 @@ package struct PlayerScores: Sendable {
         for _ in 0..<Self.searchedPageCountMax {
             let page = try await rows(before: end, limit: StrikeCommand.scoreCountMax)
                 .prefix { $0.event.type != .entryRemoved && $0.event.type != .entryExpired }
-            for (_, event) in page {
+            for event in page.map(\.event) {
                 guard let recorded = RecordedScore.list([event], board.definition).scores.first else { continue }
                 best.append((sign * recorded.score.value(0).double, event))
             }
@@ -116,13 +117,11 @@ package struct PlayerScores: Sendable {
         return chosen
     }
 
+    private var name: String { EventDocument.text(of: user) }
+
     /// Without those of an earlier leaderboard with the same id.
-    private func rows(at time: Timestamp? = nil, before place: EventPlace?, limit: Int) async throws -> [(
-        place: EventPlace, event: EventDocument
-    )] {
-        try await history.scoreEvents(
-            of: EventDocument.text(of: user), on: board.key, at: time, before: place, limit: limit
-        )
-        .filter { $0.event.at >= board.createdAt }
+    private func rows(at time: Timestamp? = nil, before place: EventPlace?, limit: Int) async throws -> [LocatedEvent] {
+        try await history.events(of: name, at: time, before: place, limit: limit)
+            .filter { $0.event.at >= board.createdAt }
     }
 }

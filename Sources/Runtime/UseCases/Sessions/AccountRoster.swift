@@ -9,6 +9,10 @@ struct AccountRoster: Sendable {
     let gatekeeper: Gatekeeper
     let project: ProjectID
 
+    /// See `LeaderboardService.forPlay`.
+    var forPlay: AccountRoster { AccountRoster(service: service.forPlay, gatekeeper: gatekeeper, project: project) }
+    var usesMirror: Bool { service.otherRegions?.usesMirror(forPlayersOf: project.text) == true }
+
     func state(of id: String) async throws(ServiceError) -> AccountState {
         var state = AccountState(user: Array(id.utf8))
         guard Self.mayBeKnown(id) else { return state }

@@ -50,17 +50,31 @@ package struct PlayerSessions: Sendable {
 
     /// - Parameter publishableKey: the caller's credential
     package func signIn(_ proof: SignInProof, publishableKey: String) async throws -> PlayerSession {
+        do { return try await signIn(proof, publishableKey, in: roster.forPlay) } catch let error as SessionError {
+            // A device discards a refused secret, and a mirror may lack its key or link. So only the home refuses one.
+            guard case .deviceSecret = proof, roster.service.otherRegions != nil else { throw error }
+            return try await signIn(proof, publishableKey, in: roster)
+        }
+    }
+
+    private func signIn(_ proof: SignInProof, _ publishableKey: String, in roster: AccountRoster) async throws
+        -> PlayerSession
+    {
         let (service, project) = (roster.service, caller.project)
         let keys = try await service.deviceKeys(of: project.text, proposing: gatekeeper.deviceKey(of: project))
         guard let current = keys.last else { throw Denial.unavailable }
-        let (state, proposed, key) = try await identify(proof, keys)
+        let (state, proposed, key) = try await identify(proof, keys, in: roster)
         let hasSource = if case .newGuest = proof { false } else { try await roster.requireUnblocked(state.user) }
-        if !hasSource, LoginNamespace.guest.contains(proposed.user) { await roster.note(source: address, of: state) }
+        // The first renewal after an outage stores the source and the device.
+        let isWritable = !roster.usesMirror
+        if isWritable, !hasSource, LoginNamespace.guest.contains(proposed.user) {
+            await roster.note(source: address, of: state)
+        }
         var secret = proposed
         // Older nodes can't read a token that names its device. They have all left once a device was signed out.
         let knowsDevices =
             (service.clusterSupports(revision: 3) && !service.hasOlderRegions) || !state.signedOut.isEmpty
-        if knowsDevices, secret.device != .first || state.generation > 0 {
+        if isWritable, knowsDevices, secret.device != .first || state.generation > 0 {
             secret.device = await roster.list(secret, isNew: key == nil)
         }
         let seconds = gatekeeper.sessionSettings(of: project).tokenSeconds
@@ -108,6 +122,7 @@ package struct PlayerSessions: Sendable {
     package func resolveCaller(isReading: Bool, names: NameDirectory) async throws -> Caller {
         if let known = gatekeeper.resolved(caller, isReading: isReading) { return known }
         guard let id = caller.user else { return caller }
+        let roster = roster.forPlay
         if let generation = caller.sessionGeneration {
             guard try await roster.state(of: id, at: generation, on: caller.sessionDevice) != nil else {
                 throw Denial.invalidCredential
@@ -126,7 +141,7 @@ package struct PlayerSessions: Sendable {
     }
 
     /// Also returns the key that signed the proof, if it is a secret.
-    private func identify(_ proof: SignInProof, _ keys: [DeviceKey]) async throws
+    private func identify(_ proof: SignInProof, _ keys: [DeviceKey], in roster: AccountRoster) async throws
         -> (AccountState, DeviceSecret, DeviceKey?)
     {
         switch proof {

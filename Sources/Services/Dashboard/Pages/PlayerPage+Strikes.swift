@@ -17,18 +17,27 @@ extension PlayerPage {
         let scores: [PlayerScore]
         let next: EventPlace?
         let unreadableCount: Int
+        /// Why the scores can't be listed.
+        let failure: String?
     }
 
     private static let scoreCountMax = 20
 
     /// The scores on the leaderboard that the address names, or else on the first of `boards`.
     static func scoreList(_ context: RequestContext, of user: [UInt8], on boards: [String]) async throws -> ScoreList? {
-        guard let history = context.history, let id = context.query["board"] ?? boards.first,
+        guard let local = context.history, let id = context.query["board"] ?? boards.first,
             LeaderboardDefinition.isID(Array(id.utf8)), let board = try await context.leaderboard(named: id)
         else { return nil }
         let place = context.query["before"].flatMap { EventPlace($0) }
-        var (scores, next, unreadable) = try await PlayerScores(of: user, on: board, in: history)
-            .page(before: place, limit: scoreCountMax, strikesFrom: context.service)
+        let history = LeaderboardHistory(of: board.key, local: local, service: context.service)
+        var (scores, next, unreadable, failure) = ([PlayerScore](), EventPlace?.none, [String](), String?.none)
+        do {
+            (scores, next, unreadable) = try await PlayerScores(of: user, on: board, in: history)
+                .page(before: place, limit: scoreCountMax, strikesFrom: context.service)
+        } catch ServiceError.unavailable(let reason, _) {
+            // The rest of the page works without another region's history.
+            failure = reason
+        }
         if place == nil {
             // A struck score can be restored after its event has expired.
             let shown = Set(scores.map(\.score.id))
@@ -38,7 +47,7 @@ extension PlayerPage {
         }
         return ScoreList(
             board: id, otherBoards: Set(boards).subtracting([id]).sorted(), scores: scores, next: next,
-            unreadableCount: unreadable.count)
+            unreadableCount: unreadable.count, failure: failure)
     }
 
     func section(_ list: ScoreList) -> HTML {
@@ -60,6 +69,7 @@ extension PlayerPage {
             rows.isEmpty
             ? "<p class=\"soft\">The history has none of their scores here.</p>"
             : dataTable(rows, "Sent", .number("Score"), .action)
+        let failure: HTML? = list.failure.map { "<p class=\"reason\">Their scores are unavailable: \($0).</p>" }
         let damage: HTML? =
             list.unreadableCount == 0
             ? nil
@@ -73,7 +83,7 @@ extension PlayerPage {
         }
         let others: HTML? = links.isEmpty ? nil : "<p class=\"small soft\">Other boards:\(links)</p>"
         return """
-            <section aria-labelledby="strikes"><h2 id="strikes">Scores on \(boardLabel(list.board))</h2>\(confirmation(on: list.board))\(table)\(damage)\(earlier)\
+            <section aria-labelledby="strikes"><h2 id="strikes">Scores on \(boardLabel(list.board))</h2>\(confirmation(on: list.board))\(failure ?? table)\(damage)\(earlier)\
             <p class="small soft">When you <a href="/docs/run/strikes">strike a score</a>, their remaining scores count instead. You can undo it.</p>\(others)</section>
             """
     }

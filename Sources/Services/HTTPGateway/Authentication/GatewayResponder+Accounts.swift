@@ -15,7 +15,7 @@ extension GatewayResponder {
             return
         }
         let account: AccountState
-        do { account = try await service.answer(AccountQuestion(user, in: inquiry.project)).value } catch {
+        do { account = try await service.forPlay.answer(AccountQuestion(user, in: inquiry.project)).value } catch {
             throw Problem(error)
         }
         // The login's own token is still valid, so it may try again.

@@ -23,9 +23,8 @@ extension GatewayResponder {
         var leaderboard = try? route.namesLeaderboard ? match.leaderboardID() : query.leaderboard()
         if leaderboard.map({ caller.mayUse(leaderboard: $0.utf8) }) == false { leaderboard = nil }
         let reading = route.scope == .read ? try? query.readOptions() : nil
-        guard let guest = try await links(inquiry).guests(of: [id], on: leaderboard, reading: reading)[id] else {
-            return
-        }
+        let links = PlayerLinks(caller.userName == nil ? service : service.forPlay, project: inquiry.project)
+        guard let guest = try await links.guests(of: [id], on: leaderboard, reading: reading)[id] else { return }
         if isInQuery {
             query = query.replacing(.user, by: [(.user, EventDocument.text(of: guest))])
         } else {
@@ -35,7 +34,7 @@ extension GatewayResponder {
 
     func resolveUsers(of batch: inout SubmissionBatch, for caller: Caller) async throws(ServiceError) {
         guard batch.mayNameLogin(besides: caller.userName) else { return }
-        try await PlayerLinks(service, project: caller.project.text).resolve(&batch) {
+        try await PlayerLinks(service.forPlay, project: caller.project.text).resolve(&batch) {
             caller.mayUse(leaderboard: $0.utf8)
         }
     }

@@ -34,8 +34,6 @@ extension Problem {
                 "The history has no such score on this leaderboard. "
                     + "To find an old one, add its user. The oldest expire, or are dropped at the plan's limit."
             )
-        case .foreignHistory(let region):
-            self.init(.noHistory, "The leaderboard's scores are in the history of region \(region). Ask a node there.")
         case .liveProject: self.init(.liveProject, "Use a key of a project whose environment is test.")
         case .noHistory: self.init(.noHistory, "This server keeps no history: its operator sets `history`.")
         case .unknownReview(let id): self.init(.unknownReview, "Nothing has this id: \(id).")

@@ -28,7 +28,8 @@ extension GatewayResponder {
 
     func profile(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let user = try match.userName()
-        let found = try await service.profile(of: user, in: inquiry.project)
+        let directory = inquiry.caller.userName == nil ? service : service.forPlay
+        let found = try await directory.profile(of: user, in: inquiry.project)
         return answer { $0.profile(user, found.name) }
     }
 

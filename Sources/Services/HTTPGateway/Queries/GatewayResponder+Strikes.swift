@@ -31,8 +31,7 @@ extension GatewayResponder {
         let list = "\(key.project)\n\(key.id)\nscores\n\(EventDocument.text(of: user))"
         let place = try query.eventPlace(in: list)
         let board = try await service.describe(key).value
-        let history = try history()
-        if let home = service.foreignHome(of: key) { throw ActionError.foreignHistory(region: "\(home)") }
+        let history = try LeaderboardHistory(of: key, local: history(), service: service)
         let page = try await PlayerScores(of: user, on: board, in: history).page(
             before: place, limit: limit, strikesFrom: service)
         return answer("scores", page.scores, unreadable: page.unreadable, next: page.next?.description, of: list)

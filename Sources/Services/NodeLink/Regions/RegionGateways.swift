@@ -87,17 +87,24 @@ package final class RegionGateways: RegionLinks, Service {
         _ operation: PeerOperation, _ request: [UInt8], to region: String, within time: Duration
     ) async throws(ServiceError) -> [UInt8] {
         guard let away = away(region) else { throw .unavailable("there is no region \(region)", retryAfter: 60) }
-        var problem = ServiceError.unavailable("region \(region) can't be reached", retryAfter: 1)
+        var problem = ServiceError.unreachable(region: region)
         for gateway in away.choice.order {
             do throws(ServiceError) {
                 return try await away.links.call(operation, request, to: UInt64(gateway + 1), within: time)
             } catch {
+                // The link's own errors name a gateway by its number, which means nothing to clients.
+                if case .outcomeUnknown = error { throw .outcomeUnknown("region \(region) didn't respond") }
                 // Only unsent requests may be sent elsewhere.
                 guard case .unavailable = error else { throw error }
-                problem = error
+                if error == .unknownOperation { problem = error }
             }
         }
         throw problem
+    }
+
+    package func isUnreachable(_ region: String) -> Bool {
+        guard let choice = away(region)?.choice else { return false }
+        return choice.estimates.allSatisfy { $0.failureCount >= choice.measuring.failureCountMax }
     }
 
     package func mirrors(of region: String) -> [String] {

@@ -126,6 +126,7 @@ struct OpenNode {
         // Stops just before the node, to ship the last writes of all later services.
         services += Self.named([shipper])
         services += Self.named(peers?.services ?? [])
+        services += Self.named([ClockMonitor(context, node, control.store, peers)])
         // These stop after the servers and before the node, so their last writes are complete.
         services += Self.named([usage, bookkeeper])
         // The reporter stops before them, when the servers have ended and nothing more can be counted.

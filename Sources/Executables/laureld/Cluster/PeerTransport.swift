@@ -54,6 +54,7 @@ struct PeerTransport {
         let holdings = HoldingsExchange(node: node, membership: directory, links: links, logger: context.logger)
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.
         let handlers: [(any PeerHandler)?] = [
+            ClockExchange(),
             PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
             RefusalExchange(gatekeeper: gatekeeper), TrafficExchange(gatekeeper: gatekeeper), limits, holdings,
         ]

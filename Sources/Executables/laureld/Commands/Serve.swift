@@ -1,4 +1,5 @@
 import ArgumentParser
+import AsyncIO
 import BackupTools
 import HostProcess
 import Logging
@@ -35,6 +36,7 @@ struct Serve: ParsableCommand {
         let restored = try await StartupRestore(settings, say: console.say).run()
         let context = StartContext(
             settings: restored, directory: try DataDirectory(restored), console: console, logger: logger)
+        await ClockGuard.install(context)
         for remark in settings.remarks + telemetry.remarks { console.say(remark) }
         console.say("Time zone rules: tzdata \(Laureld.timeZones.version)")
         let deadline = StopDeadline(seconds: settings.shutdownSeconds)

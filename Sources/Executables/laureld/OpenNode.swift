@@ -86,7 +86,8 @@ struct OpenNode {
             configuration, context, checkpoints,
             limits: DirectoryLimits(directory: control.directory, grace: control.grace), orders: orders,
             feed: history?.feed)
-        peers = try engine.peers(context, node, redis: redis, gatekeeper: control.gatekeeper)
+        peers = try engine.peers(
+            context, node, redis: redis, gatekeeper: control.gatekeeper, history: HistoryGateway(history?.store))
         if let peers { names = NameDirectory(peers.service) } else { names = NameDirectory(node) }
         shipper = try engine.shipper(context, checkpoints, control.store, history?.store, node)
         var live = LiveBoards.Configuration()

@@ -23,6 +23,7 @@ struct PeerTransport {
     let routed: RoutedService
     /// Nil if there is only one region.
     let regions: RegionInspector?
+    let regionMonitor: RegionMonitor?
     /// Stop after the node: when it ends it asks other nodes who can take its shards.
     let links: NodeLinks
     /// The other nodes that are present.
@@ -32,7 +33,7 @@ struct PeerTransport {
 
     init(
         _ context: StartContext, _ node: Node, _ directory: GossipMembership, _ mirrors: OpenMirrors,
-        redis: RedisConfiguration, gatekeeper: Gatekeeper
+        redis: RedisConfiguration, gatekeeper: Gatekeeper, history: HistoryGateway
     ) throws {
         let cluster = context.settings.cluster
         let (security, watcher) = try Self.security(cluster, context.logger)
@@ -65,9 +66,10 @@ struct PeerTransport {
         let routed = RoutedService(node, links: links, directory: directory)
         let regions = try RegionTransport(
             context, routed, forClients: RoutedService(node, links: links, directory: directory), configuration,
-            mirrors, redis: redis)
+            mirrors, redis: redis, history: history)
         self.routed = routed
         self.regions = regions?.inspector
+        regionMonitor = regions?.monitor
         service = regions?.service ?? routed
         let own: [(any Service)?] = [watcher, server, limits, holdings]
         services = own.compactMap { $0 } + (regions?.services ?? [])

@@ -39,6 +39,10 @@ extension Metric {
     package static let logLimit = Metric("laurel.log.limit", .gauge, .bytes, "The size at which it is full.")
     package static let logReplicasMissing = Metric(
         "laurel.log.replicas.missing", .gauge, .none, "Replicas of a cluster's stream that are behind or unreachable.")
+    package static let regionReachable = Metric(
+        "laurel.region.reachable", .gauge, .none, "1 if a gateway of another region responds, otherwise 0.")
+    package static let mirrorAge = Metric(
+        "laurel.mirror.age", .gauge, .seconds, "Time since this node's mirror of another region was up to date.")
     package static let shards = Metric(
         "laurel.shards", .gauge, .none, "Shards: owned, stalled (waiting for the log), followed, vacant or quarantined."
     )

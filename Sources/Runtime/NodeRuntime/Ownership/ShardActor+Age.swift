@@ -57,7 +57,7 @@ extension ShardActor {
         _ key: LeaderboardKey, _ board: BoardSelector, within bound: Duration,
         _ body: (Shard, Timestamp) throws(Refusal) -> Value
     ) async throws(ServiceError) -> Positioned<Value>? {
-        while let age, age <= bound, isReadable(key) {
+        while let age = age ?? (role == .follower ? ReadOptions.anyAge : nil), age <= bound, isReadable(key) {
             if state.isLent {
                 try await waitForReturn(for: key.project)
                 continue

@@ -11,9 +11,10 @@ extension SQLControlStore {
         }
     }
 
-    /// Loads a dump into an empty database, all or nothing. Losses that were accepted for a cluster's log are left out:
-    /// the restored cluster has a new log.
-    package func load(dump bytes: [UInt8]) async throws(ControlError) {
+    /// Loads a dump into an empty database, all or nothing.
+    ///
+    /// - Parameter keepsLog: whether the cluster continues its log. A new log has none of the accepted losses.
+    package func load(dump bytes: [UInt8], keepsLog: Bool = false) async throws(ControlError) {
         let dump = try await translated { () throws(SQLError) in try ControlDump(bytes, schema: Schema.steps.count) }
         try await write { (connection) throws(SQLError) in
             let revision = try connection.lockRevision()
@@ -21,8 +22,7 @@ extension SQLControlStore {
             guard revision == 0, tenants.isEmpty else {
                 throw .refused(.exists("the control database isn't empty; a dump doesn't overwrite it"))
             }
-            try connection.run("DELETE FROM grace_period")
-            try dump.insert(into: connection)
+            try dump.insert(into: connection, withLosses: keepsLog)
         }
     }
 

@@ -2,6 +2,7 @@ import BackupStorage
 import ControlDatabase
 import EventHistories
 import Leaderboards
+import NodeCalls
 import NodeSettings
 import NodeStorage
 import SQLDatabases
@@ -12,6 +13,7 @@ import StoragePorts
 /// The open databases of a restore.
 struct RestoredDatabases: Sendable {
     let control: SQLControlStore?
+    let dump: RestoredDump?
     let history: HistoryRestoration?
     /// The name under which a standalone node writes its usage.
     let node: String
@@ -20,7 +22,9 @@ struct RestoredDatabases: Sendable {
 
 extension Restoration {
     /// The dump to restore, and the one before it if that is needed to go back in time.
-    var controlFiles: [FileSeal] { request.hasControl ? manifest.controls(at: request.time) : [] }
+    var controlFiles: [FileSeal] {
+        request.hasControl || request.isDatabasesOnly ? manifest.controls(at: request.time) : []
+    }
 
     /// Nil if there is no control database. Refuses one that is in use before any shard is folded.
     func openControl(in directory: DataDirectory, isResuming: Bool, closing closer: inout Closer) async throws
@@ -30,6 +34,7 @@ extension Restoration {
         let store = try await directory.openControlStore(settings)
         closer.add { await store.close() }
         if !controlFiles.isEmpty, !isResuming, try await !store.isUntouched() {
+            if request.isCopy { throw StartError("control: the database isn't empty, and a copy needs its own") }
             throw StartError(
                 "control: the control database isn't empty; name an empty one, or restore --without-control to leave it unchanged"
             )
@@ -45,13 +50,13 @@ extension Restoration {
 
     /// Loads the control database, and brings the loaded history to the cut.
     func complete(_ databases: RestoredDatabases, at cut: RestoreCut) async throws {
-        if let control = databases.control {
-            try await loadControl(into: control, for: databases.node, isResuming: databases.isResuming)
+        if let control = databases.control, let dump = databases.dump {
+            try await load(dump, into: control, for: databases.node, isResuming: databases.isResuming)
         }
         try await databases.history?.advance(to: try ends(at: cut), control: databases.control)
     }
 
-    private func ends(at cut: RestoreCut) throws -> [ShardID: RestoredEnd] {
+    func ends(at cut: RestoreCut) throws -> [ShardID: RestoredEnd] {
         var ends: [ShardID: RestoredEnd] = [:]
         for shard in manifest.shards {
             let records = try ShardHistory(shard, to: cut.point(of: shard), in: backup)
@@ -64,19 +69,32 @@ extension Restoration {
         return ends
     }
 
-    private func loadControl(into store: SQLControlStore, for node: String, isResuming: Bool) async throws {
-        // A dump is loaded in one transaction.
-        if isResuming, try await !store.isUntouched() { return }
+    /// The control database at the restored moment.
+    func controlDump() throws -> RestoredDump? {
         let dumps = try controlFiles.map { try RestoredDump(try backup.contents(of: $0)) }
-        guard var dump = dumps.first else { return }
+        guard var dump = dumps.first else { return nil }
         if let time = request.time {
             let inexact = dump.rewind(to: time, with: dumps.dropFirst().first)
-            if !inexact.isEmpty {
+            if !inexact.isEmpty, request.hasControl {
                 say(
                     "Check these tenants, projects, plans, members or keys. The backup lacks their version of \(time), "
                         + "so the nearest was restored: \(inexact.joined(separator: ", ")).")
             }
         }
+        // Going back in time may have removed the mark of a copy.
+        if request.isCopy || dumps[0].isCopy && !dump.isCopy {
+            let shift: Int64 = request.isCopy ? .random(in: 1...600_000) : 0
+            dump.becomeCopy(of: manifest.source.name, shift: shift, at: SystemClock().now())
+        }
+        return dump
+    }
+
+    private func load(_ dump: RestoredDump, into store: SQLControlStore, for node: String, isResuming: Bool)
+        async throws
+    {
+        // A dump is loaded in one transaction.
+        if isResuming, try await !store.isUntouched() { return }
+        var dump = dump
         let source = manifest.source
         dump.handOverMeters(to: isCluster ? "cluster" : node) { name in
             if source.cluster != nil { return name == "cluster" }

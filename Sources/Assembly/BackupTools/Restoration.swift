@@ -1,4 +1,5 @@
 import BackupStorage
+import ControlDatabase
 import ControlPlane
 import Cryptography
 import EventHistories
@@ -35,7 +36,8 @@ struct Restoration: Sendable {
     let workspaces: [RestoreWorkspace]
     let say: @Sendable (String) -> Void
 
-    func run() async throws {
+    /// - Parameter writer: describes a node that was recently writing the backup
+    func run(writer: String?) async throws {
         try check()
         for dedication in layout.dedications.all where !keepsLayout && !dedication.pool.isEmpty {
             say(
@@ -44,6 +46,7 @@ struct Restoration: Sendable {
         }
         var reading = RestoreProgress("Finding a consistent point", of: manifest.shards.count, "shards", say)
         let cut = try RestoreCut(manifest, in: backup, at: request.time, records: request.records) { reading.advance() }
+        if let warning = cut.clockWarning { say(warning) }
         let histories = try manifest.shards.map { try ShardHistory($0, to: cut.point(of: $0), in: backup) }
         var files = controlFiles + histories.flatMap(\.files)
         if request.hasHistory, request.isDry || settings.history != nil {
@@ -54,8 +57,12 @@ struct Restoration: Sendable {
             try backup.check(file)
             checking.advance(by: file.bytes)
         }
-        if request.isDry { return try describe(histories) }
-        do { try await make(histories, cut) } catch let error as ControlError {
+        do {
+            let dump = try controlDump()
+            if request.isDatabasesOnly { return try await restoreDatabases(dump, at: cut) }
+            if request.isDry { try describe(histories) } else { try await make(histories, dump, cut) }
+            announceEffects(of: dump, writer: writer)
+        } catch let error as ControlError {
             throw StartError("the control database: \(error.words)")
         } catch let error as FeedError {
             let advice = "To go on without it, pass --without-history and name an empty database"
@@ -67,7 +74,7 @@ struct Restoration: Sendable {
     /// A standalone node has no dedicated shards.
     private var keepsLayout: Bool { settings.shardCount == layout.to && (isCluster || layout.dedications.all.isEmpty) }
     private var targets: [String] { request.targets }
-    private var moment: String { request.time?.description ?? manifest.begun }
+    var moment: String { request.time?.description ?? manifest.begun }
     private var hasControl: Bool { !controlFiles.isEmpty }
 
     /// The same for two attempts that restore the same data to the same databases and log.
@@ -76,6 +83,7 @@ struct Restoration: Sendable {
         parts += controlFiles.map(\.sha256)
         parts.append("\(manifest.cut ?? []) \(request.time?.milliseconds ?? 0) \(settings.shardCount)")
         parts += [settings.cluster.name ?? "", settings.controlURL ?? ""]
+        if request.isCopy { parts.append("copy") }
         return SHA256.digest(of: Array(parts.joined(separator: "\n").utf8)).bytes.hexadecimal
     }
 
@@ -88,6 +96,8 @@ struct Restoration: Sendable {
         if let time = request.time, let begun = Timestamp(rfc3339: manifest.begun), time > begun {
             throw StartError("the backup ends at \(manifest.begun), before \(time)")
         }
+        if request.isDatabasesOnly { return try checkDatabasesOnly() }
+        if request.isCopy { try checkCopy() }
         if isCluster, hasControl, settings.controlURL == nil {
             throw StartError(
                 "control: the nodes of a cluster share a control database: name it, or restore --without-control")
@@ -109,14 +119,14 @@ struct Restoration: Sendable {
 
     // MARK: Creating
 
-    private func make(_ histories: [ShardHistory], _ cut: RestoreCut) async throws {
+    private func make(_ histories: [ShardHistory], _ dump: RestoredDump?, _ cut: RestoreCut) async throws {
         let isResuming = try workspaces[0].resumes(identity)
         let directories = try await Closer.closing { closer in
             let logs = try await openSharedLogs(isResuming: isResuming, closing: &closer)
             let directories = try workspaces.map {
                 try $0.makeDirectory(settings, isResuming: isResuming && $0 === workspaces[0])
             }
-            try await fill(directories, logs, from: histories, cut, isResuming: isResuming, closing: &closer)
+            try await fill(directories, logs, from: histories, dump, cut, isResuming: isResuming, closing: &closer)
             return directories
         }
         // The first workspace has the journal, so it goes last.
@@ -138,12 +148,12 @@ struct Restoration: Sendable {
     }
 
     private func fill(
-        _ directories: [DataDirectory], _ logs: [StreamLog], from histories: [ShardHistory], _ cut: RestoreCut,
-        isResuming: Bool,
-        closing closer: inout Closer
+        _ directories: [DataDirectory], _ logs: [StreamLog], from histories: [ShardHistory], _ dump: RestoredDump?,
+        _ cut: RestoreCut, isResuming: Bool, closing closer: inout Closer
     ) async throws {
         let first = directories[0]
         let control = try await openControl(in: first, isResuming: isResuming, closing: &closer)
+        if request.isCopy, !isResuming { try await refuseUsedHistory(in: first) }
         let events =
             request.hasHistory
             ? try await HistoryRestoration(
@@ -154,7 +164,7 @@ struct Restoration: Sendable {
         closer.add { for store in stores { store.close() } }
         let heir = ShardSettling.Heir(node: first.nodeNumber, incarnation: 1, releases: isCluster)
         let databases = RestoredDatabases(
-            control: control, history: events, node: first.nodeName, isResuming: isResuming)
+            control: control, dump: dump, history: events, node: first.nodeName, isResuming: isResuming)
         // A control database outside of the workspace must stay empty if a shard can't be restored.
         let isControlLocal = settings.controlURL == nil
         async let loading: Void = load(databases, completingAt: isControlLocal ? cut : nil)
@@ -166,6 +176,9 @@ struct Restoration: Sendable {
             try workspaces[0].noteOutsideWrites(of: identity)
         }
         if !isControlLocal { try await complete(databases, at: cut) }
+        if try await control?.belongsToCopy() ?? request.isCopy {
+            for directory in directories { try CopyMarker.write(in: directory.path, settings) }
+        }
         if isCluster {
             try await append(settlings, to: logs)
         } else {

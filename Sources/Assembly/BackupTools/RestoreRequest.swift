@@ -10,6 +10,7 @@ import ShardModel
 package struct RestoreRequest: Sendable {
     /// An archive, or the directory of a manual backup.
     let location: String
+    /// With `isDatabasesOnly`, an empty directory for temporary files.
     let targets: [String]
     package var time: Timestamp?
     package var timeline: Int?
@@ -22,6 +23,11 @@ package struct RestoreRequest: Sendable {
     package var hasControl = true
     package var hasHistory = true
     package var isDry = false
+    /// Whether the result is a new installation, which has no effects on the outside world.
+    package var isCopy = false
+    /// Whether the log and the data directories have survived, and stay as they are.
+    package var isDatabasesOnly = false
+    package var replacesHistory = false
 
     package init(_ location: String, to targets: [String]) {
         self.location = location
@@ -46,11 +52,12 @@ package struct RestoreRequest: Sendable {
         let layout = try manifest.layout(in: backup) {
             records[$0].map(RestorePoint.record) ?? time.map(RestorePoint.time) ?? .end
         }
+        let writer = isCopy || isDatabasesOnly ? nil : try await archive?.liveWriter()
         try await Restoration(
             request: self, backup: backup, manifest: manifest, layout: layout, isChecked: archive != nil,
             pepper: pepper,
             settings: try withShardCount(settings, layout, say), workspaces: workspaces, say: say
-        ).run()
+        ).run(writer: writer)
     }
 
     private func withShardCount(_ settings: Settings, _ layout: ShardLayout, _ say: (String) -> Void) throws
@@ -59,7 +66,7 @@ package struct RestoreRequest: Sendable {
         let (count, configured) = (shardCount ?? layout.to, settings.shardCount)
         let isDefault =
             settings.sources["shards"] == nil || settings.cluster.name == nil && configured == Settings().shardCount
-        guard configured == count || isDefault else {
+        guard configured == count || isDefault || isDatabasesOnly else {
             if undoesDivisions, count.isMultiple(of: configured) {
                 say("Warning: the backup's \(count) shards become the \(configured) that the setting shards names.")
                 return settings

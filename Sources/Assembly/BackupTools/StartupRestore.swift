@@ -26,13 +26,17 @@ package struct StartupRestore: Sendable {
         self.say = say
     }
 
-    /// Returns the settings with the shard count of the data, unless `shards` is set.
+    /// Returns the settings with the shard count of the data, unless `shards` is set, and without what a copy turns off.
     package func run() async throws -> Settings {
         var (result, clusterCount) = (settings, Int?.none)
+        let wasCopy = try CopyMarker.check(settings)
         if let location = settings.restoreLocation {
             if hasData {
                 say("restore-from is ignored, because \(path) has data.")
                 if let time { say("Remove restore-at: if this disk is lost, the node goes back to \(time).") }
+                if let timeline = settings.restoreTimeline {
+                    say("Remove restore-timeline: if this disk is lost, the node goes back to timeline \(timeline).")
+                }
             } else {
                 try DataDirectory.create(path)
             }
@@ -44,10 +48,40 @@ package struct StartupRestore: Sendable {
             }
         }
         try RestoreWorkspace.requireFinished(in: path)
+        if try await wasCopy ? true : hasBecomeCopy() {
+            result.becomeCopy()
+            say(Settings.copyNotice)
+        } else if settings.restoresAsCopy {
+            throw StartError(
+                "restore-as-copy: this node's data isn't a copy. Set restore-from, and start with an empty directory "
+                    + "and empty databases")
+        }
         if settings.sources["shards"] == nil {
-            result.shardCount = try hasData ? ownShardCount() : clusterCount ?? settings.shardCount
+            if clusterCount == nil, isNew { clusterCount = try await sharedShardCount() }
+            result.shardCount = try clusterCount ?? ownShardCount()
         }
         return result
+    }
+
+    /// By a restore at this start, or as a new node of a copy's cluster.
+    private func hasBecomeCopy() async throws -> Bool {
+        if try CopyMarker.check(settings) { return true }
+        guard isNew, settings.controlURL != nil else { return false }
+        try DataDirectory.create(path)
+        let isCopy = try await Closer.closing { closer in
+            let store = try await DataDirectory.openControlStore(settings, in: path)
+            closer.add { await store.close() }
+            return try await store.belongsToCopy()
+        }
+        if isCopy { try CopyMarker.write(in: path, settings) }
+        return isCopy
+    }
+
+    /// A start that has failed early leaves only `node.yaml`.
+    private var isNew: Bool {
+        !["checkpoints", "log", "control-copy.sqlite"].contains {
+            FileManager.default.fileExists(atPath: "\(path)/\($0)")
+        }
     }
 
     private var path: String { settings.dataDirectory }
@@ -59,12 +93,12 @@ package struct StartupRestore: Sendable {
     }
 
     private func restore(_ location: String) async throws {
-        if location == settings.backup.location, time == nil, try await isEmpty(location) {
+        if location == settings.backup.location, time == nil, !settings.restoresAsCopy, try await isEmpty(location) {
             return say("\(location) has no backup yet, so the node starts empty.")
         }
         say("Restoring \(location), because \(path) is empty.")
         var request = RestoreRequest(location, to: [path])
-        request.time = time
+        (request.time, request.timeline, request.isCopy) = (time, settings.restoreTimeline, settings.restoresAsCopy)
         request.undoesDivisions = true
         try await request.run(settings, say: say)
     }
@@ -84,6 +118,13 @@ package struct StartupRestore: Sendable {
     }
 
     // MARK: Clusters
+
+    /// The count that the cluster's log was created with.
+    private func sharedShardCount() async throws -> Int? {
+        guard let name = settings.cluster.name else { return nil }
+        let groups = try LogAccess(settings.cluster).groups(settings.cluster, name: name, shardCount: nil)
+        return await StreamLog.commonSetting("shards", of: groups[0])
+    }
 
     /// A node that hasn't restored the backup itself would otherwise generate a pepper of its own.
     private func fetchPepper(from location: String) async throws {

@@ -65,8 +65,12 @@ package struct ControlDump: Sendable {
         return bytes
     }
 
-    package func insert(into connection: any SQLConnection) throws(SQLError) {
-        for row in rows where !row.isLoss {
+    package func insert(into connection: any SQLConnection, withLosses: Bool) throws(SQLError) {
+        // Running nodes of an earlier release write their usage even to a database without tenants.
+        for table in DumpTable.all.reversed() where table.name != "revision_counter" {
+            try connection.run("DELETE FROM \(table.name)")
+        }
+        for row in rows where withLosses || !row.isLoss {
             if row.table.name == "revision_counter" {
                 try connection.run("UPDATE revision_counter SET value = $1 WHERE id = 1", row.values[1])
             } else {

@@ -3,7 +3,7 @@ private import Foundation
 package import Leaderboards
 
 /// A dump of the control database, adapted to the node or cluster that it is restored into.
-package struct RestoredDump {
+package struct RestoredDump: Sendable {
     private typealias Row = [String: SQLValue]
 
     private struct Table {
@@ -67,6 +67,43 @@ package struct RestoredDump {
             if isOldSource(source) { return row.merging(["source": .text(heir)]) { $1 } }
             return source == heir ? nil : row
         }
+    }
+
+    /// The audit entry that marks a copy. It has no tenant, so it is never trimmed.
+    package static let copyAction = "installation.copy"
+
+    package var isCopy: Bool { self["audit_log"].contains { $0.text("action") == Self.copyAction } }
+
+    /// Marks the database as a copy, and changes the two times by which nodes and backups identify an installation.
+    ///
+    /// - Parameter shift: how many milliseconds they go back
+    package mutating func becomeCopy(of original: String, shift: Int64, at now: Timestamp) {
+        var (tenants, audit) = (self["tenants"], self["audit_log"])
+        if let index = tenants.firstIndex(where: { $0.text("id") == "default" }) {
+            tenants[index]["created_at"] = .integer(tenants[index].number("created_at") - shift)
+        }
+        if let index = audit.indices.min(by: { audit[$0].revision < audit[$1].revision }) {
+            audit[index]["at"] = .integer(audit[index].number("at") - shift)
+        }
+        let revision = (self["revision_counter"].first?.number("value") ?? 0) + 1
+        audit.append([
+            "revision": .integer(revision), "at": .integer(now.milliseconds), "actor": .text("laureld"),
+            "action": .text(Self.copyAction), "target": .text(original), "tenant": .null, "request_id": .text(""),
+            "detail": .text("restored as a copy"),
+        ])
+        self["tenants"] = tenants
+        self["audit_log"] = audit
+        self["revision_counter"] = [["id": .integer(1), "value": .integer(revision)]]
+    }
+
+    /// The webhook endpoints of projects that aren't deleted. A node reports unreadable settings itself.
+    package var endpoints: [(project: String, endpoint: WebhookEndpoint)] {
+        var found: [(project: String, endpoint: WebhookEndpoint)] = []
+        for row in self["projects"] where row.number("deleted") == 0 {
+            let settings = try? StoredDocument.value(ProjectSettings.self, row.text("settings"))
+            for endpoint in settings?.endpoints ?? [] { found.append((row.text("id"), endpoint)) }
+        }
+        return found
     }
 
     /// Takes back the changes that the audit log has after `time`. Usage and billing stay, since they have no revisions.

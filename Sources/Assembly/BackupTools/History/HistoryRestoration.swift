@@ -19,6 +19,9 @@ import Tenancy
 ///
 /// Call `load`, `advance` and `finish` in this order. Until the last has returned, nodes refuse the database.
 final class HistoryRestoration: Sendable {
+    /// What to do with a database that isn't empty.
+    enum UsedDatabase { case keep, refuse, replace }
+
     private static let transactionByteCount = 16 << 20
     private static let boardCountMax = 10_000
     /// A running endpoint has stored its place by then.
@@ -42,7 +45,8 @@ final class HistoryRestoration: Sendable {
     init?(
         _ backup: BackupDirectory, _ manifest: BackupManifest, _ layout: ShardLayout, at time: Timestamp?,
         into directory: DataDirectory,
-        _ settings: Settings, isResuming: Bool = false, say: @escaping @Sendable (String) -> Void
+        _ settings: Settings, isResuming: Bool = false, ifUsed: UsedDatabase = .keep,
+        say: @escaping @Sendable (String) -> Void
     ) async throws {
         let lost = "earlier events, analytics, replays and waiting webhooks aren't restored"
         let keepsHistory = settings.history.map { settings.cluster.name == nil || directory.historyFile($0) == nil }
@@ -61,8 +65,14 @@ final class HistoryRestoration: Sendable {
         let ownPath = settings.history == "sqlite" ? directory.historyFile("sqlite") : nil
         let history = try await directory.openHistory(settings, isLoading: ownPath != nil)
         unsyncedFile = try ownPath.map { try FileHandle(forUpdating: URL(fileURLWithPath: $0)) }
-        do throws(FeedError) {
+        do {
+            if ifUsed == .replace { try await history.abandon() }
             guard try await history.beginRestore(isResuming: isResuming) else {
+                guard ifUsed == .keep else {
+                    throw StartError(
+                        "history: the database isn't empty. Keep it with --without-history. "
+                            + "If the nodes have begun it anew since the loss, pass --replace-history")
+                }
                 await history.close()
                 say(
                     "Warning: the history database isn't empty, so it is left as it is. Name an empty one to restore it."
@@ -130,6 +140,19 @@ final class HistoryRestoration: Sendable {
         }
         try await history.finishRestore()
         try unsyncedFile?.synchronize()
+    }
+
+    /// Lets the feed continue in the log that the backup was taken from.
+    func finish(inSameLogAt cut: RestoreCut) async throws {
+        try await history.forgetLog(isReplaced: false)
+        for id in (0..<manifest.shardCount).map({ ShardID(UInt16($0)) }) {
+            var part = FeedPart(shard: id, after: nil, place: .start)
+            if let shard = manifest.shards.first(where: { ShardID($0.shard) == id }) {
+                part = try FeedPart(after: cut.point(of: shard), of: shard, in: backup)
+            }
+            _ = try await history.take([part], upTo: nil, at: SystemClock().now())
+        }
+        try await history.finishRestore()
     }
 
     private func load(_ seal: FileSeal, _ title: String, _ state: inout HistoryLoad) async throws {

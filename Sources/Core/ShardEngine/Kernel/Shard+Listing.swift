@@ -44,6 +44,14 @@ extension Shard {
         return counts
     }
 
+    /// Whether a stored description may count hidden members. A sorted set's checkpoint doesn't say who is hidden.
+    package func mayCountHidden(_ stored: LeaderboardDescription) -> Bool {
+        guard KeyKind(stored.key, stored.definition).holdsSortedSet, let account = usage[stored.key.project] else {
+            return false
+        }
+        return account.banCount ?? 0 > 0 || account.adoptions.cases[stored.key] != nil
+    }
+
     /// Whether a key's set has expired but still exists.
     func isExpired(_ key: LeaderboardKey, at now: Timestamp) -> Bool {
         numbers[key].map { deadlines.isOver($0, at: now) } ?? false

@@ -21,7 +21,7 @@ struct Restore: ParsableCommand {
     var toDirectory: [String] = []
     @Option(
         help: ArgumentHelp(
-            "Create a new cluster: a YAML file with the settings of one of its nodes. The cluster's log must be empty.",
+            "Create a new cluster: a YAML file with the settings of one of its nodes. The cluster's log must be empty, except with --databases-only.",
             valueName: "file"))
     var toCluster: String?
     @Option(
@@ -37,6 +37,12 @@ struct Restore: ParsableCommand {
     var record: [String] = []
     @Option(help: "Divide the leaderboards among this many shards. Default: as many as the backup has.")
     var shards: Int?
+    @Flag(help: "Make a copy for a rehearsal or staging, with webhooks, mail, payments and backups off.")
+    var asCopy = false
+    @Flag(help: "Restore only the databases of a cluster or node that still has its log. It may be running.")
+    var databasesOnly = false
+    @Flag(help: "With --databases-only: delete what the history database has, instead of refusing it.")
+    var replaceHistory = false
     @Flag(help: "Leave out tenants, projects and keys.") var withoutControl = false
     @Flag(help: "Leave out events, analytics and waiting webhooks.") var withoutHistory = false
     @Flag(help: "Check the files that are needed and print what would be done, without doing it.") var dryRun = false
@@ -51,6 +57,13 @@ struct Restore: ParsableCommand {
         }
         guard toCluster == nil || config == nil else {
             throw ValidationError("--config can't be combined with --to-cluster, which is the file of settings")
+        }
+        if databasesOnly, asCopy || shards != nil || !record.isEmpty || !toDirectory.isEmpty {
+            throw ValidationError(
+                "--databases-only can't be combined with --as-copy, --shards, --record or --to-directory")
+        }
+        if replaceHistory, !databasesOnly || withoutHistory {
+            throw ValidationError("--replace-history needs --databases-only, and excludes --without-history")
         }
         _ = try point()
     }
@@ -81,9 +94,23 @@ struct Restore: ParsableCommand {
                 toCluster == nil
                     ? "the settings name a cluster: use --to-cluster" : "\(toCluster!) has no setting cluster")
         }
-        var request = RestoreRequest(backup, to: toDirectory.isEmpty ? [settings.dataDirectory] : toDirectory)
+        let scratch = databasesOnly ? try makeScratchDirectory() : nil
+        defer { if let scratch { try? FileManager.default.removeItem(atPath: scratch) } }
+        var request = RestoreRequest(
+            backup, to: toDirectory.isEmpty ? [scratch ?? settings.dataDirectory] : toDirectory)
+        request.isCopy = asCopy || settings.restoresAsCopy && !databasesOnly
+        (request.isDatabasesOnly, request.replacesHistory) = (databasesOnly, replaceHistory)
         (request.time, request.timeline, request.records, request.shardCount) = (time, timeline, records, shards)
         (request.hasControl, request.hasHistory, request.isDry) = (!withoutControl, !withoutHistory, dryRun)
         try runBlocking { [request] in try await request.run(settings, say: Console().say) }
+    }
+
+    /// Only its owner can read it, because it gets the decrypted backup.
+    private func makeScratchDirectory() throws -> String {
+        let path = FileManager.default.temporaryDirectory.path + "/laurel-restore-\(UUID())"
+        guard mkdir(path, 0o700) == 0 else {
+            throw StartError("\(path) can't be created: \(String(cString: strerror(errno))). Set TMPDIR")
+        }
+        return path
     }
 }

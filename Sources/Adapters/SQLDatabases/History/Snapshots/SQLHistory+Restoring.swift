@@ -9,6 +9,23 @@ extension HistorySchema {
 
 // The steps of a restore, in order. No node uses the database meanwhile.
 extension SQLHistory {
+    /// Whether it is empty, or has only what an interrupted restore has left.
+    package func isRestorable() async throws(FeedError) -> Bool {
+        try await read { (connection) throws(SQLError) in
+            let (turn, mark) = (try connection.lastTurn(), try connection.restoreMark())
+            return turn == 0 || mark == -1
+        }
+    }
+
+    /// Gives the content up: nodes refuse the database from now on, and `beginRestore` clears it.
+    package func abandon() async throws(FeedError) {
+        try await write { (connection) throws(SQLError) in
+            _ = try connection.run(
+                "INSERT INTO history_turn (id, value) VALUES (\(HistorySchema.restoreRow), -1)"
+                    + " ON CONFLICT (id) DO UPDATE SET value = -1")
+        }
+    }
+
     /// Prepares an empty database, or clears what an interrupted restore has left. Returns false for any other.
     ///
     /// - Parameter isResuming: also clears a completely restored history that no node has added to
@@ -16,6 +33,11 @@ extension SQLHistory {
         try await writeAtLength { (connection) throws(SQLError) in
             let (turn, mark) = (try connection.lastTurn(), try connection.restoreMark())
             guard turn == 0 || mark == -1 || isResuming && mark == turn else { return false }
+            if connection.isPostgres {
+                // Waits for the writes that running nodes have begun.
+                let names = HistoryTable.all.map(\.name).joined(separator: ", ")
+                try connection.define("LOCK TABLE \(names) IN EXCLUSIVE MODE")
+            }
             for table in try connection.volumeTables() { try connection.define("DROP TABLE \(table.name)") }
             for table in HistoryTable.all { try connection.define("DELETE FROM \(table.name)") }
             if connection.isPostgres { try connection.define("DELETE FROM history_shard_turns") }
@@ -74,14 +96,14 @@ extension SQLHistory {
         }
     }
 
-    /// Removes what refers to the old log, so that the feed can begin in the new one.
-    package func forgetLog() async throws(FeedError) {
+    /// Removes the feed's progress, so that it can begin after the restored records.
+    package func forgetLog(isReplaced: Bool = true) async throws(FeedError) {
         try await writeAtLength { (connection) throws(SQLError) in
             for table in ["places", "boards", "backlogs", "backlog_notes"] {
                 try connection.run("DELETE FROM history_\(table)")
             }
             try connection.run("UPDATE history_turn SET log_end = NULL WHERE id = 1")
-            try connection.run("UPDATE history_counted SET position = 0")
+            if isReplaced { try connection.run("UPDATE history_counted SET position = 0") }
         }
     }
 

@@ -23,6 +23,10 @@ extension Cluster {
         var assignments: [String] = []
         @Option(help: "A setting of only the hosts in this command, such as cluster-pool=gold. Can be repeated.")
         var hostSet: [String] = []
+        @Option(help: "Remove a setting from the hosts in this command, or else everywhere. Can be repeated.")
+        var unset: [String] = []
+        @Flag(help: "Accept a change that would break a running cluster, such as shards or pepper before a restore.")
+        var force = false
         @Flag(help: "Run from the directory and keep the data there, instead of installing systemd services.")
         var inPlace = false
 
@@ -34,18 +38,22 @@ extension Cluster {
                 throw Failure(.conflict, "\(directory) was created without --in-place. Choose another --directory.")
             }
             guard hostSet.isEmpty || !hosts.isEmpty else { throw Failure(.usage, "--host-set needs a host.") }
-            try plan.add(hosts.map { try ClusterPlan.Host(argument: $0) }, settings: Self.settings(hostSet))
-            plan.settings.merge(try changes()) { $1 }
-            try plan.check(replacing: previous)
+            let named = try hosts.map { try ClusterPlan.Host(argument: $0) }
+            for key in unset { try plan.unset(key, on: named.map(\.address)) }
+            try plan.add(named, settings: Self.settings(hostSet))
+            plan.settings.merge(try changes(to: plan)) { $1 }
+            try plan.check()
+            if let previous, !force { try plan.checkChanges(from: previous) }
             try output.write(plan)
+            for note in previous.map(plan.notes) ?? [] { Output.complain(note) }
             try report(plan, isNew: previous == nil)
         }
 
-        private func changes() throws -> [String: String] {
+        private func changes(to plan: ClusterPlan) throws -> [String: String] {
             var changes: [String: String] = [:]
             changes["cluster"] = name
             changes["control"] = try postgres.map(Self.value)
-            changes["history"] = changes["control"]
+            if !plan.hasSeparateHistory { changes["history"] = changes["control"] }
             return try changes.merging(Self.settings(assignments)) { $1 }
         }
 

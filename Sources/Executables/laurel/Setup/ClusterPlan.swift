@@ -26,7 +26,7 @@ struct ClusterPlan: Codable {
     /// The lines of the `cluster-keys` file.
     var gossipKeys = ["1 \(secret())"]
 
-    private static let secrets = ["pepper", "keys-seed", "cluster-log-password", "cluster-log-system-password"]
+    static let secrets = ["pepper", "keys-seed", "cluster-log-password", "cluster-log-system-password"]
 
     init(inPlace: Bool) {
         self.inPlace = inPlace
@@ -63,8 +63,18 @@ struct ClusterPlan: Codable {
         }
     }
 
+    /// - Parameter addresses: empty for the shared settings and all hosts
+    mutating func unset(_ key: String, on addresses: [String]) throws {
+        var wasSet = addresses.isEmpty && settings.removeValue(forKey: key) != nil
+        for index in hosts.indices where addresses.isEmpty || addresses.contains(hosts[index].address) {
+            if hosts[index].settings.removeValue(forKey: key) != nil { wasSet = true }
+        }
+        guard !Self.secrets.contains(key) else { throw Failure(.usage, "A cluster needs its \(key).") }
+        guard wasSet else { throw Failure(.usage, "\(key) isn't set\(addresses.isEmpty ? "" : " for these hosts").") }
+    }
+
     /// Covers mistakes in an edited `cluster.json` too.
-    func check(replacing previous: ClusterPlan?) throws {
+    func check() throws {
         guard logHosts.count == Self.logServerCount else {
             throw Failure(.usage, "A cluster needs three hosts for NATS, and has \(logHosts.count).")
         }
@@ -82,12 +92,6 @@ struct ClusterPlan: Codable {
             throw Failure(.usage, "All hosts would be gateways. Add those in a separate command.")
         }
         try checkSettings()
-        guard let previous else { return }
-        for key in ["cluster", "shards", "cluster-log-groups"] + Self.secrets
-        where value(of: key) != previous.value(of: key) {
-            throw Failure(
-                .conflict, "Changing \(key) would break a running cluster. If it isn't running, edit cluster.json.")
-        }
     }
 
     private func checkSettings() throws {
@@ -107,7 +111,7 @@ struct ClusterPlan: Codable {
             throw Failure(.usage, "--set would give \(key) to all nodes. Use --host-set.")
         }
         let overridden: [String] = hosts.flatMap(\.settings.keys)
-        let shared = Setting.all.filter { $0.scope == .cluster }.map(\.key) + Self.secrets + ["history"]
+        let shared = Setting.all.filter { $0.scope == .cluster }.map(\.key) + Self.secrets
         for key in overridden where shared.contains(key) {
             throw Failure(.usage, "All nodes must agree on \(key). Use --set.")
         }

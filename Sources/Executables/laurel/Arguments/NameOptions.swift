@@ -9,7 +9,13 @@ struct NameOptions: ParsableArguments, OutputOptions {
 
     /// Numbers stay if the nodes can't be listed: the command itself has succeeded by then.
     func nodeNames(from client: AdminClient) async -> NodeNames {
-        guard !json, names || Output.isTerminal else { return NodeNames([]) }
+        replacesNumbers ? await allNames(from: client) : NodeNames([])
+    }
+
+    var replacesNumbers: Bool { names || Output.isTerminal }
+
+    func allNames(from client: AdminClient) async -> NodeNames {
+        if json { return NodeNames([]) }
         do {
             return NodeNames(try await client.nodes())
         } catch {

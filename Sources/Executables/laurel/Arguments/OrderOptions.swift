@@ -18,12 +18,17 @@ extension NameOptions {
     func send(_ method: Method, _ path: String, body: JSONValue) async throws {
         let client = try admin.client()
         let result = try await client.send(method, path, body: body, expecting: "moves")
-        try show(moves: result, names: await nodeNames(from: client))
+        try show(moves: result, names: await allNames(from: client))
     }
 
-    /// Prints the shards that move, or would move.
+    /// Prints the shards that move, or would move. Piped output has both the numbers and the names of nodes.
     func show(moves result: JSONValue, names: NodeNames) throws {
-        let moves = result[list: "moves"].map(names.named)
-        try show(result, text: moves.isEmpty ? "Nothing moves." : Table(["shard", "from", "to"], moves).text)
+        let moves = result[list: "moves"].map { move in
+            let named = names.named(move)
+            if replacesNumbers { return named }
+            return move.setting("from_name", to: named["from"]).setting("to_name", to: named["to"])
+        }
+        let columns: [Column] = ["shard", "from", "to"] + (replacesNumbers ? [] : ["from_name", "to_name"])
+        try show(result, text: moves.isEmpty ? "Nothing moves." : Table(columns, moves).text)
     }
 }

@@ -44,7 +44,7 @@ struct Nodes: AsyncParsableCommand {
             let id = answer[list: "orders"].first?[text: "node"] ?? node
             await warnIfLastOfPool(id, client)
             if !order.dryRun, !waiting.noWait { try await wait(client, for: id) }
-            let names = await options.nodeNames(from: client)
+            let names = await options.allNames(from: client)
             try options.show(moves: answer, names: names)
         }
 

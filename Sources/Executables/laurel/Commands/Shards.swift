@@ -63,7 +63,7 @@ struct Shards: AsyncParsableCommand {
             let client = try options.admin.client()
             let body = order.body.setting("to", to: .string(to))
             let answer = try await client.send(.post, "shards/\(escaped(shard))/move", body: body, expecting: "moves")
-            let names = await options.nodeNames(from: client)
+            let names = await options.allNames(from: client)
             if order.dryRun { return try options.show(moves: answer, names: names) }
             let patience = Patience(seconds: waiting.timeout)
             var progress = Progress()

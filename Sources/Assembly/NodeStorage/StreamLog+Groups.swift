@@ -46,7 +46,7 @@ extension StreamLog {
         case .noStream:
             return ". Check cluster and cluster-log-groups; only a new cluster's first start needs cluster-log-create"
         case .drift(let fields) where fields.contains(where: { $0.hasPrefix("max_bytes") }):
-            return ". cluster-log-bytes must be the streams' max_bytes"
+            return ". The streams need a size limit: set their max_bytes to cluster-log-bytes"
         case .failed(let reason) where reason.contains("insufficient storage"):
             return ". Each server's max_file_store needs room for cluster-log-groups times cluster-log-bytes"
         default: return ""

@@ -3,8 +3,8 @@ import Formats
 
 struct Log: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "The log: the records of a shard, and the consumers of a cluster's log.",
-        subcommands: [Inspect.self, Consumers.self])
+        abstract: "The log: the records of a shard, and the consumers and size of a cluster's log.",
+        subcommands: [Inspect.self, Consumers.self, Resize.self])
 
     struct Inspect: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

@@ -26,6 +26,8 @@ package protocol ClusterInspection: Sendable {
     /// Gives the order to divide the shards, or to revise the dedications. Precondition: the layout follows the present one.
     func divide(_ layout: ShardLayout) async throws(ServiceError)
     func logGroups() async -> [LogCondition]
+    /// The streams of the log, and of this region's mirrors.
+    var resizableLogs: [any ResizableLog] { get }
     /// Removes a consumer from the log of a group. False if there is none of that name.
     func removeConsumer(_ name: String, ofGroup group: Int) async throws(AppendError) -> Bool
     /// Lets all reachable nodes read the orders again, and check released shards again.
@@ -34,6 +36,7 @@ package protocol ClusterInspection: Sendable {
 
 extension ClusterInspection {
     package var shardCount: Int { layout.shardCount }
+    package var resizableLogs: [any ResizableLog] { [] }
 }
 
 /// A node, and its report.

@@ -12,6 +12,7 @@ package struct ClusterInspector: ClusterInspection {
     private let node: Node
     private let routed: (any ShardRouting)?
     package let clusterName: String?
+    package var resizableLogs: [any ResizableLog] = []
 
     /// - Parameter routed: the way to other nodes; nil for a standalone node
     package init(_ node: Node, routed: (any ShardRouting)?, clusterName: String?) {

@@ -11,6 +11,8 @@ package struct LogServerReport: Sendable {
     package var streamProblem: String?
     /// How a stream differs from what the node requires.
     package var mismatch: StreamLogOpenError?
+    /// The size limit of a stream, if it isn't the one in the options.
+    package var otherByteCountMax: Int64?
 
     package static func of(
         _ address: ServerAddress, client: ClientOptions, inspection: StreamLogOptions.Inspection,
@@ -42,6 +44,7 @@ package struct LogServerReport: Sendable {
         } else if let error = info.error {
             streamProblem = error.text
         } else {
+            if let size = info.config?.max_bytes, size != options.byteCountMax { otherByteCountMax = size }
             do { try StreamConfiguration(options).check(message.payload) } catch { mismatch = error }
         }
     }

@@ -88,6 +88,8 @@ struct StreamConfiguration {
         let fields = fields
         return Set(fields.keys).union(found.keys).subtracting(Self.ignored).sorted().compactMap { name in
             let value = found[name]
+            // The size in the options is for a new stream. An existing one may have been resized.
+            if name == "max_bytes", case .integer(1...)? = value { return nil }
             if let wanted = fields[name] {
                 return value == wanted || (value == nil && wanted.isDefault)
                     ? nil : "\(name) is \(value?.description ?? "missing") instead of \(wanted)"

@@ -25,6 +25,19 @@ extension AdminRoute {
                 name, of: log, dryRun: dryRun, exchange.call)
             return AdminAnswer(["done": .boolean(!dryRun), "consumers": .array(found.map(\.json))])
         },
+        AdminRoute(.post, "log/resize") { exchange in
+            let (size, dryRun) = try exchange.read {
+                ($0.integer("bytes", in: (1 << 20)...(1 << 44), required: true) ?? 0, $0.flag("dry_run"))
+            }
+            let logs = try await exchange.administration.resizeLog(to: Int(size), dryRun: dryRun, exchange.call)
+            let items = logs.map { log -> JSONValue in
+                [
+                    "log": .string(log.name), "used": .number(log.byteCount), "from": .number(log.byteCountMax),
+                    "to": .integer(size),
+                ]
+            }
+            return AdminAnswer(["done": .boolean(!dryRun), "logs": .array(items)])
+        },
     ]
 }
 

@@ -35,6 +35,7 @@ struct Housekeeping: Sendable {
             group.addTask {
                 var freed = FreedMemory(budget: environment.configuration.memoryBytesMax)
                 try await every(.seconds(1)) {
+                    await keepDiskReserve()
                     let shards = shards
                     let checks = await shards.inspect { $0.check() }
                     await countUsage(of: shards, at: checks.map(\.stamp))

@@ -38,6 +38,8 @@ package struct NodeConfiguration: Sendable {
     package var checkpointSliceBytes = 256 << 10
     /// Pause of a checkpoint while commands arrive, as a multiple of its working time.
     package var checkpointRest = 4
+    /// Nil in a cluster, whose log is on other disks.
+    package var diskReserve: DiskReserve?
     /// The number of this node in records.
     package var node: UInt64 = 1
     /// A random number for each start of the process.

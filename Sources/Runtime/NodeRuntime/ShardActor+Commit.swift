@@ -217,6 +217,7 @@ extension ShardActor {
     }
 
     private func refuseWrites() {
+        diskReserve?.noteRefusedAppend()
         transition(.refuseWrites(until: environment.clock.now().advanced(by: .seconds(1))))
     }
 

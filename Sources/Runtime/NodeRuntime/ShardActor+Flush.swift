@@ -7,13 +7,19 @@ internal import StoragePorts
 extension ShardActor {
     /// Deletes the plain sets of a database, or of all, in one step: other clients see all of them or none.
     func deletePlainSets(of project: String, database: Int?, at place: ShardPlace) async throws(ServiceError) {
+        try await withRoomToDelete(nil) { () async throws(ServiceError) in
+            try await flush(project, database: database, at: place)
+        }
+    }
+
+    private func flush(_ project: String, database: Int?, at place: ShardPlace) async throws(ServiceError) {
         try await turn(of: project, cost: 64)
         var kinds = Keyspace.StoredKinds()
         var areValuesLeft = false
         while true {
             try await awaitRoom(for: project)
             await outlastHold(on: LeaderboardKey(project: project, id: LeaderboardKey.valueStoreID))
-            try admitWrite()
+            try admitWrite(isDeletion: true)
             try admitWaiter(of: project)
             guard has(place), serves(project) else { throw .divided }
             try expectNoneLeaving(project)

@@ -29,6 +29,7 @@ actor ShardActor {
     /// When reads may be answered from memory. Nil if no other node shares the shard: then they always may.
     var lease: OwnerLease?
     nonisolated let isShared: Bool
+    nonisolated let diskReserve: DiskReserve?
     var divisionAttempts: UInt64 = 0
     /// Attempts at the current division whose changes couldn't be relayed.
     var relayFailures = 0
@@ -116,6 +117,7 @@ actor ShardActor {
         self.eventLoop = eventLoop
         self.environment = environment
         isShared = environment.ownership != nil
+        diskReserve = environment.configuration.diskReserve
         freshReads = FreshReads(heat: ReadHeat(threshold: environment.configuration.hotReads))
         unownedExecutor = eventLoop.executor.asUnownedSerialExecutor()
         committer = environment.committers[eventLoop]
@@ -174,12 +176,12 @@ actor ShardActor {
     }
 
     /// Throws if the shard can't take a write now.
-    func admitWrite(evenIfFrozen: Bool = false) throws(ServiceError) {
+    func admitWrite(evenIfFrozen: Bool = false, isDeletion: Bool = false) throws(ServiceError) {
         resumeWrites()
         if let error = state.reloading { throw error }
         if role != .owner || state.tenure == .draining { throw moved }
         if state.isFrozen, !evenIfFrozen { throw .moved(to: nil) }
-        if isShared, isLogFull { throw .noSpace }
+        if isShared ? isLogFull : diskReserve?.isInUse == true, !isDeletion { throw .noSpace }
         if isShared, isLogSilent { throw silence }
         switch state.admission {
         case .serving: break

@@ -33,6 +33,24 @@ struct GarbageCollection {
         database.collect(share: min(share, 1))
     }
 
+    /// Collects on a full disk, in passes that fit, until ordinary passes have room or every file was rewritten.
+    func reclaim(in database: Database) {
+        // The first pass copies no blobs. It applies the removals, which deletes the files that have nothing else.
+        var (share, covered) = (0.0, 0.0)
+        while true {
+            database.collect(share: share)
+            database.awaitCollection()
+            covered += share
+            let space = database.space
+            let room = (DiskSpace.freeBytes(configuration.directory) ?? 0) - space.tableBytes
+            guard covered < 1, space.garbageBytes > 1 << 20, database.backgroundErrorCount == 0,
+                (1..<4 * Self.passByteCount).contains(room)
+            else { return }
+            let fitting = space.liveBytes < room ? 1 : Double(room / 2) / Double(space.blobBytes)
+            share = min(fitting + 1 / Double(space.blobFileCount), 1)
+        }
+    }
+
     /// The garbage or the number of files, as a multiple of what is allowed.
     private func excess(of space: Database.Space) -> Double {
         max(

@@ -26,6 +26,7 @@ package final class RocksDBCheckpointStore: CheckpointStore {
     let condition: ReadWriteLock<Condition>
     /// Held during a commit, without blocking readers. Lock order: this one first, then `condition`.
     private let committing: Mutex<GarbageCollection>
+    private let usesWorkingSpace = Atomic(false)
 
     /// Opens the store, or creates a new one.
     ///
@@ -86,6 +87,16 @@ package final class RocksDBCheckpointStore: CheckpointStore {
             condition.writing { _ in database.publish() }
             database.allowCompaction()
             collection.advance(in: database)
+        }
+    }
+
+    /// Lets commits use most of `freeBytesMin`, for checkpoints that will free space.
+    package func useWorkingSpace(_ isAllowed: Bool) { usesWorkingSpace.store(isAllowed, ordering: .relaxed) }
+
+    /// Frees the space of removed pieces now. Commits wait meanwhile.
+    package func compact() throws(CheckpointStoreError) {
+        try committing.withLock { collection throws(CheckpointStoreError) in
+            collection.reclaim(in: try databaseForWriting())
         }
     }
 
@@ -159,7 +170,10 @@ extension RocksDBCheckpointStore {
     }
 
     private func checkRoom(for batch: CheckpointBatch, in database: Database) throws(CheckpointStoreError) {
-        try DiskSpace.check(configuration.directory, needed: configuration.freeBytesMin + batch.byteCount)
+        var rest = configuration.freeBytesMin
+        // Large batches leave room for the manifests and removals of a later deletion.
+        if usesWorkingSpace.load(ordering: .relaxed) { rest /= batch.byteCount < 1 << 20 ? 32 : 8 }
+        try DiskSpace.check(configuration.directory, needed: rest + batch.byteCount)
         guard !database.isCompactionStuck else {
             throw .failed(
                 "RocksDB has \(Database.filesBeforeCompactionMax) files waiting for compaction, which may be damaged")

@@ -39,7 +39,9 @@ extension SegmentedLog {
             try fileSystem.remove(path)
             return try fileSystem.syncDirectory(directory)
         }
-        let isUsable = segment.header.fileByteCount == segmentByteCount && preparer.offer(spare: spare)
+        // On a nearly full disk, checkpoints need the space more.
+        let hasRoom = DiskSpace.freeBytes(directory) ?? .max > 4 * segmentByteCount + (256 << 20)
+        let isUsable = hasRoom && segment.header.fileByteCount == segmentByteCount && preparer.offer(spare: spare)
         // A file that can't be removed does no harm, and the next opening tries again.
         if !isUsable { try? fileSystem.remove(path) }
     }

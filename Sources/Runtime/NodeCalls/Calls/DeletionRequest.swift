@@ -5,6 +5,7 @@ package import ShardModel
 /// Deletes a leaderboard.
 package struct DeletionRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "delete"
+    package static let isDeletion = true
 
     package var key: LeaderboardKey
 
@@ -23,6 +24,7 @@ package struct DeletionRequest: LeaderboardChange, Hashable, FieldCoded {
 /// Deletes a leaderboard if its definition still has a certain version.
 package struct VersionDeletionRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "delete-version"
+    package static let isDeletion = true
 
     package var key: LeaderboardKey
     package var version: UInt32

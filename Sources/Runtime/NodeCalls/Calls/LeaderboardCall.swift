@@ -65,6 +65,9 @@ package protocol LeaderboardChange: LeaderboardCall {
     /// Restated, so that it is inferred from `apply`.
     associatedtype Answer
 
+    /// Whether it leads to free space, so that a full disk or log still accepts it. By default false.
+    static var isDeletion: Bool { get }
+
     /// The players whose data it adds to. It is refused while one of them is being erased. By default none.
     var writtenPlayers: [[UInt8]] { get }
 
@@ -82,6 +85,7 @@ package protocol LeaderboardChange: LeaderboardCall {
 }
 
 extension LeaderboardChange {
+    package static var isDeletion: Bool { false }
     package var writtenPlayers: [[UInt8]] { [] }
     package func check() throws(Refusal) {}
     package mutating func drawSeed(from random: () -> UInt64) {}

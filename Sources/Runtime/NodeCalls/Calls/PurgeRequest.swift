@@ -6,6 +6,7 @@ package import ShardModel
 /// was left.
 package struct PurgeRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "purge-project"
+    package static let isDeletion = true
 
     /// No leaderboard has this name.
     package var key: LeaderboardKey

@@ -48,6 +48,7 @@ package struct UndeletionRequest: TrashChange {
 /// Removes a deleted leaderboard permanently.
 package struct TrashPurgeRequest: TrashChange {
     package static let operation: PeerOperation = "trash-purge"
+    package static let isDeletion = true
 
     package var key: LeaderboardKey
     package var deletedAt: Timestamp?

@@ -1,0 +1,42 @@
+import Glibc
+package import LocalStorage
+import NodeRuntime
+
+/// Keeps a `DiskReserve` as the file `reserve` in the data directory. The file has allocated blocks and no content.
+package struct ReserveFile: ReservableDisk {
+    private let directory: String
+    private let checkpoints: RocksDBCheckpointStore
+
+    package init(in directory: String, checkpoints: RocksDBCheckpointStore) {
+        self.directory = directory
+        self.checkpoints = checkpoints
+    }
+
+    private var path: String { directory + "/reserve" }
+
+    package var space: (free: Int, total: Int)? {
+        var status = statvfs()
+        guard statvfs(directory, &status) == 0 else { return nil }
+        return (Int(clamping: status.f_bavail &* status.f_frsize), Int(clamping: status.f_blocks &* status.f_frsize))
+    }
+
+    package var reservedBytes: Int {
+        var status = stat()
+        return stat(path, &status) == 0 ? status.st_size : 0
+    }
+
+    package func reserve(_ byteCount: Int) {
+        let held = reservedBytes
+        guard byteCount != held else { return }
+        let file = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        guard file >= 0 else { return }
+        defer { close(file) }
+        if byteCount < held || posix_fallocate(file, 0, byteCount) != 0 { _ = ftruncate(file, min(byteCount, held)) }
+        // A file system may reuse freed blocks only after its next commit.
+        _ = fsync(file)
+    }
+
+    package func useWorkingSpace(_ isAllowed: Bool) { checkpoints.useWorkingSpace(isAllowed) }
+
+    package func compactCheckpoints() throws { try checkpoints.compact() }
+}

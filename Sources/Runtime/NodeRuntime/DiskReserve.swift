@@ -1,0 +1,140 @@
+internal import Leaderboards
+internal import Synchronization
+
+/// The disk of a standalone node. All calls may block.
+package protocol ReservableDisk: Sendable {
+    /// In bytes. Nil if the system doesn't report it.
+    var space: (free: Int, total: Int)? { get }
+    var reservedBytes: Int { get }
+    /// Grows or shrinks the reserve. `reservedBytes` shows whether that worked.
+    func reserve(_ byteCount: Int)
+    /// Lets checkpoints use most of the space that they normally leave free.
+    func useWorkingSpace(_ isAllowed: Bool)
+    /// Frees the space of removed checkpoint data.
+    func compactCheckpoints() throws
+}
+
+/// Disk space set aside for deletions, which need a log record and two checkpoints before they free anything.
+///
+/// Invariant: while a part of the reserve is in use, shards accept only deletions, so other writes can't consume it.
+package final class DiskReserve: Sendable {
+    private struct State {
+        /// The size to restore. Nil unless the reserve is in use.
+        var owedBytes: Int?
+        var deletionCount = 0
+        /// The shards whose checkpoints have data that was deleted while space was short.
+        var shrunk: Set<ShardID> = []
+        /// How many consecutive steps found no space at all.
+        var starvedSteps = 0
+    }
+
+    /// Space left for SQLite and other small files.
+    private static let slack = 4 << 20
+
+    let disk: any ReservableDisk
+    private let segmentBytes: Int
+    /// Held while the disk is called, so never on an event loop.
+    private let state = Mutex(State())
+    private let inUse = Atomic(false)
+    private let isLogRefused = Atomic(false)
+    private let isLow = Atomic(false)
+
+    package init(_ disk: any ReservableDisk, segmentBytes: Int) {
+        self.disk = disk
+        self.segmentBytes = segmentBytes
+    }
+
+    package var isInUse: Bool { inUse.load(ordering: .relaxed) }
+
+    /// Whether writes are refused for lack of space.
+    package var isDiskFull: Bool { isInUse || isLogRefused.load(ordering: .relaxed) }
+
+    /// Whether deletions must be reported with `beginDeletion` and `endDeletion`.
+    var isSpaceShort: Bool { isDiskFull || isLow.load(ordering: .relaxed) }
+
+    /// Free space that the log and the checkpoints need for ordinary work.
+    private var headroom: Int { max(segmentBytes, 64 << 20) + 4 * Self.slack }
+
+    func noteRefusedAppend() { isLogRefused.store(true, ordering: .relaxed) }
+
+    func beginDeletion() {
+        state.withLock { state in
+            state.deletionCount += 1
+            if isDiskFull { releaseSegment(&state) }
+        }
+    }
+
+    /// - Parameter shard: nil if no data was removed
+    func endDeletion(shrinking shard: ShardID?) {
+        state.withLock { state in
+            state.deletionCount -= 1
+            if let shard { state.shrunk.insert(shard) }
+        }
+    }
+
+    /// Returns the shards whose space should be reclaimed now. If there are any, the log gets room.
+    func beginReclaiming() -> Set<ShardID> {
+        state.withLock { state in
+            guard isDiskFull, !state.shrunk.isEmpty else { return [] }
+            releaseSegment(&state)
+            return exchange(&state.shrunk, with: [])
+        }
+    }
+
+    func releaseAll() {
+        state.withLock { release(.max, &$0) }
+        disk.useWorkingSpace(true)
+    }
+
+    /// Sets as much aside as the disk allows. Call it about once a second, and after reclaiming.
+    package func refill() {
+        disk.useWorkingSpace(false)
+        state.withLock { state in
+            guard state.deletionCount == 0 else { return }
+            if let owed = state.owedBytes {
+                grow(to: owed, leaving: Self.slack)
+                if disk.reservedBytes >= owed {
+                    state.owedBytes = nil
+                    inUse.store(false, ordering: .relaxed)
+                    // The next append finds out whether the log has room.
+                    if state.shrunk.isEmpty { isLogRefused.store(false, ordering: .relaxed) }
+                }
+            }
+            if let space = disk.space { adapt(free: space.free, total: space.total, &state) }
+        }
+    }
+
+    private func adapt(free: Int, total: Int, _ state: inout State) {
+        let wanted = min(2 * segmentBytes + (128 << 20), total / 3)
+        // A disk with plenty of space needs no reserve yet.
+        if free > 16 * wanted { disk.reserve(0) } else if free < 8 * wanted { grow(to: wanted, leaving: headroom) }
+        if free >= segmentBytes + Self.slack { isLogRefused.store(false, ordering: .relaxed) }
+        let isShort = free < headroom + segmentBytes
+        isLow.store(isShort, ordering: .relaxed)
+        if !isShort, !isInUse { state.shrunk = [] }
+        // Deleting a project starts in the control database, which needs a little space too.
+        state.starvedSteps = free < Self.slack / 4 ? state.starvedSteps + 1 : 0
+        if state.starvedSteps >= 3, disk.reservedBytes > max(wanted * 3 / 4, Self.slack) {
+            disk.reserve(disk.reservedBytes - Self.slack)
+            state.starvedSteps = 0
+        }
+    }
+
+    private func grow(to byteCount: Int, leaving rest: Int) {
+        let held = disk.reservedBytes
+        let possible = min(byteCount, held + (disk.space?.free ?? 0) - rest)
+        if possible > held { disk.reserve(possible) }
+    }
+
+    /// Makes room for one segment. With more, the log would also prepare the next one.
+    private func releaseSegment(_ state: inout State) {
+        release(segmentBytes + Self.slack - (disk.space?.free ?? 0), &state)
+    }
+
+    private func release(_ byteCount: Int, _ state: inout State) {
+        let held = disk.reservedBytes
+        state.owedBytes = state.owedBytes ?? held
+        inUse.store(true, ordering: .relaxed)
+        if byteCount > 0 { disk.reserve(max(held - byteCount, 0)) }
+    }
+}

@@ -1,0 +1,49 @@
+internal import Leaderboards
+internal import Logging
+internal import NIOPosix
+import NodeCalls
+internal import ShardEngine
+internal import StoragePorts
+
+extension Housekeeping {
+    /// Maintains the `DiskReserve`. On a full disk, it also frees the space of deleted data.
+    func keepDiskReserve() async {
+        guard let reserve = environment.configuration.diskReserve else { return }
+        // The threads refuse work only when the node is stopping.
+        guard let shrunk = try? await environment.threads.runIfActive({ reserve.beginReclaiming() }) else { return }
+        if !shrunk.isEmpty { await reclaim(shrunk, using: reserve) }
+        try? await environment.threads.runIfActive { reserve.refill() }
+    }
+
+    private func reclaim(_ shrunk: Set<ShardID>, using reserve: DiskReserve) async {
+        environment.logger.notice("the disk is full: reclaiming the space of deleted data")
+        // The log keeps every segment that has a shard's last record.
+        for shard in shards { await shard.moveToEndOfLog() }
+        try? await environment.threads.runIfActive { reserve.releaseAll() }
+        // The other shards' checkpoints may need the space that these free.
+        for isShrunk in [true, false] {
+            for shard in shards where shrunk.contains(shard.id) == isShrunk { await shard.replaceCheckpoints() }
+            await truncateLog()
+            do { try await environment.threads.runIfActive { try reserve.disk.compactCheckpoints() } } catch {
+                environment.logger.warning("can't compact the checkpoints: \(error)")
+            }
+        }
+    }
+}
+
+extension ShardActor {
+    fileprivate func moveToEndOfLog() async {
+        guard (try? await awaitRetryOfDisk()) != nil, tail.number > 0, state.isSteady else { return }
+        appendLease()
+        // The shard handles a failed append itself.
+        _ = try? await durable(commits.open)
+    }
+
+    /// Deleted data and old records stay until neither of the two checkpoints needs them.
+    fileprivate func replaceCheckpoints() async {
+        for _ in 0..<2 where tail.number > 0 && !Task.isCancelled {
+            while isTakingCheckpoint, (try? await environment.clock.sleep(for: .milliseconds(50))) != nil {}
+            guard await takeCheckpoint() else { return }
+        }
+    }
+}

@@ -67,6 +67,13 @@ extension Setting {
                 ? nil : "is neither sqlite, sqlite:path, nor the URL of a Postgres database"
         },
         Setting(
+            key: "lost-installation", kind: .text, values: "none, or an installation's ID", defaultText: "none",
+            scope: .node, meaning: "Installation whose control database is lost for good. The node accepts another one."
+        ) { text, settings in
+            settings.lostInstallation = Int64(text)
+            return text == "none" || Int64(text) != nil ? nil : "is not the ID of an installation"
+        },
+        Setting(
             key: "pepper", kind: .secret, values: "64 hexadecimal digits", defaultText: "the file pepper",
             scope: .cluster,
             meaning: "Secret used to hash API keys. Must be the same on all nodes that share a control database."

@@ -70,6 +70,7 @@ package struct Settings: Sendable {
     package var limits = Limits.normal
     /// Nil: SQLite in the data directory.
     package var controlURL: String?
+    package var lostInstallation: Int64?
     /// Nil: read from a file in the data directory.
     package var pepper: [UInt8]?
     /// Nil: the admin key and the operator's token are random.

@@ -53,6 +53,7 @@ package final class Administration: Sendable {
 
         /// The events of all projects, and how far they are; nil if none are kept.
         package var history: HistoryHooks?
+        package var acceptDatabaseLosses: @Sendable (AuditNote) async throws -> [String] = { _ in [] }
         /// What webhooks have sent; nil if there is no history, and so nothing to send.
         package var webhooks: WebhookHooks?
         /// Nil if there is no history.

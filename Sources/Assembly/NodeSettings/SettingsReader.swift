@@ -19,9 +19,7 @@ package struct SettingsReader {
         if reader.settings.logSegmentBytes % 4096 != 0 {
             reader.problems.append("log-segment-bytes: is not a multiple of 4096")
         }
-        if reader.settings.restoreMilliseconds != nil, reader.settings.restoreLocation == nil {
-            reader.problems.append("restore-at: needs restore-from")
-        }
+        reader.problems += reader.settings.restoreProblems
         reader.settings.applyAdminURL()
         reader.problems += reader.settings.transportProblems + reader.settings.clusterProblems
         reader.problems += reader.settings.dashboardProblems + reader.settings.mailProblems

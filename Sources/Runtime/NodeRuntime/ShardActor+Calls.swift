@@ -98,6 +98,7 @@ extension ShardActor {
         }
         guard !state.isReloading, shard.isMissing(.leaderboard(stored)) else { return nil }
         guard KeyKind(key, description.definition).isAddressable else { throw .refused(.unknownLeaderboard) }
+        if shard.mayCountHidden(description) { return nil }
         return try await read(key, relaxed: false) { _ in description }
     }
 }

@@ -134,6 +134,7 @@ struct RestorePart: AsyncParsableCommand {
         if !foreign { try await checkOrigin(of: try directory.control(manifest), at: moment, node) }
         if !foreign, into ?? project != project { try await checkPurge(at: moment, node) }
         let cut = try RestoreCut(manifest, in: directory, at: time, findsCrossings: onlyKey == nil)
+        if let warning = cut.clockWarning { Progress.say(warning) }
         // The node may itself come from an earlier backup, and not know these erasures.
         let list = upload.erasureKey
         let layout = try manifest.layout(in: directory) { _ in .end }

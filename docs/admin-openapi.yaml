@@ -1163,6 +1163,15 @@ paths:
       responses:
         "200": {description: The consumers as they were before removal. `done` is false for a dry run., content: {application/json: {schema: {$ref: "#/components/schemas/RemovedConsumers"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/log/resize:
+    post:
+      operationId: resizeLog
+      summary: Change the size of each stream of a cluster's log.
+      description: A smaller size must leave each stream at least half empty, with 64 MiB free.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/LogResize"}}}}
+      responses:
+        "200": {description: The streams with their old and new sizes. `done` is false for a dry run., content: {application/json: {schema: {$ref: "#/components/schemas/ResizedLogs"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/checkpoints:
     get:
       operationId: listCheckpoints
@@ -2522,6 +2531,30 @@ components:
         unanswered:
           type: array
           items: {type: object, required: [log, problem], properties: {log: {type: string}, problem: {type: string}}}
+    LogResize:
+      type: object
+      additionalProperties: false
+      required: [bytes]
+      properties:
+        bytes: {type: integer, minimum: 1048576, maximum: 17592186044416}
+        dry_run: {type: boolean}
+    ResizedLogs:
+      type: object
+      additionalProperties: false
+      required: [done, logs]
+      properties:
+        done: {type: boolean}
+        logs:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [log, used, from, to]
+            properties:
+              log: {type: string}
+              used: {type: integer}
+              from: {type: [integer, "null"]}
+              to: {type: integer}
     ConsumerRemoval:
       type: object
       additionalProperties: false

@@ -122,7 +122,7 @@ class Doctor(unittest.TestCase):
         self.assertNotIn("ok nats", self.doctor(LAUREL_CLUSTER_LOG_CERTIFICATE="none", LAUREL_CLUSTER_LOG_CERTIFICATE_KEY="none"))
         self.expect(self.doctor(LAUREL_SHARDS="8", LAUREL_CLUSTER_KEYS="lost.keys"),
                     "problem nats .*created with shards 4, and this node has 8", "problem certificates .*lost.keys")
-        self.expect(self.doctor(LAUREL_CLUSTER_LOG_BYTES=str(128 << 20)), "problem nats .*max_bytes")
+        self.expect(self.doctor(LAUREL_CLUSTER_LOG_BYTES=str(128 << 20)), "warning nats .*max_bytes")
         self.expect(self.doctor(LAUREL_CLUSTER_LOG_AUTHORITY="/etc/ssl/certs/ca-certificates.crt"), "problem nats .*trusted authority")
         unset = self.folder / "unset.yaml"
         unset.write_text(self.config.read_text().replace('shards: "4"', ""))

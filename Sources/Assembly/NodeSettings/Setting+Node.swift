@@ -90,7 +90,7 @@ extension Setting {
         },
         Setting(
             key: "history", kind: .text, values: "sqlite, sqlite:path, postgres://…, or off", defaultText: "sqlite",
-            scope: .node,
+            scope: .cluster,
             meaning:
                 "Database for the event history: history.sqlite in the data directory, another SQLite file, Postgres, or off. A cluster requires Postgres."
         ) { text, settings in
@@ -99,7 +99,7 @@ extension Setting {
                 ? nil : "is neither sqlite, sqlite:path, the URL of a Postgres database, nor off"
         },
         number(
-            "history-days", \.historyDays, 1...36_500, .node,
+            "history-days", \.historyDays, 1...36_500, .cluster,
             "Event retention in days. Older events are deleted a month at a time (a day at a time in Postgres)."),
         number(
             "history-log-bytes", \.historyLogBytes, (64 << 20)...(1 << 44), unit: .bytes, .node,

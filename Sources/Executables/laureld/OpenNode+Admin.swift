@@ -127,7 +127,9 @@ extension OpenNode {
         if let origin = history.map({ HistoryOrigin($0.store, logs: engine.logs, node: node) }) {
             hooks.backup?.history = { try await origin.send($0) }
         }
-        hooks.cluster = ClusterInspector(node, routed: peers?.service, clusterName: context.settings.cluster.name)
+        var inspector = ClusterInspector(node, routed: peers?.service, clusterName: context.settings.cluster.name)
+        inspector.resizableLogs = engine.resizableLogs
+        hooks.cluster = inspector
         hooks.backupStatus = { [shipper] in shipper?.status }
         hooks.isCopy = context.settings.isCopy
         hooks.partialRestore = PartialRestoreHooks(service, history: history?.store)

@@ -71,7 +71,8 @@ struct OpenNode {
                 "Admin key for project 'default', shown only once and kept in \(context.directory.keyPath):")
             context.console.say("  \(key.text)")
         }
-        let configuration = context.directory.nodeConfiguration(context.settings, incarnation: engine.incarnation)
+        var configuration = context.directory.nodeConfiguration(context.settings, incarnation: engine.incarnation)
+        configuration.diskReserve = .open(context, checkpoints)
         let rings: SocketRings? =
             switch context.settings.socketMethod {
             case .automatic: SocketRings(logger: context.logger)

@@ -9,6 +9,16 @@ extension ShardActor {
     func apply<Change: LeaderboardChange>(
         _ change: Change
     ) async throws(ServiceError) -> Positioned<Change.Answer> {
+        guard Change.isDeletion else { return try await applyWhenThereIsRoom(change) }
+        let trashed = change is TrashPurgeRequest ? nil : change.key
+        return try await withRoomToDelete(trashed) { () async throws(ServiceError) in
+            try await applyWhenThereIsRoom(change)
+        }
+    }
+
+    private func applyWhenThereIsRoom<Change: LeaderboardChange>(
+        _ change: Change
+    ) async throws(ServiceError) -> Positioned<Change.Answer> {
         for _ in 0..<Self.attemptCountMax {
             if let answer = try await applyIfThereIsRoom(change) { return answer }
             try await awaitNextRecord()
@@ -25,7 +35,7 @@ extension ShardActor {
         await outlastAnnouncement(of: change.key.project)
         await outlastHold(on: change.key)
         if (change as? TransactionStep)?.kind == .prepare { try await yieldToHoldWaiters(of: change.key) }
-        try admitWrite()
+        try admitWrite(isDeletion: Change.isDeletion)
         var affected: [StoredLeaderboard] = []
         if let request = change as? UserRequest { affected = try await loadLeaderboards(affectedBy: request) }
         if let request = change as? RestoreStepRequest, let unpacked = try await unpacking(request) as? Change {
@@ -36,7 +46,7 @@ extension ShardActor {
             addSnapshots(to: &missing) { $0 == change.key }
             if missing.isEmpty { break }
             try await load(missing)
-            try admitWrite()
+            try admitWrite(isDeletion: Change.isDeletion)
         }
         try expect(change.key)
         try admitWaiter(of: change.key.project)

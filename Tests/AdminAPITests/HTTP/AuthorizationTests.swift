@@ -154,6 +154,7 @@ import Testing
         Case(.post, "shards/{shard}/release", .operate), Case(.get, "shards/{shard}/log", .operate),
         Case(.get, "checkpoints", .operate), Case(.post, "shards/{shard}/checkpoints/verify", .operate),
         Case(.get, "cluster/jobs", .operate),
+        Case(.post, "log/resize", .operate, #"{"bytes":1073741824}"#),
         Case(.get, "log/consumers", .operate),
         Case(.post, "log/consumers/remove", .operate, #"{"consumer":"rows"}"#),
         Case(.get, "regions", .operate), Case(.get, "regions/{region}", .operate),

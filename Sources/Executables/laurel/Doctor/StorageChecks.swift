@@ -59,8 +59,15 @@ struct StorageChecks {
             findings.append(.problem(.nats, "The log is missing: \(missing.sorted().joined(separator: ", ")).", advice))
         }
         if let mismatch = reports.compactMap({ try? $0.get().mismatch }).first {
-            let advice = "Set shards, cluster-log-groups and cluster-log-bytes to the log's values."
+            let advice = "Set shards and cluster-log-groups to the log's values."
             findings.append(.problem(.nats, "The node can't start with these settings: \(mismatch)", advice))
+        }
+        for case .success(let report) in reports {
+            guard let size = report.otherByteCountMax else { continue }
+            let message = "cluster-log-bytes is \(cluster.logBytesMax), but a stream's max_bytes is \(size)."
+            let advice = "Run laurel log resize \(cluster.logBytesMax), or change the setting."
+            findings.append(.warning(.nats, message, advice))
+            break
         }
         if cluster.createsLog {
             findings.append(

@@ -53,10 +53,12 @@ struct PeerTransport {
                 timeout: .milliseconds(cluster.leaseMilliseconds), supports: { node.clusterSupports(revision: $0) })
         }
         let holdings = HoldingsExchange(node: node, membership: directory, links: links, logger: context.logger)
+        let settings = try SettingsExchange(context)
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.
         let handlers: [(any PeerHandler)?] = [
             ClockExchange(),
             PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
+            settings,
             RefusalExchange(gatekeeper: gatekeeper), TrafficExchange(gatekeeper: gatekeeper), limits, holdings,
         ]
         let server = PeerServer(
@@ -72,7 +74,8 @@ struct PeerTransport {
         regionMonitor = regions?.monitor
         service = regions?.service ?? routed
         let own: [(any Service)?] = [watcher, server, limits, holdings]
-        services = own.compactMap { $0 } + (regions?.services ?? [])
+        let comparison = settings.job(of: me, among: directory, through: links)
+        services = own.compactMap { $0 } + [comparison] + (regions?.services ?? [])
     }
 
     /// How nodes authenticate each other, and the service that renews their certificates.

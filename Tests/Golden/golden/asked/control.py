@@ -117,4 +117,5 @@ def operations() -> Iterator[Step]:
     yield admin("POST /shards/divide", json={"to": 64, "dry_run": True})
     yield admin("POST /regions/eu/leaderboards", json={"project": "race", "leaderboard": "laps"})
     yield admin("POST /shards/1/quarantine", json={"reason": "a test"})
+    yield admin("POST /log/resize", json={"bytes": 1 << 30})
     yield admin("POST /log/consumers/remove", json={"consumer": "audit"})

@@ -105,6 +105,37 @@ struct ObjectStorageTests {
         #expect(try address("game") == "game.store.example:9000")
     }
 
+    @Test("The endpoint comes from the variables, the profile's services, or the profile")
+    func configuredEndpoints() async throws {
+        let folder = try TemporaryDirectory()
+        defer { folder.remove() }
+        let config = """
+            [default]
+            s3 =
+              addressing_style = virtual
+            endpoint_url = http://all.example
+            [profile split]
+            endpoint_url = http://all.example
+            services = own
+            [services own]
+            s3 =
+              endpoint_url = http://s3.example
+            sts =
+              endpoint_url = http://sts.example
+            """
+        try await DirectoryStore(root: folder.path).put("config", Array(config.utf8))
+        let shared = [
+            "AWS_ACCESS_KEY_ID": "a", "AWS_SECRET_ACCESS_KEY": "b", "AWS_CONFIG_FILE": folder.path + "/config",
+        ]
+        func host(_ values: [String: String]) throws -> String {
+            try S3Client(bucket: "game", variables: AWSVariables(shared.merging(values) { $1 })).host
+        }
+        #expect(try host([:]) == "game.all.example")
+        #expect(try host(["AWS_PROFILE": "split"]) == "s3.example")
+        #expect(try host(["AWS_PROFILE": "split", "AWS_ENDPOINT_URL": "http://set.example"]) == "set.example")
+        #expect(try host(["AWS_IGNORE_CONFIGURED_ENDPOINT_URLS": "true"]) == "game.s3.us-east-1.amazonaws.com")
+    }
+
     @Test(
         "A mistyped URL isn't taken for a directory",
         arguments: ["", "s3:/game", "gs://game", "s3://", "s3://a:b@game"])

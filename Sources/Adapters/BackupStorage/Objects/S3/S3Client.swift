@@ -36,14 +36,14 @@ struct S3Client: Sendable {
     private static func isVirtualHosted(_ bucket: String, at endpoint: WebAddress, _ variables: AWSVariables)
         throws(ObjectStoreError) -> Bool
     {
-        switch variables["AWS_S3_ADDRESSING_STYLE"] ?? "auto" {
+        switch try variables.addressingStyle() {
         case "virtual": return true
         case "path": return false
         case "auto":
             // A wildcard certificate doesn't cover a name with dots.
             return endpoint.host.contains(".amazonaws.com")
                 && bucket.allSatisfy { $0.isLowercase || $0.isNumber || $0 == "-" }
-        default: throw .refused("AWS_S3_ADDRESSING_STYLE must be auto, path or virtual")
+        default: throw .refused("AWS_S3_ADDRESSING_STYLE or addressing_style must be auto, path or virtual")
         }
     }
 

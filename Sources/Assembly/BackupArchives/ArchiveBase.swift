@@ -34,6 +34,8 @@ package struct ArchiveBase: Sendable, Codable {
     var inheritance: Inheritance?
     /// Why the base lacks the history.
     var historyFailure: String?
+    /// The setting `backup-retention` of the node that took it. Nil from version 0.2.0.
+    var retentionSeconds: Int?
     /// Stored in an object of its own.
     package var check: Check?
 
@@ -49,10 +51,12 @@ package struct ArchiveBase: Sendable, Codable {
 /// A period that can be restored.
 package struct ArchiveTimeline: Sendable {
     package let number: Int
-    package let source: String
     /// The oldest first. Not empty.
     package let bases: [ArchiveBase]
     package let until: Int64
+    let end: TimelineState?
+
+    package var source: String { end?.source.name ?? "unknown" }
 }
 
 extension BackupArchive {
@@ -64,15 +68,16 @@ extension BackupArchive {
             for (number, bases) in Dictionary(grouping: all, by: \.timeline) {
                 let state = try await end(of: number)?.state
                 let until = max(state?.until ?? 0, bases[bases.count - 1].time)
-                found.append(
-                    ArchiveTimeline(number: number, source: state?.source.name ?? "unknown", bases: bases, until: until)
-                )
+                found.append(ArchiveTimeline(number: number, bases: bases, until: until, end: state))
             }
-            return found.sorted { ($0.until, $0.number) < ($1.until, $1.number) }
+            func order(_ timeline: ArchiveTimeline) -> (Int64, Int) {
+                (min(timeline.until, timeline.replacementTime(among: found) ?? .max), timeline.number)
+            }
+            return found.sorted { order($0) < order($1) }
         }
     }
 
-    /// The oldest first. Leaves out those with a damaged description.
+    /// By timeline, and then the oldest first. Leaves out those with a damaged description.
     func bases(onDamage: @escaping @Sendable (String) throws -> Void = { _ in }) async throws -> [ArchiveBase] {
         let bases = try await store.list(prefix: "bases/").inParallel(16) { object -> ArchiveBase? in
             var base: ArchiveBase?
@@ -85,7 +90,7 @@ extension BackupArchive {
             }
             return base
         }
-        return bases.compactMap { $0 }.sorted { $0.time < $1.time }
+        return bases.compactMap { $0 }.sorted { ($0.timeline, $0.time) < ($1.timeline, $1.time) }
     }
 
     func upload(_ base: ArchiveBase, _ manifest: BackupManifest, from directory: BackupDirectory) async throws {

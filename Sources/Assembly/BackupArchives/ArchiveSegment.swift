@@ -43,7 +43,7 @@ struct TimelineState: Sendable, Codable {
     var shardCount: Int
     /// When the last whole round began. It has everything acknowledged before.
     var until: Int64
-    /// The control database has no changes from after this time.
+    /// Neither the control database nor the records have changes from after this time.
     var controlReadAt: Int64
     /// One for each log group.
     var logs: [ShippedLog.Cursor]
@@ -57,7 +57,33 @@ struct TimelineState: Sendable, Codable {
     var byteCount = 0
     /// Set if the node was restored from the very end of another timeline, whose records it continues.
     var parent: SegmentSpan?
+    /// When the timeline began, by the machine's clock. Version 0.2.0 drops this field and the following ones.
+    var begun: Int64?
+    /// The last segment of each earlier timeline at that moment. It orders timelines without relying on clocks.
+    var predecessors: [Int: Int]?
+    /// Identifies the process that wrote the segment.
+    var writer: String?
+    /// Set if that process was shutting down.
+    var isClosed: Bool?
 }
+
+extension TimelineState {
+    enum Succession { case follows, overlaps, unknown }
+
+    /// A request that was in flight when its writer died can still arrive.
+    static let lateSegmentCountMax = 1
+
+    var hasRecords: Bool { logs.contains { $0.checksum != nil } }
+
+    /// Whether the other timeline had ended when this one began.
+    func succession(of other: TimelineState) -> Succession {
+        guard let last = predecessors?[other.timeline] else { return .unknown }
+        return other.segment > last + Self.lateSegmentCountMax ? .overlaps : .follows
+    }
+}
+
+/// The state in a timeline's last readable segment, and whether that is its last segment.
+typealias TimelineEnd = (state: TimelineState, isIntact: Bool)
 
 struct SegmentSpan: Sendable, Codable {
     var timeline: Int
@@ -99,8 +125,8 @@ extension BackupArchive {
         return ArchiveSegment(header: header, history: history, records: rest.dropFirst(history.count))
     }
 
-    /// The state in the last readable segment, and whether that is the last segment. Nil if there is none.
-    func end(of timeline: Int) async throws -> (state: TimelineState, isIntact: Bool)? {
+    /// Nil if the timeline has no readable segment.
+    func end(of timeline: Int) async throws -> TimelineEnd? {
         let prefix = Self.prefix(ofTimeline: timeline) + "log/"
         var isIntact = true
         for folder in try await store.directories(in: prefix).reversed() {
@@ -117,9 +143,17 @@ extension BackupArchive {
         return nil
     }
 
-    /// Throws `ShippingBreak.conflict` if another node has written that segment.
-    func append(_ segment: ArchiveSegment) async throws {
+    /// The checksum of a segment's header. Nil if the segment is missing.
+    func fingerprint(ofSegment number: Int, in timeline: Int) async throws -> [UInt8]? {
+        try await store.get(Self.key(ofSegment: number, in: timeline), range: 0..<64)
+    }
+
+    /// Returns the fingerprint. Throws `ShippingBreak.conflict` if another node has written that segment.
+    @discardableResult
+    func append(_ segment: ArchiveSegment) async throws -> [UInt8] {
         let key = Self.key(ofSegment: segment.header.state.segment, in: segment.header.state.timeline)
-        guard try await store.putIfAbsent(key, segment.encoded()) else { throw ShippingBreak.conflict }
+        let bytes = try segment.encoded()
+        guard try await store.putIfAbsent(key, bytes) else { throw ShippingBreak.conflict }
+        return Array(bytes.prefix(64))
     }
 }

@@ -6,15 +6,22 @@ import StoragePorts
 extension BackupArchive {
     /// Replaces `directory` with an ordinary backup that covers `time`, or the end of the archive.
     ///
-    /// - Parameter timeline: nil for the one that was written last among those that cover the time
+    /// - Parameter timeline: nil for the latest one that covers the time, provided that it has no rival
     @discardableResult
     package func fetch(
         to directory: BackupDirectory, at time: Timestamp? = nil, timeline: Int? = nil,
         say: @escaping @Sendable (String) -> Void
     ) async throws -> BackupManifest {
         let all = try await contents { say("Warning: \($0)") }
-        let chosen = try choose(among: all, at: time, timeline: timeline)
-        if timeline == nil { try await warnOfRivals(of: chosen, among: all, isLatest: time == nil, say) }
+        let chosen = try TimelineChoice(location: location, all: all).choose(at: time, timeline: timeline)
+        if timeline == nil, time == nil { try await warnOfMissingBase(among: all, say) }
+        let latestEnd = chosen.replacementTime(among: all) ?? MachineTime.now
+        let check = time.map { time in
+            ClockCheck(time: time.milliseconds, latestEnd: latestEnd) { doubt in
+                guard timeline == nil else { return say("Warning: \(doubt).") }
+                throw BackupError.refused("\(doubt). To accept that loss, add --timeline \(chosen.number)")
+            }
+        }
         var bases = Self.candidates(in: chosen, at: time)[...]
         while let base = bases.popFirst() {
             say("Using timeline \(chosen.number) and its base of \(Timestamp(milliseconds: base.time)).")
@@ -24,7 +31,7 @@ extension BackupArchive {
                 say("Warning: that base is damaged: \(reason)")
                 continue
             }
-            return try await translated { try await extend(base, in: directory, to: time, say: say) }
+            return try await translated { try await extend(base, in: directory, to: time, check: check, say: say) }
         }
         throw BackupError.refused("\(location) has no backup")
     }
@@ -34,7 +41,7 @@ extension BackupArchive {
         in directory: BackupDirectory, at time: Timestamp?, timeline: Int?, say: @escaping @Sendable (String) -> Void
     ) async throws -> BackupManifest {
         let all = try await contents { throw BackupError.damaged($0) }
-        let bases = try choose(among: all, at: time, timeline: timeline).bases
+        let bases = try TimelineChoice(location: location, all: all).choose(at: time, timeline: timeline).bases
         let base = bases.last { $0.time <= time?.milliseconds ?? .max } ?? bases[0]
         let manifest = try await fetch(base, to: directory, at: time, say: say)
         return try BackupVerification(directory: directory, say: say).run(manifest)
@@ -50,30 +57,9 @@ extension BackupArchive {
         }
     }
 
-    private func choose(among all: [ArchiveTimeline], at time: Timestamp?, timeline: Int?) throws -> ArchiveTimeline {
-        let named = all.filter { timeline == nil || $0.number == timeline }
-        guard let last = named.last else {
-            throw BackupError.refused("\(location) has no backup" + (timeline.map { " in timeline \($0)" } ?? ""))
-        }
-        guard let time else { return last }
-        if let found = named.last(where: { ($0.bases[0].time...$0.until).contains(time.milliseconds) }) { return found }
-        let periods = named.map {
-            "\(Timestamp(milliseconds: $0.bases[0].time)) to \(Timestamp(milliseconds: $0.until))"
-        }
-        let advice = time.milliseconds > last.until ? ". An idle node extends it once a minute: wait, or omit --at" : ""
-        throw BackupError.refused(
-            "the backup doesn't cover \(time), only \(periods.joined(separator: " and "))\(advice)")
-    }
-
-    private func warnOfRivals(
-        of chosen: ArchiveTimeline, among all: [ArchiveTimeline], isLatest: Bool, _ say: (String) -> Void
-    ) async throws {
-        for other in all where other.number != chosen.number {
-            guard other.until > chosen.bases[0].time, other.bases[0].time < chosen.until else { continue }
-            say("Warning: \(other.source) wrote timeline \(other.number) at the same time. Choose with --timeline.")
-        }
+    private func warnOfMissingBase(among all: [ArchiveTimeline], _ say: (String) -> Void) async throws {
         let newest = try await translated { try await timelines().last }
-        if isLatest, let newest, all.allSatisfy({ $0.number < newest }) {
+        if let newest, all.allSatisfy({ $0.number < newest }) {
             say("Warning: timeline \(newest) has no base, so its changes can't be restored.")
         }
     }
@@ -86,10 +72,10 @@ extension BackupArchive {
     }
 
     private func extend(
-        _ base: ArchiveBase, in directory: BackupDirectory, to time: Timestamp?,
+        _ base: ArchiveBase, in directory: BackupDirectory, to time: Timestamp?, check: ClockCheck? = nil,
         say: @escaping @Sendable (String) -> Void
     ) async throws -> BackupManifest {
-        var replay = try SegmentReplay(base, in: directory, to: time?.milliseconds)
+        var replay = try SegmentReplay(base, in: directory, to: time?.milliseconds, check: check)
         do {
             for span in base.inheritance?.spans ?? [] { try await apply(span, andLater: false, to: &replay, say) }
             try await apply(

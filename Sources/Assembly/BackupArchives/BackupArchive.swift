@@ -12,9 +12,10 @@ import StoragePorts
 ///     bases/000001-1798502400000                its description (`ArchiveBase`): written last, deleted first
 ///     checks/000001-1798502400000               the result of its last verification
 ///     status/9f31ab02c4d5e6f7                   for the nodes of a cluster that aren't shipping
+///     probes/…                                  tests for a live writer and for conditional writes
 ///
 /// A timeline is a copy of one log, without gaps. Invariant: a described base has all its files, and its timeline has
-/// every segment from the base's first one on. Only checks and the status are ever overwritten.
+/// every segment from the base's first one on. Only checks, probes and the status are ever overwritten.
 package struct BackupArchive: Sendable {
     let store: any ObjectStore
     package let location: String

@@ -16,6 +16,7 @@ struct SegmentReplay {
     private let directory: BackupDirectory
     private let time: Int64?
     private let backup: BackupExtension
+    private var check: ClockCheck?
     private var control: PatchedDump?
     private var hasEarlierControl = false
     private var last: Round?
@@ -25,10 +26,11 @@ struct SegmentReplay {
     /// The first state that has everything up to `time`.
     private var reached: TimelineState?
 
-    init(_ base: ArchiveBase, in directory: BackupDirectory, to time: Int64?) throws {
+    init(_ base: ArchiveBase, in directory: BackupDirectory, to time: Int64?, check: ClockCheck?) throws {
         self.base = base
         self.directory = directory
         self.time = time
+        self.check = check
         backup = try BackupExtension(directory)
         control = try directory.control(directory.existingManifest()).map { try PatchedDump($0) }
     }
@@ -49,6 +51,11 @@ struct SegmentReplay {
         }
         try backup.add(historyChanges: segment.history)
         guard segment.header.endsRound, state.timeline == base.timeline else { return }
+        if reached == nil, state.until >= base.time,
+            try check?.passes(state, recordTime: backup.latestTime, lastGood: until) == false
+        {
+            check = nil
+        }
         if reached == nil { try applyControl(segment.header) }
         let round = Round(state: state, ends: backup.ends)
         settled = state.source.cluster == nil || round.ends == last?.ends ? round : last

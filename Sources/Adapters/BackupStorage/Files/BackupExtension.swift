@@ -20,6 +20,9 @@ package final class BackupExtension {
     /// The number of each shard's last record.
     package var ends: [UInt64] { shards.map { $0.end?.number ?? 0 } }
 
+    /// The latest time in any shard.
+    package var latestTime: Int64 { shards.map(\.latestTime).max() ?? 0 }
+
     /// Adds the shards of a split.
     package func grow(to shardCount: Int) {
         while shards.count < shardCount {

@@ -121,6 +121,9 @@ package struct ShardBackup: Hashable, Sendable, Codable {
         package var time: Int64
     }
 
+    /// The shard's time at the end of the backup.
+    var latestTime: Int64 { (checkpoints.map(\.time) + logs.compactMap(\.lastTime)).max() ?? 0 }
+
     /// The last record in the backup.
     package var end: (number: UInt64, hash: String, position: UInt64)? {
         let checkpoint = checkpoints.last.map { ($0.number, $0.hash, $0.position) }

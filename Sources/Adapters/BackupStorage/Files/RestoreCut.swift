@@ -15,6 +15,8 @@ package struct RestoreCut: Sendable {
     private var points: [UInt16: RestorePoint] = [:]
     /// The crossings that are in progress at these points and did take effect, in the order in which they began to.
     package private(set) var openCrossings: [(number: UInt64, intentShard: UInt16)] = []
+    /// Set if records have times after the end of the backup, so that it is unknown whether they preceded `time`.
+    package private(set) var clockWarning: String?
 
     /// - Parameters:
     ///   - time: nil for the latest moment
@@ -26,6 +28,11 @@ package struct RestoreCut: Sendable {
     ) throws {
         points = records.mapValues(RestorePoint.record)
         if time == nil, manifest.cut == nil, !findsCrossings { return }
+        let latest = Timestamp(milliseconds: manifest.shards.map(\.latestTime).max() ?? 0)
+        if let time, let ended = Timestamp(rfc3339: manifest.ended), latest > ended.advanced(by: .seconds(60)) {
+            clockWarning =
+                "Warning: a clock was ahead (\(latest)). Writes since it jumped are left out, even those before \(time)."
+        }
         var edges: [ShardEdge] = []
         for shard in manifest.shards where records[shard.shard] == nil {
             let last = manifest.cut?.dropFirst(Int(shard.shard)).first ?? .max

@@ -117,6 +117,8 @@ final class ShardCollection {
     var bufferedByteCount: Int { file?.bufferedByteCount ?? 0 }
     func flush() throws(BackupError) { try file?.flush() }
 
+    var latestTime: Int64 { log?.lastTime ?? backup.latestTime }
+
     /// The record that the next one must follow.
     var end: (number: UInt64, hash: String, position: UInt64)? {
         log.map { ($0.last, $0.hash, $0.position) } ?? base

@@ -13,10 +13,15 @@ package import StoragePorts
 /// verifies and expires bases on another thread. Requests never wait for either.
 package struct BackupShipper: Service, CustomStringConvertible {
     private struct Session: Sendable {
+        var joining: TimelineJoining
         var writer: TimelineWriter?
-        var installation: Installation?
-        var brokenTimeline: Int?
+        var isLeading = false
         var pause = Duration.seconds(1)
+        var ping: [UInt8]?
+        var hasRival = false
+        var hasConditionalWrites = false
+        /// Rounds since the last join or ping, when a second writer is most likely to appear.
+        var calmRoundCount = 0
     }
 
     package let description = "backup shipping"
@@ -52,6 +57,9 @@ package struct BackupShipper: Service, CustomStringConvertible {
         let state = progress.current
         var status = state.status
         if !state.problems.isEmpty { status.problem = state.problems.values.sorted().joined(separator: "; ") }
+        // The backup must age even if the clock is set back.
+        let latest = source.now - Int64(state.advancedAt.duration(to: .now) / .milliseconds(1))
+        if let until = status.completeUntil, until > latest + MachineTime.tolerance { status.completeUntil = latest }
         return status
     }
 
@@ -61,7 +69,7 @@ package struct BackupShipper: Service, CustomStringConvertible {
             group.addTask {
                 try await DedicatedThread.run {
                     let session = await cancelWhenGracefulShutdown { await shipContinuously(roundEnded) }
-                    if session.installation != nil { await shipRest(session) }
+                    if session.isLeading { await shipRest(session) }
                 }
             }
             group.addTask {
@@ -78,21 +86,26 @@ package struct BackupShipper: Service, CustomStringConvertible {
     }
 
     private func shipContinuously(_ roundEnded: AsyncStream<Void>.Continuation) async -> Session {
-        var session = Session()
-        var isLeading = false
+        let fresh = Session(joining: TimelineJoining(archive, source, settings, progress))
+        var session = fresh
         while !Task.isCancelled {
             let begun = ContinuousClock.now
             session.pause = .seconds(1)
             if case .starting = await source.node.readiness() {
                 session.pause = .milliseconds(100)
             } else if await source.isResponsible() {
-                if !isLeading { source.node.shippingHold.move(to: [.start]) }
-                isLeading = true
-                await progress.attempt("shipping") { try await ship(&session, isLast: false) }
+                if !session.isLeading { source.node.shippingHold.move(to: [.start]) }
+                session.isLeading = true
+                await progress.attempt(ShippingProgress.shipping) { () -> Bool? in
+                    try await ship(&session, isLast: false)
+                    return session.writer == nil ? nil : true
+                }
                 if session.writer != nil { roundEnded.yield() }
             } else {
-                if isLeading { progress.update { ($0.end, $0.restorableTimeline, $0.problems) = (nil, nil, [:]) } }
-                (session, isLeading) = (Session(), false)
+                if session.isLeading {
+                    progress.update { ($0.end, $0.restorableTimeline, $0.problems) = (nil, nil, [:]) }
+                }
+                session = fresh
                 source.node.shippingHold.move(to: [])
             }
             try? await Task.sleep(until: begun + session.pause)
@@ -102,31 +115,59 @@ package struct BackupShipper: Service, CustomStringConvertible {
 
     private func ship(_ session: inout Session, isLast: Bool) async throws {
         do {
-            if session.writer == nil { try await join(&session) }
-            try await session.writer?.shipRound(isLast: isLast)
+            if session.writer == nil { try await join(&session, isLast: isLast) }
+            guard session.writer != nil else { return }
+            let ping = isLast ? session.ping : try await archive.lastPing()
+            let isPinged = ping != session.ping || session.hasRival
+            if ping != session.ping { (session.ping, session.calmRoundCount) = (ping, session.calmRoundCount % 5) }
+            try await session.writer?.shipRound(isLast: isLast, isPinged: isPinged)
+            session.joining.shipped = session.writer?.state
+            if !isLast { try await inspectLocation(&session) }
         } catch {
-            if (error as? ShippingBreak)?.endsTimeline == true, let writer = session.writer {
-                session.brokenTimeline = writer.state.timeline
-            }
-            if case ShippingBreak.foreignArchive = error {
-                source.node.shippingHold.move(to: [])
-                session.pause = .seconds(30)
-            }
+            if let cause = error as? ShippingBreak { handle(cause, &session) }
             session.writer = nil
             guard case ShippingBreak.lostControlChanges = error, !isLast else { throw error }
             progress.logger.notice("backup: \(ShippingBreak.lostControlChanges.description)")
         }
     }
 
-    private func join(_ session: inout Session) async throws {
-        if session.installation == nil {
-            let createdAt = try await source.control.creationTime()
-            session.installation = Installation(createdAt: createdAt, region: settings.cluster.region)
+    private func handle(_ cause: ShippingBreak, _ session: inout Session) {
+        switch cause {
+        case .conflict, .foreignDatabase: break
+        case .gap, .lostControlChanges:
+            if let writer = session.writer { session.joining.broken = writer.state.timeline }
+        case .changedLocation:
+            session.joining.shipped = nil
+            progress.leaveTimeline()
+        case .foreignArchive, .secondWriter:
+            progress.leaveTimeline()
+            source.node.shippingHold.move(to: [])
+            if case .foreignArchive = cause { session.pause = .seconds(10) }
         }
-        guard let installation = session.installation else { return }
-        let state = try await TimelineJoining(archive: archive, source: source, settings: settings, progress: progress)
-            .join(installation, avoiding: session.brokenTimeline)
+    }
+
+    /// Reports a location that another node writes to, or could. Shipping goes on, as that is better than no backup.
+    private func inspectLocation(_ session: inout Session) async throws {
+        defer { session.calmRoundCount += 1 }
+        guard let own = session.writer?.state,
+            session.calmRoundCount.isMultiple(of: session.calmRoundCount < 30 ? 5 : 60)
+        else { return }
+        let rival = try await session.joining.rival(of: own)
+        session.hasRival = rival != nil
+        await progress.attempt("checking the location") { () -> Bool? in
+            if !session.hasConditionalWrites { try await archive.probeConditionalWrites() }
+            session.hasConditionalWrites = true
+            guard let rival else { return true }
+            throw BackupError.refused(
+                "\(rival.source.name) has written timeline \(rival.timeline) there, so a restore needs --timeline. "
+                    + "Stop that node's backup, and then restart this node")
+        }
+    }
+
+    private func join(_ session: inout Session, isLast: Bool) async throws {
+        guard let state = try await session.joining.join(isLast: isLast) else { return }
         session.writer = TimelineWriter(state, in: archive, source, progress)
+        (session.calmRoundCount, session.hasConditionalWrites) = (0, false)
         progress.update {
             $0.session += 1
             $0.status.problem = nil

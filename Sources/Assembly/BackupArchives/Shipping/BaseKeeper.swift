@@ -37,6 +37,10 @@ struct BaseKeeper: Sendable {
 
     mutating func step() async {
         let progress = progress
+        // The clock was set back, so every deadline is too late.
+        if source.now < max(probedAt, listedAt) - MachineTime.tolerance {
+            self = BaseKeeper(archive, source, settings, progress)
+        }
         await probe()
         for chore in Chore.allCases {
             await refresh()
@@ -58,7 +62,7 @@ struct BaseKeeper: Sendable {
         }
     }
 
-    /// Notices a location that was emptied or unmounted, where segments are still accepted.
+    /// Notices that the newest base was deleted.
     private mutating func probe() async {
         guard let base = bases.last, source.now - max(probedAt, listedAt) > 5000 else { return }
         probedAt = source.now
@@ -80,14 +84,15 @@ struct BaseKeeper: Sendable {
         let loss = listedAt - emptiedAt < 3_600_000 ? emptied : nil
         (bases, session) = (listed, state.session)
         let isRestorable = newest(in: end)?.isDamaged == false
-        let check = listed.compactMap(\.check).max { $0.time < $1.time }
+        let checks = listed.compactMap(\.check).filter { !MachineTime.isAhead($0.time) }
+        let check = checks.max { $0.time < $1.time }
         // A new base repairs damage within seconds, but the operator must still hear of it.
-        let recent = listed.compactMap(\.check).last { $0.failure != nil && listedAt - $0.time < 3_600_000 }
+        let recent = checks.last { $0.failure != nil && listedAt - $0.time < 3_600_000 }
         let intact = listed.reversed().prefix { !$0.isDamaged }
         progress.update {
             if listed.isEmpty { $0.status.completeUntil = nil }
             $0.restorableTimeline = isRestorable ? end.timeline : nil
-            $0.status.restorableFrom = intact.last?.time
+            $0.status.restorableFrom = intact.map(\.time).min()
             $0.status.lastBase = listed.last?.time
             $0.status.lastVerification = check?.time
             $0.status.verificationFailure = check?.failure ?? recent?.failure ?? loss
@@ -96,13 +101,14 @@ struct BaseKeeper: Sendable {
 
     private func newest(in end: TimelineState) -> ArchiveBase? { bases.last { $0.timeline == end.timeline } }
 
-    private var retention: ArchiveRetention {
+    private func retention(_ end: TimelineState) -> ArchiveRetention {
         ArchiveRetention(
-            bases, from: source.now - Int64(settings.retentionSeconds) * 1000, needsCheck: settings.verifySeconds > 0)
+            bases, own: end.timeline, seconds: settings.retentionSeconds, at: source.now,
+            needsCheck: settings.verifySeconds > 0)
     }
 
     private func isDue(_ chore: Chore, _ end: TimelineState) -> Bool {
-        if chore == .expiry { return mayHaveGarbage || !retention.expired.isEmpty }
+        if chore == .expiry { return mayHaveGarbage || !retention(end).expired.isEmpty }
         guard let base = newest(in: end), !base.isDamaged, !base.isProvisional else { return chore == .base }
         let now = source.now
         if chore == .verification {
@@ -119,13 +125,17 @@ struct BaseKeeper: Sendable {
         // If this fails, the next base or verification reports it.
         defer { try? source.scratch.discard() }
         try await runWatched {
+            let stored = try await archive.segment(end.segment, in: end.timeline).header.state
+            guard stored.writer == end.writer else { throw ShippingBreak.changedLocation }
             switch chore {
             case .base:
-                try await BaseTaking(archive: archive, source: source, progress: progress, start: end).run(
-                    beside: bases)
+                try await BaseTaking(
+                    archive: archive, source: source, progress: progress, start: end,
+                    retentionSeconds: settings.retentionSeconds
+                ).run(beside: bases)
             case .verification: if let base = newest(in: end) { try await verify(base) }
             case .expiry:
-                try await archive.expire(retention, own: end.timeline, listedAt: listedAt)
+                try await archive.expire(retention(end), own: end.timeline, listedAt: listedAt)
             }
         } by: {
             while progress.current.end?.timeline == end.timeline {

@@ -10,12 +10,15 @@ struct BaseTaking: Sendable {
     let progress: ShippingProgress
     /// The end of the timeline before anything was read.
     let start: TimelineState
+    let retentionSeconds: Int
 
     func run(beside bases: [ArchiveBase]) async throws {
         let (now, first) = (source.now, start.segment + 1)
         var base = ArchiveBase(
             timeline: start.timeline, begun: now, time: now, segments: first...first, installation: start.installation,
             byteCount: 0, logByteCount: start.byteCount, pepper: archive.isEncrypted ? source.pepper : nil)
+        base.retentionSeconds = retentionSeconds
+        try await source.requireDatabase(of: start.installation)
         var numbers: [Int: UInt64] = [:]
         if let parent = start.parent, !bases.contains(where: { $0.timeline == start.timeline }),
             let earlier = bases.last(where: { $0.timeline == parent.timeline }), !earlier.isDamaged,
@@ -42,6 +45,7 @@ struct BaseTaking: Sendable {
         let manifest = try await BackupTaking(
             source.origin, to: source.scratch, options, now: { Timestamp(milliseconds: source.now) }
         ).run()
+        try await source.requireDatabase(of: start.installation)
         base.historyFailure = manifest.historyFailure
         base.byteCount = BackupDirectory.files(ofFirstRun: manifest).reduce(0) { $0 + $1.bytes }
         try await archive.upload(base, manifest, from: source.scratch)
@@ -52,6 +56,7 @@ struct BaseTaking: Sendable {
     private func inherit(_ earlier: ArchiveBase, through last: Int, as base: inout ArchiveBase) async throws {
         var dump: [UInt8] = []
         try await source.origin.control { dump += $0 }
+        try await source.requireDatabase(of: start.installation)
         let file = FileSeal(path: "control.jsonl", bytes: dump.count, sha256: ArchiveDocument.checksum(of: dump[...]))
         try await archive.store.put(base.prefix + file.path, dump)
         let span = SegmentSpan(timeline: earlier.timeline, segments: earlier.segments.lowerBound...last)

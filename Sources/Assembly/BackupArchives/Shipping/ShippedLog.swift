@@ -123,13 +123,9 @@ enum ShippingBreak: Error, CustomStringConvertible {
     case gap(String)
     case lostControlChanges
     case foreignArchive
-
-    var endsTimeline: Bool {
-        switch self {
-        case .gap, .lostControlChanges: true
-        case .conflict, .foreignArchive: false
-        }
-    }
+    case foreignDatabase
+    case changedLocation
+    case secondWriter(RefusalMarker)
 
     var description: String {
         switch self {
@@ -138,6 +134,11 @@ enum ShippingBreak: Error, CustomStringConvertible {
         case .lostControlChanges: "the control database has lost changes, so a new timeline begins"
         case .foreignArchive:
             "the location holds the backup of another installation: restore that backup, or choose an empty location"
+        case .foreignDatabase: "the control database is empty or belongs to another installation"
+        case .changedLocation: "the location has lost the latest segments, or was replaced"
+        case .secondWriter(let marker):
+            "another node was writing to this location while this one ran. On a copy, turn backup off. "
+                + "To take the location over, stop the other node and delete \(marker.path)"
         }
     }
 }

@@ -16,6 +16,8 @@ final class ShippingProgress: Sendable {
         /// The end of the round that fulfilled the request.
         var mark: TimelineState?
         var status: BackupStatus
+        /// When `status.completeUntil` last changed.
+        var advancedAt = ContinuousClock.now
         /// The timeline that has an undamaged base.
         var restorableTimeline: Int?
         /// By activity.
@@ -30,6 +32,8 @@ final class ShippingProgress: Sendable {
         var numbers: [Int: UInt64]
     }
 
+    static let shipping = "shipping"
+
     private let state: Mutex<State>
     let logger: Logger
 
@@ -42,10 +46,21 @@ final class ShippingProgress: Sendable {
 
     func update(_ change: @Sendable (inout State) -> Void) {
         state.withLock { state in
+            let before = state.status.completeUntil
             change(&state)
             if let end = state.end, end.timeline == state.restorableTimeline {
                 state.status.completeUntil = state.shippedUntil
             }
+            if state.status.completeUntil != before { state.advancedAt = .now }
+        }
+    }
+
+    /// Stops the work on bases. The backup keeps ageing from its last round.
+    func leaveTimeline() {
+        update {
+            ($0.end, $0.restorableTimeline) = (nil, nil)
+            $0.problems = $0.problems.filter { $0.key == Self.shipping }
+            ($0.status.restorableFrom, $0.status.lastBase) = (nil, nil)
         }
     }
 

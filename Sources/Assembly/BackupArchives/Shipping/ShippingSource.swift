@@ -14,6 +14,8 @@ package struct ShippingSource: Sendable {
     let control: any ControlDeltaSource
     /// Where bases are assembled and verified.
     let scratch: BackupDirectory
+    /// Tells this process from an earlier one, and from a clone.
+    let writer = String(UInt64.random(in: 0...UInt64.max), radix: 16)
     package var history: (any HistoryChangeSource)?
     package var baseOptions = BackupTaking.Options()
     package var pepper: [UInt8]?
@@ -34,6 +36,10 @@ package struct ShippingSource: Sendable {
     var isCluster: Bool { name.cluster != nil }
     /// Milliseconds since 1970.
     var now: Int64 { SystemClock().now().milliseconds }
+
+    func requireDatabase(of installation: Installation) async throws {
+        guard try await control.creationTime() == installation.createdAt else { throw ShippingBreak.foreignDatabase }
+    }
 
     /// The owner of the first shard ships for a cluster.
     func isResponsible() async -> Bool {

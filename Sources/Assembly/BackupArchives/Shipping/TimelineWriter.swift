@@ -27,22 +27,32 @@ struct TimelineWriter: Sendable {
     private(set) var isUnsettled = true
     /// `until` of the last round that this writer has stored.
     private var writtenUntil: Int64?
+    /// The fingerprint of the last segment, and when the location last had it.
+    private var stored: (fingerprint: [UInt8], at: ContinuousClock.Instant)?
 
     init(_ state: TimelineState, in archive: BackupArchive, _ source: ShippingSource, _ progress: ShippingProgress) {
         self.state = state
+        self.state.writer = source.writer
         self.archive = archive
         self.source = source
         self.progress = progress
     }
 
     /// Ships everything that has been acknowledged. An idle node writes once a minute, which proves that it still can.
-    mutating func shipRound(isLast: Bool) async throws {
+    mutating func shipRound(isLast: Bool, isPinged: Bool) async throws {
+        // The last changes are safer in this timeline than in one without a base.
+        if MachineTime.isAhead(state.until), state.until > source.now + MachineTime.tolerance, !isLast {
+            throw ShippingBreak.gap("the backup is ahead of the clock")
+        }
+        state.isClosed = isLast ? true : nil
         let (begun, before) = (source.now, state)
         let history = await readHistory()
         let control = await readControl(scans: isLast)
         if control?.delta.hasLostCommits == true { throw ShippingBreak.lostControlChanges }
+        var lasts: [UInt64?] = []
+        for log in source.logs { lasts.append(try await log.last()) }
         let controlReadAt = source.now
-        let records = try await shipRecords()
+        let records = try await shipRecords(through: lasts)
         let request = control?.request.flatMap { $0.timeline == before.timeline ? $0 : nil }
         if let request { learn(request.numbers) }
         state.until = max(begun, before.until)
@@ -55,9 +65,11 @@ struct TimelineWriter: Sendable {
         let hasRecords = state.logs != before.logs
         let hasChanges = hasRecords || !tables.isEmpty || !events.isEmpty || state.historyGap != before.historyGap
         let hasScanned = state.control?.scannedAt != before.control?.scannedAt
-        let isWritten = hasChanges || hasScanned || isUnsettled || isLast || request != nil
+        let isWritten = hasChanges || hasScanned || isUnsettled || isLast || isPinged || request != nil
         if isWritten {
             try await append(records, control: tables, history: events, endsRound: true)
+        } else if let stored, stored.at.duration(to: .now) > .seconds(5) {
+            try await requireLastSegment()
         }
         isUnsettled = source.isCluster && hasRecords
         let (end, until) = (state, isUnsettled ? before.until : state.until)
@@ -70,7 +82,7 @@ struct TimelineWriter: Sendable {
             $0.end = end
             $0.status.restorableUntil = restorableUntil
             // Without the control database the backup isn't complete.
-            if control != nil, !awaitsHistory { $0.shippedUntil = until }
+            if control != nil, !awaitsHistory { $0.shippedUntil = min(until, begun) }
             if request != nil, $0.request == request { ($0.request, $0.mark) = (nil, end) }
         }
     }
@@ -93,19 +105,14 @@ struct TimelineWriter: Sendable {
             try await controlRead.poll {
                 let delta = try await source.control.delta(
                     since: cursor, at: source.now, scans: scans || request != nil)
-                // A new timeline would put the wrong database into the newest base.
-                if delta.hasLostCommits, try await source.control.creationTime() != installation.createdAt {
-                    throw BackupError.unavailable("it belongs to another installation")
-                }
+                if delta.hasLostCommits || !delta.tables.isEmpty { try await source.requireDatabase(of: installation) }
                 return ControlReading(delta: delta, request: request)
             }
         }
     }
 
-    /// Ships full segments up to the current ends of the logs, and returns the remaining records.
-    private mutating func shipRecords() async throws -> [UInt8] {
-        var lasts: [UInt64?] = []
-        for log in source.logs { lasts.append(try await log.last()) }
+    /// Ships full segments up to these positions of the logs, and returns the remaining records.
+    private mutating func shipRecords(through lasts: [UInt64?]) async throws -> [UInt8] {
         var records: [UInt8] = []
         for (group, log) in source.logs.enumerated() {
             while let last = lasts[group], state.logs[group].next <= last {
@@ -145,13 +152,30 @@ struct TimelineWriter: Sendable {
         return state.numbers[shard]
     }
 
+    /// An emptied, older or foreign location would accept the next segment too.
+    private mutating func requireLastSegment() async throws {
+        guard let found = try await archive.fingerprint(ofSegment: state.segment, in: state.timeline),
+            found == stored?.fingerprint ?? found
+        else { throw ShippingBreak.changedLocation }
+        stored = (found, .now)
+    }
+
     private mutating func append(
         _ records: [UInt8], control: [ChangedRows] = [], history: [UInt8] = [], endsRound: Bool
     ) async throws {
+        try await requireLastSegment()
         state.segment += 1
         state.byteCount += records.count
         let header = ArchiveSegment.Header(state: state, endsRound: endsRound, control: control)
-        try await archive.append(ArchiveSegment(header: header, history: history[...], records: records[...]))
+        let fingerprint = try await archive.append(
+            ArchiveSegment(header: header, history: history[...], records: records[...]))
+        // A slow write may have been retried across an outage.
+        if let stored, stored.at.duration(to: .now) > .milliseconds(100),
+            try await archive.fingerprint(ofSegment: state.segment - 1, in: state.timeline) != stored.fingerprint
+        {
+            throw ShippingBreak.gap(ShippingBreak.changedLocation.description)
+        }
+        stored = (fingerprint, .now)
         source.node.shippingHold.move(to: state.logs.map { LogPosition($0.position) })
     }
 }

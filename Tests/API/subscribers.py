@@ -39,7 +39,7 @@ class SubscriberTest(ConfiguredTest):
         self.token = self.member("owner")
 
     def boot(self) -> None:
-        self.start(*self.settings, LD_PRELOAD=str(self.library), TENFOLD_CLOCK=str(self.folder / "clock"))
+        self.start(*self.settings, "clock-confirm-seconds=0", LD_PRELOAD=str(self.library), TENFOLD_CLOCK=str(self.folder / "clock"))
         self.admin = self.running.enter_context(contextlib.closing(HTTPClient(self.ports["admin"])))
         self.operator = (self.folder / "laurel-data/operator.key").read_text().strip()
 

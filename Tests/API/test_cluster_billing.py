@@ -34,6 +34,7 @@ class BillingTest(ClusterTest):
         cluster.start_services()
         cluster.create_databases()
         cluster.environment |= {"LD_PRELOAD": f"{cluster.folder}/clock.so", "TENFOLD_CLOCK": f"{cluster.folder}/clock"}
+        cluster.environment |= {"LAUREL_CLOCK_CONFIRM_SECONDS": "0"}
         self.start()
         cluster.administer("PUT /plans/studio/prices", {
             "currency": "EUR", "base": "29", "meters": {"scores": {"tiers": [{"per_million": "10000"}]}}})

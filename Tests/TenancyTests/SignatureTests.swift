@@ -103,5 +103,9 @@ import Testing
         #expect(table.enter(mark(1), at: now.advanced(by: .seconds(600))) == .seen)
         #expect(table.enter(mark(4), at: now.advanced(by: .seconds(600))) == .new)
         #expect(table.enter(mark(1), at: now.advanced(by: .seconds(1200))) == .new)
+        // After a correction of the clock, signatures are still remembered, and still expire.
+        let corrected = now.advanced(by: .seconds(-86_400))
+        #expect(table.enter(mark(1), at: corrected) == .seen)
+        #expect(table.enter(mark(1), at: corrected.advanced(by: .seconds(1200))) == .new)
     }
 }

@@ -19,7 +19,7 @@ class Clock:
         seconds.write_bytes(bytes(8))
         with seconds.open("r+b") as file:
             self.seconds_ahead = memoryview(mmap.mmap(file.fileno(), 8)).cast("q")
-        self.environment = {"LD_PRELOAD": str(library), "TENFOLD_CLOCK": str(seconds)}
+        self.environment = {"LD_PRELOAD": str(library), "TENFOLD_CLOCK": str(seconds), "LAUREL_CLOCK_CONFIRM_SECONDS": "0"}
         if start:
             self.advance(start)
 

@@ -9,9 +9,9 @@ package enum HostClock {
     /// The time by NTP, or nil if the clock isn't known to be synchronized.
     package static func synchronizedTime(near now: Int64) -> Int64? {
         let seconds = laurel_synchronized_seconds()
-        if seconds >= 0 { return seconds == 0 ? nil : seconds * 1000 }
         // systemd's ProtectClock forbids even reading the status, but timesyncd touches this file after each poll.
-        return modificationTime(of: "/run/systemd/timesync/synchronized").flatMap { abs(now - $0) < 50_000 ? $0 : nil }
+        let time = seconds < 0 ? modificationTime(of: "/run/systemd/timesync/synchronized") : seconds * 1000
+        return time.flatMap { abs(now - $0) < 50_000 ? $0 : nil }
     }
 
     private static func modificationTime(of path: String) -> Int64? {

@@ -33,11 +33,14 @@ class Programs:
         sources = [str(Path(__file__).parent.parent / name) for name in ("clock.c", "redirect.c")]
         command = ["gcc", "-O1", "-shared", "-fPIC", "-o", str(self.clock), *sources, "-ldl"]
         subprocess.run(command, check=True)
+        # The calendar jumps on purpose. Earlier releases would refuse the setting that says so.
+        known = subprocess.run([self.laureld, "settings"], env={}, capture_output=True, text=True, check=False).stdout
+        self._settings = {"LAUREL_CLOCK_CONFIRM_SECONDS": "0"} if "clock-confirm-seconds" in known else {}
 
     def environment(self, now: float) -> dict[str, str]:
         """For a program that is to believe that it is `now`, in seconds since 1970."""
         kept = {name: value for name, value in os.environ.items() if not name.startswith("LAUREL")}
-        return kept | {"LD_PRELOAD": str(self.clock), "CLOCK_OFFSET_SECONDS": str(round(now - time.time()))}
+        return kept | self._settings | {"LD_PRELOAD": str(self.clock), "CLOCK_OFFSET_SECONDS": str(round(now - time.time()))}
 
     def run(self, command: Sequence[str | Path], now: float, **more: str) -> str:
         """Runs one of the programs to its end, which must be a good one."""

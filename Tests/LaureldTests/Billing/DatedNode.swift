@@ -26,7 +26,8 @@ extension AdminNode {
         }
         let offset = Int(try Date(time, strategy: .iso8601).timeIntervalSinceNow)
         try self.init(
-            directory, settings: settings, environment: ["LD_PRELOAD": clock, "CLOCK_OFFSET_SECONDS": "\(offset)"])
+            directory, settings: settings + ["clock-confirm-seconds=0"],
+            environment: ["LD_PRELOAD": clock, "CLOCK_OFFSET_SECONDS": "\(offset)"])
     }
 
     /// Runs steps of a guide, with `laurel` at hand. Returns those that print something else.

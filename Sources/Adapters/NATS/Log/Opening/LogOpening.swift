@@ -35,6 +35,8 @@ struct LogOpening {
     let log: StreamLog
     let logger: Logger
 
+    private static let retryDelay = Duration.milliseconds(500)
+
     private var options: StreamLogOptions { log.options }
     private var main: NATSConnection { log.replicas.main }
 
@@ -48,17 +50,37 @@ struct LogOpening {
             throw .oldServer(server.serverName, version: server.version)
         }
         guard server.hasJetStream else { throw .noJetStream(server: server.serverName) }
+        let inspector = ServerInspector(log, logger: logger)
+        do throws(StreamLogOpenError) {
+            try await check(server, with: inspector, until: deadline)
+            await inspector.close()
+        } catch {
+            await inspector.close()
+            throw error
+        }
+    }
+
+    private func check(
+        _ server: ServerInfo, with inspector: ServerInspector, until deadline: ContinuousClock.Instant
+    ) async throws(StreamLogOpenError) {
         // Don't create a stream on servers that could lose it.
         var gate = StartUpGate(wantedReplicaCount: options.replicas.rawValue, replicas: [], answers: [:])
-        gate.answers = try await ask(expecting: [server.serverName], gate.answers, until: deadline)
+        gate.answers = await inspector.ask(expecting: [server.serverName], gate.answers, until: deadline)
         for answer in gate.answers.values {
             if let problem = StartUpGate.problem(of: answer, isReplica: false) { throw problem }
         }
-        let info = try await findStream(until: deadline)
-        gate.replicas = peers(info, of: server)
-        // The leader of a new stream hasn't heard from every replica yet.
-        let silent: [String] = options.createsStream ? [] : info.cluster?.silentReplicas ?? []
-        gate.answers = try await ask(expecting: gate.awaited(without: silent), gate.answers, until: deadline)
+        var info: JetStreamAPI.StreamInfo
+        while true {
+            info = try await findStream(until: deadline)
+            gate.replicas = peers(info, of: server)
+            // The leader of a new stream hasn't heard from every replica yet.
+            let silent: [String] = options.createsStream ? [] : info.cluster?.silentReplicas ?? []
+            gate.answers = await inspector.ask(expecting: gate.awaited(without: silent), gate.answers, until: deadline)
+            guard gate.mayPassLater, !inspector.isRefused, .now + Self.retryDelay * 2 < deadline,
+                (try? await Task.sleep(for: Self.retryDelay)) != nil
+            else { break }
+            gate.answers = gate.answers.filter { $0.value.syncsAlways != nil }
+        }
         if let problem = gate.verdict { throw problem }
         for server in gate.unproven { log.notice(.unproven(server: server)) }
         _ = log.raiseFirst(to: info.state?.first_seq ?? 0)
@@ -76,6 +98,7 @@ struct LogOpening {
             let outcome = await main.request(
                 Request(subject: JetStreamAPI.info + log.group.stream, timeout: .seconds(2)))
             if case .reply(let message) = outcome, let info = outcome.decoded(as: JetStreamAPI.StreamInfo.self) {
+                log.reader.contact.note(info)
                 switch info.error?.err_code {
                 case nil where info.error == nil:
                     try configuration.check(message.payload)
@@ -83,8 +106,11 @@ struct LogOpening {
                     if options.replicas == .oneForTests || info.cluster?.leader?.isEmpty == false { return info }
                     reason = "the stream has no leader"
                 case JetStreamAPI.Problem.streamNotFound:
-                    guard options.createsStream else { throw .noStream(log.group.stream) }
-                    reason = try await create(configuration) ?? reason
+                    if options.createsStream {
+                        reason = try await create(configuration) ?? reason
+                    } else if log.isMissing {
+                        throw .noStream(log.group.stream)
+                    }
                 default: reason = info.error?.text ?? reason
                 }
             } else {
@@ -111,44 +137,5 @@ struct LogOpening {
         // A single server reports no cluster.
         guard let leader = info.cluster?.leader else { return [server.serverName] }
         return [leader] + (info.cluster?.replicas ?? []).map(\.name)
-    }
-
-    // MARK: The servers
-
-    /// Asks all servers for their configuration until the expected ones have answered or the time is up.
-    private func ask(
-        expecting names: [String], _ known: [String: StartUpGate.Server], until deadline: ContinuousClock.Instant
-    ) async throws(StreamLogOpenError) -> [String: StartUpGate.Server] {
-        if names.allSatisfy({ known[$0] != nil }) { return known }
-        let connection = inspector()
-        var answers = known
-        // Servers that are down don't answer. A few seconds are enough for the others.
-        let end = min(deadline, ContinuousClock.now + .seconds(3))
-        if let found = await within(end, { await connection.ready() }) {
-            while ContinuousClock.now < end {
-                // The replies that arrive shortly after the first.
-                let request = Request(subject: JetStreamAPI.serverVariables, timeout: .milliseconds(300))
-                for part in await connection.requestMany(request, upTo: max(names.count, 3)).parts {
-                    let server = JetStreamAPI.decode(JetStreamAPI.ServerVariables.self, part.payload)?.report
-                    if let server { answers[server.name] = server }
-                }
-                if names.allSatisfy({ answers[$0] != nil }) { break }
-                // A server that is cut off from the others answers only for itself.
-                if let server = await main.server()?.address {
-                    connection.move(from: found.address, to: server, because: "not all servers answer there")
-                }
-                await log.reader.pause()
-            }
-        }
-        if connection !== main { await connection.close() }
-        return answers
-    }
-
-    private func inspector() -> NATSConnection {
-        guard case .systemAccount(let authentication) = options.inspection else { return main }
-        var client = options.client
-        client.authentication = authentication
-        client.name += "-inspector"
-        return NATSConnection(client, on: main.eventLoop, logger: logger)
     }
 }

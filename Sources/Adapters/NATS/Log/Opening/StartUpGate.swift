@@ -102,6 +102,14 @@ struct StartUpGate {
         return unproven.count * 2 < replicas.count ? nil : .unproven(servers: unproven)
     }
 
+    /// Whether servers that are only busy, starting or moving a replica would explain the verdict.
+    var mayPassLater: Bool {
+        switch verdict {
+        case .unproven, .replicas, .noJetStream: true
+        default: false
+        }
+    }
+
     static func problem(of server: Server, isReplica: Bool) -> StreamLogOpenError? {
         guard let version = ServerVersion(server.version), version >= .least else {
             return .oldServer(server.name, version: server.version)

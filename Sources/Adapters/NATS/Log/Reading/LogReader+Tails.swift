@@ -10,11 +10,14 @@ extension LogReader {
     /// last record would start a second history. What a replica has is committed, so such a leader refuses an append
     /// after it.
     func tail(of shard: ShardID) async throws(ReadError) -> LogTail? {
-        if let entry = await tailBatches.entry(of: shard, lookUp: lastEntries),
-            entry.position >= witness[shard]?.position ?? .start
-        {
+        switch await tailBatches.entry(of: shard, lookUp: lastEntries) {
+        case .record(let entry)? where entry.position >= witness[shard]?.position ?? .start:
             witness.note(entry)
             return LogTail(entry)
+        case .empty? where witness[shard] == nil: return nil
+        case .unseen? where witness[shard] == nil:
+            if case .empty = await answer(of: 0, shard, within: Self.timeout) { return nil }
+        default: break
         }
         let end = ContinuousClock.now + options.readPatience
         var time = Self.replicaTimeout

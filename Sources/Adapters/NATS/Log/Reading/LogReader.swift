@@ -12,6 +12,7 @@ struct LogReader: Sendable {
     let notice: @Sendable (StreamLogNotice) -> Void
     let tailBatches = TailBatches()
     let alarm = PollAlarm()
+    let contact = StreamContact()
 
     /// Why there was no usable answer.
     struct Trouble: Error, Hashable {
@@ -20,6 +21,9 @@ struct LogReader: Sendable {
     }
 
     static let timeout: Duration = .seconds(2)
+
+    /// Short during an election, since the new leader never sees the requests that were sent before.
+    var leaderTimeout: Duration { contact.isSilent ? Self.replicaTimeout : Self.timeout }
 
     /// Enough questions to reach all replicas: the chance that all of them go to the same one of three is 1 in 177,147.
     var askCount: Int { options.replicas == .oneForTests ? 1 : 12 }
@@ -61,9 +65,9 @@ struct LogReader: Sendable {
 
     /// The leader's record. Nil if it has none.
     func askLeader(_ request: JetStreamAPI.GetRequest) async throws(Trouble) -> StoredMessage? {
+        let time = leaderTimeout
         let outcome = await replicas.main.request(
-            Request(
-                subject: JetStreamAPI.get + group.stream, payload: JetStreamAPI.encode(request), timeout: Self.timeout))
+            Request(subject: JetStreamAPI.get + group.stream, payload: JetStreamAPI.encode(request), timeout: time))
         guard let reply = outcome.decoded(as: JetStreamAPI.GetReply.self) else { throw Trouble(outcome) }
         if let stored = reply.message { return StoredMessage(stored) }
         if reply.error?.err_code == JetStreamAPI.Problem.messageNotFound { return nil }
@@ -81,7 +85,9 @@ struct LogReader: Sendable {
         let api = domain.map { JetStreamAPI.info.replacing("$JS.API.", with: "$JS.\($0).API.") } ?? JetStreamAPI.info
         let outcome = await (connection ?? replicas.main).request(
             Request(subject: api + group.stream, timeout: time))
-        guard let info = outcome.decoded(as: JetStreamAPI.StreamInfo.self) else { throw Trouble(outcome) }
+        let info = outcome.decoded(as: JetStreamAPI.StreamInfo.self)
+        if domain == nil, info != nil || time >= Self.timeout { contact.note(info) }
+        guard let info else { throw Trouble(outcome) }
         if let error = info.error { throw Trouble(reason: error.text) }
         return info
     }

@@ -295,7 +295,7 @@ extension RealProcess {
                 try laureld.client().submit("a", "ann", 1)
                 #expect(try laureld.stop() == .exited(0))
                 // Checkpoints without their log: found out after the node listens.
-                try FileManager.default.removeItem(atPath: data + "/log")
+                for name in ["/log", "/log.mark"] { try FileManager.default.removeItem(atPath: data + name) }
                 var knockedCount = 0
                 for _ in 0..<60 where knockedCount < 6 {
                     let process = try Laureld.launch(data: data, environment: ["SWIFT_BACKTRACE": "enable=no"])

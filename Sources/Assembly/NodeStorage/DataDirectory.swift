@@ -9,6 +9,7 @@ package import StoragePorts
 /// The data directory:
 ///
 ///     node.yaml        its format, the number of shards and the node's number
+///     copy             marks a node of a restored copy (`CopyMarker`)
 ///     admin.key        the admin key of project `default`, readable only by its owner
 ///     operator.key     the operator's token for the admin API, readable only by its owner
 ///     pepper           secret that the digests of keys depend on, readable only by its owner
@@ -16,7 +17,9 @@ package import StoragePorts
 ///     control-copy.sqlite  a copy of those in Postgres, for a start during an outage
 ///     audit.spool      audit entries that wait for the control database, during an outage
 ///     history.reached  digest of the Postgres URL at which the node last opened its history
+///     clock.json       the trusted time when the node last ran
 ///     log/             the commit log
+///     log.mark         how far the node has seen its log go; shards.mark in a cluster
 ///     checkpoints/     RocksDB
 ///     feed-spool/      records that were cut from the log before the history had their events
 ///     feed-bookmarks/  the history's last places, during its outage
@@ -98,6 +101,7 @@ package struct DataDirectory {
         _ settings: Settings, foundations: [ShardID: LogFoundation] = [:],
         didSync: (@Sendable (Double) -> Void)? = nil, _ say: @escaping @Sendable (String) -> Void
     ) throws -> SegmentedLog {
+        try requireOwnLog()
         var options = SegmentedLogOptions()
         options.didSync = didSync
         options.segmentByteCount = settings.logSegmentBytes

@@ -31,6 +31,7 @@ enum Engine {
                 context.console.say($0)
             }
             closer.add(closedByNode: true) { await log.close() }
+            try context.directory.requireKnownEnd(of: log)
             self = .alone(log)
             return
         }
@@ -104,10 +105,12 @@ enum Engine {
     }
 
     /// Connections to other nodes. Nil on a standalone node.
-    func peers(_ context: StartContext, _ node: Node, redis: RedisConfiguration, gatekeeper: Gatekeeper) throws
-        -> PeerTransport?
-    {
+    func peers(
+        _ context: StartContext, _ node: Node, redis: RedisConfiguration, gatekeeper: Gatekeeper,
+        history: HistoryGateway
+    ) throws -> PeerTransport? {
         guard case .shared(let cluster, let mirrors, _) = self else { return nil }
-        return try PeerTransport(context, node, cluster.membership, mirrors, redis: redis, gatekeeper: gatekeeper)
+        return try PeerTransport(
+            context, node, cluster.membership, mirrors, redis: redis, gatekeeper: gatekeeper, history: history)
     }
 }

@@ -38,6 +38,8 @@ struct LogFile {
         guard let index = groups.lastIndex(where: { log.bytes[$0.offset...].prefix($0.byteCount).contains(user.utf8) })
         else { throw Failure("\(log.path) has no score of \(user)") }
         for group in groups[(index + 1)...] { try log.erase(group) }
+        // The node would otherwise know that they were durable.
+        unlink(data + "/log.mark")
         return groups[index]
     }
 

@@ -17,6 +17,7 @@ package import StoragePorts
 /// Must be closed, since its threads keep it alive until then.
 package final class SegmentedLog: CallableLog {
     package let recovery: RecoverySummary
+    package let id: UInt64
     /// How often the directory was opened, including this time. Only increases.
     package let openCount: UInt64
     package let togetherByteCountMax: Int
@@ -67,6 +68,7 @@ package final class SegmentedLog: CallableLog {
         segmentByteCount = options.segmentByteCount
         togetherByteCountMax = options.togetherByteCountMax
         recovery = opened.summary
+        id = opened.identity.logID
         openCount = opened.identity.openCount
         self.lock = lock
         queue = Monitor(AppendQueue(tails: opened.tails, segments: opened.index, options: options))
@@ -136,6 +138,11 @@ package final class SegmentedLog: CallableLog {
     }
 
     // MARK: State
+
+    /// The random number that the log in a directory got when it was created. Nil if there is no log.
+    package static func id(in directory: String) throws(LogOpenError) -> UInt64? {
+        try LogIdentity.read(PosixFileSystem(), directory)?.logID
+    }
 
     package func lastPositions() async -> [ShardID: LogPosition] {
         queue.withLock { $0.tails }.positions

@@ -15,6 +15,7 @@ import Sockets
 /// The log that a cluster's nodes share, and the membership that gossip reports.
 struct OpenCluster {
     let logs: [StreamLog]
+    let marks: ShardMarks
     let gossip: GossipService
     let membership: GossipMembership
     let names: any Service
@@ -28,6 +29,7 @@ struct OpenCluster {
         settings = context.settings
         var cluster = settings.cluster
         if cluster.createsLogOnce, !context.directory.hasStore { cluster.createsLog = true }
+        marks = ShardMarks(rows: try context.directory.shardMarks(inCluster: cluster.name ?? "").read())
         let keys = try GossipKeyRing.read(cluster.keyFile ?? "")
         lease = LeaseTerms(duration: .milliseconds(cluster.leaseMilliseconds))
         let names = try await GossipResolver(settings, context.logger)
@@ -49,6 +51,7 @@ struct OpenCluster {
     func nodeCluster(_ orders: StoredOrders?) -> NodeCluster {
         var nodeCluster = NodeCluster(
             logs: logs, membership: membership, terms: lease, followerCount: settings.cluster.followers, orders: orders)
+        nodeCluster.marks = marks
         nodeCluster.keeping.keep = .seconds(settings.cluster.logKeepSeconds)
         // The part of the time for a stop that may be spent waiting for the log.
         let logPatience = Duration.seconds(settings.shutdownSeconds) / 2

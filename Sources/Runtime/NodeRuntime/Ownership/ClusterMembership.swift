@@ -15,6 +15,8 @@ package struct NodeCluster: Sendable {
     /// Whether the logs are mirrors of another cluster's. The node then follows all shards and owns none.
     package var isMirror = false
     package var keeping = LogKeeping()
+    /// Nil if only checkpoints are compared with the logs, as for a mirror.
+    package var marks: ShardMarks?
     /// Nil if the cluster takes no orders.
     package var orders: (any ClusterOrders)?
     /// Called when the node begins to stop, and again when its time is over. From then on the logs wait for appends

@@ -109,7 +109,11 @@ extension ShardActor {
         environment.logger.notice("another node owns shard \(id) now", metadata: ["shard": "\(id)"])
         transition(.drop)
         // Waiting clients are sent to the new owner.
-        if let tail = try? await environment.ownership?.log(of: id).tail(of: id) { ownerNumber = tail.node }
+        do throws(ReadError) {
+            if let tail = try await environment.ownership?.log(of: id).tail(of: id) { ownerNumber = tail.node }
+        } catch {
+            environment.logger.warning("can't read the last record of shard \(id) to find its new owner: \(error)")
+        }
         await dropMemory(telling: moved)
     }
 

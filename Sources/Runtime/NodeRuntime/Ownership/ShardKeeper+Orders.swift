@@ -61,6 +61,7 @@ extension ShardKeeper {
         environment.logger.critical(
             "shard \(shard.id) is quarantined: \(reason)", metadata: ["shard": "\(shard.id)"])
         kept[shard.id].quarantine = Quarantine(reason: reason)
+        cluster.marks?.requestCheck(of: [shard.id])
         cluster.orders?.report(shard.id, reason: reason, after: kept[shard.id].release)
         await shard.vacate()
     }

@@ -137,10 +137,21 @@ extension ShardKeeper {
     /// The log group that has a shard's records.
     func group(of id: ShardID) -> Int { Int(id.number) % cluster.logs.count }
 
+    /// Gives owners time to renew their leases once the log is back. Those that have failed need none.
     private func lostSight(of group: Int) {
-        for shard in shards(of: group) {
-            kept[shard.id].watch.lostSight(at: now, spread: spread)
+        let (ids, failed) = (shards(of: group).map(\.id), failedOwners())
+        for id in ids where kept[id].owner.map(failed.contains) != true {
+            kept[id].watch.lostSight(at: now, spread: spread)
         }
+        cluster.marks?.requestCheck(of: ids)
+    }
+
+    /// The owners that don't answer gossip. Empty unless more nodes do, since this one may be isolated instead.
+    private func failedOwners() -> Set<NodeID> {
+        var view = cluster.membership.view()
+        view.excuseCutOff()
+        let failed = Set(owners.values).filter { view.standing(of: $0) != .alive }
+        return view.standings.values.count { $0 == .alive } > failed.count ? failed : []
     }
 
     private func take(_ progress: LogProgress, of place: Int) async {

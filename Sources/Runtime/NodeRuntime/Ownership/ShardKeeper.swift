@@ -108,6 +108,7 @@ actor ShardKeeper {
                 group.addTask { await self.cluster.logs[place].listenForOwners { await self.hear(announced: $0) } }
                 group.addTask { await self.watch(group: place) }
                 group.addTask { await self.askForEnd(of: place) }
+                group.addTask { await self.keepMarks(of: place) }
             }
             group.addTask { await self.takeSteps() }
             group.addTask { await self.claimReceived() }

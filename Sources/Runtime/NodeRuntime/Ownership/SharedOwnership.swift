@@ -1,6 +1,7 @@
 internal import ClusterTopology
 internal import Leaderboards
 import NodeCalls
+internal import ShardModel
 internal import StoragePorts
 
 /// How a node shares its shards with other nodes: the logs that all append to, and the terms of leases.
@@ -10,12 +11,13 @@ struct SharedOwnership: Sendable {
     let terms: LeaseTerms
     let exchange: CheckpointExchange
     let orders: (any ClusterOrders)?
+    let marks: ShardMarks?
     let lanes: AppendLanes
     let bulkLoads = BulkLoads()
     let revision = ClusterRevision()
 
     init(_ cluster: NodeCluster, store: any CheckpointStore, me: NodeID) {
-        (logs, terms, orders) = (cluster.logs, cluster.terms, cluster.orders)
+        (logs, terms, orders, marks) = (cluster.logs, cluster.terms, cluster.orders, cluster.marks)
         exchange = CheckpointExchange(cluster, store: store, me: me)
         lanes = AppendLanes(groupCount: logs.count)
     }
@@ -29,6 +31,11 @@ struct SharedOwnership: Sendable {
     }
 
     func losses(of shard: ShardID) -> AcceptedLosses { orders?.current().losses[shard] ?? AcceptedLosses() }
+
+    /// The record that the shard's log must continue. An accepted loss ends that requirement.
+    func mark(of shard: ShardID) -> ShardPoint? {
+        marks?[shard].flatMap { $0.epoch > losses(of: shard).epoch ? $0 : nil }
+    }
 }
 
 extension ShardEnvironment {

@@ -14,18 +14,21 @@ extension ShardRecovery {
     ) async throws(RecoveryError) -> RecoveredShard {
         var recovered = try await load(id, before: generation)
         let number = recovered.tail.number
+        let mark = environment.ownership!.mark(of: id).flatMap { $0.number > number ? $0 : nil }
         let end = try await tail(of: id)
         if let problem = environment.ownership!.losses(of: id).problem(of: end) { throw .gap(id, problem) }
         guard let end else {
             if number > 0 {
                 throw isMirror ? .early(id) : .gap(id, "the log is empty, and a checkpoint has record \(number)")
             }
+            try await require(mark, of: id, before: nil)
             return recovered
         }
         // A mirror that was made again may not have reached the old one's end yet.
         if isMirror, number > end.number { throw .early(id) }
         let fit = try await fit(recovered.tail.point, of: id, before: end)
         if case .contradicts(let reason) = fit { throw .gap(id, reason) }
+        try await require(mark, of: id, before: end)
         if try await fetchIfOfUse(id, fit, from: number, before: end) {
             recovered = try await load(id, before: nil)
         }

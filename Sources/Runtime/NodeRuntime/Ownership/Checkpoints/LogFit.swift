@@ -41,15 +41,18 @@ extension ShardRecovery {
     }
 
     /// The first record that the log still has at or after a position. Nil if the log is being cut right now, or is damaged there.
-    private func firstEntry(
-        of id: ShardID, from position: LogPosition, before end: LogTail
+    func firstEntry(
+        of id: ShardID, from position: LogPosition, numberMin: UInt64 = 0, before end: LogTail
     ) async throws(RecoveryError) -> LogEntry? {
         var from = position
         for _ in 0..<4 {
             do throws(ReadError) {
                 var iterator = try await environment.ownership!.records(
                     of: id, from: min(from, end.position), through: end.position)
-                return try await iterator.next()?.first
+                while let batch = try await iterator.next() {
+                    if let entry = batch.first(where: { $0.record.number >= numberMin }) { return entry }
+                }
+                return nil
             } catch {
                 if case .corrupted = error { return nil }
                 guard case .truncated(let first) = error else { throw RecoveryError(error) }

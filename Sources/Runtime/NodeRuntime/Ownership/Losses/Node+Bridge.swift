@@ -13,10 +13,9 @@ extension Node {
     func bridge(_ order: BridgeOrder) async throws(ServiceError) -> CheckpointSight {
         let shard = try inspectedShard(order.shard)
         let key = CheckpointKey(manifest: order.generation, of: shard.id)
+        var manifest = try await manifest(at: key)
         guard let ownership = environment.ownership, orders?.current().quarantines[shard.id] != nil,
-            await shard.role == .vacant,
-            var manifest = try await shard.blocking({ try? self.environment.store.manifest(key.serial, of: key.shard) }
-            ), manifest.number == order.reflected
+            await shard.role == .vacant, manifest.number == order.reflected
         else { throw .unavailable("The shard or its checkpoint has changed: try again", retryAfter: 1) }
 
         let log = ownership.log(of: shard.id)
@@ -39,6 +38,16 @@ extension Node {
             manifest.position, manifest.number, manifest.hash, manifest.epoch
         )
         return sight
+    }
+
+    private func manifest(at key: CheckpointKey) async throws(ServiceError) -> ShardManifest {
+        do {
+            return try await environment.threads.runIfActive { [store = environment.store] in
+                try store.manifest(key.serial, of: key.shard)
+            }
+        } catch {
+            throw .unavailable("The checkpoint can't be read: \(error)", retryAfter: 1)
+        }
     }
 
     private func append(_ record: EncodedRecord, on manifest: ShardManifest, to log: any SharedLog) async throws

@@ -64,7 +64,16 @@ extension Node {
         for record in checkpoints where record.number <= end.number {
             if try await recovery.fit(record, of: id, before: end) == .fits { return .some(record) }
         }
-        return try await recovery.fit(nil, of: id, before: end) == .fits ? .some(nil) : nil
+        if try await recovery.fit(nil, of: id, before: end) == .fits { return .some(nil) }
+        // To `fit`, an unreadable record looks like a truncated one. The report must tell them apart.
+        let start = min(checkpoints.first { $0.number <= end.number }?.position ?? .start, end.position)
+        do throws(ReadError) {
+            var iterator = try await environment.ownership!.records(of: id, from: start, through: end.position)
+            _ = try await iterator.next()
+        } catch {
+            if case .corrupted = error { throw RecoveryError(error) }
+        }
+        return nil
     }
 
     private func read(

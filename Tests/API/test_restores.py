@@ -286,6 +286,7 @@ class Restores(RestoreTest):
             "Mount it": {"restore-from": self.folder / "typo", "backup": self.folder / "typo"},
             "the backup ends at": {"restore-from": self.backup, "restore-at": "2901-01-01T00:00:00Z"},
             "Set shards to 4": {"restore-from": self.backup, "shards": 8},
+            "isn't a continuous backup": {"restore-from": self.backup, "restore-timeline": 2},
             "only a shell expands": {"backup": "~/backup"},
             "needs restore-from": {"restore-at": "2001-01-01T00:00:00Z"}}
         for words, settings in cases.items():
@@ -314,6 +315,20 @@ class Restores(RestoreTest):
         self.server.kill()
         self.assertNotIn(WARNING, self.output())
         self.assertEqual(self.sums(), {0})
+
+    def test_the_list_leaves_out_the_hidden_members_of_a_restored_set(self) -> None:
+        def counts() -> list[int]:
+            return [board["entry_count"] for board in self.ask("GET /v1/leaderboards")["leaderboards"] if board["id"].startswith("set")]
+
+        self.ask("PUT /v1/adoptions/set-1", {})
+        with Redis(port=self.redis, host="127.0.0.1", password=self.key) as redis:
+            for name in ("set-1", "set-2"):
+                redis.zadd(name, {"ann": 1, "bob": 2, "cid": 3})
+        for ban, expected in (("leaderboards/set-1/hidden/ann", [2, 3]), ("hidden/bob", [1, 2])):
+            self.assertNotIn("code", self.ask(f"PUT /v1/{ban}"))
+            self.assertEqual(counts(), expected)
+            self.server.restore()
+            self.assertEqual(counts(), expected)
 
     def test_meters_are_not_doubled(self) -> None:
         def entries() -> list[int]:
@@ -418,12 +433,12 @@ class ClusterRestores(RestoreTest):
         # Until then, only the first node's directory has the data.
         eventually(lambda: all(len(shard["followers"]) >= 1 and all(each["number"] for each in shard["followers"])
                                for shard in self.server.administer("GET /shards")["items"]))
-        # Without restore-from, an empty node has the default shard count. It must be able to correct that.
+        # A node that was refused for its shard count takes the cluster's once the setting is gone.
         self.server.stop(signal.SIGTERM, 1)
         self.server.environment["LAUREL_PEPPER"] = (data / "pepper").read_text().strip()
         shutil.rmtree(data)
-        self.server.more = {}
+        self.server.more = {"shards": 8}
         self.assertIn("created with shards 4", self.refusal())
-        self.server.more = {"shards": 4}
+        self.server.more = {}
         self.server.start()
         self.assertEqual(self.sums(), {2})

@@ -22,7 +22,7 @@ package struct PostgresConfiguration: Sendable {
     ///
     /// Missing parts have libpq's defaults, including its environment variables (`PGPASSWORD`), service file and
     /// password file. If the host is another machine, `sslmode` defaults to `verify-full`. To connect to a Unix socket,
-    /// give its directory: `?host=/run/postgresql`.
+    /// give its directory: `?host=/run/postgresql`. Of several servers (`a:5432,b:5432`), the primary is used.
     ///
     /// - Throws: what is wrong with the URL, without quoting it, since it may contain a password
     package init(url: String) throws(PostgresURLError) { try self.init(url: url, defaults: .ofProcess()) }
@@ -41,6 +41,10 @@ package struct PostgresConfiguration: Sendable {
 
     package var isLocal: Bool { Self.isHere(host) }
 
+    package func hasSameServer(as other: PostgresConfiguration) -> Bool {
+        host == other.host && parameters["port"] == other.parameters["port"]
+    }
+
     /// Whether all hosts are this machine; libpq tries them in order. Sockets are directories, or names that begin with
     /// `@`.
     private static func isHere(_ hosts: String) -> Bool {
@@ -51,7 +55,9 @@ package struct PostgresConfiguration: Sendable {
 
     static let systemCertificates = "/etc/ssl/certs/ca-certificates.crt"
     private static let tlsModes = ["disable", "allow", "prefer", "require", "verify-ca", "verify-full"]
-    private static let options = ["sslmode", "sslrootcert", "sslcert", "sslkey", "host", "application_name"]
+    private static let options = [
+        "sslmode", "sslrootcert", "sslcert", "sslkey", "host", "port", "application_name", "target_session_attrs",
+    ]
 
     private static func parameters(of url: String) throws(PostgresURLError) -> [String: String] {
         guard let parts = URLParts(url), ["postgres", "postgresql"].contains(parts.scheme) else {
@@ -62,9 +68,6 @@ package struct PostgresConfiguration: Sendable {
         parameters["port"] = parts.port
         parameters["user"] = parts.user
         parameters["password"] = parts.password
-        if let port = parts.port, !(1...65_535 ~= Int(port) ?? 0) {
-            throw PostgresURLError("has an invalid port")
-        }
         guard let database = parts.path, !database.contains("/") else {
             throw PostgresURLError("does not name a database")
         }
@@ -75,6 +78,12 @@ package struct PostgresConfiguration: Sendable {
                     "has the unknown option '\(name)'; supported are \(options.joined(separator: ", "))")
             }
             parameters[name] = value
+        }
+        for port in parameters["port"]?.split(separator: ",") ?? [] where !(1...65_535 ~= Int(port) ?? 0) {
+            throw PostgresURLError("has an invalid port")
+        }
+        if let target = parameters["target_session_attrs"], !["primary", "read-write"].contains(target) {
+            throw PostgresURLError("has a target_session_attrs other than primary or read-write, but Laurel must write")
         }
         if let mode = parameters["sslmode"], !tlsModes.contains(mode) {
             throw PostgresURLError("has an sslmode other than \(tlsModes.joined(separator: ", "))")

@@ -217,7 +217,7 @@ extension PostgresConfiguration {
         parameters["client_encoding"] = "UTF8"
         parameters["connect_timeout"] = String(connectTimeoutSeconds)
         // After a fail-over the old primary may answer first.
-        parameters["target_session_attrs"] = "primary"
+        parameters["target_session_attrs"] = parameters["target_session_attrs"] ?? "primary"
         // To notice a network that drops everything.
         parameters["keepalives_idle"] = "10"
         parameters["keepalives_interval"] = "3"

@@ -6,6 +6,7 @@ struct URLParts {
     let scheme: String
     private(set) var user: String?
     private(set) var password: String?
+    /// Several hosts are separated by commas, and so are their ports, some of which may be empty.
     private(set) var host: String?
     private(set) var port: String?
     /// Without the slash.
@@ -27,14 +28,12 @@ struct URLParts {
                 self.password = try password.flatMap(Self.decoded)
                 place = authority[authority.index(after: sign)...]
             }
-            if place.hasPrefix("["), let end = place.firstIndex(of: "]") {
-                // An IPv6 address, whose colons are not the port's.
-                host = String(place[place.index(after: place.startIndex)..<end])
-                place = place[place.index(after: end)...]
+            let servers = place.split(separator: ",", omittingEmptySubsequences: false).map(Self.server)
+            if servers.count > 1, servers.contains(where: \.host.isEmpty) { return nil }
+            host = try Self.decoded(servers.map(\.host).joined(separator: ",")[...])
+            if servers.contains(where: { !$0.port.isEmpty }) {
+                port = try Self.decoded(servers.map(\.port).joined(separator: ",")[...])
             }
-            let (name, port) = Self.cut(place, at: ":")
-            host = try host ?? Self.decoded(name)
-            self.port = try port.flatMap(Self.decoded)
             for option in (query ?? "").split(separator: "&") {
                 let (name, value) = Self.cut(option, at: "=")
                 options.append((try Self.decoded(name) ?? "", try value.flatMap(Self.decoded) ?? ""))
@@ -43,6 +42,16 @@ struct URLParts {
     }
 
     private struct Malformed: Error {}
+
+    private static func server(_ text: Substring) -> (host: Substring, port: Substring) {
+        if text.hasPrefix("["), let end = text.firstIndex(of: "]") {
+            // An IPv6 address, whose colons are not the port's. Its zone follows a percent sign.
+            let address = text[..<end].dropFirst().replacing("%25", with: "%").replacing("%", with: "%25")
+            return (address, cut(text[end...], at: ":").1 ?? "")
+        }
+        let (host, port) = cut(text, at: ":")
+        return (host, port ?? "")
+    }
 
     private static func cut(_ text: Substring, at mark: Character) -> (Substring, Substring?) {
         guard let place = text.firstIndex(of: mark) else { return (text, nil) }

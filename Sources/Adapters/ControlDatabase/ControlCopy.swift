@@ -20,12 +20,23 @@ package actor ControlCopy {
     package init(path: String, origin: String) { (self.path, self.origin) = (path, origin) }
 
     /// Nil if the file has no copy of this origin.
-    package func records() async throws(ControlError) -> [ControlRecord]? {
+    ///
+    /// - Parameter ofAnyOrigin: for comparing it with the database, whose URL may have changed in a failover
+    package func records(ofAnyOrigin: Bool = false) async throws(ControlError) -> [ControlRecord]? {
         do throws(SQLError) {
             return try await open().read { [origin] (connection) throws(SQLError) -> [ControlRecord]? in
-                if try connection.run("SELECT id FROM copy_origin WHERE id = $1", .text(origin)).isEmpty { return nil }
+                let own = try connection.run("SELECT id FROM copy_origin WHERE id = $1", .text(origin))
+                if own.isEmpty, !ofAnyOrigin { return nil }
                 return try connection.records(after: -1, to: .max)
             }
+        } catch {
+            throw error.forCallers
+        }
+    }
+
+    package func installation() async throws(ControlError) -> Int64? {
+        do throws(SQLError) {
+            return try await open().read { (connection) throws(SQLError) in try connection.installation() }
         } catch {
             throw error.forCallers
         }

@@ -57,9 +57,14 @@ extension SQLControlStore {
         try await SQLControlStore(PostgresDatabase(configuration))
     }
 
-    /// Calls throw `.unavailable` until the server is back.
-    package static func unreachablePostgres(_ configuration: PostgresConfiguration) -> SQLControlStore {
-        SQLControlStore(migrated: LateMigration(PostgresDatabase(configuration)))
+    /// A node's store. Its first call migrates the database, and calls throw `.unavailable` while that is refused.
+    package static func guarded(_ database: any SQLDatabase, by identity: ControlGuard) -> SQLControlStore {
+        SQLControlStore(migrated: GuardedDatabase(database, by: identity))
+    }
+
+    /// Nil before the first start of a node.
+    package func installation() async throws(ControlError) -> Int64? {
+        try await read { (connection) throws(SQLError) in try connection.installation() }
     }
 }
 

@@ -23,25 +23,32 @@ extension DataDirectory {
         }
     }
 
-    /// - Parameter toleratesOutage: whether a Postgres that this node has reached before may be down. A new URL must work,
-    ///   so that a mistake in it is reported.
-    package func openHistory(_ settings: Settings, toleratesOutage: Bool = false, isLoading: Bool = false) async throws
-        -> SQLHistory
+    /// - Parameter identity: a node's. A Postgres that it has reached before may be down or refused. A new URL must
+    ///   work, so that a mistake in it is reported.
+    package func openHistory(_ settings: Settings, guardedBy identity: HistoryGuard? = nil, isLoading: Bool = false)
+        async throws -> SQLHistory
     {
         guard let place = settings.history else { throw StartError("history is off") }
         let (days, clock) = (settings.historyDays, TurnClock { SystemClock().now() })
         do {
             if let file = historyFile(place) {
-                return try await .sqlite(path: file, keepingDays: days, clock: clock, isLoading: isLoading)
+                return try await .sqlite(
+                    path: file, keepingDays: days, clock: clock, isLoading: isLoading, guardedBy: identity)
             }
             let (marker, digest) = (path + "/history.reached", SHA256.digest(of: Array(place.utf8)).bytes.hexadecimal)
-            let isKnown = try toleratesOutage && Self.read(marker) == digest
+            let isKnown = try identity != nil && Self.read(marker) == digest
             let history = try await SQLHistory.postgres(
-                try PostgresConfiguration(url: place), keepingDays: days, clock: clock, mayBeDown: isKnown)
+                try PostgresConfiguration(url: place), keepingDays: days, clock: clock, mayBeDown: isKnown,
+                guardedBy: identity)
             // A full disk must not prevent the start. The next one writes the marker.
-            if toleratesOutage, !isKnown { try? Self.write(digest, to: marker, mode: 0o600) }
+            if identity != nil, !isKnown { try? Self.write(digest, to: marker, mode: 0o600) }
             return history
         } catch let error as FeedError {
+            if case .foreign(let owner)? = identity?.refusal {
+                throw StartError(
+                    "\(error.reason). Set history to this installation's database or to an empty one. "
+                        + "To take this one over, set lost-installation=\(owner)")
+            }
             throw StartError("the history can't be opened: \(error.reason). Set history to another database, or to off")
         } catch let error as PostgresURLError {
             throw StartError("history: \(error)")

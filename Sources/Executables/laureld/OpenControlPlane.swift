@@ -5,8 +5,11 @@ import Foundation
 import HTTPGateway
 import Leaderboards
 import Logging
+import NATS
 import NodeSettings
 import NodeStorage
+import StoragePorts
+import Telemetry
 import Tenancy
 import UseCases
 
@@ -18,17 +21,24 @@ struct OpenControlPlane {
     let directory: AccessDirectory
     let gatekeeper: Gatekeeper
     let audit: AuditWriter
+    let watch: DatabaseWatch
+    /// Its history may be taken over.
+    let lostInstallation: Int64?
     let grace = GracePeriod(since: nil)
-    /// The records that the node has started from, if the database was down.
+    /// The records that the node has started from, if the database was down or refused.
     let copied: [ControlRecord]?
 
     /// - Parameter key: the admin key of project `default`, which is added if it is missing
     init(
-        _ context: StartContext, key: APIKey, keySets: any KeySetFetcher, closing closer: inout Closer
+        _ context: StartContext, key: APIKey, keySets: any KeySetFetcher, log: any CommitLog,
+        closing closer: inout Closer
     ) async throws {
         let check = PepperCheck(context)
         let pepper = try context.directory.pepper(context.settings)
-        let control = try await context.directory.openControl(context.settings, pepper: pepper, adminKey: key)
+        let control = try await context.directory.openControl(context.settings, pepper: pepper, adminKey: key) {
+            try await (log as? StreamLog)?.installation()
+        }
+        lostInstallation = context.settings.lostInstallation ?? control.known.formerInstallation
         closer.add { await control.close() }
         store = control.store
         copied = control.outage?.records
@@ -51,6 +61,9 @@ struct OpenControlPlane {
         access.players.privateRanges = context.settings.loginRanges
         gatekeeper = Gatekeeper(
             directory: directory, pepper: pepper, configuration: access, keySets: keySets, logger: context.logger)
+        watch = DatabaseWatch(context, control, directory)
+        context.checks.add { [weak watch] in watch?.faults() ?? [] }
+        closer.add { [watch] in await watch.save(isHistoryClosed: true) }
         try await audit.recover()
         if let outage = control.outage {
             context.console.say("Postgres is unavailable, so the node starts with the keys it knew: \(outage.reason)")
@@ -60,6 +73,7 @@ struct OpenControlPlane {
         do {
             try await grace.load(from: store, at: openedAt)
             try await DefaultRecords.create(in: store)
+            control.identity.installation = try await store.installation()
             let digest = pepper.digest(of: key.text)
             let records = try await DefaultRecords.records(like: key, digest, in: store)
             try await check.compare(pepper, with: store, adminKey: digest, records)
@@ -70,6 +84,7 @@ struct OpenControlPlane {
             }
             try await directory.recall(await Self.records(in: control.copy, logger: context.logger))
             try await directory.refresh()
+            await watch.check()
         } catch let error as ControlError {
             throw StartError("the control database: \(error.words)")
         }
@@ -78,9 +93,9 @@ struct OpenControlPlane {
     /// A damaged copy must not prevent the start, which replaces it.
     private static func records(in copy: ControlCopy?, logger: Logger) async -> [ControlRecord] {
         do {
-            return try await copy?.records() ?? []
+            return try await copy?.records(ofAnyOrigin: true) ?? []
         } catch {
-            logger.warning("can't read the copy of the control database, so lost changes go unnoticed: \(error)")
+            logger.warning("can't read the copy of the control database, so lost revocations go unnoticed: \(error)")
             return []
         }
     }

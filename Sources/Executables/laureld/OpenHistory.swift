@@ -1,3 +1,4 @@
+import ControlDatabase
 import ControlPlane
 import Glibc
 import Leaderboards
@@ -29,7 +30,8 @@ struct OpenHistory {
         if isShared, context.directory.historyFile(place) != nil {
             throw StartError("history: the nodes of a cluster share their history, so it must be in Postgres")
         }
-        let store = try await context.directory.openHistory(settings, toleratesOutage: true)
+        let identity = Self.identity(settings, control)
+        let store = try await context.directory.openHistory(settings, guardedBy: identity)
         closer.add { await store.close() }
         store.onExpiryFailure { [logger = context.logger] in
             logger.warning("can't delete expired events; will retry: \($0)")
@@ -43,7 +45,10 @@ struct OpenHistory {
             self.stream = stream
         }
         let directory = control.directory
-        var feed = NodeFeed(reader: store) { ProjectID($0).map(directory.historyChoice) ?? .changes }
+        let reader = control.watch.watch(store, identity, file: context.directory.historyFile(place))
+        var feed = NodeFeed(reader: reader) { ProjectID($0).map(directory.historyChoice) ?? .changes }
+        feed.lossCount = { reader.lossCount }
+        feed.hasForgotten = { reader.hasForgotten($0) }
         feed.zone = { directory.timeZone(of: $0) }
         feed.spool = context.directory.spool
         feed.hasBackpressure = { directory.hasHistoryBackpressure($0) }
@@ -55,6 +60,16 @@ struct OpenHistory {
             feed.mustNotWrite = { Self.isNearlyFull(file, reserve) }
         }
         self.feed = feed
+    }
+
+    /// An empty history that may have been lost with the control database is left for the restore of both.
+    private static func identity(_ settings: Settings, _ control: OpenControlPlane) -> HistoryGuard {
+        let servers = [settings.controlURL, settings.history].compactMap { try? PostgresConfiguration(url: $0 ?? "") }
+        let (store, owner) = (control.store, control.watch.identity)
+        return HistoryGuard(installation: owner.installation ?? 0, lost: control.lostInstallation) {
+            guard servers.count == 2, (try? await store.installation()) == nil else { return false }
+            return owner.refusal != nil || servers[0].hasSameServer(as: servers[1])
+        }
     }
 
     /// Whether a disk has less than a tenth of its space, or less than `reserve` bytes. Scores need that.

@@ -17,18 +17,23 @@ package final class SQLHistory: FeedReader {
     let expiry = VolumeExpiry()
     /// Volumes whose newest event is older are removed.
     let keptDays: Int
+    /// Nil for commands, which use whichever database they are given.
+    let identity: HistoryGuard?
     private let isMigrated = Atomic(false)
 
-    private init(_ location: HistoryLocation, _ clock: TurnClock, keepingDays days: Int, mayBeDown: Bool = false)
-        async throws(FeedError)
-    {
+    private init(
+        _ location: HistoryLocation, _ clock: TurnClock, keepingDays days: Int, _ identity: HistoryGuard?,
+        mayBeDown: Bool = false
+    ) async throws(FeedError) {
+        self.identity = identity
         do throws(SQLError) { database = try await location.open() } catch { throw error.forReaders }
         (self.location, self.clock) = (location, clock)
         keptDays = days
         do throws(SQLError) {
-            _ = try await migratedDatabase()
+            try await migratedDatabase().read { _ in }
         } catch {
             if mayBeDown, case .unavailable = error.forReaders { return }
+            if error == HistoryGuard.restoring { return }
             await database.close()
             throw error.forReaders
         }
@@ -36,33 +41,37 @@ package final class SQLHistory: FeedReader {
 
     /// A database that was down at the start is migrated on first use.
     func migratedDatabase() async throws(SQLError) -> any SQLDatabase {
+        if let identity { return GuardedDatabase(database, by: identity) }
         if isMigrated.load(ordering: .acquiring) { return database }
+        try await Self.migrate(database)
+        isMigrated.store(true, ordering: .releasing)
+        return database
+    }
+
+    static func migrate(_ database: any SQLDatabase) async throws(SQLError) {
         try await HistorySchema.migrator.migrate(database)
         try await HistorySchema.visitMigrator.migrate(database)
         try await BacklogSchema.migrator.migrate(database)
         try await OutletSchema.migrator.migrate(database)
         try await SizeSchema.migrator.migrate(database)
         if database is PostgresDatabase { try await TurnSchema.migrator.migrate(database) }
-        isMigrated.store(true, ordering: .releasing)
-        return database
     }
 
     /// A file, created if missing.
     ///
     /// - Parameter isLoading: whether a restore fills the file, and nobody else has it open
     package static func sqlite(
-        path: String, keepingDays days: Int = 90, clock: TurnClock = .stopped, isLoading: Bool = false
-    )
-        async throws(FeedError) -> SQLHistory
-    {
-        try await SQLHistory(.sqlite(path: path, isLoading: isLoading), clock, keepingDays: days)
+        path: String, keepingDays days: Int = 90, clock: TurnClock = .stopped, isLoading: Bool = false,
+        guardedBy identity: HistoryGuard? = nil
+    ) async throws(FeedError) -> SQLHistory {
+        try await SQLHistory(.sqlite(path: path, isLoading: isLoading), clock, keepingDays: days, identity)
     }
 
     package static func postgres(
         _ configuration: PostgresConfiguration, keepingDays days: Int = 90, clock: TurnClock = .stopped,
-        mayBeDown: Bool = false
+        mayBeDown: Bool = false, guardedBy identity: HistoryGuard? = nil
     ) async throws(FeedError) -> SQLHistory {
-        try await SQLHistory(.postgres(configuration), clock, keepingDays: days, mayBeDown: mayBeDown)
+        try await SQLHistory(.postgres(configuration), clock, keepingDays: days, identity, mayBeDown: mayBeDown)
     }
 
     package func close() async { await database.close() }

@@ -68,9 +68,10 @@ final class FeedKeeper: Sendable {
         while !Task.isCancelled {
             do throws(FeedError) {
                 _ = try await spool?.deliver(to: self)
+                let lossCount = feed.lossCount()
                 var reading = try await begin()
                 var isFirst = true
-                while !Task.isCancelled {
+                while !Task.isCancelled, feed.lossCount() == lossCount {
                     let begun = environment.clock.uptime()
                     try await reading.readToEnd()
                     if reading.problem == nil { caughtUp.withLock { $0 = begun } }
@@ -114,8 +115,31 @@ final class FeedKeeper: Sendable {
         return shards
     }
 
-    /// Lets the reader begin behind the newest checkpoint of each shard that it doesn't know, or at the shard's first
-    /// record if there is none, unless it has an earlier bookmark.
+    /// Where the reader begins with a shard that it doesn't know: after its bookmark or newest checkpoint. If it has
+    /// lost the shard, it begins at the first record, or else gets a gap.
+    func beginning(of id: ShardID) async throws(FeedError) -> FeedShard {
+        guard feed.hasForgotten(id) else { return FeedShard(beginningAt: try await bookmarks.foundation(of: id)) }
+        if try await hasAllRecords(of: id) { return FeedShard(beginningAt: FeedFoundation()) }
+        await bookmarks.save(storedShards)
+        let shard = FeedShard(afterLossUpTo: try await bookmarks.foundation(of: id))
+        tell(of: shard, id)
+        return shard
+    }
+
+    private func hasAllRecords(of id: ShardID) async throws(FeedError) -> Bool {
+        let start = await environment.log(of: id).firstPosition()
+        if environment.ownership == nil, start != .start { return false }
+        do throws(ReadError) {
+            var records = try await environment.records(of: id, from: start)
+            guard let first = try await records?.next()?.first else { return false }
+            return FeedShard(place: .start).fit(first) == .next
+        } catch {
+            if case .failed = error { throw error.forReaders }
+            return false
+        }
+    }
+
+    /// Continues the shards that the reader knows, and stores where it begins with the others.
     func shards(at places: FeedPlaces) async throws(FeedError) -> [ShardID: FeedShard] {
         var shards = try await resume(places.shards)
         var parts: [FeedPart] = []
@@ -123,7 +147,7 @@ final class FeedKeeper: Sendable {
         for number in 0..<environment.configuration.shardCount {
             let id = ShardID(UInt16(number))
             guard shards[id] == nil else { continue }
-            var shard = FeedShard(beginningAt: try await bookmarks.foundation(of: id))
+            var shard = try await beginning(of: id)
             boardCount += shard.changedBoardCount
             parts.append(shard.takePart(of: id))
             shards[id] = shard

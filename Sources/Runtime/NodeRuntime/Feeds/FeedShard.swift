@@ -42,6 +42,12 @@ struct FeedShard {
         for change in foundation.changes { boards.change(change.number, to: change.board) }
     }
 
+    /// A shard whose earlier events the reader has lost.
+    init(afterLossUpTo foundation: FeedFoundation) {
+        self.init(beginningAt: foundation)
+        if latest.number > 0 { gap = FeedGap(records: 1...latest.number, reason: .cut) }
+    }
+
     /// How a record of the shard continues those that were read.
     enum Fit {
         case next, known, broken

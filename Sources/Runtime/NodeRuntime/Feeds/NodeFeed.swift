@@ -22,6 +22,10 @@ package struct NodeFeed: Sendable {
     package var isDiskNearlyFull: @Sendable () -> Bool = { false }
     /// Whether the reader's own disk is needed for more important things.
     package var mustNotWrite: @Sendable () -> Bool = { false }
+    /// Rises whenever the reader is found to have lost events that it had stored.
+    package var lossCount: @Sendable () -> Int = { 0 }
+    /// Whether the reader has lost all of a shard, as opposed to never having had it.
+    package var hasForgotten: @Sendable (ShardID) -> Bool = { _ in false }
 
     package init(
         reader: any FeedReader, choice: @escaping @Sendable (_ project: String) -> HistoryChoice = { _ in .changes }

@@ -127,7 +127,7 @@ struct SharedFeedReading: FeedReading {
                 shards[id] = FeedShard(beginningAt: FeedFoundation())
             } else {
                 do throws(FeedError) {
-                    shards[id] = FeedShard(beginningAt: try await keeper.bookmarks.foundation(of: id))
+                    shards[id] = try await keeper.beginning(of: id)
                 } catch {
                     try postpone(id, after: error)
                 }

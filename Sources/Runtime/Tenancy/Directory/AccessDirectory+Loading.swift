@@ -55,6 +55,7 @@ extension AccessDirectory {
     /// Logs once for each loss.
     func noteLoss(upTo revision: Int64) {
         if hasNotedLoss.exchange(true, ordering: .relaxed) { return }
+        hasUnreportedLoss.store(true, ordering: .relaxed)
         logger.warning(
             "the control database has lost changes up to revision \(revision), as after a failover or restore; reading it again"
         )

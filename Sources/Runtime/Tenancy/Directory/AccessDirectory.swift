@@ -57,6 +57,7 @@ package final class AccessDirectory: Service {
     let isForeign = Atomic(false)
     /// True from the discovery of lost changes until all records have been read again.
     let hasNotedLoss = Atomic(false)
+    let hasUnreportedLoss = Atomic(false)
     /// The origins of all projects, with the generation that they are from.
     let knownOrigins = Mutex((generation: UInt64.max, origins: Set<String>()))
     /// Those by slug, with the generation that they are from.
@@ -106,6 +107,12 @@ package final class AccessDirectory: Service {
 
     var isStale: Bool { age.map { $0 > configuration.staleAfter } ?? true }
 
+    /// The last one that was read. Nil while all records have to be read.
+    package var revision: Int64? { position.withLock { $0?.revision } }
+
+    /// Whether the database was found to have lost changes since the last call.
+    package func takeLoss() -> Bool { hasUnreportedLoss.exchange(false, ordering: .relaxed) }
+
     // MARK: Refreshing
 
     /// Reads the changes from the database. Called after each change in this process, so that it takes effect at once.
@@ -137,7 +144,9 @@ package final class AccessDirectory: Service {
     private func readChanges() async throws(ControlError) -> Bool {
         guard let known = position.withLock({ $0 }) else { return false }
         guard let (records, end) = try await self.records(after: known) else {
-            noteLoss(upTo: known.revision)
+            // The commit's audit entry may merely have been trimmed while this node was cut off.
+            let isTrimmed = try await store.changes(after: known.revision, limit: 1).previousStamp == .start
+            if !isTrimmed { noteLoss(upTo: known.revision) }
             position.withLock { $0 = nil }
             return false
         }

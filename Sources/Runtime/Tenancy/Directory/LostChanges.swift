@@ -16,11 +16,13 @@ struct LostChanges {
         var keys = Dictionary(known.keyRecords.map { ($0.id, $0) }) { first, _ in first }
         var projects = known.projects.mapValues(\.project)
         var tenants = known.tenants
+        var deleted = Set(projects.values.filter(\.isDeleted).map(\.id))
         for record in records {
             switch record {
             case .key(let key):
                 if let old = keys.removeValue(forKey: key.id) { compare(old, with: key, at: now) }
             case .project(let project):
+                if project.isDeleted { deleted.insert(project.id) }
                 if let old = projects.removeValue(forKey: project.id) { compare(old, with: project) }
             case .tenant(let tenant):
                 if let old = tenants.removeValue(forKey: tenant.id) { compare(old, with: tenant) }
@@ -29,7 +31,7 @@ struct LostChanges {
             }
         }
         // The keys of purged projects are removed on purpose.
-        for key in keys.values where known.projects[key.project]?.project.isDeleted != true { lose(key.version) }
+        for key in keys.values where !deleted.contains(key.project) { lose(key.version) }
         for tenant in tenants.values { lose(tenant.version) }
         for project in projects.values {
             lose(project.version)

@@ -26,7 +26,11 @@ extension SQLHistory {
         var (own, failure): ((any SQLDatabase)?, FeedError?) = (nil, nil)
         do throws(SQLError) {
             _ = try await migratedDatabase()
-            own = try await location.open()
+            if identity?.holdsSnapshots == true {
+                throw .unavailable("it was found empty: restore it, or run laurel databases accept-loss")
+            }
+            let opened = try await location.open()
+            own = identity.map { GuardedDatabase(opened, by: $0) } ?? opened
             try await own?.read { (connection) throws(SQLError) in try connection.writeSnapshot(to: pipe, at: now) }
         } catch { failure = error.forReaders }
         await own?.close()

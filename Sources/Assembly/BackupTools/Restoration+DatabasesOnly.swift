@@ -1,6 +1,7 @@
 import BackupStorage
 import ControlDatabase
 import ControlPlane
+import Leaderboards
 import NodeSettings
 import NodeStorage
 import SQLDatabases
@@ -37,7 +38,7 @@ extension Restoration {
             if let bytes { try await saved.load(dump: bytes) }
             let control = try await emptyControl(for: saved, in: scratch, closing: &closer)
             // Locks the nodes out of the history, which they would begin anew once the control database is back.
-            let history = try await beginHistory(in: scratch)
+            let history = try await beginHistory(for: saved, in: scratch)
             closer.add { await history?.close() }
             if control == nil, history == nil {
                 throw StartError("control: the database isn't empty, so nothing was restored")
@@ -72,11 +73,14 @@ extension Restoration {
         return nil
     }
 
-    private func beginHistory(in scratch: DataDirectory) async throws -> HistoryRestoration? {
+    private func beginHistory(for saved: SQLControlStore, in scratch: DataDirectory) async throws
+        -> HistoryRestoration?
+    {
         guard fillsHistory else { return nil }
+        let installation = try await saved.tenant(TenantID(unchecked: "default"))?.createdAt.milliseconds
         let history = try await HistoryRestoration(
             backup, manifest, layout, at: request.time, into: scratch, settings,
-            ifUsed: request.replacesHistory ? .replace : .refuse, say: say)
+            ifUsed: request.replacesHistory ? .replace(installation: installation) : .refuse, say: say)
         guard let history else { throw StartError("history: a cluster's history must be in Postgres") }
         return history
     }

@@ -20,7 +20,10 @@ import Tenancy
 /// Call `load`, `advance` and `finish` in this order. Until the last has returned, nodes refuse the database.
 final class HistoryRestoration: Sendable {
     /// What to do with a database that isn't empty.
-    enum UsedDatabase { case keep, refuse, replace }
+    enum UsedDatabase {
+        case keep, refuse
+        case replace(installation: Int64?)
+    }
 
     private static let transactionByteCount = 16 << 20
     private static let boardCountMax = 10_000
@@ -66,9 +69,9 @@ final class HistoryRestoration: Sendable {
         let history = try await directory.openHistory(settings, isLoading: ownPath != nil)
         unsyncedFile = try ownPath.map { try FileHandle(forUpdating: URL(fileURLWithPath: $0)) }
         do {
-            if ifUsed == .replace { try await history.abandon() }
+            if case .replace(let installation) = ifUsed { try await history.abandon(for: installation) }
             guard try await history.beginRestore(isResuming: isResuming) else {
-                guard ifUsed == .keep else {
+                guard case .keep = ifUsed else {
                     throw StartError(
                         "history: the database isn't empty. Keep it with --without-history. "
                             + "If the nodes have begun it anew since the loss, pass --replace-history")

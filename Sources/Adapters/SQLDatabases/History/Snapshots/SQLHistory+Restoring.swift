@@ -18,9 +18,16 @@ extension SQLHistory {
     }
 
     /// Gives the content up: nodes refuse the database from now on, and `beginRestore` clears it.
-    package func abandon() async throws(FeedError) {
+    ///
+    /// - Parameter installation: nil if unknown. The history of another one is refused.
+    package func abandon(for installation: Int64?) async throws(FeedError) {
         try await write { (connection) throws(SQLError) in
-            _ = try connection.run(
+            if let installation, try connection.hasTable(named: "history_owner"),
+                let owner = try connection.integer("SELECT installation FROM history_owner"), owner != installation
+            {
+                throw .failed("the database belongs to another installation")
+            }
+            try connection.run(
                 "INSERT INTO history_turn (id, value) VALUES (\(HistorySchema.restoreRow), -1)"
                     + " ON CONFLICT (id) DO UPDATE SET value = -1")
         }

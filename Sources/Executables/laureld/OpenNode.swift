@@ -120,6 +120,7 @@ struct OpenNode {
         }
         var services = Self.named(telemetry.services(probing: probes, watchdog, context, deadline))
         services += Self.named(transport.services + engine.services)
+        services += Self.named([LogGuard(engine, node, context)])
         services += engine.mirrors?.services ?? []
         services += Self.named([orders, peers?.links, control.directory, control.gatekeeper, control.audit])
         // If the node fails, the servers must end by themselves: NIO hits an assertion when a server is cancelled while

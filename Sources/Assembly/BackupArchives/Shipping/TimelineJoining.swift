@@ -1,6 +1,7 @@
 import BackupStorage
 import ControlPlane
 import Logging
+import NodeRuntime
 import NodeSettings
 import StoragePorts
 
@@ -160,6 +161,9 @@ struct TimelineJoining: Sendable {
     private func begin(after earlier: [TimelineState], latest: TimelineState?, _ installation: Installation)
         async throws -> TimelineState
     {
+        if let reason = try await source.node.logContradiction() {
+            throw BackupError.refused("the log has lost records or was replaced, so it isn't backed up: \(reason)")
+        }
         var parent: TimelineState?
         if let latest {
             if try await isRestored(from: latest) { parent = latest }

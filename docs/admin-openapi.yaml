@@ -979,6 +979,13 @@ paths:
       responses:
         "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/FeedStatus"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/databases/accept-loss:
+    post:
+      operationId: acceptDatabaseLoss
+      summary: Accept that the control database or the history has lost data.
+      responses:
+        "200": {description: The losses that were accepted., content: {application/json: {schema: {$ref: "#/components/schemas/AcceptedDatabaseLosses"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/anomalies:
     get:
       operationId: listAnomalies
@@ -2732,6 +2739,11 @@ components:
         timestamp: {$ref: "#/components/schemas/Time"}
         data: {type: object, required: [leaderboard], properties: {leaderboard: {type: string}, user: {type: string}}}
     EventPage: {type: object, required: [items, next, more], properties: {items: {type: array, items: {$ref: "#/components/schemas/Event"}}, next: {type: string, description: The cursor for later events. It is present even if there are none yet.}, more: {type: boolean}}}
+    AcceptedDatabaseLosses:
+      type: object
+      required: [accepted]
+      properties:
+        accepted: {type: array, items: {type: string, enum: [older_control, older_history, empty_history]}}
     FeedStatus:
       type: object
       required: [waiting_bytes, held_bytes_max, waiting_records, problem, gaps]

@@ -15,6 +15,7 @@ package import StoragePorts
 ///     pepper           secret that the digests of keys depend on, readable only by its owner
 ///     control.sqlite   tenants, projects and keys, unless they are in Postgres
 ///     control-copy.sqlite  a copy of those in Postgres, for a start during an outage
+///     databases.json   the installation's ID, and the progress of its control database and history
 ///     audit.spool      audit entries that wait for the control database, during an outage
 ///     history.reached  digest of the Postgres URL at which the node last opened its history
 ///     clock.json       the trusted time when the node last ran

@@ -36,7 +36,7 @@ struct Laurel: AsyncParsableCommand {
         Groups.self, Clock.self, Fill.self, Submit.self, Attachments.self, Receipt.self, Import.self,
         CopyRedis.self, Export.self,
         Sets.self, Reviews.self, Strikes.self, Players.self, DeviceKeys.self, Webhooks.self,
-        Backup.self, Restore.self, RestorePart.self,
+        Databases.self, Backup.self, Restore.self, RestorePart.self,
         Migrate.self, Dashboard.self, OwnToken.self, Health.self, Doctor.self, SlowLog.self, Size.self,
     ]
 

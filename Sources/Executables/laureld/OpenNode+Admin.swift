@@ -170,6 +170,7 @@ extension OpenNode {
                 return nil
             }
         }
+        hooks.acceptDatabaseLosses = { try await control.watch.acceptLosses($0) }
         hooks.grace = control.grace
         hooks.auditWriter = control.audit
         hooks.logger = context.logger

@@ -14,7 +14,8 @@ extension OpenNode {
         let purger = Purger(
             control.store, history: history?.store, of: service, after: .seconds(context.settings.purgeAfterSeconds),
             logger: logger)
-        let purging = job("purging", every: purger.interval, state: ()) { _ in
+        let purging = job("purging", every: purger.interval, state: ()) { [watch = control.watch] _ in
+            guard await watch.allowsDeleting() else { return }
             try await purger.purge(at: SystemClock().now(), in: await share())
         }
         let bulkhead = Bulkhead("finishing an erasure", logger: logger)
@@ -31,6 +32,7 @@ extension OpenNode {
             [control] progress in
             // For a node that started while the database was down.
             try await control.grace.load(from: control.store, at: SystemClock().now())
+            guard await control.watch.allowsDeleting() else { return }
             if await share().isCoordinator { try await records.trim(&progress, at: SystemClock().now()) }
         }
         guard let history else { return [purging, erasing, trimming] }
@@ -48,7 +50,7 @@ extension OpenNode {
         return job("history trimming", every: .seconds(awaitWrite == nil ? 3 : 1), state: HistoryTrimmer.Progress()) {
             [control, node, share] progress in
             // An older node's replay wouldn't notice the missing scores.
-            guard node.clusterSupports(revision: 3) else { return }
+            guard node.clusterSupports(revision: 3), await control.watch.allowsDeleting() else { return }
             try await trimmer.trim(control.customers, &progress, at: SystemClock().now(), in: await share())
             if !progress.isPending { await awaitWrite?() }
         }

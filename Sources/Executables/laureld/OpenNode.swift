@@ -64,7 +64,7 @@ struct OpenNode {
         let (key, isNew) = try context.directory.adminKey()
         control = try await OpenControlPlane(
             context, key: key, keySets: HTTPKeySetFetcher(client: CurlHTTPClient(.thirdParties(trust: trust))),
-            closing: &closer)
+            log: engine.logs[0], closing: &closer)
         mailer = try MailOutbox(context, queue: control.store)
         if isNew {
             context.console.say(
@@ -134,7 +134,7 @@ struct OpenNode {
         services += Self.named([usage, bookkeeper])
         // The reporter stops before them, when the servers have ended and nothing more can be counted.
         services += Self.named([control.usageReporter(to: service, context.logger), anomalies, lookups, revocations])
-        services += Self.named(historyJobs + retentionJobs)
+        services += Self.named(databaseJobs + historyJobs + retentionJobs)
         services += Self.named([settler, crossingFinisher, history == nil ? nil : backpressure, try subscriptionJob()])
         let demonstration = try await demonstrationService(isResponsible: isResponsible)
         services += Self.named([mailer?.job, liveBoards, demonstration])

@@ -167,7 +167,7 @@ import Testing
         Case(.get, "backup/status", .operate),
         Case(.get, "slow-log", .operate),
         Case(.get, "backup/logs/{group}", .operate), Case(.get, "backup/control", .operate),
-        Case(.get, "backup/history", .operate),
+        Case(.get, "backup/history", .operate), Case(.post, "databases/accept-loss", .operate),
     ]
 
     @Test("This table has every route")

@@ -37,7 +37,7 @@ struct AdminRoute: Sendable {
 
     static let all = [
         tenants, projects, members, invitations, accounts, tokens, keys, plans, records, anomalies, nodes, shards, logs,
-        consumers, jobs, regions, pools,
+        consumers, databases, jobs, regions, pools,
         backup, partialRestore, feed, webhooks, analytics, meters, prices, statements, budgets, undeletions,
         subscriptions, protection, slowLog,
     ].flatMap(\.self)

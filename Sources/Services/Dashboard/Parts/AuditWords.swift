@@ -12,6 +12,7 @@ enum AuditWords {
         "account.verify": "verified the address of",
         "audit.trim": "dropped old audit entries of the tenant",
         "consumer.remove": "removed the consumer",
+        "databases.accept-loss": "accepted a loss of data in the",
         "log.resize": "resized the",
         "device-key.retire": "retired the earlier device keys of",
         "device-key.rotate": "rotated the device key of",

@@ -35,8 +35,6 @@ extension ClusterPlan {
             return "leaves NATS less room than its streams may need. Run laurel log resize \(new), then add --force."
         case "backup-key" where value(of: "backup") != "off" && value(of: "backup") == previous.value(of: "backup"):
             return "would stop the backup, which was written with the old one. Set a new location too, or add --force."
-        case "history" where old.hasPrefix("postgres") && !new.hasPrefix("postgres") && new != "off":
-            return "would turn events and webhooks off. If you want that, set it to off."
         default: return nil
         }
     }

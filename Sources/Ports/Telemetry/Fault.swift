@@ -2,7 +2,10 @@
 package struct Fault: Sendable, Equatable {
     /// The value of the `kind` attribute in metrics, and the name of the check in `laurel doctor`.
     package enum Kind: String, Sendable, CaseIterable {
-        case control, history, log, clocks, settings, regions, memory, disk, webhooks
+        /// A dependency has come back empty, older or foreign. Outages are of other kinds.
+        case control, history, log
+        case clocks, settings, regions, memory, disk, webhooks
+        case node, postgres, feed, checkpoints, idempotency, certificates, requests, latency
     }
 
     package let kind: Kind

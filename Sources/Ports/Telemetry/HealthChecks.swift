@@ -6,8 +6,11 @@ package final class HealthChecks: Sendable {
     package typealias Check = @Sendable () async -> [Fault]
 
     private let checks = Mutex<[Check]>([])
+    private let start = ContinuousClock.now
 
     package init() {}
+
+    package var uptime: Duration { start.duration(to: .now) }
 
     package func add(_ check: @escaping Check) {
         checks.withLock { $0.append(check) }
@@ -17,5 +20,14 @@ package final class HealthChecks: Sendable {
         var found: [Fault] = []
         for check in checks.withLock({ $0 }) { found += await check() }
         return found
+    }
+
+    /// The number of faults of each kind, including zeros.
+    package func metric() async -> MetricFamily {
+        let kinds = await faults().map(\.kind)
+        let counts = Fault.Kind.allCases.map { kind -> (String, Double?) in
+            (kind.rawValue, Double(kinds.count { $0 == kind }))
+        }
+        return MetricFamily(.faults, by: "kind", counts)
     }
 }

@@ -32,7 +32,7 @@ extension Instrument {
 
     private var total: Double { family.points.first?.value ?? 0 }
 
-    private static func counts(_ points: [MetricFamily.Point]) -> (all: Double, failed: Double) {
+    static func counts(_ points: [MetricFamily.Point]) -> (all: Double, failed: Double) {
         let failed = points.filter { $0.attributes.contains { $0.name == "error.type" } }
         return (Double(points.flatMap(\.buckets).reduce(0, +)), Double(failed.flatMap(\.buckets).reduce(0, +)))
     }

@@ -21,8 +21,10 @@ struct CheckpointProgress {
     var previousPosition: LogPosition?
     /// When the last one was taken.
     var lastTime: Timestamp?
-    /// When telemetry first saw a change that the last one lacks.
-    var changedAt: Timestamp?
+    /// The uptime at which telemetry first saw a change that the last one lacks.
+    var changedAt: Duration?
+    /// Why the last attempt failed.
+    var failure: String?
     /// How much log was written since.
     var bytesSinceLast = 0
     /// How much the last checkpoint wrote, or the one under way.
@@ -89,11 +91,12 @@ extension ShardActor {
             if error == Self.stopping {
                 environment.logger.info("skipping the checkpoint of shard \(id): the node is stopping")
             } else {
+                checkpoint.failure = "\(error)"
                 environment.logger.error("checkpoint of shard \(id) failed; the data is safe in the log: \(error)")
             }
             return false
         }
-        checkpoint.changedAt = nil
+        (checkpoint.changedAt, checkpoint.failure) = (nil, nil)
         warnOfRequestLimit()
         await removePieces()
         return true

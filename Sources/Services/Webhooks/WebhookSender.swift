@@ -41,7 +41,7 @@ package struct WebhookSender: Service {
     private let changes: @Sendable () -> Wakeup
     private let endpoints: @Sendable () -> Endpoints
     private let share: JobShare.Source
-    private let messenger: any Messenger
+    private var messenger: any Messenger
     private let names: NameDirectory
     private let clock: any NodeClock
     private let logger: Logger
@@ -91,6 +91,10 @@ package struct WebhookSender: Service {
             Bulkhead("removing old webhook deliveries", logger: logger),
             Bulkhead("warning of a paused webhook", logger: logger)
         )
+    }
+
+    package mutating func reportAttempts(to health: WebhookHealth) {
+        messenger = HealthMessenger(base: messenger, health: health, clock: clock)
     }
 
     package func run() async {

@@ -16,6 +16,8 @@ struct Doctor: AsyncParsableCommand {
             "The node's settings. Default LAUREL_CONFIG, or /etc/laurel/laurel.yaml. A file named environment beside it is read too.",
             valueName: "file"))
     var config: String?
+    @Option(help: ArgumentHelp("How long nodes may run different versions before that is a problem.", valueName: "n"))
+    var upgradeMinutes: UInt16 = 120
     @OptionGroup var options: AdminOptions
 
     func run() async throws {
@@ -34,11 +36,11 @@ struct Doctor: AsyncParsableCommand {
         } catch {
             return [.problem(.settings, "\(error)", "Correct the settings, or use sudo if they can't be read.")]
         }
-        var service = ServiceChecks(options: options, settings: settings)
+        var service = ServiceChecks(options: options, settings: settings, upgradeMinutes: Int(upgradeMinutes))
         await service.run()
         guard let settings else {
             let skipped = Finding.warning(
-                .settings, "Ports, disk, certificates, sync settings and clocks weren't checked.",
+                .settings, "The settings file, ports and sync settings weren't checked.",
                 "Run this on the node's machine, with --config FILE.")
             return [skipped] + service.findings
         }
@@ -46,7 +48,7 @@ struct Doctor: AsyncParsableCommand {
         findings += await MachineChecks(settings: settings).run(peers: service.nodes)
         // If the node is down, an error from its admin API would only distract.
         let isDown = findings.contains { $0.check == .node && $0.level == .problem }
-        findings += service.findings.filter { !isDown || $0.check != .node }
+        findings += isDown && !service.hasResponded ? [] : service.findings
         findings += await StorageChecks(settings: settings).run(nodeCount: max(1, service.nodes.count))
         return findings
     }

@@ -7,8 +7,9 @@ struct Finding: Sendable {
     }
 
     enum Check: String, CaseIterable {
-        case settings, ports, disk, certificates, sync, postgres, nats, node, cluster, versions, clocks, backup, plans,
-            protection
+        case settings, ports, disk, memory, certificates, sync, postgres, control, history, nats, log, node, cluster
+        case regions, versions, clocks, checkpoints, feed, idempotency, webhooks, requests, latency, backup, plans
+        case protection
     }
 
     let level: Level

@@ -3,15 +3,19 @@ import Foundation
 import HostProcess
 import NodeSettings
 
-/// The checks that ask a running node's admin API: the cluster's health, versions and the backup.
+/// The checks that ask a running node's admin API: each node's faults, the cluster's health and the backup.
 struct ServiceChecks {
     private var options: AdminOptions
     private let settings: NodeSettings.Settings?
+    private let upgradeMinutes: Int
+    private var diagnostics = Diagnostics(nodes: [])
     private(set) var findings: [Finding] = []
+    private(set) var hasResponded = false
     /// The cluster's live nodes. Empty for a standalone node, and if the admin API doesn't respond.
     private(set) var nodes: [JSONValue] = []
 
-    init(options: AdminOptions, settings: NodeSettings.Settings?) {
+    init(options: AdminOptions, settings: NodeSettings.Settings?, upgradeMinutes: Int) {
+        self.upgradeMinutes = upgradeMinutes
         self.options = options
         self.settings = settings
         guard let settings, let (host, port) = settings.admin else { return }
@@ -25,19 +29,55 @@ struct ServiceChecks {
         guard settings == nil || options.admin != nil else {
             return findings.append(.warning(.node, "\(skipped): the admin API is off.", "Set admin to 127.0.0.1:8081."))
         }
+        let client: AdminClient
         do {
-            let client = try options.client()
-            do {
-                check(try await client.send(.get, "cluster", expecting: "healthy", "problems", "nodes"))
-            } catch let failure as Failure where failure.problemCode == "not_clustered" {}
-            findings.append(Self.check(try await client.send(.get, "backup/status", expecting: "state")))
-            try await checkPlans(client)
-            try await checkProtection(client)
+            client = try options.client()
+            // Every version responds to this from memory.
+            let backup = try await client.send(.get, "backup/status", expecting: "state")
+            findings.append(Self.check(backup))
         } catch {
-            findings.append(
-                .problem(
-                    .node, "\(skipped):\n\(error)", "If the node is running, check --admin, --token and --ca-file."))
+            let advice = "If the node is running, check --admin, --token and --ca-file."
+            return findings.append(.problem(.node, "\(skipped):\n\(error)", advice))
         }
+        hasResponded = true
+        await attempt(.node, "The nodes") { try await $0.checkNodes(client) }
+        await attempt(.cluster, "The cluster", ignoring: "not_clustered") {
+            $0.check(try await client.send(.get, "cluster", expecting: "healthy", "problems", "nodes"))
+        }
+        await attempt(.feed, "The history", ignoring: "not_possible") { try await $0.checkFeed(client) }
+        await attempt(.postgres, "Plans and projects") {
+            try await $0.checkPlans(client)
+            try await $0.checkProtection(client)
+        }
+    }
+
+    /// A check that fails doesn't hide the later ones.
+    private mutating func attempt(
+        _ check: Finding.Check, _ subject: String, ignoring code: String = "",
+        _ body: (inout Self) async throws -> Void
+    ) async {
+        do { try await body(&self) } catch {
+            if (error as? Failure)?.problemCode == code { return }
+            findings.append(
+                .problem(check, "\(subject) can't be checked:\n\(error)", "Check the databases and the node's log."))
+        }
+    }
+
+    private mutating func checkNodes(_ client: AdminClient) async throws {
+        do {
+            let page = try await client.send(.get, "diagnostics", expecting: "items")
+            diagnostics = Diagnostics(nodes: page[list: "items"])
+            findings += diagnostics.findings
+        } catch let failure as Failure where failure.problemCode == "not_found" {
+            findings.append(Diagnostics.unsupported(by: "this node"))
+        }
+    }
+
+    /// Unlike the nodes' own checks, this reads the database, so it also finds the outage of an idle history.
+    private mutating func checkFeed(_ client: AdminClient) async throws {
+        let status = try await client.send(.get, "feed", expecting: "gaps")
+        guard let problem = status[text: "problem"], !findings.contains(where: { $0.check == .feed }) else { return }
+        findings.append(.problem(.feed, "The history can't be written: \(problem)", "Fix the history's database."))
     }
 
     private mutating func check(_ status: JSONValue) {
@@ -56,12 +96,29 @@ struct ServiceChecks {
                 .cluster, warning.prefix(1).uppercased() + warning.dropFirst() + ".",
                 "Add or resume nodes, so that there are two shared nodes, and two in each pool that has tenants.")
         }
+        findings += status[list: "logs"].compactMap(Self.space(in:))
+        findings.append(versions)
+    }
+
+    /// Above 90%, the cluster's status has the problem.
+    private static func space(in log: JSONValue) -> Finding? {
+        guard let used = log[number: "bytes"], let limit = log[number: "bytes_max"], limit >= 100,
+            used > limit / 10 * 8, used <= limit / 10 * 9
+        else { return nil }
+        return .problem(
+            .cluster, "log \(log[cell: "name"]) is \(used / (limit / 100))% full",
+            "Fix any problem with the history or checkpoints, check laurel log consumers, or resize the streams.")
+    }
+
+    private var versions: Finding {
         let versions = Dictionary(grouping: nodes) { $0[cell: "version"] }
         let message = versions.map { "\($0.key) on \(Self.names(of: $0.value))" }.sorted().joined(separator: "\n")
-        findings.append(
-            versions.count > 1
-                ? .warning(.versions, message, "Finish the upgrade: new features stay off until all nodes have it.")
-                : .ok(.versions, message))
+        guard versions.count > 1 else { return .ok(.versions, message) }
+        // The versions have differed at least since the last of them appeared.
+        let seconds = versions.values.compactMap { $0.compactMap(diagnostics.uptimeSeconds(of:)).max() }.min() ?? 0
+        let advice = "Finish the upgrade: new features stay off until all nodes have it."
+        return seconds >= upgradeMinutes * 60
+            ? .problem(.versions, message, advice) : .warning(.versions, message, advice)
     }
 
     private mutating func checkProtection(_ client: AdminClient) async throws {

@@ -1,6 +1,5 @@
 import AdminAPI
 import ControlPlane
-import Glibc
 import HostProcess
 import NIOPosix
 import NodeCalls
@@ -9,7 +8,6 @@ import NodeSettings
 import NodeStorage
 import SQLDatabases
 import ShardModel
-import Sockets
 import StoragePorts
 import Telemetry
 import UseCases
@@ -20,18 +18,16 @@ extension OpenNode {
         let (node, service, boards, history) = (node, service, liveBoards, history?.store)
         let (settings, isResponsible) = (context.settings, isResponsible)
         let inspector = ClusterInspector(node, routed: peers?.service, clusterName: settings.cluster.name)
-        let disk = peers == nil ? context.directory.logPath : context.directory.path
+        let (machine, checks) = (makeMachineMonitor(), context.checks)
         let region: any LeaderboardService = if let peers { peers.service } else { node }
         let writes = DiskWrites()
         return [
             { await node.metrics() + [MetricFamily(.watchers, Double(boards.watcherCount))] },
-            {
-                try await NIOThreadPool.singleton.runIfActive {
-                    Self.metrics(ofDisk: disk) + [Self.certificates(settings)]
-                }
-            },
+            { try await NIOThreadPool.singleton.runIfActive { machine.metrics() } },
+            { [await checks.metric()] },
             { [MetricFamily(.writtenBytes, by: "cause", writes.read().map { ($0.cause, Double($0.byteCount)) })] },
             backupProbe,
+            { [monitor = peers?.regionMonitor] in monitor?.metrics ?? [] },
             { Self.metrics(of: await inspector.logGroups()) },
             { await isResponsible() ? Self.metrics(of: try await service.usageOfAll().value) : [] },
             {
@@ -50,26 +46,6 @@ extension OpenNode {
                 return [MetricFamily(.reviews, Double(unmigrated + count))]
             },
         ]
-    }
-
-    private static func metrics(ofDisk path: String) -> [MetricFamily] {
-        var status = statvfs()
-        guard statvfs(path, &status) == 0 else { return [] }
-        let used = Double(status.f_blocks - status.f_bfree) * Double(status.f_frsize)
-        let limit = used + Double(status.f_bavail) * Double(status.f_frsize)
-        return [
-            MetricFamily(.logBytes, by: "log", [("disk", used)]), MetricFamily(.logLimit, by: "log", [("disk", limit)]),
-        ]
-    }
-
-    private static func certificates(_ settings: Settings) -> MetricFamily {
-        let names = ["tls-certificate", "cluster-certificate", "cluster-authority", "cluster-log-certificate"]
-        let files = [
-            settings.tlsCertificate, settings.cluster.certificate, settings.cluster.authority,
-            settings.cluster.logCertificate,
-        ]
-        return MetricFamily(
-            .certificateEnd, by: "setting", zip(names, files).map { ($0, $1.flatMap(expiry).map { Double($0) }) })
     }
 
     private static func metrics(of logs: [LogCondition]) -> [MetricFamily] {

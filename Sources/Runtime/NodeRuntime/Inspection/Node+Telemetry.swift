@@ -41,20 +41,20 @@ private struct ShardReading {
 
 extension ShardActor {
     /// An owner stays one while its log is away.
-    fileprivate func isStalled() -> Bool {
+    func isStalled() -> Bool {
         let (next, now) = (commits.durable + 1, environment.clock.uptime())
         if awaited?.record != next { awaited = next <= commits.newest ? (next, now) : nil }
         return awaited.map { next <= commits.newest && now - $0.since >= .seconds(5) } ?? false
     }
 
-    fileprivate func secondsWithoutCheckpoint() -> Double {
-        let now = environment.clock.now()
+    func secondsWithoutCheckpoint() -> Double {
+        let now = environment.clock.uptime()
         if role == .vacant {
-            checkpoint.changedAt = nil
+            (checkpoint.changedAt, checkpoint.failure) = (nil, nil)
         } else if checkpoint.changedAt == nil, !state.isLent, shard.isDirty {
             checkpoint.changedAt = now
         }
-        return Double(now.milliseconds - (checkpoint.changedAt ?? now).milliseconds) / 1000
+        return (now - (checkpoint.changedAt ?? now)) / .seconds(1)
     }
 
     /// Waits for a record. For a traced request that is a span, which the events of its operations continue.

@@ -1,0 +1,23 @@
+import AdminUseCases
+import Formats
+import HTTPTypes
+
+extension AdminRoute {
+    static let diagnostics: [AdminRoute] = [
+        AdminRoute(.get, "diagnostics") { exchange in
+            AdminPage(items: try await exchange.administration.diagnostics(exchange.call))
+        }
+    ]
+}
+
+extension NodeDiagnosis: AdminDocument {
+    var json: JSONValue {
+        let faults: [JSONValue] = faults.map {
+            ["kind": .string($0.kind), "message": .string($0.message), "advice": .string($0.advice)]
+        }
+        return [
+            "id": .string(String(id)), "name": .string(name), "state": .string(state.rawValue),
+            "uptime_seconds": uptimeSeconds.map { .integer($0) } ?? .null, "faults": .array(faults),
+        ]
+    }
+}

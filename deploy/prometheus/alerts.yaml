@@ -190,3 +190,67 @@ groups:
         annotations:
           summary: "The nodes have {{ $value }} different versions."
           runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelversionsdiffer"
+
+      - alert: LaurelDatabaseChanged
+        expr: max by (cluster, kind) (laurel_faults{kind=~"control|history"}) > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "The {{ $labels.kind }} database has come back empty, older or foreign."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laureldatabasechanged"
+
+      - alert: LaurelLogChanged
+        expr: max by (cluster) (laurel_faults{kind="log"}) > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "The log has come back empty, older or foreign."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurellogchanged"
+
+      - alert: LaurelClockWrong
+        expr: laurel_faults{kind="clocks"} > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "Node {{ $labels.instance }} has found a wrong clock, or data that is ahead of its clock."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelclockwrong"
+
+      - alert: LaurelSettingsDiffer
+        expr: max by (cluster) (laurel_faults{kind="settings"}) > 0
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The nodes disagree on settings that must be the same."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelsettingsdiffer"
+
+      - alert: LaurelRegionUnreachable
+        expr: min by (cluster, region) (laurel_region_reachable) == 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "Region {{ $labels.region }} can't be reached."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelregionunreachable"
+
+      - alert: LaurelMirrorOld
+        expr: max by (cluster, region) (laurel_mirror_age_seconds) > 300
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The mirror of region {{ $labels.region }} is {{ $value | humanizeDuration }} behind."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelmirrorold"
+
+      - alert: LaurelMemoryHigh
+        expr: process_memory_usage_bytes{job="laurel"} / laurel_memory_limit_bytes > 0.9
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "Node {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelmemoryhigh"
+
+      - alert: LaurelWebhooksFailing
+        expr: max by (cluster) (laurel_faults{kind="webhooks"}) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Webhooks are failing for most tenants, or for the operator's own."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelwebhooksfailing"

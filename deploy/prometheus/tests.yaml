@@ -425,3 +425,129 @@ tests:
       - expr: *firing
         eval_time: 150m
         exp_samples: []
+  - name: Both databases come back empty
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_faults{job="laurel", kind="control"}', values: 1x200}
+      - {series: 'laurel_faults{job="laurel", kind="history"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelDatabaseChanged"}', value: 2}
+  - name: The log comes back older
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_faults{job="laurel", kind="log"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelLogChanged"}', value: 1}
+  - name: A clock jumps
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_faults{job="laurel", kind="clocks"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelClockWrong"}', value: 1}
+  - name: Faults have been fixed
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_faults{job="laurel", kind="control"}', values: 1x140 0x60}
+      - {series: 'laurel_faults{job="laurel", kind="log"}', values: 1x140 0x60}
+      - {series: 'laurel_faults{job="laurel", kind="clocks"}', values: 1x140 0x60}
+      - {series: 'laurel_faults{job="laurel", kind="settings"}', values: 1x140 0x60}
+      - {series: 'laurel_faults{job="laurel", kind="webhooks"}', values: 1x140 0x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: A node has other settings
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_faults{job="laurel", kind="settings"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelSettingsDiffer"}', value: 1}
+  - name: A setting is being rolled out
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_faults{job="laurel", kind="settings"}', values: 0x135 1x30}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: A region is lost
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_region_reachable{job="laurel", region="eu"}', values: 0x200}
+      - {series: 'laurel_mirror_age_seconds{job="laurel", region="eu"}', values: 0+60x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelRegionUnreachable"}', value: 1}
+          - {labels: '{alertname="LaurelMirrorOld"}', value: 1}
+  - name: A region misses one probe
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_region_reachable{job="laurel", region="eu"}', values: 1x149 0 1}
+      - {series: 'laurel_mirror_age_seconds{job="laurel", region="eu"}', values: 1x149 60 1}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: Memory is nearly used up
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'process_memory_usage_bytes{job="laurel"}', values: 95x200}
+      - {series: 'laurel_memory_limit_bytes{job="laurel"}', values: 100x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelMemoryHigh"}', value: 1}
+  - name: Memory peaks briefly
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'process_memory_usage_bytes{job="laurel"}', values: 70x148 95 95 70}
+      - {series: 'laurel_memory_limit_bytes{job="laurel"}', values: 100x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: No webhook gets out
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_faults{job="laurel", kind="webhooks"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelWebhooksFailing"}', value: 1}
+  - name: One tenant's endpoint is dead
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_faults{job="laurel", kind="webhooks"}', values: 0x200}
+      - {series: 'laurel_webhook_attempts_total{job="laurel", result="failed"}', values: 0+1000x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []

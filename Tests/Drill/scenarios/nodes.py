@@ -17,7 +17,8 @@ def dead_node(drill: Drill) -> None:
 def quarantine(drill: Drill) -> None:
     for shard in (1, 2, 3):
         drill.laurel(f"shards quarantine {shard} --reason drill", check=True)
-    drill.expect("ShardQuarantined", "RequestsFail", "RequestsKeepFailing", "FailsQuietly", doctor="^cluster .*quarantine")
+    drill.expect("ShardQuarantined", "RequestsFail", "RequestsKeepFailing", "FailsQuietly",
+                 doctor=["^cluster 3 shards are quarantined", "^requests node-1: .*failed"])
     for command in ("cluster status", "shards show 1", "shards release 1", "shards release 2", "shards release 3"):
         drill.laurel(command)
 

@@ -33,8 +33,10 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterable
-from typing import Any, TypeVar
+from pathlib import Path
+from typing import Any, NoReturn, TypeVar
 
+from failures import keep_logs
 from features import Features
 from ports import free_ports
 
@@ -156,8 +158,10 @@ class Cluster:
 
     def start_node(self, index: int) -> None:
         keys = os.path.join(self.directory, "gossip.keys")
-        with open(os.open(keys, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w") as file:
+        # A node that is starting may be reading the file.
+        with open(os.open(keys + ".new", os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w") as file:
             file.write(f"1 {self.state['key']}\n")
+        os.replace(keys + ".new", keys)
         log = ",".join(f"127.0.0.1:{port}" for port in self.log_ports(index))
         seeds = ",".join(f"127.0.0.1:{port}" for port in self.state["gossip"])
         settings = {
@@ -199,13 +203,19 @@ class Cluster:
 
     def wait_for_node(self, index: int) -> None:
         name = f"node-{index + 1}"
-        for _ in range(600):
+        # Longer than a node waits for NATS, so that its own reason is in its log.
+        for _ in range(1200):
             if status(self.http_port(index), "/readyz") == 200:
                 return
-            if self.processes[name].poll() is not None:
-                sys.exit(f"{name} has ended, see {self.directory}/logs/{name}.log")
+            if (code := self.processes[name].poll()) is not None:
+                self.fail(name, f"has ended with status {code}")
             time.sleep(0.1)
-        sys.exit(f"{name} is not ready after a minute, see {self.directory}/logs/{name}.log")
+        self.fail(name, "is not ready after two minutes")
+
+    def fail(self, name: str, problem: str) -> NoReturn:
+        logs = Path(self.directory, "logs")
+        end = (logs / f"{name}.log").read_text(errors="replace").splitlines()[-10:]
+        sys.exit("\n".join([f"{name} {problem}:", *(line for line in end if not line.startswith("  lrl")), keep_logs(logs)]))
 
     def run(self, servers: bool = True) -> None:
         if self.features:

@@ -20,7 +20,8 @@ def free_port(offsets: Sequence[int] = (0,)) -> int:
             names = [stack.enter_context(socket.socket(socket.AF_UNIX)) for _ in offsets]
             for name, offset in zip(names, offsets):
                 name.bind(f"\0laurel-port-{first + offset}")
-                stack.enter_context(socket.socket()).bind(("127.0.0.1", first + offset))
+                for kind in (socket.SOCK_STREAM, socket.SOCK_DGRAM):
+                    stack.enter_context(socket.socket(type=kind)).bind(("127.0.0.1", first + offset))
             _reservations.extend(name.detach() for name in names)
             return first
     raise OSError("no port is free")

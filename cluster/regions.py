@@ -138,6 +138,8 @@ class Mirror:
             if not head.startswith("NATS/1.0\r\n"):
                 raise Problem(f"{self.name}: {head.strip()}")
             fields = dict(line.split(": ", 1) for line in head.split("\r\n")[1:] if ": " in line)
+            if len(data) < 64:
+                raise Problem(f"the last record of {fields['Nats-Subject']} can't be read: it has only {len(data)} bytes")
             epoch, number = struct.unpack_from("<Q", data, 16)[0], struct.unpack_from("<Q", data, 40)[0]
             hash = hashlib.sha256(data[48:64] + data).digest()
             found[int(fields["Nats-Subject"].rsplit(".", 1)[1])] = {

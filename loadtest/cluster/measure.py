@@ -34,7 +34,9 @@ import time
 HERE = os.path.dirname(os.path.abspath(__file__))
 ALL_CORES = os.sched_getaffinity(0)
 sys.path.insert(0, os.path.join(HERE, "..", "http"))
-from compare import free_port, wait_until_up  # noqa: E402
+sys.path.insert(0, os.path.join(HERE, "..", "..", "cluster"))
+from compare import wait_until_up  # noqa: E402
+from ports import free_port  # noqa: E402
 
 SCENARIO = """
 name: {name}
@@ -57,7 +59,7 @@ class Cluster:
     def __init__(self, options, nodes, weights="", shards=64, dedicated=0):
         self.directory = os.path.join(options.directory, "cluster")
         shutil.rmtree(self.directory, ignore_errors=True)
-        self.http, self.redis = self.free_run(nodes), self.free_run(nodes)
+        self.http, self.redis = free_port(range(nodes)), free_port(range(nodes))
         command = [
             sys.executable, os.path.join(HERE, "..", "..", "cluster", "launch.py"), options.laureld, options.nats_server,
             "--nodes", str(nodes), "--directory", self.directory, "--http", str(self.http), "--redis", str(self.redis),
@@ -72,7 +74,7 @@ class Cluster:
             if "is ready" in line:
                 break
         else:
-            raise SystemExit("the cluster did not start, see " + self.directory + "/logs")
+            raise SystemExit("the cluster did not start")
         self.key = os.path.join(self.directory, "node-1", "admin.key")
         with open(os.path.join(self.directory, "node-1", "operator.key")) as file:
             self.token = file.read().strip()
@@ -98,25 +100,6 @@ class Cluster:
             if time.monotonic() > end:
                 raise SystemExit(f"it never happened that {what}")
             time.sleep(0.02)
-
-    @staticmethod
-    def free_run(count):
-        """The first of so many neighbouring ports that nobody listens on."""
-        for _ in range(100):
-            first = free_port()
-            try:
-                probes = []
-                for port in range(first, first + count):
-                    probe = socket.socket()
-                    probes.append(probe)
-                    probe.bind(("127.0.0.1", port))
-                return first
-            except OSError:
-                pass
-            finally:
-                for probe in probes:
-                    probe.close()
-        raise SystemExit("no ports are free")
 
     def pin(self):
         """Gives the first node a core of its own, and the second another with the load. False on a machine with one."""

@@ -12,6 +12,7 @@ import threading
 from functools import partial
 from pathlib import Path
 
+from failures import keep_logs
 from laureld import Laureld
 from ports import free_port, free_ports
 from stage import PATIENCE, PROGRAMS, REPOSITORY, Document, eventually, run
@@ -70,6 +71,13 @@ class Standalone:
 
     def start(self) -> None:
         """Starts the nodes that aren't running, and waits for all."""
+        try:
+            self.start_nodes()
+        except AssertionError as error:
+            error.add_note(keep_logs(self.folder))
+            raise
+
+    def start_nodes(self) -> None:
         for index in range(self.size):
             if (name := f"node-{index}") not in self.processes:
                 self.launch(name, *self.arguments(index))

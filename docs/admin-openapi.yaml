@@ -996,6 +996,13 @@ paths:
       responses:
         "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/AnomalyPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/diagnostics:
+    get:
+      operationId: listDiagnostics
+      summary: List the live nodes with the faults that their health checks report.
+      responses:
+        "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/DiagnosisPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/slow-log:
     get:
       operationId: listSlowSteps
@@ -2274,6 +2281,24 @@ components:
         leaderboard: {type: [string, "null"], description: The leaderboard whose scores are unusual.}
         kind: {enum: [request-surge, error-share, new-country, score-outlier, top-score-share]}
         explanation: {type: string}
+    Diagnosis:
+      type: object
+      required: [id, name, state, uptime_seconds, faults]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        state: {type: string, enum: [checked, unsupported, unreachable], description: "An older version is `unsupported`. A node that doesn't respond within 3 s is `unreachable`."}
+        uptime_seconds: {type: [integer, "null"], description: Null unless the node was checked.}
+        faults:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            required: [kind, message, advice]
+            properties:
+              kind: {type: string, description: "The check, such as `memory`. Later versions may add kinds."}
+              message: {type: string}
+              advice: {type: string}
     SlowStep:
       type: object
       required: [id, at, loop, duration_ms, cpu_ms, project, operation, operation_ms]
@@ -2776,6 +2801,7 @@ components:
         from: {type: string, format: date-time, description: No missing event is earlier. Absent if unknown.}
         to: {type: string, format: date-time, description: No missing event is later. Absent if unknown.}
     AnomalyPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Anomaly"}}, next: {type: "null"}}}
+    DiagnosisPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Diagnosis"}}, next: {type: "null"}}}
     SlowStepPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/SlowStep"}}, next: {type: "null"}}}
     AuditPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/AuditEntry"}}, next: {$ref: "#/components/schemas/Cursor"}}}
     Problem:

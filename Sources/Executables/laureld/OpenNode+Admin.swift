@@ -133,6 +133,7 @@ extension OpenNode {
         hooks.backupStatus = { [shipper] in shipper?.status }
         hooks.isCopy = context.settings.isCopy
         hooks.partialRestore = PartialRestoreHooks(service, history: history?.store)
+        hooks.diagnostics = diagnostics
         hooks.regions = peers?.regions
         hooks.purgeDelay = .seconds(context.settings.purgeAfterSeconds)
         hooks.history = history.map { HistoryHooks($0.store) { await node.feedStatus() } }

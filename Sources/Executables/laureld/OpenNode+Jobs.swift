@@ -143,6 +143,7 @@ extension OpenNode {
                 trace: { await traces.context(of: $0) }, clock: SystemClock(),
                 share: share, logger: context.logger)
             sender.warn = { [warnings] in try await warnings?.post($0) }
+            sender.reportAttempts(to: webhookHealth)
             return sender
         }
     }

@@ -21,6 +21,7 @@ import ServiceLifecycle
 import Sockets
 import Tenancy
 import UseCases
+import Webhooks
 
 /// The open parts of a node, and the services that run them.
 struct OpenNode {
@@ -44,6 +45,7 @@ struct OpenNode {
     let dashboardAddress = ServedAddress()
     let listeners = ReadyAnnouncement.Listeners()
     let jobShares = JobShareCache()
+    let webhookHealth = WebhookHealth()
     let liveBoards: LiveBoards
     let names: NameDirectory
     let watchdog: Watchdog
@@ -118,6 +120,7 @@ struct OpenNode {
                 await gatekeeper.followRevocations { try await service.revocations(in: $0, known: $1) }
             }
         }
+        addChecks()
         var services = Self.named(telemetry.services(probing: probes, watchdog, context, deadline))
         services += Self.named(transport.services + engine.services)
         services += Self.named([LogGuard(engine, node, context)])

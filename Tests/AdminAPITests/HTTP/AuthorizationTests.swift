@@ -165,6 +165,7 @@ import Testing
         Case(.post, "regions/{region}/leaderboards", .operate, #"{"project":"p","leaderboard":"a"}"#),
         Case(.get, "backup", .operate), Case(.get, "backup/shards/{shard}", .operate),
         Case(.get, "backup/status", .operate),
+        Case(.get, "diagnostics", .operate),
         Case(.get, "slow-log", .operate),
         Case(.get, "backup/logs/{group}", .operate), Case(.get, "backup/control", .operate),
         Case(.get, "backup/history", .operate), Case(.post, "databases/accept-loss", .operate),

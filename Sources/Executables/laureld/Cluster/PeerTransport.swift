@@ -58,7 +58,7 @@ struct PeerTransport {
         let handlers: [(any PeerHandler)?] = [
             ClockExchange(),
             PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
-            settings,
+            settings, DiagnosticsExchange(context: context),
             RefusalExchange(gatekeeper: gatekeeper), TrafficExchange(gatekeeper: gatekeeper), limits, holdings,
         ]
         let server = PeerServer(

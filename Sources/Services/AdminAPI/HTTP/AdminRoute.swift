@@ -39,7 +39,7 @@ struct AdminRoute: Sendable {
         tenants, projects, members, invitations, accounts, tokens, keys, plans, records, anomalies, nodes, shards, logs,
         consumers, databases, jobs, regions, pools,
         backup, partialRestore, feed, webhooks, analytics, meters, prices, statements, budgets, undeletions,
-        subscriptions, protection, slowLog,
+        subscriptions, protection, slowLog, diagnostics,
     ].flatMap(\.self)
 
     /// The routes of each path. A brace sorts after letters, so `shards/divide` wins over `shards/{shard}`.

@@ -45,7 +45,8 @@ extension Fault {
                 .history,
                 "The history was found empty (at \(time)), and has only the events that were still in the log. "
                     + "Its backups are paused.",
-                advice: "For the older events, empty it again and \(Self.restore). Either way, then \(Self.accept).")
+                advice: "To get older events back, \(Self.restore) --without-control --replace-history. "
+                    + "Then, or to do without them, \(Self.accept).")
         }
     }
 }

@@ -1,6 +1,7 @@
 """A node notices that its control database has lost commits or is another one, even behind an unbroken connection."""
 
 import contextlib
+import json
 import signal
 import sqlite3
 import tempfile
@@ -136,7 +137,7 @@ class Failover(Shipping):
                 self.assertEqual([self.works(key) for key in (kept, rotated, revoked, overlapping)], [True, False, False, True])
                 self.assertNotIn(kept["id"], self.log())
 
-    def test_a_start_takes_neither_later_changes_nor_a_new_database_for_a_loss(self) -> None:
+    def test_a_start_takes_neither_later_changes_nor_an_accepted_database_for_a_loss(self) -> None:
         extended, revoked = self.make_key(), self.make_key()
         self.servers.administer(f"POST /keys/{revoked['id']}/revoke")
         self.servers.stop(signal.SIGTERM)
@@ -147,6 +148,8 @@ class Failover(Shipping):
         self.assertEqual([self.works(key) for key in (extended, revoked)], [True, False])
         self.servers.stop(signal.SIGTERM)
         self.sql("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
+        known = json.loads((self.servers.data(0) / "databases.json").read_text())
+        self.servers.extra_settings[0] = {"lost-installation": known["installation"]}
         self.servers.start()
         self.assertEqual([self.works(key) for key in (extended, self.make_key())], [False, True])
         self.assertNotIn("has lost changes", self.log())
@@ -173,11 +176,11 @@ class Failover(Shipping):
         key = self.make_key()
         self.snapshot()
         self.sql(EMPTYING + "INSERT INTO revision_counter VALUES (1, 0)")
-        self.logged("empty or belongs to another installation")
+        self.logged("control database is empty")
         self.fail_over("""
             DELETE FROM api_keys; UPDATE tenants SET created_at = 1; UPDATE audit_log SET at = 1;
             UPDATE revision_counter SET value = value + 9""")
-        self.logged("reading the control database failed: it belongs to another installation")
+        eventually(lambda: "belongs to another installation" in str(self.servers.administer("GET /backup/status")))
         self.assertEqual((self.works(key), self.copied_keys(), self.files("bases/000002-*")), (True, {key["id"]: True}, []))
         self.fail_over()
         self.assertTrue(self.works(self.make_key()))

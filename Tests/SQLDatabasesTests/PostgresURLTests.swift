@@ -60,10 +60,19 @@ struct PostgresURLTests {
         #expect(try authorities(remote, PostgresDefaults(tlsMode: "require")) == nil)
     }
 
+    @Test func `Several servers become libpq's lists of hosts and ports`() throws {
+        let url = "postgres://u@localhost:1,b,[::1]:3/d?target_session_attrs=read-write"
+        let text = try PostgresConfiguration(url: url, defaults: PostgresDefaults()).connectionText
+        for part in ["host='localhost,b,::1'", "port='1,,3'", "attrs='read-write'", "sslmode='verify-full'"] {
+            #expect(text.contains(part))
+        }
+    }
+
     @Test(arguments: [
         "", "control", "mysql://h/d", "postgres://h", "postgres://h/", "postgres://h/a/b", "postgres://h:0/d",
         "postgres://u:p@h/d?sslmode=maybe", "postgres://u:secret@h/d?options=-c", "postgres://u:se#cret@h/d",
-        "postgres://h:99999/d",
+        "postgres://h:99999/d", "postgres://a:1,b:x/d", "postgres://a,/d", "postgres://h/d?port=0",
+        "postgres://a,b/d?target_session_attrs=standby",
     ])
     func `An invalid URL is refused with an error that doesn't repeat it`(_ url: String) {
         #expect { try PostgresConfiguration(url: url) } throws: { error in

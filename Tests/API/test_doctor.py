@@ -111,6 +111,7 @@ class Doctor(unittest.TestCase):
         for index in (1, 2):
             self.servers.launch(f"node-{index}", "--config", self.hosts[index] / "laurel.yaml", "--admin=off")
         report = self.wait_for(lambda report: "problem" not in report and report.count("ok clocks") == 2)
+        self.expect(report, "ok node The health checks pass on node-1, node-2, node-3")
         self.expect(report, "ok backup", "ok versions .* on node-1, node-2, node-3", "(?s)(ok sync NATS.*){3}")
 
         run("gcc", "-shared", "-fPIC", "-o", self.folder / "clock.so", REPOSITORY / "Tests/Golden/clock.c")

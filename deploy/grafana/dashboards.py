@@ -66,6 +66,8 @@ BOARDS = {
         Panel("Uptime", "s", "process_uptime_seconds{@}", NODE),
         Panel("Memory", "bytes", "process_memory_usage_bytes{@}", NODE),
         Panel("Leaderboard memory", "bytes", "laurel_leaderboard_memory_bytes{@}", NODE),
+        Panel("Memory, share of the limit", "percentunit", "process_memory_usage_bytes{@} / laurel_memory_limit_bytes", NODE),
+        Panel("Faults", "short", "sum by (instance) (laurel_faults{@})", NODE),
         Panel("Database latency, p99", "s", p99("db_client_operation", "instance, db_operation_name"), NODE + " {{db_operation_name}}"),
         Panel("Watchers", "short", "laurel_live_watchers{@}", NODE),
         Panel("Dropped telemetry", "ops", rate("laurel_telemetry_dropped_total", "signal"), "{{signal}}"),

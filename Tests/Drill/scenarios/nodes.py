@@ -1,9 +1,9 @@
-"""Nodes that die, run another version, or have an old certificate."""
+"""Nodes that die, hang, run another version, or have an old certificate."""
 
 import subprocess
 
-from drill import Drill, on_shared_cluster
-from laureld import PROGRAMS
+from drill import Drill, on_own_stage, on_shared_cluster
+from laureld import PROGRAMS, REPOSITORY
 
 
 @on_shared_cluster
@@ -43,3 +43,16 @@ def half_upgrade(drill: Drill) -> None:
     drill.expect("VersionsDiffer", doctor=r"^versions .*9\.\S+ on node-3")
     drill.laurel("nodes list")
     drill.cluster.restart("node-2", "node-1")
+
+
+@on_own_stage
+def stuck_node(drill: Drill) -> None:
+    library = drill.directory / "hold.so"
+    subprocess.run(["gcc", "-shared", "-fPIC", "-o", library, REPOSITORY / "Tests/API/hold.c"], check=True)
+    node = drill.start_node("stuck-seconds=2", environment={"LD_PRELOAD": str(library)})
+    (drill.directory / "block-task").touch()
+    node.line("has been stuck")
+    drill.until("Prometheus sees it", lambda: drill.prometheus.ask("laurel_stuck_threads > 0"))
+    drill.expect("Down", doctor="^node .*is stuck")
+    node.kill()
+    drill.start_node()

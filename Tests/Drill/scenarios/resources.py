@@ -28,7 +28,7 @@ def filling_disk(drill: Drill) -> None:
     data = drill.directory / "laurel-data"
     data.mkdir()
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=512m,mode=700", "tmpfs", data], check=True)
-    drill.stack.callback(subprocess.run, ["umount", data])
+    drill.stack.callback(subprocess.call, ["umount", str(data)])
     drill.start_node()
     with (data / "ballast").open("wb") as ballast:
         os.posix_fallocate(ballast.fileno(), 0, shutil.disk_usage(data).free - (45 << 20))

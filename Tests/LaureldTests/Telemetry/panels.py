@@ -58,11 +58,11 @@ def check_metrics(address: str) -> None:
     assert 'project="default"' in projects and "default" not in general
     assert not re.search("secret|key_|lrl_|PURGE", general + projects), "something of a client is in a label"
     listed = set(re.findall(r"(?m)^\| `([a-z_]+)` \|", (ROOT / "docs/reference/metrics.md").read_text()))
-    # These need a webhook, a certificate, a cluster and a backlog.
+    # These need a webhook, a certificate, a cluster, a backlog and regions.
     absent = {"http_client_request_duration_seconds", "laurel_certificate_expiry_timestamp_seconds", "laurel_reader_lag_records"}
-    absent |= {"laurel_log_replicas_missing", "laurel_project_history_lag_seconds"}
+    absent |= {"laurel_log_replicas_missing", "laurel_project_history_lag_seconds", "laurel_region_reachable", "laurel_mirror_age_seconds"}
     assert (found := set(re.findall(r"# TYPE (\w+)", general + projects)) ^ listed) == absent, found
-    assert sum(name.startswith("laurel_") for name in listed) <= 34
+    assert sum(name.startswith("laurel_") for name in listed) <= 38
 
 
 def main() -> None:

@@ -323,7 +323,7 @@ class HistoryBackups(unittest.TestCase):
         self.store("ann")
         self.server.stop(signal.SIGTERM)
         backed_up = {"log", "checkpoints", "control.sqlite", "history.sqlite"}
-        left_out = {"node.yaml", "clock.json", "admin.key", "operator.key", "feed-spool", "audit.spool", "databases.json"}
+        left_out = {"node.yaml", "log.mark", "clock.json", "admin.key", "operator.key", "feed-spool", "audit.spool", "databases.json"}
         self.assertEqual({file.name for file in self.server.data(0).iterdir()} - left_out, backed_up)
 
     def test_cursors_and_the_stream_skip_nothing_after_pg_restore(self) -> None:

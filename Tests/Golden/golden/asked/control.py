@@ -103,7 +103,7 @@ def operations() -> Iterator[Step]:
     """What the operator asks of a node that stands alone, and what such a node refuses."""
     for request in ("GET /shards/1/log?limit=2", "GET /checkpoints", "POST /shards/1/checkpoints/verify", "GET /backup",
                     "GET /backup/status", "GET /backup/shards/1", "GET /backup/logs/0", "GET /backup/control", "GET /backup/history",
-                    "GET /projects/race/usage?from=2026-12-18&to=2026-12-18", "GET /slow-log"):  # fmt: skip
+                    "GET /projects/race/usage?from=2026-12-18&to=2026-12-18", "GET /slow-log", "GET /diagnostics"):  # fmt: skip
         yield admin(request, loose=True)
     for request in ("GET /cluster", "GET /nodes", "POST /nodes/1/drain", "POST /nodes/1/resume", "POST /nodes/1/remove",
                     "GET /shards", "GET /cluster/jobs",

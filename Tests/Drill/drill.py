@@ -23,7 +23,7 @@ WINDOWS = {"2m": 5, "5m": 6, "30m": 7, "1h": 10, "2h": 8, "6h": 11, "1d": 12, "3
 
 def shortened(rules: str) -> str:
     """The rules of deploy/ with seconds in place of minutes and hours."""
-    rules = re.sub(r"\[(\w+)\]", lambda window: f"[{WINDOWS[window[1]]}s]", rules)
+    rules = re.sub(r"\[(\w+)\]", lambda window: f"[{WINDOWS[window[1]]}s]", rules).replace(">= 20\n", ">= 5\n")
     return re.sub(r"> (300|600|1800)\b", "> 15", re.sub(r"for: \w+", "for: 2s", rules))
 
 

@@ -175,6 +175,22 @@ groups:
           summary: "The backup has failed verification."
           runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelbackupdamaged"
 
+      - alert: LaurelMemoryHigh
+        expr: process_memory_usage_bytes{job="laurel"} / laurel_memory_limit_bytes > 0.9
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "Node {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelmemoryhigh"
+
+      - alert: LaurelWebhooksFailing
+        expr: max by (cluster) (laurel_faults{kind="webhooks"}) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Webhooks are failing for most tenants, or for the operator's own."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelwebhooksfailing"
+
       - alert: LaurelCertificateEnds
         expr: laurel_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         for: 15m
@@ -190,6 +206,22 @@ groups:
         annotations:
           summary: "The nodes have {{ $value }} different versions."
           runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelversionsdiffer"
+
+      - alert: LaurelRegionUnreachable
+        expr: min by (cluster, region) (laurel_region_reachable) == 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "Region {{ $labels.region }} can't be reached."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelregionunreachable"
+
+      - alert: LaurelMirrorOld
+        expr: max by (cluster, region) (laurel_mirror_age_seconds) > 300
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The mirror of region {{ $labels.region }} is {{ $value | humanizeDuration }} behind."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelmirrorold"
 
       - alert: LaurelDatabaseChanged
         expr: max by (cluster, kind) (laurel_faults{kind=~"control|history"}) > 0
@@ -222,35 +254,3 @@ groups:
         annotations:
           summary: "The nodes disagree on settings that must be the same."
           runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelsettingsdiffer"
-
-      - alert: LaurelRegionUnreachable
-        expr: min by (cluster, region) (laurel_region_reachable) == 0
-        for: 2m
-        labels: {severity: page}
-        annotations:
-          summary: "Region {{ $labels.region }} can't be reached."
-          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelregionunreachable"
-
-      - alert: LaurelMirrorOld
-        expr: max by (cluster, region) (laurel_mirror_age_seconds) > 300
-        for: 5m
-        labels: {severity: ticket}
-        annotations:
-          summary: "The mirror of region {{ $labels.region }} is {{ $value | humanizeDuration }} behind."
-          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelmirrorold"
-
-      - alert: LaurelMemoryHigh
-        expr: process_memory_usage_bytes{job="laurel"} / laurel_memory_limit_bytes > 0.9
-        for: 5m
-        labels: {severity: page}
-        annotations:
-          summary: "Node {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit."
-          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelmemoryhigh"
-
-      - alert: LaurelWebhooksFailing
-        expr: max by (cluster) (laurel_faults{kind="webhooks"}) > 0
-        for: 15m
-        labels: {severity: ticket}
-        annotations:
-          summary: "Webhooks are failing for most tenants, or for the operator's own."
-          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelwebhooksfailing"

@@ -63,6 +63,25 @@ struct SilentLogTests {
         }
     }
 
+    @Test("The shard of an owner that died during an election is claimed when the election ends")
+    func deathDuringElection() async throws {
+        let place = ClusterPlace(shardCount: 1)
+        let members = [place.member(1), place.member(2), place.member(3)]
+        place.rumours.becomeHonest()
+        try await place.run(members) {
+            await place.pass(.seconds(30))
+            let first = try #require(await owner(of: .a, among: members))
+            for member in members { member.log.loseLeader(clock: place.clock) }
+            await place.pass(.seconds(3))
+            place.rumours.set(first.id, .gone)
+            await place.pass(.seconds(6))
+            for member in members where member.id != first.id { member.log.mend() }
+            await place.pass(.seconds(3))
+            #expect(try await place.records.tail(of: ShardID(0))?.node != first.id.number)
+            first.log.mend()
+        }
+    }
+
     @Test("While one log has no leader, the shards of another keep their owners, unless those die")
     func electionInAnotherLog() async throws {
         let (place, healthy) = (ClusterPlace(shardCount: 2), InMemoryCommitLog())

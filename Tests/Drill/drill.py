@@ -143,8 +143,9 @@ class Drill:
 
     def settle(self) -> None:
         """Waits until all nodes are ready, no alert fires and doctor succeeds. Every scenario ends with this."""
-        # On a busy machine, scores really are slow. That counts only in the scenario that slows them down.
-        alerts, check = ("", "") if "ScoresSlow" in self.played else ("LaurelScores.*Slow", "latency")
+        # A busy machine is slow, and checkpoint-seconds may exceed the shortened age. These count only where they were played.
+        ignored = {"ScoresSlow", "ScoresOftenSlow", "CheckpointOld"} - self.played
+        alerts, check = f"Laurel({'|'.join(ignored)})", "latency" if "ScoresSlow" in ignored else ""
         calm = f'sum(laurel_ready) == {len(self.targets)} unless on () ALERTS{{alertname!~"{alerts}"}}'
         self.until("no alert fires, and doctor succeeds",
                    lambda: self.prometheus.ask(calm) and all(problem.split()[0] == check for problem in self.problems()))

@@ -137,21 +137,24 @@ extension ShardKeeper {
     /// The log group that has a shard's records.
     func group(of id: ShardID) -> Int { Int(id.number) % cluster.logs.count }
 
-    /// Gives owners time to renew their leases once the log is back. Those that have failed need none.
+    /// Gives owners time to renew their leases once the log is back.
     private func lostSight(of group: Int) {
-        let (ids, failed) = (shards(of: group).map(\.id), failedOwners())
-        for id in ids where kept[id].owner.map(failed.contains) != true {
-            kept[id].watch.lostSight(at: now, spread: spread)
-        }
+        let ids = shards(of: group).map(\.id)
+        for id in ids { kept[id].watch.lostSight(at: now, spread: spread) }
+        noteFailedOwners(of: ids)
         cluster.marks?.requestCheck(of: ids)
     }
 
-    /// The owners that don't answer gossip. Empty unless more nodes do, since this one may be isolated instead.
-    private func failedOwners() -> Set<NodeID> {
+    /// Owners that don't answer gossip get no such time. Unless more nodes do answer, this one may be isolated instead.
+    func noteFailedOwners(of ids: [ShardID]) {
         var view = cluster.membership.view()
         view.excuseCutOff()
         let failed = Set(owners.values).filter { view.standing(of: $0) != .alive }
-        return view.standings.values.count { $0 == .alive } > failed.count ? failed : []
+        if view.standings.values.count(where: { $0 == .alive }) <= failed.count {
+            isolatedUntil = now + cluster.terms.grace * 2.5
+        }
+        guard now >= isolatedUntil else { return }
+        for id in ids where kept[id].owner.map(failed.contains) == true { kept[id].watch.ownerHasFailed() }
     }
 
     private func take(_ progress: LogProgress, of place: Int) async {

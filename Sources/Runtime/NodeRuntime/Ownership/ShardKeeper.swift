@@ -27,6 +27,8 @@ actor ShardKeeper {
     var heardAt: [Duration]
     /// Until when other nodes may be cut off by the same election in a log as this one was.
     var excusesUntil = Duration.zero
+    /// Until when other nodes may look dead only because this one was isolated.
+    var isolatedUntil = Duration.zero
     private(set) var table: PlacementTable
     /// The input of `table`.
     private var tableBasis: TableBasis?
@@ -185,6 +187,7 @@ actor ShardKeeper {
         let owners = Set(followed.compactMap(owner(of:)))
         cluster.membership.watch(owners)
         let suspects = owners.filter { view.standing(of: $0) != .alive }
+        if suspects.contains(where: { suspectedAt[$0] == nil }) { noteFailedOwners(of: shards.map(\.id)) }
         suspectedAt = Dictionary(uniqueKeysWithValues: suspects.map { ($0, suspectedAt[$0] ?? now) })
     }
 

@@ -60,6 +60,17 @@ package final class NATSConnection: Sendable {
         }
     }
 
+    /// Sends a request that changes nothing again and again, and returns the first outcome of any copy.
+    func request(_ request: Request, repeatingEvery interval: Duration) async -> RequestOutcome {
+        let outcome = eventLoop.makePromise(of: RequestOutcome.self)
+        let timer = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: TimeAmount(interval)) { [self] _ in
+            // A promise keeps its first value.
+            send(request, as: makeRequestID()) { if case .end(let found) = $0 { outcome.succeed(found) } }
+        }
+        defer { timer.cancel() }
+        return (try? await outcome.futureResult.get()) ?? .closed
+    }
+
     /// Sends a request with many replies and waits for its outcome, or for `count` replies.
     package func requestMany(
         _ request: Request, upTo count: Int = .max

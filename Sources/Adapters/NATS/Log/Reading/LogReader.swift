@@ -22,9 +22,6 @@ struct LogReader: Sendable {
 
     static let timeout: Duration = .seconds(2)
 
-    /// Short during an election, since the new leader never sees the requests that were sent before.
-    var leaderTimeout: Duration { contact.isSilent ? Self.replicaTimeout : Self.timeout }
-
     /// Enough questions to reach all replicas: the chance that all of them go to the same one of three is 1 in 177,147.
     var askCount: Int { options.replicas == .oneForTests ? 1 : 12 }
 
@@ -63,11 +60,17 @@ struct LogReader: Sendable {
         Request(subject: JetStreamAPI.directGet + group.stream, payload: JetStreamAPI.encode(request), timeout: time)
     }
 
+    /// Repeats the request during an election, since the new leader never sees those that were sent before.
+    private func sendToLeader(_ request: Request, by connection: NATSConnection? = nil) async -> RequestOutcome {
+        let connection = connection ?? replicas.main
+        guard contact.isSilent else { return await connection.request(request) }
+        return await connection.request(request, repeatingEvery: .milliseconds(550))
+    }
+
     /// The leader's record. Nil if it has none.
     func askLeader(_ request: JetStreamAPI.GetRequest) async throws(Trouble) -> StoredMessage? {
-        let time = leaderTimeout
-        let outcome = await replicas.main.request(
-            Request(subject: JetStreamAPI.get + group.stream, payload: JetStreamAPI.encode(request), timeout: time))
+        let (subject, payload) = (JetStreamAPI.get + group.stream, JetStreamAPI.encode(request))
+        let outcome = await sendToLeader(Request(subject: subject, payload: payload, timeout: Self.timeout))
         guard let reply = outcome.decoded(as: JetStreamAPI.GetReply.self) else { throw Trouble(outcome) }
         if let stored = reply.message { return StoredMessage(stored) }
         if reply.error?.err_code == JetStreamAPI.Problem.messageNotFound { return nil }
@@ -83,8 +86,7 @@ struct LogReader: Sendable {
         in domain: String? = nil, by connection: NATSConnection? = nil, within time: Duration = LogReader.timeout
     ) async throws(Trouble) -> JetStreamAPI.StreamInfo {
         let api = domain.map { JetStreamAPI.info.replacing("$JS.API.", with: "$JS.\($0).API.") } ?? JetStreamAPI.info
-        let outcome = await (connection ?? replicas.main).request(
-            Request(subject: api + group.stream, timeout: time))
+        let outcome = await sendToLeader(Request(subject: api + group.stream, timeout: time), by: connection)
         let info = outcome.decoded(as: JetStreamAPI.StreamInfo.self)
         if domain == nil, info != nil || time >= Self.timeout { contact.note(info) }
         guard let info else { throw Trouble(outcome) }

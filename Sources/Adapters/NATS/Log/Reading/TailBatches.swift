@@ -55,7 +55,7 @@ extension LogReader {
     /// is in doubt.
     func lastEntries(of shards: [ShardID]) async -> [ShardID: BatchedTail] {
         // A slow leader may have more than the replicas. Single lookups report errors.
-        guard case .success(let leader) = await leadership(in: nil, by: replicas.main, within: leaderTimeout)
+        guard case .success(let leader) = await leadership(in: nil, by: replicas.main, within: Self.timeout)
         else { return [:] }
         var answers: [Heads] = []
         // Giving up early would send servers that are already slow as many requests for each shard.

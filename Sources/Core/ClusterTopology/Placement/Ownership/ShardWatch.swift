@@ -44,12 +44,13 @@ package enum Standing: Hashable, Sendable {
 /// worth trying. An early claim would be safe for writes, but not for reads, which the owner answers within its lease
 /// without asking anyone. Hence the patience.
 ///
-/// Invariant: a claim follows the last record seen. Unless that was a release or this node's own, the log was readable
-/// and had no new record of the shard for `LeaseTerms.patience`.
+/// Invariant: a claim follows the last record seen. Unless that was a release or this node's own, it was seen at least
+/// `LeaseTerms.patience` ago.
 package struct ShardWatch: Sendable {
     package private(set) var last: LastWord?
     /// Since when the log has been readable without anything new, by this node's clock.
     private var quietSince: Duration
+    private var seenAt: Duration
     private var spread: Double
     /// Whether the log was unreadable after its last record was seen.
     private var hasLostSight = false
@@ -61,7 +62,7 @@ package struct ShardWatch: Sendable {
 
     package init(terms: LeaseTerms, at now: Duration, spread: Double) {
         self.terms = terms
-        quietSince = now
+        (quietSince, seenAt) = (now, now)
         self.spread = spread
     }
 
@@ -75,7 +76,7 @@ package struct ShardWatch: Sendable {
         }
         if word.incarnation != last?.incarnation { writerLease = nil }
         last = word
-        quietSince = now
+        (quietSince, seenAt) = (now, now)
         self.spread = spread
         hasLostSight = false
     }
@@ -92,6 +93,9 @@ package struct ShardWatch: Sendable {
         self.spread = spread
         hasLostSight = true
     }
+
+    /// Takes back the time that `lostSight` gave the owner. If it renews its lease after all, the log refuses the claim.
+    package mutating func ownerHasFailed() { (quietSince, hasLostSight) = (seenAt, false) }
 
     /// This node, and what it knows about the others.
     package struct Surroundings {

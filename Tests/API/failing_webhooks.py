@@ -1,10 +1,11 @@
 """Webhook endpoints of several tenants, whose receiver refuses connections until it is started."""
 
 import contextlib
+import http.client
 import http.server
 import threading
 
-from laureld import Laureld
+from laureld import PATIENCE, Laureld
 from ports import free_port
 from stage import eventually
 
@@ -29,7 +30,11 @@ class FailingWebhooks:
         if tenant != "default":
             self.node.administer("POST", "/tenants", {"id": tenant, "name": tenant, "plan": "free"})
         self.node.administer("POST", f"/tenants/{tenant}/projects", {"id": f"{tenant}-game", "name": "Game", "environment": "live"})
-        path: str = f"/projects/{tenant}-game/endpoints"
+        key = self.node.administer("POST", f"/projects/{tenant}-game/keys", {"name": "test", "scopes": ["admin"]})["key"]
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port(), timeout=PATIENCE)) as client:
+            client.request("POST", "/v1/leaderboards", '{"id": "race"}', {"X-Api-Key": key, "Content-Type": "application/json"})
+            assert client.getresponse().status == 201
+        path = f"/projects/{tenant}-game/endpoints"
         path += "/" + str(self.node.administer("POST", path, {"url": f"http://127.0.0.1:{self.port}/secret-path"})["id"])
         self.node.administer("POST", path + "/test", {})
         eventually(lambda: "refused" in str(self.node.administer("GET", path + "/deliveries")))

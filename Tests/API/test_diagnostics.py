@@ -2,6 +2,7 @@
 
 import http.server
 import json
+import os
 import subprocess
 import threading
 
@@ -11,8 +12,8 @@ from stage import PATIENCE, PROGRAMS, Document, eventually
 
 
 def doctor(port: int, token: str, *arguments: str) -> tuple[int, str]:
-    done = subprocess.run([PROGRAMS / "laurel", "doctor", "--json", f"--admin=127.0.0.1:{port}", f"--token={token}", *arguments],
-                          capture_output=True, check=False, timeout=PATIENCE)
+    done = subprocess.run([PROGRAMS / "laurel", "doctor", "--json", f"--admin=127.0.0.1:{port}", *arguments],
+                          env=os.environ | {"LAUREL_TOKEN": token}, capture_output=True, check=False, timeout=PATIENCE)
     return done.returncode, "\n".join("{level} {check} {message}".format(**item) for item in json.loads(done.stdout)["items"])
 
 

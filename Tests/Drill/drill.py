@@ -120,6 +120,7 @@ class Drill:
     def problems(self) -> list[str]:
         """Doctor's problems, each as `CHECK MESSAGE`."""
         done = self.run("doctor", "--json", "--upgrade-minutes=0")
+        assert done.stdout, done.stderr
         items: list[dict[str, Any]] = json.loads(done.stdout)["items"]
         assert done.returncode == (6 if any(item["level"] == "problem" for item in items) else 0), done
         return ["{check} {message}".format(**item).replace("\n", " ") for item in items if item["level"] == "problem"]

@@ -57,6 +57,11 @@ extension SQLControlStore {
         try await SQLControlStore(PostgresDatabase(configuration))
     }
 
+    /// For reading a database that may be the wrong one, and may have no tables.
+    package static func unmigrated(_ configuration: PostgresConfiguration) -> SQLControlStore {
+        SQLControlStore(migrated: PostgresDatabase(configuration))
+    }
+
     /// A node's store. Its first call migrates the database, and calls throw `.unavailable` while that is refused.
     package static func guarded(_ database: any SQLDatabase, by identity: ControlGuard) -> SQLControlStore {
         SQLControlStore(migrated: GuardedDatabase(database, by: identity))

@@ -11,11 +11,15 @@ extension DataDirectory {
         try await Self.openControlStore(settings, in: path)
     }
 
-    package static func openControlStore(_ settings: Settings, in path: String) async throws -> SQLControlStore {
+    /// - Parameter migratesPostgres: false for a node that hasn't checked the database's identity yet
+    package static func openControlStore(_ settings: Settings, in path: String, migratesPostgres: Bool = true)
+        async throws -> SQLControlStore
+    {
         do {
             let url = settings.controlURL ?? "sqlite:\(path)/control.sqlite"
             if url.hasPrefix("sqlite:") { return try await .sqlite(path: String(url.dropFirst("sqlite:".count))) }
-            return try await SQLControlStore.postgres(try PostgresConfiguration(url: url))
+            let configuration = try PostgresConfiguration(url: url)
+            return migratesPostgres ? try await .postgres(configuration) : .unmigrated(configuration)
         } catch let error as ControlError {
             throw StartError("the control database can't be opened: \(error.words)")
         } catch let error as PostgresURLError {

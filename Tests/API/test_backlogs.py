@@ -247,7 +247,7 @@ class Outage(RedisTest):
 
 
 class Replaced(BacklogTest):
-    def test_an_empty_history_gets_the_events_since_the_old_one_failed(self) -> None:
+    def test_an_empty_history_gets_the_events_that_the_log_has(self) -> None:
         self.create("xp", **by("sum"), **WEEKS)
         self.create("gone")
         self.play("xp", ann=[1], eve=[1])
@@ -261,7 +261,7 @@ class Replaced(BacklogTest):
         with mock.patch.dict(os.environ, LAUREL_HISTORY=f"sqlite:{self.node.folder}/empty.sqlite"):
             self.node.restart(orderly=True)
         eventually(lambda: len(self.events("type=season.closed,user.erased,leaderboard.deleted")) == 3)
-        self.assertEqual((self.totals("ann"), self.node.administer("GET", "/feed", {})["gaps"]), ([3], []))
+        self.assertEqual((self.totals("ann"), self.node.administer("GET", "/feed", {})["gaps"]), ([1, 3], []))
         eventually(lambda: not any((self.node.folder / "laurel-data/feed-bookmarks").iterdir()))
 
 

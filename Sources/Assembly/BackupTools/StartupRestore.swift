@@ -69,9 +69,11 @@ package struct StartupRestore: Sendable {
         guard isNew, settings.controlURL != nil else { return false }
         try DataDirectory.create(path)
         let isCopy = try await Closer.closing { closer in
-            let store = try await DataDirectory.openControlStore(settings, in: path)
+            let store = try await DataDirectory.openControlStore(settings, in: path, migratesPostgres: false)
             closer.add { await store.close() }
-            return try await store.belongsToCopy()
+            do throws(ControlError) { return try await store.belongsToCopy() } catch {
+                throw StartError("the control database can't be opened: \(error.words)")
+            }
         }
         if isCopy { try CopyMarker.write(in: path, settings) }
         return isCopy

@@ -6,7 +6,8 @@ extension SQLControlStore {
     package func belongsToCopy() async throws(ControlError) -> Bool {
         let statement = "SELECT revision FROM audit_log WHERE tenant IS NULL AND action = $1"
         return try await read { (connection) throws(SQLError) in
-            try !connection.run(statement, .text(RestoredDump.copyAction)).isEmpty
+            guard try connection.hasTable(named: "audit_log") else { return false }
+            return try !connection.run(statement, .text(RestoredDump.copyAction)).isEmpty
         }
     }
 }

@@ -27,7 +27,7 @@ extension Setting {
     /// Restore settings and the streams' size apply only to a first start, and each node may have its own NATS login.
     fileprivate var isCompared: Bool {
         let ofLog = ["bytes", "user", "password", "token", "credentials", "system-"].map { "cluster-log-" + $0 }
-        let exempt = ofLog + ["restore-", "lost-", "pepper"]
+        let exempt = ofLog + ["restore-", "pepper"]
         return scope == .cluster && !exempt.contains { key.hasPrefix($0) }
     }
 

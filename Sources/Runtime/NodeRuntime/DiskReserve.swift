@@ -75,7 +75,7 @@ package final class DiskReserve: Sendable {
     /// Returns the shards whose space should be reclaimed now. If there are any, the log gets room.
     func beginReclaiming() -> Set<ShardID> {
         state.withLock { state in
-            guard isDiskFull, !state.shrunk.isEmpty else { return [] }
+            guard !state.shrunk.isEmpty, isDiskFull || disk.space?.free ?? .max < segmentBytes else { return [] }
             releaseSegment(&state)
             return exchange(&state.shrunk, with: [])
         }

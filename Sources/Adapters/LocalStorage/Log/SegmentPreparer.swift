@@ -132,6 +132,10 @@ extension SegmentPreparer {
     private func makeSegment(_ number: UInt64, reusing spare: String?) throws(SystemError) -> PreparedSegment {
         let finalPath = directory + "/" + SegmentHeader.fileName(number)
         var path = directory + "/" + (spare ?? LogDirectory.unfinishedSegment)
+        // An allocation that fails takes all free space for a moment, and RocksDB may abort if it writes just then.
+        if spare == nil, DiskSpace.freeBytes(directory) ?? .max < byteCount + DiskSpace.neededToOpen {
+            throw SystemError("fallocate", path, code: ENOSPC)
+        }
         let file = try fileSystem.open(path, spare == nil ? .create : .readWrite)
         do throws(SystemError) {
             defer { file.close() }

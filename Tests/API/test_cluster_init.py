@@ -101,6 +101,31 @@ class Init(unittest.TestCase):
             self.assertIn(name, self.init(*HOSTS, DATABASE, code=4))
         self.assertLessEqual(before.items(), self.files("cluster-config/hosts").items())
 
+    def test_a_new_database_url_keeps_a_separate_history(self) -> None:
+        settings = self.output / "hosts" / HOSTS[0] / "laurel.yaml"
+        self.init(*HOSTS, DATABASE)
+        self.init("--postgres=postgres://localhost/second")
+        self.assertIn('history: "postgres://localhost/second"', settings.read_text())
+        for history in ("postgres://localhost/events", "off"):
+            self.init(f"--set=history={history}")
+            self.assertEqual("keeps its own URL" in self.init(DATABASE), history != "off")
+            self.assertIn(f'history: "{history}"', settings.read_text())
+
+    def test_harmful_changes_need_force(self) -> None:
+        self.init(*HOSTS, DATABASE, "--set=backup=/backups", "--host-set=log-level=debug")
+        self.assertIn(f"laurel log resize {16 << 30}", self.init(f"--set=cluster-log-bytes={16 << 30}"))
+        for change in ("--set=shards=4", "--set=pepper=" + "0" * 64, "--unset=cluster-log-bytes", "--set=backup-key=" + "k" * 32,
+                       "--unset=shards"):
+            before = self.files(self.output)
+            self.assertIn("--force", self.init(change, code=4))
+            self.assertEqual(self.files(self.output), before)
+            self.init(change, "--force")
+            self.assertNotEqual(self.files(self.output), before)
+        for key in ("pepper", "control", "history", "misspelled"):
+            self.init(f"--unset={key}", "--force", code=2)
+        self.init(HOSTS[0], "--unset=log-level")
+        self.assertEqual(["debug" in (self.output / "hosts" / host / "laurel.yaml").read_text() for host in HOSTS], [False, True, True])
+
     def test_names_and_ipv6_addresses_get_valid_files(self) -> None:
         for hosts, check in [(["a.example", "b.example", "c.example"], "-verify_hostname"), (["::2", "[::3]", "::4"], "-verify_ip")]:
             self.init(*hosts, DATABASE, "--in-place", f"--directory=a b{check}", '--set=cluster-log-password=$a "b" \\ #é')

@@ -1,4 +1,4 @@
-import Glibc
+import Foundation
 package import LocalStorage
 import NodeRuntime
 
@@ -12,7 +12,7 @@ package struct ReserveFile: ReservableDisk {
         self.checkpoints = checkpoints
     }
 
-    private var path: String { directory + "/reserve" }
+    private static let name = "/reserve"
 
     package var space: (free: Int, total: Int)? {
         var status = statvfs()
@@ -20,15 +20,22 @@ package struct ReserveFile: ReservableDisk {
         return (Int(clamping: status.f_bavail &* status.f_frsize), Int(clamping: status.f_blocks &* status.f_frsize))
     }
 
-    package var reservedBytes: Int {
+    package var reservedBytes: Int { Self.byteCount(in: directory) }
+
+    package static func byteCount(in directory: String) -> Int {
         var status = stat()
-        return stat(path, &status) == 0 ? status.st_size : 0
+        return stat(directory + name, &status) == 0 ? status.st_size : 0
+    }
+
+    /// Zero if the log can't be listed, which only makes the reserve smaller.
+    package var segmentCount: Int {
+        (try? FileManager.default.contentsOfDirectory(atPath: directory + "/log"))?.count { $0.hasSuffix(".log") } ?? 0
     }
 
     package func reserve(_ byteCount: Int) {
         let held = reservedBytes
         guard byteCount != held else { return }
-        let file = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        let file = open(directory + Self.name, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard file >= 0 else { return }
         defer { close(file) }
         if byteCount < held || posix_fallocate(file, 0, byteCount) != 0 { _ = ftruncate(file, min(byteCount, held)) }

@@ -6,6 +6,8 @@ package protocol ReservableDisk: Sendable {
     /// In bytes. Nil if the system doesn't report it.
     var space: (free: Int, total: Int)? { get }
     var reservedBytes: Int { get }
+    /// The number of the log's segment files.
+    var segmentCount: Int { get }
     /// Grows or shrinks the reserve. `reservedBytes` shows whether that worked.
     func reserve(_ byteCount: Int)
     /// Lets checkpoints use most of the space that they normally leave free.
@@ -107,7 +109,11 @@ package final class DiskReserve: Sendable {
     private func adapt(free: Int, total: Int, _ state: inout State) {
         let wanted = min(2 * segmentBytes + (128 << 20), total / 3)
         // A disk with plenty of space needs no reserve yet.
-        if free > 16 * wanted { disk.reserve(0) } else if free < 8 * wanted { grow(to: wanted, leaving: headroom) }
+        if free > 16 * wanted { disk.reserve(0) }
+        if free < 8 * wanted, disk.reservedBytes < wanted {
+            // A new log has yet to allocate its first two segments.
+            grow(to: wanted, leaving: headroom + max(2 - disk.segmentCount, 0) * segmentBytes)
+        }
         if free >= segmentBytes + Self.slack { isLogRefused.store(false, ordering: .relaxed) }
         let isShort = free < headroom + segmentBytes
         isLow.store(isShort, ordering: .relaxed)

@@ -75,8 +75,9 @@ class SharedLog(Fixture):
         mark.write_text(mark.read_text().rpartition(" ")[0] + " 1\n")
         cluster.launch("node-0", *cluster.arguments(0))
         eventually(lambda: probe(cluster.ports[0]) == b"200" and probe(cluster.admin))
-        self.assertIsNone(self.score(cluster))
         eventually(lambda: "isn't the one that was seen" in str(cluster.administer("GET /diagnostics")))
+        self.assertEqual(cluster.administer("GET /shards")["items"][0]["state"], "quarantined")
+        self.assertEqual((self.folder / "node-0.log").read_text().count("this node owns shard"), 1)
 
         def is_released() -> bool:
             with contextlib.suppress(AssertionError):

@@ -10,6 +10,7 @@ import unittest
 from pathlib import Path
 
 from stage import PATIENCE, PROGRAMS, SUM, Document, eventually, run
+from test_history_storage import WithPostgres
 from test_outlets import Receiver
 from test_restores import Restorable, RestorableCluster, passed_moment
 from twin.client import Client
@@ -20,6 +21,12 @@ NOTICE = "This installation is a copy"
 
 class Pair(RestorableCluster):
     size = 2
+
+
+class Single(Restorable, WithPostgres):
+    def settings(self, index: int) -> Document:
+        url = f"postgres://postgres@127.0.0.1:{self.database}/postgres?sslmode=disable"
+        return super().settings(index) | {"control": url, "history": url}
 
 
 class ModeTest(unittest.TestCase):
@@ -167,3 +174,22 @@ class Clusters(ModeTest):
         self.expect_events(self.server, "ann", "bob", "cid", "dan", "eve")
         self.assertEqual(sum(day["scores"] or 0 for day in self.server.administer("GET /projects/default/activity?days=2")["items"]), 5)
         self.assertNotIn("has a gap", "".join(log.read_text() for log in self.folder.glob("node-*.log")))
+
+
+class StandaloneDatabases(ModeTest):
+    kind = Single
+    server: Single
+
+    def test_the_log_supplies_the_events_after_the_restored_time(self) -> None:
+        moment = passed_moment()
+        self.score(self.server, "bob", "bob")
+        self.expect_events(self.server, "ann", "bob")
+        self.await_backup()
+        url = self.server.settings(0)["control"]
+        for tool in (["dropdb", "--force"], ["createdb"]):
+            run(self.server.tools / tool[0], *tool[1:], "-h", "127.0.0.1", "-p", str(self.server.database), "-U", "postgres", "postgres")
+        self.score(self.server, "cid")
+        self.assertIn("name no database", self.restore("--databases-only", code=1))
+        self.restore("--databases-only", f"--set=control={url}", f"--set=history={url}", f"--at={moment}")
+        self.expect_events(self.server, "ann", "bob", "cid")
+        self.await_backup()

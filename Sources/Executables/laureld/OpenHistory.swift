@@ -55,9 +55,12 @@ struct OpenHistory {
         feed.bookmarks = context.directory.feedBookmarks
         feed.heldBytesMax = settings.historyLogBytes
         let (logPath, reserve) = (context.directory.logPath, 4 * settings.logSegmentBytes)
-        feed.isDiskNearlyFull = { Self.isNearlyFull(logPath, reserve) }
+        // The reserve for deletions counts for up to half of the margin, or it would stop the history on a small disk.
+        let data = context.directory.path
+        let margin: @Sendable () -> Int = { reserve - min(ReserveFile.byteCount(in: data), reserve / 2) }
+        feed.isDiskNearlyFull = { Self.isNearlyFull(logPath, margin()) }
         if let file = context.directory.historyFile(place) {
-            feed.mustNotWrite = { Self.isNearlyFull(file, reserve) }
+            feed.mustNotWrite = { Self.isNearlyFull(file, margin()) }
         }
         self.feed = feed
     }

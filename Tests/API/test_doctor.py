@@ -128,7 +128,9 @@ class Doctor(unittest.TestCase):
         unset = self.folder / "unset.yaml"
         unset.write_text(self.config.read_text().replace('shards: "4"', ""))
         self.assertNotIn("created with", self.doctor(f"--config={unset}"))
-        self.expect(self.doctor(f"--config={unset}", LAUREL_DATA_DIR="empty"), "this node has 256")
+        # A new node takes the number of shards from the log.
+        self.assertEqual(self.doctor(f"--config={unset}", LAUREL_DATA_DIR="empty").count("ok nats"), 3)
+        self.assertNotIn("created with", self.doctor(f"--config={unset}", LAUREL_DATA_DIR="empty"))
         self.kill("node-2")
         self.expect(self.doctor(), "problem cluster .*node-3.*UDP port 7946")
 

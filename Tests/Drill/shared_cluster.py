@@ -61,7 +61,7 @@ class SharedCluster(launch.Cluster):
             "backup-verify-interval": "20s",
             "checkpoint-seconds": 3,
             "cluster-log-groups": 1,
-            "cluster-log-bytes": 64 << 20,
+            "cluster-log-bytes": 16 << 20,
             "cluster-cleartext": "false",
             "cluster-certificate": self.folder / "certificate.pem",
             "cluster-authority": self.folder / "certificate.pem",

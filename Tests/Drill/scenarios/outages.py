@@ -1,7 +1,8 @@
-"""NATS, Postgres and the backup's location stop working, and return as they were."""
+"""NATS, a log consumer, Postgres and the backup's location stop working, and return as they were."""
 
 import json
 import signal
+import socket
 import threading
 import time
 
@@ -37,16 +38,13 @@ def dead_log(drill: Drill) -> None:
     drill.cluster.restart("nats-1", "nats-2")
 
 
-@on_shared_cluster
-def dead_postgres(drill: Drill) -> None:
-    drill.cluster.postgres("stop", "-m", "immediate")
-
+def fill_log(drill: Drill) -> None:
+    """Submits scores of about a kilobyte until the log is 82% full."""
     def free_bytes() -> float:
         (log,) = json.loads(drill.run("cluster", "status", "--json").stdout)["logs"]
         return float(0.82 * log["bytes_max"] - log["bytes"])
 
     def submit() -> None:
-        """Scores of about a kilobyte, which the log retains for the history."""
         score = time.monotonic_ns() // 1000
         updates = [{"leaderboard": board, "user": "bob", "score": score, "metadata": {"a": "a b " * 246}} for board in BOARDS]
         drill.cluster.post("scores/update", {"updates": updates * 10})
@@ -54,6 +52,24 @@ def dead_postgres(drill: Drill) -> None:
     while (room := free_bytes()) > 0:
         for _ in range(1 + int(room) // 300_000):
             submit()
+
+
+@on_shared_cluster
+def abandoned_consumer(drill: Drill) -> None:
+    login = json.dumps({"user": "laurel", "pass": drill.cluster.state["password"], "verbose": False})
+    body = json.dumps({"stream_name": "LRL-local-0", "config": {"durable_name": "rows", "ack_policy": "explicit", "deliver_policy": "all"}})
+    with socket.create_connection(("127.0.0.1", drill.cluster.state["nats"][0])) as nats:
+        nats.sendall(f"CONNECT {login}\r\nPUB $JS.API.CONSUMER.CREATE.LRL-local-0.rows _INBOX.drill {len(body)}\r\n{body}\r\n".encode())
+        drill.until("the consumer exists", lambda: "rows" in drill.run("log", "consumers").stdout)
+    fill_log(drill)
+    drill.expect("LogFull", doctor="^cluster log .*consumer rows")
+    drill.laurel("log consumers remove rows --yes", check=True)
+
+
+@on_shared_cluster
+def dead_postgres(drill: Drill) -> None:
+    drill.cluster.postgres("stop", "-m", "immediate")
+    fill_log(drill)
     drill.expect("PostgresDown", "ReaderBehind", "HistoryNearLimit", "LogFull", doctor=[
         "^postgres node-1, node-2, node-3: The control database", "^feed .*behind the log: .*(refused|connect)", "^feed .*about to drop",
         "^cluster log .*full"])

@@ -6,7 +6,7 @@ import shutil
 import subprocess
 
 from drill import Drill, on_own_stage, on_shared_cluster
-from shared_cluster import post
+from shared_cluster import BOARDS, post
 
 
 @on_shared_cluster
@@ -17,6 +17,10 @@ def bad_disk(drill: Drill) -> None:
     shutil.copy(log, log.with_suffix(".earlier.log"))
     log.write_text("")
     resource.prlimit(pid, resource.RLIMIT_FSIZE, (20_000, resource.RLIM_INFINITY))
+    for board in BOARDS:
+        updates = [{"leaderboard": board, "user": f"user-{number}", "score": 1, "metadata": {"a": os.urandom(490).hex()}}
+                   for number in range(50)]
+        drill.cluster.post("scores/update", {"updates": updates})
     drill.expect("CheckpointOld", doctor="^checkpoints node-2: .*File too large")
     assert drill.cluster.has_logged("node-2", "checkpoint of shard")
     resource.prlimit(pid, resource.RLIMIT_FSIZE, (resource.RLIM_INFINITY, resource.RLIM_INFINITY))

@@ -86,7 +86,7 @@ class BillingTest(ClusterTest):
         return {node for _, node in self.reporters}
 
     def check_statements(self) -> None:
-        closed = f"2025-03 is closed, with {len(TENANTS)} statements"
+        closed = f"closed 2025-03 with {len(TENANTS)} statements"
         slowly(lambda: any(closed in log.read_text() for log in self.cluster.folder.glob("node-*.log")))
         for tenant in TENANTS:
             statement = self.cluster.administer(f"GET /tenants/{tenant}/statements/2025-03")

@@ -8,14 +8,19 @@ import unittest
 from pathlib import Path
 
 from filling import submit
-from stage import PATIENCE, PROGRAMS, eventually
+from stage import PATIENCE, PROGRAMS, Document, eventually
 from twin.client import Client
 from twin.servers import Cluster
 
 
+class VariedCluster(Cluster):
+    def settings(self, index: int) -> Document:
+        return super().settings(index) | self.extra_settings[index]
+
+
 class Agreement(unittest.TestCase):
     def setUp(self) -> None:
-        self.cluster = self.enterContext(contextlib.closing(Cluster(Path(self.enterContext(tempfile.TemporaryDirectory())))))
+        self.cluster = self.enterContext(contextlib.closing(VariedCluster(Path(self.enterContext(tempfile.TemporaryDirectory())))))
         for index, settings in enumerate(self.cluster.extra_settings):
             settings["node-name"] = f"node-{index}"
 

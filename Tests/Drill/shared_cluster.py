@@ -81,6 +81,7 @@ class SharedCluster(launch.Cluster):
     def kill(self, *names: str) -> None:
         for name in names:
             self.processes[name].kill()
+        for name in names:
             self.processes[name].wait()
 
     def restart(self, *names: str) -> None:

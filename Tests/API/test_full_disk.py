@@ -24,7 +24,8 @@ class FullDisk(unittest.TestCase):
 
     def start(self, *settings: str) -> None:
         self.node = self.enterContext(Laureld(
-            self.disk, "shards=4", SMALL_SEGMENTS, f"checkpoint-bytes={4 << 20}", *on_free_ports("http", "admin"), *settings))
+            self.disk, "shards=4", SMALL_SEGMENTS, f"checkpoint-bytes={4 << 20}", "http-idle-seconds=3600",
+            *on_free_ports("http", "admin"), *settings))
         self.client = self.connect(self.node.secret("admin.key"))
 
     def connect(self, key: str) -> Client:

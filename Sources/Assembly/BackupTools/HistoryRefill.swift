@@ -97,7 +97,7 @@ package struct HistoryRefill {
     private mutating func fill(_ gap: ShardGap) async throws -> Int {
         if gap.gap.reason == .unreadable { throw BackupError.refused("these records couldn't be decoded") }
         guard gap.gap.reason == .cut else {
-            throw BackupError.refused("the log has other contents since, so no backup fits")
+            throw BackupError.refused("the log has since diverged, so no backup matches")
         }
         let (first, last) = (gap.gap.records.lowerBound, gap.gap.records.upperBound)
         guard let shard = manifest.shards.first(where: { $0.shard == gap.shard.number }),
@@ -131,7 +131,7 @@ package struct HistoryRefill {
             guard
                 try await history.fill(
                     gap, through: number, with: kept, tally, erasing: erased, at: SystemClock().now())
-            else { throw BackupError.refused("somebody else has filled the gap in the meantime") }
+            else { throw BackupError.refused("the gap has already been filled") }
             count += kept.count
             rest = gap.rest(after: number)
             (events, plays, erased) = ([], [], [])

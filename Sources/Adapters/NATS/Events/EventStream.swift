@@ -105,7 +105,7 @@ package final class EventStream: EventOutlet {
                     throw .unavailable("unexpected response from JetStream")
                 }
                 last.withLock { $0 = sequence }
-            default: throw .unavailable("the stream of events: \(outcome)")
+            default: throw .unavailable("the event stream: \(outcome.failureText)")
             }
         }
         return true
@@ -217,7 +217,7 @@ package final class EventStream: EventOutlet {
         let outcome = await connection.request(
             Request(subject: "$JS.API.\(call)", payload: ByteBuffer(string: request), timeout: Self.timeout))
         guard case .reply(let message) = outcome else {
-            throw .unavailable("the event stream's servers: \(outcome)")
+            throw .unavailable("the event stream's servers: \(outcome.failureText)")
         }
         return message.payload
     }

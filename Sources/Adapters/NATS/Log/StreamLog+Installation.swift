@@ -18,7 +18,7 @@ extension StreamLog {
             Request(
                 subject: "$JS.API.STREAM.UPDATE." + group.stream, payload: JetStreamAPI.encode(fields: fields),
                 timeout: .seconds(2)))
-        guard let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) else { throw .failed("\(outcome)") }
+        guard let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) else { throw .failed(outcome.failureText) }
         if let error = reply.error { throw .failed(error.text) }
     }
 

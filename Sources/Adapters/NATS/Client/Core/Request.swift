@@ -58,6 +58,20 @@ package enum RequestOutcome: Hashable, Sendable {
     case refused(RequestRefusal)
     /// The client was closed. The request may have taken effect.
     case closed
+
+    /// Why the request gave no usable reply.
+    var failureText: String {
+        switch self {
+        case .reply, .sent: "unexpected response"
+        case .noResponders: "no server responded"
+        case .timedOut: "timed out"
+        case .lost(let reason): "connection lost: \(reason)"
+        case .notSent(let reason), .refused(.invalid(let reason)): reason
+        case .refused(.tooLarge(let byteCount, let limit)): "the request has \(byteCount) bytes; the limit is \(limit)"
+        case .refused(.notPermitted): "permission denied"
+        case .closed: "the connection is closed"
+        }
+    }
 }
 
 package enum RequestRefusal: Hashable, Sendable {

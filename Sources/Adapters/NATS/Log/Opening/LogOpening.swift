@@ -114,7 +114,7 @@ struct LogOpening {
                 default: reason = info.error?.text ?? reason
                 }
             } else {
-                reason = "\(outcome)"
+                reason = outcome.failureText
             }
             // The current server may be cut off from the others. This switches to one that isn't.
             if options.replicas != .oneForTests { _ = try? await log.reader.leadership() }
@@ -129,7 +129,7 @@ struct LogOpening {
         let outcome = await main.request(
             Request(
                 subject: JetStreamAPI.create + log.group.stream, payload: configuration.request, timeout: .seconds(5)))
-        guard let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) else { return "\(outcome)" }
+        guard let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) else { return outcome.failureText }
         return reply.error?.text
     }
 

@@ -109,7 +109,7 @@ extension StreamLog: MirroredLog {
                 timeout: .seconds(10)))
         guard let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) else {
             throw PromotionProblem(
-                "\(group.stream): no answer to a change, which may or may not have been made: \(outcome)")
+                "\(group.stream): no answer to a change, which may or may not have been made: \(outcome.failureText)")
         }
         if let error = reply.error { throw PromotionProblem("\(group.stream) can't be changed: \(error.text)") }
     }

@@ -170,7 +170,7 @@ extension LogReader.Trouble {
         switch outcome {
         case .closed: self.init(reason: "the log is closed", isClosed: true)
         case .reply(let message): self.init(reason: "status \(message.status ?? 0) \(message.headers.statusText)")
-        default: self.init(reason: "\(outcome)")
+        default: self.init(reason: outcome.failureText)
         }
     }
 }

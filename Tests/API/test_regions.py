@@ -65,7 +65,7 @@ class Regions(unittest.TestCase):
 
         boards = ["eu-laps"] * 1100 + ["us-laps"] * 100
         for board in boards[::100]:
-            self.ok(self.us.ask("POST /v1/scores/update", [{"leaderboard": board, "user": "ann", "score": 1}] * 100))
+            self.ok(self.us.ask("POST /v1/scores/update", {"updates": [{"leaderboard": board, "user": "ann", "score": 1}] * 100}))
         eventually(lambda: exported(self.eu) == exported(self.us) == boards)
         self.ok(self.us.ask("DELETE /v1/users/ann"))
         eventually(lambda: exported(self.us) == [])

@@ -146,11 +146,16 @@ class Files(Changed):
         # A restored log lacks the earlier records.
         self.servers.restore()
         self.accept()
-        self.servers.stop(signal.SIGTERM)
         self.data = self.servers.data(0)
+        self.store("eve")
+        with contextlib.closing(sqlite3.connect(self.data / "history.sqlite", timeout=PATIENCE)) as history:
+            history.execute("CREATE TRIGGER stall BEFORE UPDATE ON history_places BEGIN SELECT RAISE(ABORT, 'down'); END")
+        self.score("bob")
+        eventually(lambda: self.servers.administer("GET /feed")["problem"])
+        self.servers.stop(signal.SIGTERM)
         self.remove("history.sqlite")
         self.servers.start()
-        self.store("bob")
+        eventually(lambda: self.scorers() == ["bob"])
         self.assertEqual({(gap["first_record"], gap["reason"]) for gap in self.servers.administer("GET /feed")["gaps"]}, {(1, "cut")})
 
 

@@ -45,6 +45,7 @@ class Agreement(unittest.TestCase):
         self.assertNotIn("hush", report + (self.cluster.folder / "node-0.log").read_text())
         self.assertRegex(self.laurel("nodes", "drain", "node-1", "--dry-run"), r"\n *\d+ +\d+ +\d+ +node-1 +node-[02]")
 
+        eventually(lambda: "The setting" in (self.cluster.folder / "node-1.log").read_text())
         del first["cluster-followers"], first["history"]
         first["backup-key"] = "hush" * 8
         self.cluster.kill()

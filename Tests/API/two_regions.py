@@ -57,10 +57,6 @@ class TwoRegions:
             stack.callback(region.send, signal.SIGKILL, "node", "nats")
         self.launcher.run()
 
-    def toggle_partition(self) -> None:
-        assert self.launcher.proxy
-        self.launcher.proxy.send_signal(signal.SIGUSR1)
-
     def wait_for_mirror(self) -> None:
         """Until the mirror in us has everything that eu has acknowledged so far."""
         start = time.monotonic()

@@ -49,6 +49,8 @@ actor ShardActor {
     var handOverCall: (heir: NodeID?, whenDone: CheckedContinuation<Bool, Never>)?
     /// Damage of the log that the keeper hasn't been told yet.
     var damage: String?
+    /// See `Node.setLogMissing`.
+    var isLogMissing = false
     /// Until when a follower applies no records, by `NodeClock.uptime`, because its content is being compared.
     var heldUntil: Duration = .zero
     /// Waiting for the shard's fingerprint: at the next record, and at the one on its way.
@@ -182,7 +184,7 @@ actor ShardActor {
         if role != .owner || state.tenure == .draining { throw moved }
         if state.isFrozen, !evenIfFrozen { throw .moved(to: nil) }
         if isShared ? isLogFull : diskReserve?.isInUse == true, !isDeletion { throw .noSpace }
-        if isShared, isLogSilent { throw silence }
+        if isShared ? isLogSilent : isLogMissing { throw silence }
         switch state.admission {
         case .serving: break
         case .refusingWrites: throw .noSpace

@@ -7,12 +7,9 @@ Each module in scenarios/ has the faults of one subject. TEST_PROGRAMS is the fo
 import argparse
 import contextlib
 import importlib
-import multiprocessing
-import os
 import re
 import signal
 import sys
-import tempfile
 import time
 import traceback
 from pathlib import Path
@@ -61,37 +58,6 @@ def play(scenarios: list[Scenario], patience: float) -> tuple[list[str], set[str
     return results, played
 
 
-def play_side_by_side(scenarios: list[Scenario], patience: float) -> tuple[list[str], set[str]]:
-    """Scenarios mostly wait, so a second process plays those with their own stage. Its output comes last."""
-    shared, own = ([each for each in scenarios if each.is_shared == wanted] for wanted in (True, False))
-    if not shared or not own:
-        return play(scenarios, patience)
-    receiver, sender = multiprocessing.Pipe(duplex=False)
-    with tempfile.TemporaryFile("w+", errors="replace") as output:
-        def play_own() -> None:
-            # An interrupt comes only from the parent, since a second one would break off the cleanup.
-            os.setpgrp()
-            for descriptor in (1, 2):
-                os.dup2(output.fileno(), descriptor)
-            sender.send(play(own, patience))
-
-        child = multiprocessing.get_context("fork").Process(target=play_own)
-        child.start()
-        sender.close()
-        try:
-            results, played = play(shared, patience)
-            print("\nWaiting for the scenarios with their own stage.", flush=True)
-            more_results, more_played = receiver.recv()
-        except BaseException:
-            child.terminate()
-            raise
-        finally:
-            child.join()
-            output.seek(0)
-            print(output.read(), end="")
-    return results + more_results, played | more_played
-
-
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", metavar="SUBJECT[.SCENARIO]")
@@ -103,7 +69,7 @@ def main() -> None:
     if options.list:
         print(*(each.name for each in scenarios), sep="\n")
         return
-    results, played = play_side_by_side(scenarios, options.patience)
+    results, played = play(sorted(scenarios, key=lambda each: not each.is_shared), options.patience)
     results += [f"FAILED to import {name}" for name in broken]
     missing = set(re.findall(r"alert: Laurel(\w+)", (FILES / "alerts.yaml").read_text())) - played
     if missing and not options.names:

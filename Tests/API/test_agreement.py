@@ -45,12 +45,12 @@ class Agreement(unittest.TestCase):
         self.assertNotIn("hush", report + (self.cluster.folder / "node-0.log").read_text())
         self.assertRegex(self.laurel("nodes", "drain", "node-1", "--dry-run"), r"\n *\d+ +\d+ +\d+ +node-1 +node-[02]")
 
-        eventually(lambda: "The setting" in (self.cluster.folder / "node-1.log").read_text())
+        eventually(lambda: "The setting " in (self.cluster.folder / "node-1.log").read_text())
         del first["cluster-followers"], first["history"]
         first["backup-key"] = "hush" * 8
         self.cluster.kill()
         eventually(lambda: "same cluster settings again" in (self.cluster.folder / "node-1.log").read_text())
-        eventually(lambda: "The setting" not in self.laurel("doctor", "--json", code=None))
+        eventually(lambda: "The setting " not in self.laurel("doctor", "--json", code=None))
 
     def test_a_full_log_accepts_deletions_and_can_be_resized(self) -> None:
         # Without followers, nodes don't truncate the log.

@@ -95,7 +95,7 @@ struct JobIsolationTests {
         _ = try await history.take([part], upTo: nil, at: now)
         try await history.start(Replay(stage.keys[1], id: "r", by: stage.definition, progress))
         try await replayer.advance()
-        #expect(notices.lines.map { $0.contains("30 scores were ranked") } == [false, true])
+        #expect(notices.lines.map { $0.contains("30 scores ranked") } == [false, true])
         #expect(try await history.replay(of: key)?.progress.carriedCount == 0)
     }
 

@@ -443,7 +443,7 @@ struct LossTests {
             }
             place.rumours.insist(on: note(owner: 9))
             let unheard = try await survey([member])
-            #expect(unheard.problems.count == 1 && unheard.problems[0].hasPrefix("Node 9 has owned the shard"))
+            #expect(unheard.problems.count == 1 && unheard.problems[0].hasPrefix("Node 9 once owned the shard"))
             #expect(try await survey([member], removed: [9]).problems == [])
             place.rumours.insist(on: note(owner: 1))
             place.records.lose(kept.number + 2...kept.number + 2, of: id)

@@ -127,7 +127,7 @@ struct TruncationBoundTests {
         }
         #expect(
             line(1)
-                == "log group 1 is nearly full and can't be truncated further: what consumer hooks has acknowledged is not known; consumer rows has not acknowledged 3 records, from position 7 on"
+                == "log group 1 is nearly full and can't be truncated further: the position of consumer hooks is unknown; consumer rows has not acknowledged 3 records, from position 7 on"
         )
         warnings.note([LogConsumer("rows", floor: nil)])
         #expect(line(60) == nil)

@@ -58,6 +58,28 @@ class OwnLog(Fixture):
         node.start()
         self.assertEqual(self.score(node), 6)
 
+    def test_writes_are_refused_while_the_log_is_removed_or_replaced(self) -> None:
+        node = self.enterContext(contextlib.closing(Standalone(self.folder)))
+        node.start()
+        self.play(node, 1)
+        log = node.data(0) / "log"
+        for score, is_replaced in enumerate((False, True), 1):
+            run("cp", "-a", log, self.folder / f"copy-{score}")
+            original = log.rename(self.folder / "original")
+            if is_replaced:
+                (self.folder / f"copy-{score}").rename(log)
+            eventually(lambda: "removed or replaced" in str(node.administer("GET /diagnostics")))
+            with contextlib.closing(Client(node.ports[0], (node.data(0) / "admin.key").read_text().strip())) as client:
+                client.send("POST /v1/scores/update", SCORE)
+                self.assertEqual(client.receive().get("code"), "unavailable")
+            self.assertEqual(self.score(node), score)
+            shutil.rmtree(log, ignore_errors=True)
+            original.rename(log)
+            eventually(lambda: "removed or replaced" not in str(node.administer("GET /diagnostics")))
+            self.play(node, 1)
+        node.restart()
+        self.assertEqual(self.score(node), 3)
+
     def wait_for(self, mark: Path, position: int) -> None:
         eventually(lambda: mark.exists() and int(mark.read_text().split()[-1]) >= position)
 

@@ -1,3 +1,4 @@
+import Glibc
 import Jobs
 import Leaderboards
 import LocalStorage
@@ -17,10 +18,13 @@ final class LogGuard: Service {
     private let engine: Engine
     private let node: Node
     private let context: StartContext
+    /// Of a standalone log's lock file, which stays open. It tells the log from a copy of it.
+    private let lockInode: ino_t?
     private let fault = Mutex<Fault?>(nil)
 
     init(_ engine: Engine, _ node: Node, _ context: StartContext) {
         (self.engine, self.node, self.context) = (engine, node, context)
+        lockInode = DatabaseFile.inode(of: context.directory.logPath + "/lock")
     }
 
     func run() async {
@@ -57,11 +61,15 @@ final class LogGuard: Service {
         switch engine {
         case .alone(let log):
             let path = context.directory.logPath
-            let id = try await NIOThreadPool.singleton.runIfActive { try SegmentedLog.id(in: path) }
-            if id == log.id { return nil }
+            let isInPlace = try await NIOThreadPool.singleton.runIfActive { [lockInode] in
+                try SegmentedLog.id(in: path) == log.id
+                    && (DatabaseFile.inode(of: path + "/lock") ?? lockInode) == lockInode
+            }
+            if !isInPlace || fault.withLock({ $0 != nil }) { await node.setLogMissing(!isInPlace) }
+            if isInPlace { return nil }
             return Fault(
-                .log, "The log in \(path) was removed or replaced while the node was running.",
-                advice: "Put it back, or export your leaderboards before you stop the node.")
+                .log, "The log in \(path) was removed or replaced, so the node refuses writes.",
+                advice: "Move the original folder back, or export your leaderboards before you stop the node.")
         case .shared(let cluster, _, _):
             let missing = cluster.logs.filter(\.isMissing).map(\.group.stream).joined(separator: ", ")
             let problem = missing.isEmpty ? cluster.marks.problem : "NATS no longer has the log's streams: \(missing)."

@@ -66,7 +66,7 @@ struct DatabaseFile {
             advice: "Put the file back. Otherwise run laurel backup before the node stops, and restore from it.")
     }
 
-    private static func inode(of path: String) -> ino_t? {
+    static func inode(of path: String) -> ino_t? {
         var status = stat()
         return stat(path, &status) == 0 ? status.st_ino : nil
     }

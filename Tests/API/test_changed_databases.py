@@ -245,6 +245,16 @@ class Postgres(Changed):
         eventually(lambda: any("installation" in file.read_text() for file in self.folder.glob("nats-*/**/LRL-*/meta.inf")))
         self.accept()
 
+        # Nodes that have checkpoints, but have never seen the databases.
+        cluster.stop(signal.SIGTERM)
+        self.sql(cluster.database, "DROP DATABASE history0 (FORCE)", "CREATE DATABASE history0")
+        for data in map(cluster.data, range(2)):
+            for file in (data / "databases.json", *data.glob("control-copy.sqlite*")):
+                file.unlink()
+        cluster.start()
+        eventually(lambda: self.scorers() == ["ann", "bob"])
+        eventually(lambda: all((cluster.data(node) / "databases.json").exists() for node in range(2)))
+
         cluster.stop(signal.SIGKILL)
         self.sql(cluster.database, "DROP DATABASE control0 (FORCE)", "CREATE DATABASE control0")
         (cluster.data(0) / "control-copy.sqlite").write_text("damaged" * 1000)
@@ -253,6 +263,10 @@ class Postgres(Changed):
         own = self.refused("control-copy.sqlite can't be read")
         cluster.data(0).rename(self.folder / "kept")
         self.assertEqual(self.refused("control database is empty"), own)
+        shutil.rmtree(cluster.data(0))
+        cluster.environment["LAUREL_RESTORE_FROM"] = str(self.folder / "backup")
+        self.assertEqual(self.refused("control database is empty"), own)
+        del cluster.environment["LAUREL_RESTORE_FROM"]
         self.assertEqual(self.sql(cluster.database, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'", database="control0"), "0")
         shutil.rmtree(cluster.data(0))
         (self.folder / "kept").rename(cluster.data(0))

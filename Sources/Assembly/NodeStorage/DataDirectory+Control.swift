@@ -77,6 +77,20 @@ extension DataDirectory {
         }
     }
 
+    /// Throws, without changing it, if the control database in Postgres isn't this installation's.
+    package static func requireControl(of installation: Int64, _ settings: Settings) async throws {
+        guard installation != settings.lostInstallation, let url = settings.controlURL, !url.hasPrefix("sqlite:"),
+            let postgres = try? PostgresConfiguration(url: url)
+        else { return }
+        let identity = ControlGuard(installation: installation, revision: 0)
+        let store = SQLControlStore.guarded(PostgresDatabase(postgres), by: identity)
+        do throws(ControlError) { _ = try await store.installation() } catch {
+            await store.close()
+            throw failure(error, identity)
+        }
+        await store.close()
+    }
+
     /// They complete the URL. Names with an underscore, such as Kubernetes's `PGBOUNCER_PORT`, don't select a server.
     private static var libpqVariables: [String] {
         let variables = ProcessInfo.processInfo.environment.filter { $0.key.hasPrefix("PG") && !$0.key.contains("_") }

@@ -24,6 +24,8 @@ struct OpenControlPlane {
     let watch: DatabaseWatch
     /// Its history may be taken over.
     let lostInstallation: Int64?
+    /// Whether the node is new, and its cluster isn't.
+    let isJoining: Bool
     let grace = GracePeriod(since: nil)
     /// The records that the node has started from, if the database was down or refused.
     let copied: [ControlRecord]?
@@ -35,9 +37,12 @@ struct OpenControlPlane {
     ) async throws {
         let check = PepperCheck(context)
         let pepper = try context.directory.pepper(context.settings)
+        var joined: Int64?
         let control = try await context.directory.openControl(context.settings, pepper: pepper, adminKey: key) {
-            try await (log as? StreamLog)?.installation()
+            joined = try await (log as? StreamLog)?.installation()
+            return joined
         }
+        isJoining = joined != nil
         lostInstallation = context.settings.lostInstallation ?? control.known.formerInstallation
         closer.add { await control.close() }
         store = control.store

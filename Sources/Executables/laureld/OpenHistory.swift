@@ -48,7 +48,8 @@ struct OpenHistory {
         let reader = control.watch.watch(store, identity, file: context.directory.historyFile(place))
         var feed = NodeFeed(reader: reader) { ProjectID($0).map(directory.historyChoice) ?? .changes }
         feed.lossCount = { reader.lossCount }
-        feed.hasForgotten = { reader.hasForgotten($0) }
+        // A new node has never seen the history, but that of a running cluster should know every shard.
+        feed.hasForgotten = { [isJoining = control.isJoining] in isJoining || reader.hasForgotten($0) }
         feed.zone = { directory.timeZone(of: $0) }
         feed.spool = context.directory.spool
         feed.hasBackpressure = { directory.hasHistoryBackpressure($0) }

@@ -1,5 +1,6 @@
 internal import Formats
 internal import NIOCore
+internal import StoragePorts
 
 // The stream's metadata names the installation, so that a node without data can recognize the control database.
 extension StreamLog {
@@ -20,6 +21,17 @@ extension StreamLog {
                 timeout: .seconds(2)))
         guard let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) else { throw .failed(outcome.failureText) }
         if let error = reply.error { throw .failed(error.text) }
+    }
+
+    /// Throws if `setInstallation` on another node has undone a resize. NATS has no conditional updates.
+    ///
+    /// - Parameter fields: the configuration that the resize has stored
+    func confirmResize(to fields: [String: JSONValue]) async throws(AppendError) {
+        guard group.number == 0, fields["mirror"] == nil, fields["metadata"]?["installation"] == nil else { return }
+        try? await Task.sleep(for: .seconds(2))
+        guard let stored = try? await storedFields(), stored["max_bytes"] == fields["max_bytes"] else {
+            throw .failed("another node may have changed it at the same time")
+        }
     }
 
     private func storedFields() async throws(StreamLogOpenError) -> [String: JSONValue] {

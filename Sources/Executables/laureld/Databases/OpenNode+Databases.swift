@@ -22,8 +22,9 @@ extension OpenNode {
         ) { [lost = context.settings.lostInstallation] isDone in
             guard !isDone, let own = watch.identity.installation else { return }
             let stored = try await log.installation()
-            if stored == nil || stored == lost { try await log.setInstallation(own) }
-            isDone = true
+            // The next round reads it back, since a concurrent resize can overwrite it.
+            isDone = stored == own || (stored != nil && stored != lost)
+            if !isDone { try await log.setInstallation(own) }
         }
         return [checking, marking]
     }

@@ -46,8 +46,13 @@ extension GatewayResponder {
         }
         if windows.isEmpty, query[.window] != nil { throw Problem(Refusal.unknownWindow) }
         let now = definition.time(at: clock.now())
+        // A shard's time stays ahead after its clock is set back. A few minutes may be only skew.
+        let ahead = try await service.seasons(key, window: query[.window]).value.filter {
+            $0.season.start > now.advanced(by: .seconds(300))
+        }
         let coming = windows.flatMap { window in
-            window.upcoming(limit, after: now).map { (window: window.name, season: $0) }
+            let time = ahead.first { $0.window == window.name }?.season.start ?? now
+            return window.upcoming(limit, after: time).map { (window: window.name, season: $0) }
         }
         return answer {
             $0.objects("seasons", coming) { $0.members(of: $1.season, in: $1.window) }

@@ -82,6 +82,24 @@ class Writers(Location):
         self.servers.stop(signal.SIGTERM)
         self.restore()
 
+    def test_a_restore_does_not_choose_between_a_returned_node_and_its_successor(self) -> None:
+        self.start()
+        self.await_idle()
+        self.servers.stop(signal.SIGTERM)
+        copy = self.start_other(f"restore-from={self.archive}")
+        eventually(lambda: self.files("bases/000002-*"))
+        self.servers.start()
+        self.await_problem(SECOND)
+        self.score("returned")
+        self.assertIn("timeline 1 came back", self.refusal())
+        self.await_problem("timeline 1 came back", copy)
+        copy.stop()
+        (self.servers.data(0) / "backup-refused").unlink()
+        eventually(lambda: self.files("bases/000003-*"))
+        self.await_ok()
+        self.servers.stop(signal.SIGTERM)
+        self.restore()
+
     def test_a_bucket_that_accepts_every_conditional_write_is_reported(self) -> None:
         proxy = self.enterContext(FaultyProxy(S3Server.shared()))
         proxy.fault = lambda method, path: (200, "") if method == "PUT" and "/probes/" in path else None

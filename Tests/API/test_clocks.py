@@ -104,6 +104,27 @@ class ClockTest(ConfiguredTest):
         self.assertEqual(self.season_of_score("bob"), "2031-W14")
         eventually(lambda: self.ask("GET", "/v1/events?type=season.closed")["events"])
 
+    def test_a_restore_refuses_a_time_that_later_writes_were_dated_before(self) -> None:
+        def await_backup(until: str) -> None:
+            eventually(lambda: (self.ask("GET", "/admin/v1/backup/status").get("complete_until") or "") > until)
+
+        backup = (f"backup={self.folder}/backup", "backup-retention=30d")
+        self.clock.set(-2 * DAY)
+        self.begin(*backup)
+        await_backup(moment(-2 * DAY))
+        self.switch_off()
+        self.clock.set(0)
+        self.boot(*backup)
+        self.submit("bob")
+        await_backup(moment(-2 * DAY))
+        self.boot(*backup, "clock-confirm-seconds=0")
+        await_backup(moment())
+        confirmed = moment()
+        self.node.stop()
+        with self.assertRaisesRegex(AssertionError, "may include later writes"):
+            self.laurel(f"restore backup --at {moment(-DAY)} --to-directory early")
+        self.laurel(f"restore backup --at {confirmed} --to-directory late")
+
     def test_clients_with_either_time_are_served_while_the_node_waits(self) -> None:
         self.begin()
         self.ask("PATCH", "/admin/v1/projects/default/settings", {"player_tokens": {"keys": [SIGNER]}})
@@ -136,6 +157,7 @@ class ClockTest(ConfiguredTest):
         self.boot(backup)
         self.assertEqual(self.season_of_score("cid"), future)
         self.assertEqual(self.weekly(), {"bob", "cid"})
+        self.assertGreater(self.ask("GET", f"{RACE}/resets?window=weekly")["seasons"][0]["season"], future)
         self.assertIn("The data is 10 days ahead of the clock", eventually(self.faults))
 
         (self.folder / "race.csv").write_text(self.laurel("export race --window weekly"))

@@ -65,6 +65,8 @@ struct TimelineState: Sendable, Codable {
     var writer: String?
     /// Set if that process was shutting down.
     var isClosed: Bool?
+    /// The latest ones, the oldest first.
+    var lags: [ClockLag]?
 }
 
 extension TimelineState {

@@ -14,14 +14,15 @@ extension BackupArchive {
     ) async throws -> BackupManifest {
         let all = try await contents { say("Warning: \($0)") }
         let chosen = try TimelineChoice(location: location, all: all).choose(at: time, timeline: timeline)
+        if timeline == nil, chosen.number > 1 { try await translated { try await requireUndisputed(chosen.number) } }
         if timeline == nil, time == nil { try await warnOfMissingBase(among: all, say) }
         let latestEnd = chosen.replacementTime(among: all) ?? MachineTime.now
-        let check = time.map { time in
-            ClockCheck(time: time.milliseconds, latestEnd: latestEnd) { doubt in
-                guard timeline == nil else { return say("Warning: \(doubt).") }
-                throw BackupError.refused("\(doubt). To accept that loss, add --timeline \(chosen.number)")
-            }
+        let onDoubt: @Sendable (String) throws -> Void = { doubt in
+            guard timeline == nil else { return say("Warning: \(doubt).") }
+            throw BackupError.refused("\(doubt). To restore anyway, add --timeline \(chosen.number)")
         }
+        if let time, let doubt = chosen.end?.lags?.compactMap({ $0.doubt(at: time) }).first { try onDoubt(doubt) }
+        let check = time.map { ClockCheck(time: $0.milliseconds, latestEnd: latestEnd, onDoubt: onDoubt) }
         var bases = Self.candidates(in: chosen, at: time)[...]
         while let base = bases.popFirst() {
             say("Using timeline \(chosen.number) and its base of \(Timestamp(milliseconds: base.time)).")

@@ -49,6 +49,23 @@ extension BackupArchive {
         }
     }
 
+    /// Records that the writer of `timeline` has come back, and found the writer of `successor` in its place.
+    func dispute(_ successor: Int, for timeline: Int) async throws {
+        try await store.put(Self.key(ofDispute: successor), Array(String(timeline).utf8))
+    }
+
+    /// Throws if the node that this timeline replaced has come back, so that either may be the real one.
+    func requireUndisputed(_ timeline: Int) async throws {
+        let key = Self.key(ofDispute: timeline)
+        guard let earlier = try await store.get(key) else { return }
+        throw BackupError.refused(
+            "the node of timeline \(String(decoding: earlier, as: UTF8.self)) came back after timeline \(timeline) "
+                + "had replaced it, so a restore needs --timeline or restore-timeline. "
+                + "If timeline \(timeline) is the right one, delete \(key) in \(location)")
+    }
+
+    private static func key(ofDispute timeline: Int) -> String { "probes/disputed-\(timeline)" }
+
     /// Throws if the store lets a second conditional write replace the first.
     func probeConditionalWrites() async throws {
         guard location.hasPrefix("s3://") else { return }

@@ -157,6 +157,7 @@ package struct BackupShipper: Service, CustomStringConvertible {
         await progress.attempt("checking the location") { () -> Bool? in
             if !session.hasConditionalWrites { try await archive.probeConditionalWrites() }
             session.hasConditionalWrites = true
+            if own.timeline > 1 { try await archive.requireUndisputed(own.timeline) }
             guard let rival else { return true }
             throw BackupError.refused(
                 "\(rival.source.name) has written timeline \(rival.timeline) there, so a restore needs --timeline. "

@@ -87,7 +87,7 @@ struct TimelineJoining: Sendable {
             !(source.isCluster && state.timeline == own?.state.timeline)
                 && !states.contains { $0.writer == source.writer && $0.succession(of: state) == .follows }
         }
-        guard try await isVacant(others, readAt: readAt) else { return nil }
+        guard try await isVacant(others, readAt: readAt, own: own?.state.timeline) else { return nil }
         return try await begin(after: states, latest: latest, installation)
     }
 
@@ -108,11 +108,15 @@ struct TimelineJoining: Sendable {
             && !bases.contains { $0.timeline == own.timeline && $0.segments.upperBound > own.segment }
     }
 
-    private mutating func isVacant(_ states: [TimelineState], readAt: ContinuousClock.Instant) async throws -> Bool {
+    private mutating func isVacant(_ states: [TimelineState], readAt: ContinuousClock.Instant, own: Int? = nil)
+        async throws -> Bool
+    {
         let open = states.filter { $0.writer != source.writer && ($0.isClosed != true || $0.source.cluster != nil) }
         switch watch.observe(open, during: readAt...ContinuousClock.now) {
         case .vacant: return true
-        case .taken(let other): try giveWay(to: other)
+        case .taken(let other):
+            if let own, own < other.timeline { try await archive.dispute(other.timeline, for: own) }
+            try giveWay(to: other)
         case .undecided:
             do { try await archive.ping() } catch {
                 watch = WriterWatch()

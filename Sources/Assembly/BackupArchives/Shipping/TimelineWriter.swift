@@ -45,7 +45,8 @@ struct TimelineWriter: Sendable {
             throw ShippingBreak.gap("the backup is ahead of the clock")
         }
         state.isClosed = isLast ? true : nil
-        let (begun, before) = (source.now, state)
+        let (machineTime, begun, before) = (MachineTime.now, source.now, state)
+        if state.noteLag(of: begun, behind: machineTime) { isUnsettled = true }
         let history = await readHistory()
         let control = await readControl(scans: isLast)
         if control?.delta.hasLostCommits == true { throw ShippingBreak.lostControlChanges }

@@ -57,7 +57,7 @@ package struct StartupRestore: Sendable {
                     + "and empty databases")
         }
         if settings.sources["shards"] == nil {
-            if clusterCount == nil, isNew { clusterCount = try await sharedShardCount() }
+            if clusterCount == nil, isNew { clusterCount = try await logSetting("shards") }
             result.shardCount = try clusterCount ?? ownShardCount()
         }
         return result
@@ -121,11 +121,11 @@ package struct StartupRestore: Sendable {
 
     // MARK: Clusters
 
-    /// The count that the cluster's log was created with.
-    private func sharedShardCount() async throws -> Int? {
+    /// A number in the metadata of the cluster's log.
+    private func logSetting(_ key: String) async throws -> Int? {
         guard let name = settings.cluster.name else { return nil }
         let groups = try LogAccess(settings.cluster).groups(settings.cluster, name: name, shardCount: nil)
-        return await StreamLog.commonSetting("shards", of: groups[0])
+        return await StreamLog.commonSetting(key, of: groups[0])
     }
 
     /// A node that hasn't restored the backup itself would otherwise generate a pepper of its own.
@@ -140,6 +140,9 @@ package struct StartupRestore: Sendable {
     private func restoreCluster(_ location: String) async throws -> Int? {
         guard settings.controlURL != nil else {
             throw StartError("restore-from: the nodes of a cluster must share a control database: set control")
+        }
+        if let installation = try await logSetting("installation") {
+            try await DataDirectory.requireControl(of: Int64(installation), settings)
         }
         // A gateway keeps no checkpoints.
         let ticket = settings.cluster.weight > 0 ? try RestoreTicket(settings) : nil

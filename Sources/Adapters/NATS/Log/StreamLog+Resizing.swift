@@ -16,7 +16,7 @@ extension StreamLog: ResizableLog {
         guard let reply = outcome.decoded(as: JetStreamAPI.ChangeReply.self) else {
             throw .failed("NATS didn't confirm the change: \(LogReader.Trouble(outcome).reason)")
         }
-        guard let reason = reply.error?.text else { return }
+        guard let reason = reply.error?.text else { return try await confirmResize(to: fields) }
         throw .failed(reason.contains("insufficient") ? "\(reason). Raise max_file_store on each NATS server" : reason)
     }
 }

@@ -43,6 +43,7 @@ struct ResolutionHarness {
         case .pause(let pause): "pause for \(pause)"
         case .read(let sequence): "read through \(sequence)"
         case .finish(.committed(let sequence)): "committed at \(sequence)"
+        case .finish(.refused(.conflict(let last?))): "refused: conflict at \(last)"
         case .finish(.refused(let error)): "refused: \(error)"
         }
     }
@@ -135,14 +136,14 @@ struct AppendResolutionTests {
             """
             begin → send 1
             stored, a duplicate → read through 11
-            another's → refused: conflict(last: Optional(11))
+            another's → refused: conflict at 11
             """),
         Conversation(
             "stored, and not behind what it follows: that is no log",
             [begin, ("stored at 10", answer(.stored(10, isDuplicate: true)))],
             """
             begin → send 1
-            stored at 10 → refused: quarantined("a record was stored at 10, not after 10")
+            stored at 10 → refused: the shard is quarantined: a record was stored at 10, not after 10
             """),
         Conversation(
             "busy, in process, not ready, unavailable, nobody, no answer, lost, not sent: the same again, for ever, and soon by way of others",
@@ -195,7 +196,7 @@ struct AppendResolutionTests {
             """
             begin → send 1
             last is 14 → read through 14
-            another's → refused: conflict(last: Optional(14))
+            another's → refused: conflict at 14
             """),
         Conversation(
             "the subject moved on, and no replica shows it yet: again",
@@ -209,7 +210,7 @@ struct AppendResolutionTests {
             nothing → pause for retry
             the pause ends → send 2
             last is 14 → read through 14
-            another's → refused: conflict(last: Optional(14))
+            another's → refused: conflict at 14
             """),
         Conversation(
             "an answer to an earlier attempt says that the subject moved on",
@@ -246,7 +247,7 @@ struct AppendResolutionTests {
             """
             begin → send 1
             last is 11 → read through 11
-            damaged → refused: quarantined("bad checksum")
+            damaged → refused: the shard is quarantined: bad checksum
             """),
         Conversation(
             "the log seems to end too early, on a leader that is behind",
@@ -275,7 +276,7 @@ struct AppendResolutionTests {
             [begin, ("full", answer(.permanent(.noSpace("maximum bytes exceeded"))))],
             """
             begin → send 1
-            full → refused: noSpace
+            full → refused: the log is full
             """),
         Conversation(
             "no space, but an attempt before had no answer: read, and go on until it is known",
@@ -299,7 +300,7 @@ struct AppendResolutionTests {
             [begin, ("too large", answer(.permanent(.invalid("too large"))))],
             """
             begin → send 1
-            too large → refused: invalid("too large")
+            too large → refused: invalid record: too large
             """),
         Conversation(
             "not allowed any more, after an attempt without an answer: unknown",
@@ -312,14 +313,14 @@ struct AppendResolutionTests {
             no answer → pause for retry
             the pause ends → send 2
             not allowed → read through 10
-            nothing → refused: outcomeUnknown("not allowed, after attempts with unknown outcome")
+            nothing → refused: the record may or may not be stored: not allowed, after attempts with unknown outcome
             """),
         Conversation(
             "closed before anything was known",
             [begin, ("closed", .abandon), ("stored", answer(.stored(11, isDuplicate: false)))],
             """
             begin → send 1
-            closed → refused: outcomeUnknown("the log was closed in the meantime")
+            closed → refused: the record may or may not be stored: the log was closed in the meantime
             stored → nothing
             """),
         Conversation(
@@ -328,7 +329,7 @@ struct AppendResolutionTests {
             """
             begin → send 1
             nobody → pause for retry
-            closed → refused: closed
+            closed → refused: the log is closed
             """),
     ]
 

@@ -21,7 +21,7 @@ struct BulkheadTests {
         time.withLock { $0 += .seconds(30) }
         #expect(await bulkhead.run(for: "project a") { 1 } == 1)
         #expect(
-            log.lines == ["work failed for project a and will be retried: timeout", "work works again for project a"])
+            log.lines == ["work failed for project a and will be retried: timeout", "work has recovered for project a"])
     }
 
     @Test func `A batch is split to find what fails, but not in an outage`() async throws {

@@ -140,9 +140,9 @@ struct WaitingTests {
             await until { second.hasTaken }
             place.log.decide(.noSpace)
             #expect(await lost == .noSpace)
-            #expect(await second.end == "noSpace")
+            #expect(await second.end == "the disk is full")
             // What it waits for could come back with what was lost.
-            #expect(await third.end == "noSpace")
+            #expect(await third.end == "the disk is full")
             place.log.run()
             #expect(await node.waitingCount() == 0)
         }

@@ -59,7 +59,7 @@ import Testing
         condition.replicas = [.init(name: "n1", isCurrent: true), .init(name: "n2", isCurrent: false)]
         var survey = LossSurvey(shard: ShardID(2))
         survey.take(condition)
-        #expect(survey.problems.count == 1 && survey.problems[0].hasPrefix("Server n2 of the log"))
+        #expect(survey.problems.count == 1 && survey.problems[0].hasPrefix("Log server n2 "))
     }
 
     @Test("Records after the point are void, except those of later epochs; the newest loss says how the log must end")

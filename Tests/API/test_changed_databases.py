@@ -203,6 +203,32 @@ class Postgres(Changed):
         self.accept("older_control", "older_history")
         self.accept()
 
+    def test_a_dump_is_not_used_until_it_has_loaded(self) -> None:
+        port, dump = self.start_postgres(), self.folder / "dump"
+        self.sql(port, "CREATE DATABASE own")
+        self.sql(port, "CREATE TABLE history_notes (note TEXT)", database="own")
+        self.begin_at(url := f"postgres://postgres@127.0.0.1:{port}/own")
+        run(self.postgres.tools / "pg_dump", "-Fc", "-f", dump, url)
+        items = run(self.postgres.tools / "pg_restore", "-l", dump).splitlines()
+        # With --jobs, the largest tables finish last.
+        late = [item for item in items if re.search("(DATA|CONSTRAINT|INDEX) public (api_keys|history_boards)", item)]
+
+        def load(part: list[str]) -> None:
+            (self.folder / "items").write_text("\n".join(part))
+            run(self.postgres.tools / "pg_restore", "-L", self.folder / "items", "-d", url, dump)
+
+        lost = self.make_key()
+        self.sql(port, "DROP DATABASE own (FORCE)", "CREATE DATABASE own")
+        self.reported("control database is empty", "history database is empty")
+        load([item for item in items if item not in late])
+        self.assertRaisesRegex(AssertionError, "api_keys has no primary key", self.make_key)
+        self.score("bob")
+        self.assertNotIn("events", self.ask("GET /v1/events"))
+        load(late)
+        self.reported("control database has lost changes")
+        eventually(lambda: not self.works(lost))
+        eventually(lambda: self.scorers() == ["ann", "bob"])
+
     def test_a_pooler_that_points_at_the_wrong_database_for_a_while(self) -> None:
         server, port = self.start_postgres(), free_port()
 

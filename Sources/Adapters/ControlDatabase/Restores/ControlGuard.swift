@@ -1,7 +1,7 @@
 package import SQLDatabases
 private import Synchronization
 
-/// Keeps a node from using an empty control database, or another installation's.
+/// Keeps a node from using an empty or half-loaded control database, or another installation's.
 ///
 /// An installation's ID is the creation time of its tenant `default`, which every release writes and every dump has.
 package final class ControlGuard: DatabaseGuard {
@@ -11,6 +11,8 @@ package final class ControlGuard: DatabaseGuard {
         var isAdmitted = false
         var refusal: DatabaseRefusal?
         var hasLostChanges = false
+        /// Postgres's OID of `tenants` when the database was last found complete. Loading a dump changes it.
+        var loadedTable: Int64?
     }
 
     private let state: Mutex<State>
@@ -38,7 +40,16 @@ package final class ControlGuard: DatabaseGuard {
 
     package func recognizes(_ connection: any SQLConnection) throws(SQLError) -> Bool {
         guard let installation else { return true }
-        return try connection.installation() == installation
+        guard connection.isPostgres else { return try connection.installation() == installation }
+        guard var row = try connection.run("SELECT created_at, tableoid FROM tenants WHERE id = 'default'").first,
+            try row.integer() == installation
+        else { return false }
+        let table = try row.integer()
+        if state.withLock({ $0.loadedTable }) != table {
+            try connection.requireLoadedControl()
+            state.withLock { $0.loadedTable = table }
+        }
+        return true
     }
 
     package func admit(_ database: any SQLDatabase) async throws(SQLError) {
@@ -47,6 +58,7 @@ package final class ControlGuard: DatabaseGuard {
                 guard try connection.hasTable(named: "tenants"), let id = try connection.installation() else {
                     return nil
                 }
+                if id == installation { try connection.requireLoadedControl() }
                 return (id, try connection.newestRevision())
             }
             guard let found, found.id == installation else {

@@ -45,6 +45,7 @@ package struct Migrator: Sendable {
             throw .failed("step \(index + 1) of the database's schema is '\(name)', not '\(steps[index].name)'")
         }
         guard done.count < steps.count else { return true }
+        try connection.requireLoaded { $0 == table }
         let step = steps[done.count]
         for statement in step.statements { try connection.define(statement) }
         for statement in step.postgres where connection.isPostgres { try connection.define(statement) }

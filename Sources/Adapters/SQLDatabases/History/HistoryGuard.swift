@@ -85,6 +85,7 @@ package final class HistoryGuard: DatabaseGuard {
         guard try connection.hasTable(named: "history_places") else { return .nothing }
         let mark = try connection.restoreMark()
         if mark == -1 { throw restoring }
+        try connection.requireLoaded { $0 == "history_owner" || HistoryTable(named: $0) != nil }
         if try connection.hasTable(named: "history_owner"),
             var row = try connection.run("SELECT installation, accepted FROM history_owner").first
         {

@@ -115,7 +115,9 @@ class Copies(ModeTest):
             self.score(copy, "tester")
             self.expect_events(copy, "ann", "tester")
             self.assertIn(NOTICE, (copy.folder / "node-0.log").read_text())
-            self.assertIn(NOTICE, self.call("laurel", "doctor", f"--admin=127.0.0.1:{copy.admin}", f"--token=@{copy.data(0)}/operator.key"))
+            access = f"--admin=127.0.0.1:{copy.admin}", f"--token=@{copy.data(0)}/operator.key"
+            self.assertIn(NOTICE, self.call("laurel", "doctor", *access))
+            self.assertIn("is a copy", self.call("laurel", "backup", "status", *access, code=6))
             self.assertNotEqual(*(each.administer("GET /tenants/default")["created_at"] for each in (copy, self.server)))
         by_command.administer("POST /tenants/default/invitations", {"email": "ann@example.com", "role": "owner"})
         by_command.restore()

@@ -45,7 +45,8 @@ extension Restoration {
             }
             if let control, let bytes {
                 try await control.load(dump: bytes, keepsLog: true)
-                say("Restored the control database as of \(moment).")
+                // A backup keeps receiving records while the database is away, so its end may be much later.
+                say("Restored the control database with the changes that were backed up by \(moment).")
             }
             guard let history else { return }
             try await history.load()

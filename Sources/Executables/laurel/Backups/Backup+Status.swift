@@ -13,6 +13,8 @@ extension Backup {
             try options.show(report, text: Table.lines(of: report, fields, suffix: ""))
             switch report[text: "state"] {
             case "ok": break
+            case "off" where report[flag: "copy"]:
+                throw Failure(.unsound, "This installation is a copy, so it has no continuous backup.")
             case "off": throw Failure(.unsound, "There is no continuous backup. The setting `backup` turns it on.")
             default: throw Failure(problems: report[texts: "problems"])
             }

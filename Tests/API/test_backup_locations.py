@@ -100,6 +100,22 @@ class Writers(Location):
         self.servers.stop(signal.SIGTERM)
         self.restore()
 
+    def test_a_node_that_goes_back_to_a_disk_snapshot_names_the_timeline_with_its_lost_writes(self) -> None:
+        self.start()
+        self.await_idle()
+        self.servers.stop(signal.SIGTERM)
+        shutil.copytree(self.servers.data(0), self.folder / "laurel-data")
+        self.servers.start()
+        self.ship("after-the-snapshot")
+        self.servers.stop(signal.SIGTERM)
+        reverted = self.start_other()
+        eventually(lambda: self.files("bases/000002-*"))
+        self.assertIn("timeline 1 has writes", self.refusal())
+        self.await_problem("timeline 1 has writes", reverted)
+        reverted.stop()
+        self.restore("--timeline", "1")
+        self.await_ok()
+
     def test_a_bucket_that_accepts_every_conditional_write_is_reported(self) -> None:
         proxy = self.enterContext(FaultyProxy(S3Server.shared()))
         proxy.fault = lambda method, path: (200, "") if method == "PUT" and "/probes/" in path else None

@@ -125,6 +125,29 @@ class ClockTest(ConfiguredTest):
             self.laurel(f"restore backup --at {moment(-DAY)} --to-directory early")
         self.laurel(f"restore backup --at {confirmed} --to-directory late")
 
+    def test_a_start_in_1970_hides_no_earlier_moment_of_the_backup(self) -> None:
+        def status() -> Any:
+            return self.ask("GET", "/admin/v1/backup/status")
+
+        backup = f"backup={self.folder}/backup"
+        self.clock.set(0)
+        self.begin(backup)
+        eventually(lambda: status()["complete_until"])
+        before = moment()
+        eventually(lambda: status()["complete_until"] > before)
+        self.submit("bob")
+        self.switch_off()
+        self.clock.set(100 - int(time.time()))
+        self.boot(backup)
+        self.node.line("base 000002-")
+        self.assertNotIn("disappeared", str(status()))
+        self.clock.set(0)
+        eventually(lambda: (status()["complete_until"] or "") > before)
+        self.node.stop()
+        with self.assertRaisesRegex(AssertionError, "add --timeline 1"):
+            self.laurel(f"restore backup --at {before} --to-directory refused")
+        self.laurel(f"restore backup --at {before} --timeline 1 --to-directory restored")
+
     def test_clients_with_either_time_are_served_while_the_node_waits(self) -> None:
         self.begin()
         self.ask("PATCH", "/admin/v1/projects/default/settings", {"player_tokens": {"keys": [SIGNER]}})

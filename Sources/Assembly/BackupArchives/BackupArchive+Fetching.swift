@@ -13,13 +13,15 @@ extension BackupArchive {
         say: @escaping @Sendable (String) -> Void
     ) async throws -> BackupManifest {
         let all = try await contents { say("Warning: \($0)") }
-        let chosen = try TimelineChoice(location: location, all: all).choose(at: time, timeline: timeline)
+        let choice = TimelineChoice(location: location, all: all)
+        let chosen = try choice.choose(at: time, timeline: timeline)
         if timeline == nil, chosen.number > 1 { try await translated { try await requireUndisputed(chosen.number) } }
         if timeline == nil, time == nil { try await warnOfMissingBase(among: all, say) }
         let latestEnd = chosen.replacementTime(among: all) ?? MachineTime.now
+        let advice = choice.adviceOnDoubt(about: chosen, at: time)
         let onDoubt: @Sendable (String) throws -> Void = { doubt in
             guard timeline == nil else { return say("Warning: \(doubt).") }
-            throw BackupError.refused("\(doubt). To restore anyway, add --timeline \(chosen.number)")
+            throw BackupError.refused("\(doubt). \(advice)")
         }
         if let time, let doubt = chosen.end?.lags?.compactMap({ $0.doubt(at: time) }).first { try onDoubt(doubt) }
         let check = time.map { ClockCheck(time: $0.milliseconds, latestEnd: latestEnd, onDoubt: onDoubt) }

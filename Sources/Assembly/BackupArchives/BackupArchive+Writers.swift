@@ -14,6 +14,14 @@ enum MachineTime {
     static func isAhead(_ time: Int64) -> Bool { time > now + tolerance }
 }
 
+/// Why an earlier timeline may be the right one instead of its successor.
+enum TimelineDispute: String {
+    /// Its writer has come back, and found another in its place.
+    case returned
+    /// Its writer has lost records that it had shipped.
+    case rollback
+}
+
 // Finding out who writes to a location.
 extension BackupArchive {
     /// Milliseconds within which even an idle node writes a segment.
@@ -49,18 +57,22 @@ extension BackupArchive {
         }
     }
 
-    /// Records that the writer of `timeline` has come back, and found the writer of `successor` in its place.
-    func dispute(_ successor: Int, for timeline: Int) async throws {
-        try await store.put(Self.key(ofDispute: successor), Array(String(timeline).utf8))
+    func dispute(_ successor: Int, for timeline: Int, because reason: TimelineDispute) async throws {
+        try await store.put(Self.key(ofDispute: successor), Array("\(timeline) \(reason.rawValue)".utf8))
     }
 
-    /// Throws if the node that this timeline replaced has come back, so that either may be the real one.
+    /// Throws if the timeline that this one replaced may be the right one.
     func requireUndisputed(_ timeline: Int) async throws {
         let key = Self.key(ofDispute: timeline)
-        guard let earlier = try await store.get(key) else { return }
+        guard let bytes = try await store.get(key) else { return }
+        let text = String(decoding: bytes, as: UTF8.self)
+        let earlier = text.prefix(while: \.isNumber)
+        let cause =
+            text.hasSuffix(TimelineDispute.rollback.rawValue)
+            ? "the node's data went back to an older state, and timeline \(earlier) has writes that it has lost"
+            : "the node of timeline \(earlier) came back after timeline \(timeline) had replaced it"
         throw BackupError.refused(
-            "the node of timeline \(String(decoding: earlier, as: UTF8.self)) came back after timeline \(timeline) "
-                + "had replaced it, so a restore needs --timeline or restore-timeline. "
+            "\(cause), so a restore needs --timeline or restore-timeline. "
                 + "If timeline \(timeline) is the right one, delete \(key) in \(location)")
     }
 

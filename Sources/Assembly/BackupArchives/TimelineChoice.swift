@@ -20,6 +20,16 @@ struct TimelineChoice {
                 + "Choose one with --timeline, or with the setting restore-timeline")
     }
 
+    /// After a clock is set back, two timelines cover the same times. Only the operator knows which clock was right.
+    func adviceOnDoubt(about chosen: ArchiveTimeline, at time: Timestamp?) -> String {
+        let candidates = all.filter { $0.number < chosen.number && $0.covers(time) }
+        guard let earlier = candidates.map(\.number).max() else {
+            return "To restore anyway, add --timeline \(chosen.number)"
+        }
+        return "If the clock was instead behind when timeline \(chosen.number) began, add --timeline \(earlier). "
+            + "Otherwise, to restore anyway, add --timeline \(chosen.number)"
+    }
+
     private func absence(at time: Timestamp?, timeline: Int?, among named: [ArchiveTimeline]) -> BackupError {
         guard let time, let last = named.last else {
             return .refused("\(location) has no backup" + (timeline.map { " in timeline \($0)" } ?? ""))

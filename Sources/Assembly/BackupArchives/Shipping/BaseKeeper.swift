@@ -21,7 +21,7 @@ struct BaseKeeper: Sendable {
     private var session: Int?
     private var listedAt: Int64 = 0
     private var probedAt: Int64 = 0
-    private var emptiedAt: Int64 = 0
+    private var emptiedAt: Int64?
     private var mayHaveGarbage = true
     private var retries: [Chore: (at: Int64, delay: Int64)] = [:]
     /// Bases ahead of the schedule wait until then, so that they take at most a twentieth of the time.
@@ -81,7 +81,7 @@ struct BaseKeeper: Sendable {
             emptiedAt = listedAt
             progress.logger.error("backup: \(emptied)")
         }
-        let loss = listedAt - emptiedAt < 3_600_000 ? emptied : nil
+        let loss = (emptiedAt ?? .min) > listedAt - 3_600_000 ? emptied : nil
         (bases, session) = (listed, state.session)
         let isRestorable = newest(in: end)?.isDamaged == false
         let checks = listed.compactMap(\.check).filter { !MachineTime.isAhead($0.time) }

@@ -97,6 +97,12 @@ package enum ShippedLog: Sendable {
         }
     }
 
+    /// Whether the record at the cursor is gone although it wasn't truncated.
+    func hasLost(_ cursor: Cursor) async throws -> Bool {
+        guard cursor.checksum != nil, try await !continues(cursor) else { return false }
+        return await first() <= cursor.position
+    }
+
     /// Whether the log begins with the successors of these records, as it does after a restore.
     func begins(after numbers: [UInt64]) async throws -> Bool {
         guard let last = try await last() else { return numbers.allSatisfy { $0 == 0 } }

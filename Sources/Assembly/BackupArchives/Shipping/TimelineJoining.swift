@@ -115,7 +115,7 @@ struct TimelineJoining: Sendable {
         switch watch.observe(open, during: readAt...ContinuousClock.now) {
         case .vacant: return true
         case .taken(let other):
-            if let own, own < other.timeline { try await archive.dispute(other.timeline, for: own) }
+            if let own, own < other.timeline { try await archive.dispute(other.timeline, for: own, because: .returned) }
             try giveWay(to: other)
         case .undecided:
             do { try await archive.ping() } catch {
@@ -161,6 +161,12 @@ struct TimelineJoining: Sendable {
         return true
     }
 
+    /// Whether the whole data directory has gone back, as to a disk snapshot. Its own marks have gone back with it.
+    private func isRolledBack(from state: TimelineState) async throws -> Bool {
+        guard !source.isCluster, state.source == source.name, let cursor = state.logs.first else { return false }
+        return try await source.logs[0].hasLost(cursor)
+    }
+
     /// - Parameter latest: the end of the latest timeline that has a base
     private func begin(after earlier: [TimelineState], latest: TimelineState?, _ installation: Installation)
         async throws -> TimelineState
@@ -195,6 +201,9 @@ struct TimelineJoining: Sendable {
             var start = try await log.end()
             if parent != nil { start = ShippedLog.Cursor(position: await log.first()) }
             state.logs.append(start)
+        }
+        if let latest, try await isRolledBack(from: latest) {
+            try await archive.dispute(number, for: latest.timeline, because: .rollback)
         }
         try await archive.append(ArchiveSegment(header: ArchiveSegment.Header(state: state)))
         progress.logger.info("backup: timeline \(number) begins in \(archive.location)")

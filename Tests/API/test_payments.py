@@ -85,6 +85,25 @@ class Subscriptions(StripeTest):
         self.stripe.change(subscription, status="canceled")
         self.assertEqual(self.state(), "free none")
 
+    def test_a_restored_copy_leaves_stripe_and_chat_alone(self) -> None:
+        self.subscribe()
+        self.settings += (f"backup={self.folder}/backup", "webhook-allow=127.0.0.1")
+        self.boot()
+        self.play(1)
+        chat = self.operate("POST", "/projects/rally/endpoints", {"url": f"{self.webhook}/services/T/B/x", "format": "slack"})
+        eventually(lambda: self.operate("GET", "/backup/status")["complete_until"])
+        self.node.stop()
+        original = self.node.data.rename(self.folder / "original")
+        run(PROGRAMS / "laurel", "restore", "backup", "--as-copy", "--to-directory", self.node.data, cwd=self.folder)
+        for name in ("pepper", "admin.key", "operator.key"):
+            (original / name).replace(self.node.data / name)
+        count = len(self.stripe.exchanges)
+        self.boot()
+        self.assertEqual(self.choose("pro").code, "payment_refused")
+        self.assertEqual((self.state(), len(self.stripe.exchanges)), ("studio active", count))
+        self.assertIn("is a copy", str(self.ask("POST", f"/admin/v1/projects/rally/endpoints/{chat['id']}/test")))
+        self.assertNotIn("subscription maintenance failed", self.node.output())
+
     def test_repeated_and_reordered_webhooks_set_the_plan_once(self) -> None:
         self.stripe.webhook_url = ""
         subscription = self.subscribe("incomplete")

@@ -40,7 +40,7 @@ extension OpenNode {
             store: control.store, billing: control.store, pepper: try context.directory.pepper(context.settings),
             hooks: hooks, clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
         let bulkhead = Bulkhead("subscription maintenance", logger: context.logger)
-        let (start, share) = (administration.clock(), share)
+        let (start, share, isCopy) = (administration.clock(), share, context.settings.isCopy)
         return PeriodicJob(
             "subscription maintenance", every: .seconds(1), state: SubscriptionRounds(), logger: context.logger,
             when: { await !share().isEmpty }
@@ -55,6 +55,7 @@ extension OpenNode {
                 }
             }
             for subscription in try await administration.subscriptionsToMaintain() where !Task.isCancelled {
+                if isCopy, subscription.customer != nil { continue }
                 let tenant = subscription.tenant
                 // A round can take minutes, in which the shard may move.
                 guard await share().includes(tenant: tenant.text) else { continue }

@@ -48,6 +48,7 @@ extension Administration {
         _ id: EndpointID, of project: ProjectID, leaderboard: String?, _ call: AdminCall
     ) async throws -> Delivery {
         let key = try await existingEndpoint(id, of: project, .configure, call).key
+        if hooks.isCopy { throw AdminProblem(.notPossible, "This installation is a copy, so it sends no webhooks.") }
         guard let event = try await webhooks().preview(project.text, leaderboard) else {
             throw AdminProblem(
                 .notPossible,

@@ -81,6 +81,7 @@ class FullDisk(unittest.TestCase):
         self.start()
         self.populate(self.client)
         self.node.kill()
+        self.take_the_rest()
         self.start("purge-after-seconds=0")
         self.assertEqual(self.client.ask("DELETE /v1/leaderboards/big"), {})
         self.expect_recovery()

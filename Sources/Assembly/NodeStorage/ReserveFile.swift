@@ -14,7 +14,20 @@ package struct ReserveFile: ReservableDisk {
 
     private static let name = "/reserve"
 
-    package var space: (free: Int, total: Int)? {
+    /// Gives up to half of the reserve to a node that starts on a full disk. Returns whether it released any.
+    package static func makeRoomForStart(in directory: String) -> Bool {
+        let (step, held) = (2 << 20, byteCount(in: directory))
+        // In steps, since freed blocks first make up for those that the file system keeps for root.
+        for size in stride(from: held - step, through: held / 2, by: -step) {
+            if space(in: directory)?.free ?? .max >= 8 << 20 { break }
+            resize(to: size, in: directory)
+        }
+        return byteCount(in: directory) < held
+    }
+
+    package var space: (free: Int, total: Int)? { Self.space(in: directory) }
+
+    private static func space(in directory: String) -> (free: Int, total: Int)? {
         var status = statvfs()
         guard statvfs(directory, &status) == 0 else { return nil }
         return (Int(clamping: status.f_bavail &* status.f_frsize), Int(clamping: status.f_blocks &* status.f_frsize))
@@ -32,8 +45,10 @@ package struct ReserveFile: ReservableDisk {
         (try? FileManager.default.contentsOfDirectory(atPath: directory + "/log"))?.count { $0.hasSuffix(".log") } ?? 0
     }
 
-    package func reserve(_ byteCount: Int) {
-        let held = reservedBytes
+    package func reserve(_ byteCount: Int) { Self.resize(to: byteCount, in: directory) }
+
+    private static func resize(to byteCount: Int, in directory: String) {
+        let held = Self.byteCount(in: directory)
         guard byteCount != held else { return }
         let file = open(directory + Self.name, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard file >= 0 else { return }

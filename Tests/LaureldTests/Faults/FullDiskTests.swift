@@ -64,6 +64,9 @@ extension RealProcess {
             let request = LoadRequest(form: .batch, submissions: (0..<500).map { _ in .random(using: &random) })
             ledger.enter(request, LoadAnswer(request, by: client).fates)
             try laureld.kill()
+            // With a reserve, the node would start.
+            unlink(data + "/reserve")
+            try disk.sync()
             disk.fill()
             for _ in 0..<2 {
                 let refusal = try #require(try Laureld.refusal(data: data))

@@ -90,7 +90,7 @@ package final class RocksDBCheckpointStore: CheckpointStore {
         }
     }
 
-    /// Lets commits use most of `freeBytesMin`, for checkpoints that will free space.
+    /// Lets commits use most of `freeBytesMin`, for checkpoints that will free space. Mere removals always may.
     package func useWorkingSpace(_ isAllowed: Bool) { usesWorkingSpace.store(isAllowed, ordering: .relaxed) }
 
     /// Frees the space of removed pieces now. Commits wait meanwhile.
@@ -172,7 +172,9 @@ extension RocksDBCheckpointStore {
     private func checkRoom(for batch: CheckpointBatch, in database: Database) throws(CheckpointStoreError) {
         var rest = configuration.freeBytesMin
         // Large batches leave room for the manifests and removals of a later deletion.
-        if usesWorkingSpace.load(ordering: .relaxed) { rest /= batch.byteCount < 1 << 20 ? 32 : 8 }
+        if batch.writes.isEmpty || usesWorkingSpace.load(ordering: .relaxed) {
+            rest /= batch.byteCount < 1 << 20 ? 32 : 8
+        }
         try DiskSpace.check(configuration.directory, needed: rest + batch.byteCount)
         guard !database.isCompactionStuck else {
             throw .failed(

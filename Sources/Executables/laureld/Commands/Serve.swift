@@ -33,6 +33,9 @@ struct Serve: ParsableCommand {
         let obstacles = ListeningAddress.obstacles(to: settings.listeningAddresses)
         guard obstacles.isEmpty else { throw StartError(obstacles.joined(separator: "\n")) }
         let transport = try Transport(settings, logger)
+        if ReserveFile.makeRoomForStart(in: settings.dataDirectory) {
+            logger.warning("the disk is full, so the node uses part of its reserve to start")
+        }
         let restored = try await StartupRestore(settings, say: console.say).run()
         let context = StartContext(
             settings: restored, directory: try DataDirectory(restored), console: console, logger: logger)

@@ -90,7 +90,9 @@ actor FeedSpool {
         }
         for (id, records) in files.values.flatMap(\.records) { condenser.skip(id, through: records.upperBound) }
         let (feed, used) = (keeper.feed, files.values.reduce(0) { $0 + $1.byteCount })
-        let (isLarge, isNearlyFull) = (used >= Self.largeByteCount, feed.isDiskNearlyFull())
+        let isLarge = used >= Self.largeByteCount
+        // A released reserve only looks like free space.
+        let isNearlyFull = feed.isDiskNearlyFull() || environment.configuration.diskReserve?.isInUse == true
         // On a standalone node, the excerpt replaces more of the log than it takes.
         if isLarge, isNearlyFull, environment.ownership != nil { throw .unavailable("the disk is nearly full") }
         let share = min(feed.heldBytesMax / 128, isLarge || isNearlyFull ? 1 << 20 : 64 << 20)

@@ -4,7 +4,7 @@ internal import ShardEngine
 internal import ShardModel
 internal import StoragePorts
 
-/// Makes excerpts of records that are about to be cut, without the history's database.
+/// Makes excerpts of records that are about to be cut, even without the history's database.
 ///
 /// It keeps every record with a rare event, every record that it can't decode for certain, and each project's scores up
 /// to an allowance.
@@ -20,6 +20,8 @@ struct LogCondenser {
     private var scoreBytes: [String: Int] = [:]
     private var drafts: [ShardID: (excerpt: LogExcerpt, last: LogEntry)] = [:]
     private var checkpoints: [ShardID: [UInt32: FeedBoard?]] = [:]
+    /// So that an outage costs one timeout for each batch of excerpts.
+    private var hasReaderFailed = false
 
     /// Skips a shard's records up to one that is in the history or the spool.
     mutating func skip(_ id: ShardID, through record: UInt64, knowing boards: FeedBoards = FeedBoards()) {
@@ -41,7 +43,7 @@ struct LogCondenser {
             ?? LogExcerpt(first: record.number, previousHash: record.previousHash)
         var decoder = EventDecoder(record, hash: entry.hash, choosing: feed.choice)
         decoder.scope = .noScores
-        let isCertain = await decode(&decoder, &progress.boards, of: id, environment)
+        let isCertain = await decode(&decoder, &progress.boards, of: id, feed, environment)
         var isKept = !progress.boards.takeChanges().isEmpty || !isCertain
         isKept = isKept || !decoder.events.isEmpty || !decoder.erased.isEmpty || decoder.division != nil
         let total = decoder.scoreCounts.reduce(0) { $0 + $1.count }
@@ -70,7 +72,7 @@ struct LogCondenser {
 
     /// The excerpts since the last call.
     mutating func takeExcerpts() -> [LogExcerpt] {
-        defer { (drafts, checkpoints) = ([:], [:]) }
+        defer { (drafts, checkpoints, hasReaderFailed) = ([:], [:], false) }
         for id in drafts.keys { shards[id]?.boards.forgetIfMany() }
         return drafts.sorted { $0.key < $1.key }.map { _, draft in
             var excerpt = draft.excerpt
@@ -79,9 +81,11 @@ struct LogCondenser {
         }
     }
 
-    /// Takes unknown leaderboards from the newest checkpoint. Returns false if that lacks one, or has a later definition.
+    /// Takes unknown leaderboards from the newest checkpoint, or on a full disk from the history. Returns false if one
+    /// is missing, or if its definition has changed.
     private mutating func decode(
-        _ decoder: inout EventDecoder, _ boards: inout FeedBoards, of id: ShardID, _ environment: ShardEnvironment
+        _ decoder: inout EventDecoder, _ boards: inout FeedBoards, of id: ShardID, _ feed: NodeFeed,
+        _ environment: ShardEnvironment
     ) async -> Bool {
         do {
             try await decoder.decode(&boards) { unknown in
@@ -90,8 +94,15 @@ struct LogCondenser {
                     let foundation = try await FeedFoundation.newest(of: id, environment)
                     checkpoints[id] = foundation.boards
                 }
-                guard let board = checkpoints[id]![unknown] else { throw ReplayError.unknownLeaderboard(unknown) }
-                return board
+                if let board = checkpoints[id]![unknown] { return board }
+                // Otherwise all scores of a purged leaderboard would be kept, and take the space that it has freed.
+                let asksReader = !hasReaderFailed && environment.configuration.diskReserve?.isSpaceShort == true
+                do {
+                    if asksReader, let board = try await feed.reader.board(unknown, of: id) { return board }
+                } catch {
+                    hasReaderFailed = true
+                }
+                throw ReplayError.unknownLeaderboard(unknown)
             }
             return !decoder.hasOtherVersion
         } catch {

@@ -64,7 +64,7 @@ class OwnLog(Fixture):
         self.play(node, 1)
         log = node.data(0) / "log"
         for score, is_replaced in enumerate((False, True), 1):
-            run("cp", "-a", log, self.folder / f"copy-{score}")
+            shutil.copytree(log, self.folder / f"copy-{score}", ignore=shutil.ignore_patterns("*.new"))
             original = log.rename(self.folder / "original")
             if is_replaced:
                 (self.folder / f"copy-{score}").rename(log)

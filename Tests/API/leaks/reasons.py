@@ -56,4 +56,6 @@ JOBS = {
     "transaction recovery": "submitAtomically with key", "purging": "admin purgeProject", "record trimming": "admin revokeKey",
     "subscription maintenance": "admin changeSubscription",
 }
-OPERATOR_JOBS = {"name resolution", "reloading the regions file", "reading operator orders", "the demo", "history polling"}
+OPERATOR_JOBS = {
+    "name resolution", "reloading the regions file", "reading operator orders", "the demo", "history polling", "comparing settings",
+    "checking the databases", "recording the log's position", "storing the installation's ID in the log"}

@@ -28,7 +28,8 @@ WITHOUT_STEP = {
         "POST /nodes/{node}/drain", "POST /nodes/{node}/resume", "POST /nodes/{node}/remove", "POST /shards/rebalance",
         "POST /shards/divide", "POST /shards/{shard}/move", "POST /shards/{shard}/unpin"},
     "They repair faults that the twin doesn't cause.": {
-        "POST /shards/{shard}/quarantine", "POST /shards/{shard}/release", "POST /log/consumers/remove", "POST /log/resize"},
+        "POST /shards/{shard}/quarantine", "POST /shards/{shard}/release", "POST /log/consumers/remove", "POST /log/resize",
+        "POST /databases/accept-loss"},
     "The twin runs in one region.": {"POST /regions/{region}/leaderboards", "POST /regions/{region}/promote"},
     "They only compute and compare.": {
         "POST /plans/{plan}/prices/preview", "POST /tenants/{tenant}/statements/{month}/verify", "POST /shards/{shard}/verify",

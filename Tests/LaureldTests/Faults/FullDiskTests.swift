@@ -64,8 +64,8 @@ extension RealProcess {
             let request = LoadRequest(form: .batch, submissions: (0..<500).map { _ in .random(using: &random) })
             ledger.enter(request, LoadAnswer(request, by: client).fates)
             try laureld.kill()
-            // With a reserve, the node would start.
-            unlink(data + "/reserve")
+            // The node would free their space, and start.
+            for file in ["/reserve", "/log/segment.new"] { unlink(data + file) }
             try disk.sync()
             disk.fill()
             for _ in 0..<2 {

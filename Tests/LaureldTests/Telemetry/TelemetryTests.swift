@@ -85,7 +85,7 @@ extension RealProcess {
                 #expect(try collector.lines("request|").allSatisfy { $0.last == "Bearer x" })
                 try collector.lines("metric|laurel.telemetry.dropped||traces|2.0")
                 try collector.lines("metric|http.server.request.duration|s|GET|http|404|/v1/leaderboards/{id}|3")
-                try collector.lines("log||13|OTLP: traces are dropped: \"too old\"")
+                try collector.lines("log||13|OTLP: dropping traces: \"too old\"")
                 #expect(try String(contentsOfFile: directory.path + "/access", encoding: .utf8).contains(Trace(1).id))
             }
         }

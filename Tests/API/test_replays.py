@@ -336,3 +336,18 @@ class WithHistory(ReplayTest):
             day += 1
             for name in boards:
                 self.next_day(name)
+
+
+class ReusedID(ReplayTest):
+    def test_a_replay_does_not_start_on_a_later_leaderboard(self) -> None:
+        # With several, some are replaced before the job's next turn.
+        boards = ["first", "second", "third"]
+        for board in boards:
+            self.create(board)
+            self.assertIn("id", self.node.on(board, "POST /replays", {"tie": "last"}))
+            self.node.ask("DELETE", f"/v1/leaderboards/{board}")
+            self.create(board)
+        for board in boards:
+            self.assertIn("deleted", self.wait(board, "failed")["problem"])
+            self.assertIn("now", self.node.on(board, "POST /clock", to="2020-01-01T12:00:00Z"))
+        self.preview("first", tie="last")

@@ -38,6 +38,8 @@ package struct Replay: Hashable, Sendable {
     package struct Progress: Hashable, Sendable, Codable {
         package var stage = Stage.new
         package var startedAt: Int64
+        /// Tells the leaderboard from a later one with the same id. Older versions don't store it.
+        package var leaderboardCreatedAt: Int64?
         /// When somebody last decided something.
         package var decidedAt: Int64
         /// Whose scores don't count, as in `EventDocument`. Not for the former ranking.

@@ -87,7 +87,10 @@ struct ReplayRun {
     private mutating func start() async throws -> Bool {
         if replay.progress.isEnteringNews { try await settleOlderExchange() }
         if replay.progress.isAdopted, !replay.progress.isExchanging { return false }
+        try await requireSameLeaderboard()
         let status = try await perform(.start(replay.plan))
+        // It may have been replaced between the two calls.
+        try await requireSameLeaderboard()
         (replay.progress.hasSharedDraft, replay.progress.skipsDuplicates) = (true, true)
         (replay.progress.stage, replay.current) = (.filling, nil)
         replay.progress.draftChangedAt = status.changedAt.milliseconds
@@ -98,6 +101,14 @@ struct ReplayRun {
             throw Overtaken()
         }
         return true
+    }
+
+    /// Fails, and leaves no draft behind, if another leaderboard has taken the id since the request.
+    private func requireSameLeaderboard() async throws {
+        guard let createdAt = replay.progress.leaderboardCreatedAt else { return }
+        if try await replayer.service.describe(replay.key).value.createdAt.milliseconds == createdAt { return }
+        try await replayer.service.dropDraft(of: replay, onlyOwn: true)
+        throw Failure(problem: Self.lostProblem)
     }
 
     /// Finds out whether an exchange took place that an older version had begun.

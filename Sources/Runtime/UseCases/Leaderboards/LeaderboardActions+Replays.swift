@@ -17,6 +17,7 @@ extension LeaderboardActions {
         try service.requireSupport(for: replay.draft)
         var replay = replay
         replay.current = current
+        replay.progress.leaderboardCreatedAt = try await service.describe(replay.key).value.createdAt.milliseconds
         let ids = replay.progress.withoutUsers.compactMap(EventDocument.name(of:))
         let guests = try await links(of: principal).guests(of: ids, on: replay.key.id)
         replay.progress.withoutUsers = ids.map { EventDocument.text(of: guests[$0] ?? $0) }

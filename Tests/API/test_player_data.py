@@ -296,7 +296,9 @@ class Purging(DataTest):
         self.stop()
         for file in self.folder.glob("laurel-data/control.sqlite*"):
             file.unlink()
-        self.start()
+        with self.assertRaisesRegex(EOFError, "is missing") as refusal:
+            self.start()
+        self.start(*re.findall(r"lost-installation=\d+", str(refusal.exception)))
         for project in ("recent", "old"):
             self.fill(project)
             self.ask("DELETE", f"/admin/v1/projects/{project}")

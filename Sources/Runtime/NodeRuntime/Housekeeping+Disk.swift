@@ -3,6 +3,7 @@ internal import Logging
 internal import NIOPosix
 import NodeCalls
 internal import ShardEngine
+internal import ShardModel
 internal import StoragePorts
 
 extension Housekeeping {
@@ -20,6 +21,7 @@ extension Housekeeping {
         // The log keeps every segment that has a shard's last record.
         for shard in shards { await shard.moveToEndOfLog() }
         try? await environment.threads.runIfActive { reserve.releaseAll() }
+        for shard in shards where shrunk.contains(shard.id) { await shard.removeUnfinishedCheckpoint() }
         // The other shards' checkpoints may need the space that these free.
         for isShrunk in [true, false] {
             for shard in shards where shrunk.contains(shard.id) == isShrunk { await shard.replaceCheckpoints() }
@@ -37,6 +39,27 @@ extension ShardActor {
         appendLease()
         // The shard handles a failed append itself.
         _ = try? await durable(commits.open)
+    }
+
+    /// A reload removes the pieces of an unfinished checkpoint, but the last one may have had no room to do so.
+    fileprivate func removeUnfinishedCheckpoint() async {
+        let (store, id, newest) = (environment.store, id, checkpoint.generations.last)
+        // If the store can't be read, the checkpoints that follow report it.
+        let hasLeftovers = try? await environment.threads.runIfActive {
+            let firstUnused = try newest.map { try store.manifest($0, of: id).nextSerial } ?? 0
+            return try store.pieces(of: id).contains { $0.serial >= firstUnused }
+        }
+        guard hasLeftovers == true else { return }
+        // A reload drops the open record.
+        while commits.hasRecord, state.failure == nil {
+            guard (try? await environment.clock.sleep(for: .milliseconds(50))) != nil else { return }
+        }
+        if !state.isReloading {
+            guard !state.isStopping, state.failure == nil else { return }
+            transition(.reload(.unavailable("the shard is being reloaded", retryAfter: 1)))
+            wake()
+        }
+        while state.isReloading { await withCheckedContinuation { reloadWaiters.append($0) } }
     }
 
     /// Deleted data and old records stay until neither of the two checkpoints needs them.

@@ -50,13 +50,13 @@ extension ShardActor {
             return try store.pieces(of: id).contains { $0.serial >= firstUnused }
         }
         guard hasLeftovers == true else { return }
-        // A reload drops the open record.
-        while commits.hasRecord, state.failure == nil {
+        while isTakingCheckpoint {
             guard (try? await environment.clock.sleep(for: .milliseconds(50))) != nil else { return }
         }
         if !state.isReloading {
             guard !state.isStopping, state.failure == nil else { return }
             transition(.reload(.unavailable("the shard is being reloaded", retryAfter: 1)))
+            damagedGeneration = (checkpoint.generations.last ?? 0) + 1
             wake()
         }
         while state.isReloading { await withCheckedContinuation { reloadWaiters.append($0) } }

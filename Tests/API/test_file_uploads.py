@@ -95,7 +95,7 @@ class Uploads(UploadTest):
     def test_every_row_is_accounted_for(self) -> None:
         self.create(columns=[{"type": "integer", "max": 100}], dimensions=["car"])
         words = self.load(f"user,score,at,Car\n<b>,9,,red\n<b>,5\nc,<i>\nd,101\ne,1.5\nf,1,2099-01-01\ng,1,,{'x' * 300}")
-        for expected in ("7 rows", "Entered 1", "all-time score 1", "Left out 5", "row 4: '<i>'",
+        for expected in ("7 rows", "Imported 1", "all-time score 1", "Left out 5", "row 4: '<i>'",
                          "row 5: The score is outside", "row 6: The leaderboard takes whole", "row 7: Its time", "row 8: The car"):
             self.assertIn(expected, words)
         self.assertEqual(self.top("dimension=car:red"), [("<b>", 9)])

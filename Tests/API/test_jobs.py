@@ -155,7 +155,7 @@ class Failover(JobsTest):
         self.assertIn(f"{coordinator} runs the cluster-wide jobs", service)
         self.assertIn("Pool gold has one node", service)
         self.assertIn(f"Drain {dedicated}? It is the last node of pool gold", service)
-        self.assertRegex(service, r"began to move the tenant \S+ to pool gold")
+        self.assertRegex(service, r"started moving the tenant \S+ to pool gold")
         names = sorted(node["name"] for node in self.cluster.administer("GET /nodes")["items"])
         self.assertEqual(re.findall(r"Drain (\S+)\?", service), names)
         self.assertIn(f"Name {names[0]} State", service)

@@ -139,7 +139,7 @@ class PublicPages(DisplayTest):
     def test_a_refused_form_keeps_its_values(self) -> None:
         before = self.pages()
         for change, words in (({"slug": "gp"}, "Another page"), ({"slug": "A b"}, "Address: "), ({"rows": "x"}, "Rows: "),
-                              ({"window": "daily"}, "one of the rankings"), ({"colour": "red"}, "A colour"), ({"value": "x"}, "Give both"),
+                              ({"window": "daily"}, "one of the rankings"), ({"colour": "red"}, "A colour"), ({"value": "x"}, "Enter both"),
                               ({"dimension": "car", "value": "x"}, "that dimension")):
             page = self.browse(Form("POST", f"{PAGE}/public", {"slug": "new", "title": "Kept"} | change))
             self.assertEqual(self.response.status, 422)

@@ -66,7 +66,7 @@ def fill(server: Server, page: Page, dashboard: str) -> None:
     for board in BOARDS:
         page.goto(f"{dashboard}/p/default/leaderboards/{board['id']}")
         with page.expect_response(lambda answer: answer.request.method == "POST"):
-            page.get_by_role("button", name="Make a public page").click()
+            page.get_by_role("button", name="Create a public page").click()
         page.wait_for_load_state("networkidle")
     for email in ["producer@example.com", "community-and-support@example.com"]:
         page.goto(dashboard + "/p/default/members")

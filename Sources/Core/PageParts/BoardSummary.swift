@@ -35,7 +35,7 @@ package struct BoardSummary: Sendable {
     /// How far the second is behind, as `40`. Nil without one.
     package var lead: String? { page.entries.count > 1 ? gap(0, 1) : nil }
 
-    /// How far the last of the first ten is behind the first.
+    /// How far the last of the first ten is behind the leader.
     package var spread: String? { page.entries.count > 1 ? gap(0, page.entries.count - 1) : nil }
 
     /// The first ten on the ground, as far apart as their scores. Nil if there is nothing to see.
@@ -46,7 +46,7 @@ package struct BoardSummary: Sendable {
         return Charts.sprouts(
             "first-ten", scores, first: "1st \(format.text(first.score, column: 0))",
             last: "\(Words.ordinal(count)) \(format.text(last.score, column: 0))",
-            "The first \(count) by their scores: the last of them is \(spread) behind the first.")
+            "Scores of the top \(count). The gap from first to last is \(spread).")
     }
 
     private func gap(_ first: Int, _ second: Int) -> String {
@@ -69,10 +69,10 @@ extension LeaderboardDefinition {
         }
         let tie =
             switch tie {
-            case .first: "In a tie, whoever got there first is ahead."
-            case .last: "In a tie, whoever got there last is ahead."
+            case .first: "Ties go to the earlier score."
+            case .last: "Ties go to the later score."
             case .sharedWithGap, .sharedDense: "Equal scores share a place."
-            case .member: "In a tie, user ids decide."
+            case .member: "Ties are broken by player ID."
             }
         let rounding = columns.prefix(1).compactMap(\.decimals).map {
             "Scores are rounded to \(Words.count($0, "decimal"))."
@@ -86,7 +86,7 @@ extension Column {
         switch self.operator {
         case .best, .min, .max: order == .ascending ? "lowest score" : "best score"
         case .latest: "latest score"
-        case .sum: "scores added up"
+        case .sum: "total score"
         case .count: "number of scores"
         }
     }

@@ -40,7 +40,7 @@ package enum Charts {
             + "a\(round) \(round) 0 0 1 -\(round) -\(round)z"
     }
 
-    // MARK: How close it is: the first ten, as far apart as their scores
+    // MARK: Score spread: the first ten, as far apart as their scores
 
     /// In percent.
     package static func places(_ scores: [Double]) -> [Double] {
@@ -119,12 +119,13 @@ package enum Charts {
             return " \(name): \(text(low)) to \(text(high))."
         }
         let label =
-            "This score: \(text(score))." + range("Their others", own)
-            + range("The best of all others", best)
+            "This score: \(text(score))." + range("Their other scores", own)
+            + range("Other players’ best scores", best)
         let rows: [[String]] =
-            [["This score", text(score)]] + own.map { ["Theirs", text($0)] } + best.map { ["Another’s", text($0)] }
+            [["This score", text(score)]] + own.map { ["Theirs", text($0)] }
+            + best.map { ["Another player’s", text($0)] }
         return """
-            <div class="proof"><ul aria-hidden="true"><li>This score</li><li>\(own.isEmpty ? "None earlier" : own.count == 1 ? "Their last one" : "Their last \(own.count)")</li><li>The best others</li></ul>\
+            <div class="proof"><ul aria-hidden="true"><li>This score</li><li>\(own.isEmpty ? "None earlier" : own.count == 1 ? "Their last one" : "Their last \(own.count)")</li><li>Other top scores</li></ul>\
             <div class="chart"><svg id="\(id)" tabindex="0" class="evidence" height="124" role="img" aria-label="\(label)">\(marks)<svg x="\(place(score))" y="16"><path class="leaf" d="M-10 -10h8.4a11.6 11.6 0 0 1 11.6 11.6v8.4h-8.4a11.6 11.6 0 0 1 -11.6 -11.6z"/></svg>\
             \(dots(own, "dot", y: 50))\(dots(best, "ring", y: 84))</svg></div></div>
             \(table(of: id, caption: label, columns: ["Whose", "Score"], rows: rows, places: all.map(percent)))

@@ -15,7 +15,7 @@ extension Charts {
             return "<tr\(place)><th scope=\"row\">\(row[0])</th>\(cells)</tr>"
         }
         return """
-            <details class="figures" data-chart="\(chart)" data-fresh="\(chart)-figures"><summary>As a table</summary><table class="list tight">
+            <details class="figures" data-chart="\(chart)" data-fresh="\(chart)-figures"><summary>View as a table</summary><table class="list tight">
               <caption class="unseen">\(caption)</caption>
               <thead><tr><th scope="col">\(columns[0])</th>\(heads)</tr></thead>
               <tbody>\(rows)</tbody></table></details>

@@ -65,7 +65,7 @@ package final class DashboardResponder: Sendable {
     private func route(_ visit: Visit, to path: [String], _ meter: RequestMeter) async throws -> Response {
         let (request, isChange) = (visit.request, visit.isChange)
         guard isChange || request.method == .get || request.method == .head else {
-            throw AdminProblem(.methodNotAllowed, "Pages are read and forms are sent. Nothing else works here.")
+            throw AdminProblem(.methodNotAllowed, "This page doesn’t support that HTTP method.")
         }
         if path.first == "assets" { return try asset(path) }
         if let route = OpenRoute.match(path, isChange: isChange) { return try await route.respond(to: visit) }

@@ -33,7 +33,7 @@ extension View {
             """
         let notice = state.planNotice.map { toast("\($0)") }
         let body: HTML = """
-            <a class="skip" href="#main">Skip to the content</a>
+            <a class="skip" href="#main">Skip to content</a>
             <header class="bar">
               <div class="wide">
                 <a class="brand" href="\(home)"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="84" height="28"></a>
@@ -157,7 +157,7 @@ extension View {
 
     func dialog(
         id: String, _ fields: [(String, String)], to address: String, _ title: HTML, _ body: HTML, _ label: HTML,
-        kind: String = "danger first", cancel: String = "Not now"
+        kind: String = "danger first", cancel: String = "Cancel"
     ) -> HTML {
         """
         <dialog id="\(id)" class="dialog" aria-labelledby="\(id)-title">
@@ -181,7 +181,7 @@ extension View {
     }
 
     var earlierEvents: HTML {
-        "<p class=\"small soft\">These are the latest. A developer can <a href=\"/docs/build/events#read-events\">export all events</a>.</p>"
+        "<p class=\"small soft\">Showing the most recent. A developer can <a href=\"/docs/build/events#read-events\">export all events</a>.</p>"
     }
 }
 

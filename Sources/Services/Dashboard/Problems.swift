@@ -7,7 +7,7 @@ import ShardModel
 import UseCases
 
 extension AdminProblem {
-    static var notFound: Self { Self(.notFound, "There is nothing here. It may have been deleted.") }
+    static var notFound: Self { Self(.notFound, "This page doesn’t exist. It may have been deleted.") }
 
     /// Words any error for a user of the dashboard.
     init(explaining error: any Error) {
@@ -18,7 +18,7 @@ extension AdminProblem {
         case SessionError.notAGuest: self.init(.notPossible, "Only guests have transfer codes.")
         case is SessionError: self.init(.notFound, "There is no such device or player. They may have been erased.")
         case let error as ServiceError: self.init(service: error)
-        case let error as FeedError: self.init(.unavailable, "The history can't be read now: \(error.reason)")
+        case let error as FeedError: self.init(.unavailable, "The event history is unavailable: \(error.reason)")
         default: self.init(.storeFailed, "Something went wrong. The server's log has the details.")
         }
     }
@@ -31,11 +31,11 @@ extension AdminProblem {
                 .notFound,
                 "The history doesn’t have this score. The oldest expire, or are dropped at your plan’s limit.")
         case .liveProject: self.init(.forbidden, "This is for test projects only.")
-        case .noHistory: self.init(.notPossible, "This server keeps no history.")
+        case .noHistory: self.init(.notPossible, "The event history is turned off on this server.")
         case .unknownReview, .unknownReplay: self = .notFound
         case .reviewChanged:
             self.init(.notPossible, "The player has broken the rule again. Check the review, then decide.")
-        case .replayFailed(let reason): self.init(.notPossible, "The scores couldn’t be ranked again. \(reason)")
+        case .replayFailed(let reason): self.init(.notPossible, "Re-ranking failed. \(reason)")
         }
     }
 
@@ -45,28 +45,28 @@ extension AdminProblem {
         case .overloaded, .unavailable, .moved:
             self.init(.unavailable, "The service is busy or starting. Nothing was changed: try again in a moment.")
         case .outcomeUnknown:
-            self.init(.unavailable, "It isn't known whether that was done. Look before you try again.")
+            self.init(.unavailable, "The change may or may not have been saved. Check before you try again.")
         case .noSpace:
-            self.init(.unavailable, "The disk is full, so nothing can be changed. An operator has to look into it.")
-        case .corrupted: self.init(.storeFailed, "Stored data is damaged. An operator has to look into it.")
+            self.init(.unavailable, "The disk is full, so nothing can be changed. Contact your operator.")
+        case .corrupted: self.init(.storeFailed, "Stored data is damaged. Contact your operator.")
         }
     }
 
     private init(_ refusal: Refusal) {
         switch refusal {
-        case .unknownLeaderboard: self.init(.notFound, "There is no such leaderboard. It may have been deleted.")
-        case .leaderboardExists: self.init(.notPossible, "There is a leaderboard with this name already.")
+        case .unknownLeaderboard: self.init(.notFound, "Leaderboard not found. It may have been deleted.")
+        case .leaderboardExists: self.init(.notPossible, "A leaderboard with this name already exists.")
         case .invalidDefinition(let problems): self.init(.invalidFields, problems.map(\.message).joined(separator: " "))
         case .versionConflict:
-            self.init(.notPossible, "Somebody else has changed it in the meantime. Look at it again.")
+            self.init(.notPossible, "Someone else changed this while you were editing. Reload and try again.")
         case .immutable(let field): self.init(.invalidFields, "\(field) can’t be changed once there are scores.")
         case .unknownUser: self.init(.notFound, "This player has no score here.")
         case .unknownWindow, .unknownSeason: self.init(.notFound, "There is no such season.")
         case .planLimit(let what, let limit): self.init(.forbidden, "Your plan allows \(Words.number(limit)) \(what).")
         case .limitReached(let what, let limit):
-            self.init(.forbidden, "At most \(Words.number(limit)) \(what) are possible.")
+            self.init(.forbidden, "The limit is \(Words.number(limit)) \(what).")
         case .objection(.tournamentClosed), .objection(.notJoined), .objection(.joiningClosed):
-            self.init(.notPossible, "The tournament takes no scores now.")
+            self.init(.notPossible, "The tournament isn’t accepting scores right now.")
         case .objection(.copyOutdated): self.init(.notPossible, DeletedLeaderboard.outdatedAdvice)
         case .objection(.historyIncomplete): self.init(.notPossible, StrikeWarning.missingScores.message)
         case .objection(.seasonNotFinal): self.init(.notPossible, "The season hasn’t closed yet.")
@@ -75,8 +75,9 @@ extension AdminProblem {
         case .objection(.claimsHeld): self.init(.notPossible, "Claims are waiting for a review or a confirmation.")
         case .objection(.tournamentFull): self.init(.notPossible, "The tournament is full.")
         case .objection(.noAttemptsLeft): self.init(.notPossible, "These players have used all their attempts.")
-        case .objection(.olderNodes): self.init(.notPossible, "This is possible after all nodes have been upgraded.")
-        case .objection(.plainSet): self.init(.invalidFields, "This is a sorted set of Redis, which has no rules.")
+        case .objection(.olderNodes):
+            self.init(.notPossible, "This will be available once all nodes have been upgraded.")
+        case .objection(.plainSet): self.init(.invalidFields, "Redis sorted sets don’t have rules.")
         default: self.init(.invalidFields, "That isn't possible.")
         }
     }

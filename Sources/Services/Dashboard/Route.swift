@@ -199,7 +199,7 @@ extension RequestContext {
         do {
             // The use cases would refuse a viewer too, but only after the form has been validated.
             guard state.project == nil || mayChange else {
-                throw AdminProblem(.forbidden, "Your role lets you look, but not change anything.")
+                throw AdminProblem(.forbidden, "Your role has read-only access.")
             }
             guard let match, match.acceptsForm else { throw AdminProblem.notFound }
             return try await match.page.submit(self)

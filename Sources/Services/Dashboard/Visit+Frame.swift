@@ -26,10 +26,10 @@ extension Visit {
             problem.code.status == 403 && cookie() != nil
             ? "<form method=\"post\" action=\"/sign-out\"><button class=\"button\">Sign out</button></form>" : nil
         return page(
-            problem.code.status == 404 ? "Nothing here" : "That didn’t work",
+            problem.code.status == 404 ? "Page not found" : "That didn’t work",
             """
             <p class="also">\(problem.detail)</p>
-            <p class="acts"><a class="button first" href="/">To the first page</a></p>\(signOut)
+            <p class="acts"><a class="button first" href="/">Back to dashboard</a></p>\(signOut)
             """
         ).refusing(with: problem)
     }

@@ -55,7 +55,7 @@ struct Visit: Sendable {
                 true
             }
         guard isOwn else { throw AdminProblem(.forbidden, "The form was sent from another site.") }
-        let tooLarge = AdminProblem(.bodyTooLarge, "A form can have at most \(Self.formByteCountMax >> 10) KiB.")
+        let tooLarge = AdminProblem(.bodyTooLarge, "The form exceeds the limit of \(Self.formByteCountMax >> 10) KiB.")
         let length = ClientNumber.opaque(request.headers[.contentLength], as: Int.self) ?? 0
         guard isUpload || length <= Self.formByteCountMax else { throw tooLarge }
         do {

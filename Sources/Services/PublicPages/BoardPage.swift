@@ -45,10 +45,10 @@ extension BoardPages {
         }
         let title = board.title ?? definition.title ?? board.leaderboard
         let end: HTML? = summary.end.map { end -> HTML in
-            if summary.isOver(at: clock.now()) { return " It is over." }
+            if summary.isOver(at: clock.now()) { return " The season has ended." }
             let left = Words.seconds(from: clock.now(), to: end)
             return
-                " It ends in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(left))</time></strong>."
+                " Ends in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(left))</time></strong>."
         }
         let missing: HTML? = own == nil ? wanted.map { outcome(of: search, for: $0, on: board) } : nil
         let ground: HTML? = summary.ground.map { "<div class=\"ground\"><div class=\"wide\">\($0)</div></div>" }
@@ -60,9 +60,9 @@ extension BoardPages {
               <header>
                 <p class="when" data-live>\(project.name) </p>
                 <h1 class="\(title.split(separator: " ").contains { $0.count > 9 } ? "long" : "")">\(title)</h1>
-                <p class="also"><strong><span data-total>\(Words.number(found.total))</span></strong> \(found.total == 1 ? "player is" : "players are") on it.\(end)</p>
+                <p class="also"><strong><span data-total>\(Words.number(found.total))</span></strong> \(found.total == 1 ? "player is" : "players are") ranked.\(end)</p>
                 <form class="input joined" action="/b/\(board.slug)">
-                  <label for="who">Where am I?</label>
+                  <label for="who">Find your rank</label>
                   <input id="who" name="user" value="\(own?.name ?? wanted ?? "")" autocomplete="off">
                   <button class="button">Find me</button>
                 </form>\(missing)
@@ -70,7 +70,7 @@ extension BoardPages {
               \(table(board, shown, of: own, summary, rows, definition))
             </main>
             \(ground)
-            <footer><p class="wide"><a href="/docs/"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="60" height="20"></a> counts every place exactly, and at once.</p></footer>
+            <footer><p class="wide"><a href="/docs/"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="60" height="20"></a> powers these live rankings.</p></footer>
             """)
     }
 
@@ -82,7 +82,9 @@ extension BoardPages {
         if search.entries.isEmpty, search.isPartial {
             return "<p class=\"hint\" role=\"status\">\(NameSearch.partialHint)</p>"
         }
-        if search.entries.isEmpty { return "<p class=\"hint\" role=\"status\"><bdi>\(text)</bdi> isn’t on it.</p>" }
+        if search.entries.isEmpty {
+            return "<p class=\"hint\" role=\"status\"><bdi>\(text)</bdi> isn’t on this leaderboard.</p>"
+        }
         let items: [HTML] = search.entries.map { entry in
             let user = EventDocument.text(of: entry.user)
             return
@@ -119,7 +121,7 @@ extension BoardPages {
         let user = own.map { "&user=" + Form.encoded(EventDocument.text(of: $0.user)) } ?? ""
         return """
             <table class="ranking" data-board="/b/\(board.slug)/live?limit=\(rowCount)\(user)" data-chart="first-ten"\(ScoreFormat.attribute(for: definition.columns))>
-              <caption class="unseen">The first \(page.entries.count)</caption>
+              <caption class="unseen">Top \(page.entries.count)</caption>
               <thead class="silent"><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th></tr></thead>
               <tbody>\(rows)</tbody>\(further)
             </table>

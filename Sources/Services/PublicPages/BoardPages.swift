@@ -112,12 +112,12 @@ package final class BoardPages: Site {
     /// For players who follow an old link.
     private static let missing = {
         let page = HTML.document(
-            "No leaderboard here", at: nil, kind: "stage",
+            "Leaderboard not found", at: nil, kind: "stage",
             """
             <main class="wide">
               <header>
-                <h1 class="long">No leaderboard here</h1>
-                <p class="also">It was taken down, or the address has a mistake.</p>
+                <h1 class="long">Leaderboard not found</h1>
+                <p class="also">It may have been unpublished, or the link may be incorrect.</p>
               </header>
             </main>
             """)

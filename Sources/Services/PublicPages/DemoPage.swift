@@ -25,20 +25,20 @@ extension Demonstration {
             </button>
             <main class="wide two">
               <header>
-                <noscript><p class="when">The game needs scripts. The rankings don’t.</p></noscript>
+                <noscript><p class="when">Turn on JavaScript to play.</p></noscript>
                 <h1 class="say" id="result" role="status"><strong>How quick</strong> are you among \(Words.count(quickest.total, "player"))?</h1>
                 <p class="acts"><button class="button first" type="button" id="again" hidden>Again</button></p>
               </header>
               <table class="ranking" id="next" hidden>
-                <caption class="unseen">You, and those next to you</caption>
+                <caption class="unseen">Players ranked near you</caption>
                 <thead class="silent"><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Time</th></tr></thead>
                 <tbody></tbody>
               </table>
               <details id="what" hidden>
                 <summary>What happened?</summary>
-                <p>Your time went to Laurel, was written to disk, got its place among all the others, and was back here after <strong id="took"></strong>. This is all that a game has to send:</p>
+                <p>Laurel received your time, saved it to disk, ranked it and responded in <strong id="took"></strong>. This is all that a game has to send:</p>
                 <pre tabindex="0"><code id="request"></code></pre>
-                <p>And this is what came back:</p>
+                <p>And this is the response:</p>
                 <pre tabindex="0"><code id="answer"></code></pre>
               </details>
             </main>
@@ -47,7 +47,7 @@ extension Demonstration {
               \(board("The quickest", "ms", "/b/reaction", quickest, live: "/b/reaction/live?limit=5"))
               \(board("46 seasons of basketball, entered while you watch", "wins", "/b/careers", best, live: "/b/careers/live?limit=5"))
             </div>
-            <footer><p class="wide"><a href="/docs/"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="60" height="20"></a> counts every place exactly, and at once. Bots have played, too. Basketball: <a href="/docs/data/">FiveThirtyEight</a>, CC BY 4.0.</p></footer>
+            <footer><p class="wide"><a href="/docs/"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="60" height="20"></a> powers these live rankings. Some players are bots. Basketball: <a href="/docs/data/">FiveThirtyEight</a>, CC BY 4.0.</p></footer>
             """)
     }
 
@@ -94,7 +94,7 @@ extension Demonstration {
         }
         let ticks = [200.0, 300, 400].map { (x: 100 * ($0 - low) / (high - low), text: "\(Int($0)) ms") }
         return """
-            <div class="ground">\(Charts.hills(heights, ticks: ticks, range: "\(Int(low)) \(Int(high))", "How quick \(Words.number(total)) players are: half of them take less than \(Numerals.number(.decimal(middle.time.rounded()))) ms."))</div>
+            <div class="ground">\(Charts.hills(heights, ticks: ticks, range: "\(Int(low)) \(Int(high))", "Reaction times of \(Words.number(total)) players. The median is \(Numerals.number(.decimal(middle.time.rounded()))) ms."))</div>
             """
     }
 }

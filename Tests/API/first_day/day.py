@@ -127,10 +127,10 @@ class Day:
 
     def end_season(self) -> None:
         self.open_league()
-        self.user.follow("Who would win if it ended now?")
+        self.user.follow("Preview the winners")
         self.user.see("season-end", f"The season would end on {self.weekday}. We end it now.")
         self.user.click(self.page.get_by_role("link", name="End the season…"))
-        self.user.press("End it")
+        self.user.press("End season")
 
     def see_winners(self) -> None:
         self.user.follow("Winners and results")
@@ -175,7 +175,7 @@ class Day:
     def visit_other_pages(self) -> None:
         """Continues to pages that the day doesn't reach."""
         self.open_league()
-        self.user.press("Make a public page")
+        self.user.press("Create a public page")
         self.user.follow("Address, title and colours")
         self.user.see("public-page")
         self.user.choose_from_menu("Members")

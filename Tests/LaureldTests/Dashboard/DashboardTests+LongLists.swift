@@ -54,14 +54,14 @@ extension RealProcess.DashboardTests {
             for number in 100...300 { try client.createLeaderboard(#"{"id":"b\#(number)"}"#) }
             try client.submit("b300", "ann", 120)
             func page(_ path: String) throws -> String { try visitor.ask("GET", "/p/default" + path).text }
-            #expect(try page("").contains("of the first 100 by name"))
+            #expect(try page("").contains("of the first 100, taken alphabetically"))
             #expect(try page("/leaderboards").contains("leaderboards?after=b299"))
             #expect(try page("/leaderboards?after=b299").contains(">b300</a>"))
             try eventually("her event names the leaderboard") {
                 try page("/player?user=ann").contains("</strong> of 1 on") ? () : nil
             }
             let stranger = try page("/player?user=bob")
-            #expect(stranger.contains("user=bob&amp;after=b299") && !stranger.contains("never played"))
+            #expect(stranger.contains("user=bob&amp;after=b299") && !stranger.contains("No results for"))
             #expect(try visitor.ask("POST", "/p/default/leaderboards/b300", "do=hide&user=ann").status == 303)
             #expect(try page("/player?user=ann&after=b299").contains("Hidden on b300"))
             #expect(try page("/hidden").contains("hidden?behind=b299"))
@@ -101,7 +101,7 @@ extension RealProcess.DashboardTests {
                 let page = try visitor.ask("GET", "/p/default/review").text
                 return page.contains("More than 100 scores") ? page : nil
             }
-            #expect(review.contains(">100+<") && review.contains("The others come up as you decide"))
+            #expect(review.contains(">100+<") && review.contains("More appear as you resolve these"))
             try eventually("the player's page offers the events that it doesn't show") {
                 try visitor.ask("GET", "/p/default/player?user=ann").text.contains("export all events") ? () : nil
             }

@@ -4,7 +4,7 @@ import Testing
 
 /// Which scores come to Review.
 extension RealProcess.DashboardTests {
-    @Test("Rules of reviews are set in a form, find a score, and are taken back")
+    @Test("Review rules are set in a form, find a score, and are taken back")
     func reviewRules() async throws {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory)
@@ -29,7 +29,7 @@ extension RealProcess.DashboardTests {
             #expect(try client.get("/v1/leaderboards/race/rules").text.contains(stored))
             #expect(try visitor.ask("GET", all).text.contains("A score above 1000: the player is hidden"))
             #expect(try visitor.ask("GET", race).text.contains(#"name="beyond-hides" checked"#))
-            #expect(try visitor.ask("GET", "/service").text.contains("set the rules of reviews on"))
+            #expect(try visitor.ask("GET", "/service").text.contains("set the review rules for"))
             try client.submit("race", "suspect", 5000)
             try eventually("the suspect waits for a decision") {
                 try visitor.ask("GET", "/p/default/review").text.contains("<bdi>suspect</bdi>") ? () : nil

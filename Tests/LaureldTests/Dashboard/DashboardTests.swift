@@ -331,7 +331,7 @@ extension RealProcess {
                 try client.createLeaderboard(#"{"id":"race"}"#)
                 try client.submit("race", "ann", 120)
                 let before = try visitor.ask("GET", "/p/default/review").text
-                #expect(before.contains("No score is checked") && before.contains("set a rule"))
+                #expect(before.contains("No review rules") && before.contains("set a rule"))
                 #expect(!before.contains("All clear"))
                 #expect(try !visitor.ask("GET", "/p/default").text.contains("All clear"))
                 let rules = #"{"rules":[{"rule":"beyond","score":1000}]}"#
@@ -348,13 +348,13 @@ extension RealProcess {
                 try fill(node)
                 let (race, hidden) = ("/p/default/leaderboards/race", "/p/default/hidden")
                 #expect(try visitor.ask("GET", "/p/default/players").text.contains(hidden))
-                #expect(try visitor.ask("GET", hidden).text.contains("<strong>Nobody</strong> is hidden"))
+                #expect(try visitor.ask("GET", hidden).text.contains("No <strong>hidden players</strong>"))
                 #expect(try visitor.ask("POST", race, "do=hide&user=cheat").status == 303)
                 for number in 100...200 {
                     #expect(try visitor.ask("POST", "/p/default/player", "do=hide&user=bot\(number)").status == 303)
                 }
                 let first = try visitor.ask("GET", hidden).text
-                for words in ["On all boards", "<bdi>cheat</bdi>", "<bdi>bot199</bdi>", "hidden?after=bot199"] {
+                for words in ["On all leaderboards", "<bdi>cheat</bdi>", "<bdi>bot199</bdi>", "hidden?after=bot199"] {
                     #expect(first.contains(words))
                 }
                 let second = try visitor.ask("GET", hidden + "?after=bot199").text
@@ -473,7 +473,7 @@ extension RealProcess {
                 #expect(!race.text.contains("Rename"))
                 #expect(try visitor.ask("POST", "/p/default/name", "name=Mine").status == 403)
                 let rules = try visitor.ask("GET", "/p/default/review/rules/race").text
-                #expect(rules.contains("A score above 1000.") && !rules.contains("Set the rules"))
+                #expect(rules.contains("A score above 1000.") && !rules.contains("Save rules"))
                 #expect(try visitor.ask("POST", "/p/default/review/rules/race", "beyond=").status == 403)
             }
         }

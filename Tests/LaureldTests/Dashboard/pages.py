@@ -265,7 +265,7 @@ def rules(visitor: Visitor) -> None:
     with visitor.page() as page:
         visitor.open(page, RACE + "/rules")
         page.get_by_label("The highest possible score").fill("9000")
-        page.get_by_role("button", name="See what would change").click()
+        page.get_by_role("button", name="Preview changes").click()
         page.get_by_text("Scores above 9,000 are refused").wait_for()
         page.get_by_role("button", name="Do it").click()
         page.get_by_role("button", name="Undo").click()
@@ -280,13 +280,13 @@ def mistyped(visitor: Visitor, **settings: Any) -> None:
     with visitor.page(**settings) as page:
         visitor.open(page, RACE + "/rules")
         page.get_by_role("link", name="Delete race…").click()
-        name = page.get_by_label("Type its name to be sure")
+        name = page.get_by_label("Type its name to confirm")
         name.fill("rice")
-        page.get_by_role("button", name="Delete it").click()
+        page.get_by_role("button", name="Delete", exact=True).click()
         page.get_by_role("alert").filter(has_text="nothing was deleted").wait_for()
         page.wait_for_load_state()
         visitor.expect(name.input_value() == "rice", f"a mistyped name is gone {settings}")
-        page.get_by_role("link", name="Keep it").click()
+        page.get_by_role("link", name="Cancel").click()
         name.wait_for(state="hidden")
         visitor.problems = [problem for problem in visitor.problems if "status of 422" not in problem]
 
@@ -301,12 +301,12 @@ def replay(visitor: Visitor) -> None:
         with visitor.page() as other:
             visitor.open(other, RACE + "/replay")
             audit(visitor, other, "a ready replay")
-        page.get_by_role("button", name="Let these rules hold").click()
+        page.get_by_role("button", name="Apply these rules").click()
         page.get_by_role("heading", name="The new rules hold").wait_for()
-        page.get_by_role("button", name="Back to the former rules").click()
+        page.get_by_role("button", name="Restore the previous rules").click()
         page.get_by_role("heading", name="would change places").wait_for()
-        page.get_by_role("button", name="Forget it").click()
-        page.get_by_role("heading", name="What if other rules").wait_for()
+        page.get_by_role("button", name="Discard").click()
+        page.get_by_role("heading", name="with different rules").wait_for()
 
 
 def season_end(visitor: Visitor) -> None:
@@ -314,13 +314,13 @@ def season_end(visitor: Visitor) -> None:
     with visitor.page() as page:
         visitor.open(page, RACE + "/end")
         page.get_by_role("link", name="End the season…").click()
-        page.get_by_role("button", name="End it").click()
+        page.get_by_role("button", name="End season").click()
         arrive(page, "is over")
         visitor.expect("suspect" in page.locator(".ranking").inner_text(), "an ended season has lost its places")
-        visitor.expect("which is over" in page.locator("h1").inner_text(), "somebody still leads an ended season")
+        visitor.expect("finished first" in page.locator("h1").inner_text(), "somebody still leads an ended season")
         visitor.expect(page.locator(".seasons a", has_text="Now").count() == 1, "two seasons are now")
         visitor.open(page, RACE + "?window=weekly")
-        visitor.expect("in this season yet" in page.locator("h1").inner_text(), "a new season looks like lost scores")
+        visitor.expect("this season" in page.locator("h1").inner_text(), "a new season looks like lost scores")
         visitor.expect(page.locator(".ranking tbody tr").count() == 0, "a new season begins with players")
 
 
@@ -365,7 +365,7 @@ def endpoint(visitor: Visitor) -> None:
         page.get_by_role("button", name="Pause").click()
         arrive(page, "Events wait")
         page.get_by_role("link", name="Delete…").click()
-        page.get_by_role("button", name="Delete it").click()
+        page.get_by_role("button", name="Delete", exact=True).click()
         page.wait_for_url("**/connections")
         visitor.expect(page.get_by_role("link", name="hooks.example.com/laurel").count() == 0, "a deleted endpoint is there")
 

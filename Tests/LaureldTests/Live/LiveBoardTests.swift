@@ -105,7 +105,7 @@ extension RealProcess {
             #expect(try node.run("settings", "set", "default", "public_boards=[]").code == 0)
             for stream in [owned, open] { _ = try stream.rest() }
             let gone = try client.get("/b/race")
-            #expect(gone.status == 404 && gone.text.contains(">No leaderboard here</h1>"))
+            #expect(gone.status == 404 && gone.text.contains(">Leaderboard not found</h1>"))
         }
 
         @Test("A node that stops lets its watchers go first")

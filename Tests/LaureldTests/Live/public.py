@@ -96,7 +96,7 @@ def finding(visitor: Visitor) -> None:
     """Without scripts, and by keyboard alone, somebody finds their place."""
     page = visitor.open("/b/race", java_script_enabled=False)
     visitor.expect("<b>race</b>" in page.locator("h1").inner_text(), "a title isn't text")
-    page.get_by_label("Where am I?").focus()
+    page.get_by_label("Find your rank").focus()
     page.keyboard.type("zed")
     page.keyboard.press("Enter")
     own = page.locator("tr.own")

@@ -19,7 +19,7 @@ struct AdoptionsPage: DashboardPage {
     func render() -> HTML {
         let title: HTML =
             adoptions.isEmpty
-            ? "<strong>No sorted set</strong> is adopted." : "These sorted sets are <strong>adopted</strong>."
+            ? "No <strong>adopted sorted sets</strong>" : "Adopted <strong>sorted sets</strong>"
         let table: HTML = """
             <section>\(dataTable(adoptions.map(row), "Pattern", "Review rules", .action))</section>
             """
@@ -50,7 +50,7 @@ struct AdoptionsPage: DashboardPage {
         return """
             <section aria-labelledby="adopt"><h2 id="adopt">\(shown == nil ? "Adopt sorted sets" : "Change the adoption")</h2>
               <form class="stack" method="post" action="\(home)/adoptions"><input type="hidden" name="do" value="adopt">
-                \(mistake.input("pattern", "Key or pattern", values["pattern"], "required autocomplete=\"off\"", hint: "Such as lb:*. It also covers keys that are created later."))
+                \(mistake.input("pattern", "Key or pattern", values["pattern"], "required autocomplete=\"off\"", hint: "For example, lb:*. It also covers keys that are created later."))
                 <div class="choices"><label><input type="checkbox" name="lower"\(mark)> Lower scores are better</label></div>
                 <p>The rules are optional, and check new scores only.</p>\(ruleFields(values, SetAdoption(pattern: "").definition, beyond: "better than"))
                 <p class="acts"><button class="button first">\(shown == nil ? "Adopt" : "Save")</button></p></form></section>

@@ -12,20 +12,20 @@ extension ContestPage {
     func builds(_ rule: BuildRule) -> HTML {
         let items: [HTML] = rule.refused.map { build in
             let undo =
-                mayChange ? button("Allow again", to: boardPath, [("do", "allow-build"), ("build", build)]) : nil
+                mayChange ? button("Unblock", to: boardPath, [("do", "allow-build"), ("build", build)]) : nil
             return "<li><bdi>\(build)</bdi> \(undo)</li>"
         }
         let list: HTML =
             items.isEmpty
-            ? "<p>Scores of all builds count.</p>"
-            : "<ul class=\"marks\">\(items)</ul><p>To take their earlier scores out, <a href=\"\(boardPath)/replay\">rank all scores again</a>.</p>"
+            ? "<p>Scores from all builds are accepted.</p>"
+            : "<ul class=\"marks\">\(items)</ul><p>To remove their earlier scores, <a href=\"\(boardPath)/replay\">re-rank the leaderboard</a>.</p>"
         let mistake = mistake(if: self.form["do"] == "refuse-build")
         let form: HTML = """
             <form class="input joined\(mistake.mark)" method="post" action="\(boardPath)"><input type="hidden" name="do" value="refuse-build">\
             <label class="unseen" for="build">Build</label><input id="build" name="build" placeholder="1.4.2" value="\(mistake.typed["build"] ?? "")" required autocomplete="off"\(mistake.state())>\
-            <button class="button">Refuse</button></form>\(mistake.message)
+            <button class="button">Block</button></form>\(mistake.message)
             """
-        return "<section><h2>Refused builds</h2>\(list)\(mayChange ? form : nil)</section>"
+        return "<section><h2>Blocked builds</h2>\(list)\(mayChange ? form : nil)</section>"
     }
 
     func testing(_ definition: LeaderboardDefinition) -> HTML? {
@@ -33,9 +33,9 @@ extension ContestPage {
         let steps = [("An hour later", 3600), ("A day later", 86400), ("A week later", 604_800)]
         let buttons =
             steps.map { button("\($0)", to: boardPath, [("do", "advance"), ("seconds", String($1))], kind: "button") }
-            + [button("Send 100 made-up scores", to: boardPath, [("do", "fill")], kind: "button")]
+            + [button("Submit 100 sample scores", to: boardPath, [("do", "fill")], kind: "button")]
         return """
-            <section><h2>Try it out</h2><p>Its clock shows <strong>\(moment(definition.time(at: now)))</strong>. It can’t go back once there are scores.</p>
+            <section><h2>Try it out</h2><p>The test clock shows <strong>\(moment(definition.time(at: now)))</strong>. It can’t go back once there are scores.</p>
             \(mayChange ? "<div class=\"acts\">\(buttons)\(seasonSkip)\(clockForm)</div>" : nil)</section>
             """
     }
@@ -87,13 +87,13 @@ extension ContestPage {
         } catch ServiceError.refused(.objection(.clockGoesBack)) {
             throw AdminProblem(.invalidFields, "The clock can’t go back once there are scores.")
         } catch ServiceError.refused(.limitReached) {
-            throw AdminProblem(.invalidFields, "Choose a time in the years 1970 to 2099.")
+            throw AdminProblem(.invalidFields, "Choose a date between 1970 and 2099.")
         }
     }
 
     private static func setBuild(_ context: RequestContext, isRefused: Bool) async throws {
         guard let build = isRefused ? context.form.trimmed("build") : context.form["build"] else {
-            throw AdminProblem(.invalidFields, "Name the build.")
+            throw AdminProblem(.invalidFields, "Enter a build.")
         }
         let current = try await context.leaderboard().definition
         var definition = current
@@ -104,11 +104,11 @@ extension ContestPage {
 
     func contestDone() -> HTML? {
         toast(for: [
-            "refuse-build": "\(thisBoard) refuses scores of that build from now on.",
-            "allow-build": "\(thisBoard) takes scores of that build again.",
-            "move-event": "The event has its new dates.",
-            "fill": "Made-up players have sent their scores.",
-            "advance": "The clock of \(thisBoard) has moved on.",
+            "refuse-build": "\(thisBoard) now rejects scores from that build.",
+            "allow-build": "\(thisBoard) accepts scores from that build again.",
+            "move-event": "Event rescheduled.",
+            "fill": "Sample scores submitted.",
+            "advance": "Advanced the test clock for \(thisBoard).",
         ])
     }
 }

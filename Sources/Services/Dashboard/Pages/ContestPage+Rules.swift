@@ -50,8 +50,8 @@ extension ContestPage {
               <form class="stack" method="post" action="\(boardPath)"><input type="hidden" name="do" value="move-event">
                 <input type="hidden" name="window" value="\(window)"><input type="hidden" name="version" value="\(String(definition.version))">
                 \(mistake.message)\(input("from", "Start", from))\(input("until", "End", until))
-                <p class="small soft">The start can move until the event has a score.</p>
-                <p class="acts"><button class="button">Move the event</button></p></form></section>
+                <p class="small soft">You can change the start until the first score is submitted.</p>
+                <p class="acts"><button class="button">Reschedule event</button></p></form></section>
             """
     }
 
@@ -72,7 +72,7 @@ extension ContestPage {
                 context.id, from: current, to: definition, ifVersion: version, by: context.principal)
         } catch ServiceError.refused(.immutable) {
             throw AdminProblem(
-                .invalidFields, "The start can’t move once there is a score, nor the end once the event is over.")
+                .invalidFields, "You can’t change the start after the first score, or the end after the event is over.")
         }
     }
 }

@@ -43,9 +43,9 @@ struct ContestPage: SimplePage {
             standing.map {
                 "<strong>\(Words.count($0.playerCount, "player"))</strong> joined \(thisBoard) in \($0.season)."
             }
-            ?? "What is <strong>at stake</strong> on \(thisBoard)?"
+            ?? "<strong>Rewards and seasons</strong> for \(thisBoard)"
         return frame(
-            "The contest of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title,
+            "Rewards and seasons for \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title,
             remark: terms(of: definition, standing), isSplit: true,
             """
             \(ResultLinks.section(results, boardPath: boardPath))\(sections)\(resets(of: definition))
@@ -60,10 +60,12 @@ struct ContestPage: SimplePage {
         }
         let (joining, play) = (moment(standing.endOfJoining), moment(standing.endOfPlay))
         var sentences = [
-            joining == play ? "Joining and play end on \(play)." : "Joining ends on \(joining), and play on \(play)."
+            joining == play
+                ? "Registration and play end on \(play)."
+                : "Registration closes on \(joining), and play ends on \(play)."
         ]
         if let capacity = rules.capacity { sentences.append("There is room for \(Words.number(capacity)).") }
-        if let attempts = rules.attempts { sentences.append("Each has \(Words.count(attempts, "attempt")).") }
+        if let attempts = rules.attempts { sentences.append("Each player gets \(Words.count(attempts, "attempt")).") }
         if let size = rules.cohortSize {
             sentences.append("They play in \(Words.count(standing.cohortCount, "cohort")) of up to \(size).")
         }
@@ -102,7 +104,7 @@ struct ContestPage: SimplePage {
         let items: [HTML] = coming.sorted { $0.1.start < $1.1.start }.prefix(Self.contestRowCount).map {
             "<li>\($0) \($1.id) <strong>\(moment($1.start))</strong></li>"
         }
-        let list: HTML = items.isEmpty ? "<p>There are none.</p>" : "<ul class=\"marks\">\(items)</ul>"
-        return "<section><h2>The next seasons</h2>\(list)</section>"
+        let list: HTML = items.isEmpty ? "<p>None scheduled.</p>" : "<ul class=\"marks\">\(items)</ul>"
+        return "<section><h2>Upcoming seasons</h2>\(list)</section>"
     }
 }

@@ -31,13 +31,13 @@ struct DeletedPage: DashboardPage {
         }
         let title: HTML =
             rows.isEmpty
-            ? "There is <strong>no deleted leaderboard</strong> to bring back."
-            : "You can bring back these <strong>deleted leaderboards</strong>."
+            ? "No recently <strong>deleted leaderboards</strong>"
+            : "Recently <strong>deleted leaderboards</strong>"
         let more = listing.link("More", to: "\(home)/deleted?after=")
         return frame(
             "Deleted leaderboards", in: "Leaderboards", heading: title,
             remark:
-                "A leaderboard returns with its scores and seasons, but without its public page. See also <a href=\"/deleted-projects\">deleted projects</a>.",
+                "Undeleting a leaderboard restores its scores and seasons, but not its public page. See also <a href=\"/deleted-projects\">deleted projects</a>.",
             "\(deletedTable("Leaderboard", rows))\(more)")
     }
 

@@ -23,7 +23,7 @@ struct DisplayPage: DashboardPage {
         let best = summary.leader.map { definition.text(of: $0.score) }
         let heading: HTML =
             best.map { "The best score on \(thisBoard) is shown as <strong>\($0)</strong>." }
-            ?? "How should <strong>\(thisBoard)</strong> look?"
+            ?? "Display settings for <strong>\(thisBoard)</strong>"
         let fields = displayFields(of: mistake.isMade ? definition.displayed(as: form) : definition)
         let main: HTML =
             mayChange
@@ -31,7 +31,7 @@ struct DisplayPage: DashboardPage {
             <form class="stack" method="post" action="\(boardPath)/display">\(mistake.message)\(fields)
               <p class="acts"><button class="button first">Save</button></p></form>
             """
-            : "<p>Your role doesn’t let you change this.</p>"
+            : "<p>You don’t have permission to change this.</p>"
         return frame(
             "Title and format of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: heading,
             remark:
@@ -60,7 +60,7 @@ extension View {
             Mistake.absent.input(name, "\(label)", value, "dir=\"auto\" autocomplete=\"off\"", hint: "\(hint)")
         }
         var fields = [
-            input("title", "Title", definition.title, "Optional. People see it on pages and in chat messages.")
+            input("title", "Title", definition.title, "Optional. Shown on pages and in chat messages.")
         ]
         for (index, column) in definition.columns.enumerated() {
             let suffix = definition.columns.count > 1 ? " of \(column.name)" : ""

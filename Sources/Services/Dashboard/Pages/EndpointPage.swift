@@ -28,23 +28,23 @@ struct EndpointPage: DashboardPage {
             endpoint.standing.pause != nil
             ? "<strong>\(endpoint.place)</strong> is paused."
             : endpoint.standing.failingSince != nil
-                ? "<strong>\(endpoint.place)</strong> takes nothing now."
-                : "<strong>\(endpoint.place)</strong> got \(Words.count(endpoint.counts[.delivered] ?? 0, "event")) this week."
+                ? "<strong>\(endpoint.place)</strong> is failing."
+                : "<strong>\(endpoint.place)</strong> received \(Words.count(endpoint.counts[.delivered] ?? 0, "event")) this week."
         let waiting = endpoint.counts[.waiting] ?? 0
         let also: [HTML?] = [
             endpoint.reason(now), waiting == 0 ? nil : " \(Words.count(waiting, "event")) waiting.",
-            failed == 0 ? nil : " \(Words.count(failed, "event")) given up.",
+            failed == 0 ? nil : " \(Words.count(failed, "event")) failed.",
         ]
         let earlier: HTML? =
             endpoint.latest.count < EndpointSummary.latestCountMax
             ? nil
-            : "<p class=\"small soft\">These are the latest \(endpoint.latest.count). <code>laurel webhooks deliveries</code> prints earlier ones too.</p>"
+            : "<p class=\"small soft\">Showing the latest \(endpoint.latest.count). <code>laurel webhooks deliveries</code> lists earlier ones.</p>"
         return frame(
             endpoint.place, in: "Connections", trail: "<a href=\"\(home)/connections\">Connections</a>", heading: title,
             remark: "\(also.compactMap(\.self))",
             """
             \(attemptTable())
-              <section aria-labelledby="got"><h2 id="got">What it got</h2>\
+              <section aria-labelledby="got"><h2 id="got">Recent deliveries</h2>\
             \(deliveries(endpoint.latest, of: endpoint, resends: mayChange) ?? "<p>Nothing yet. It gets \(endpoint.gets).</p>")\(earlier)</section>
               \(mayChange ? actions(on: endpoint, address, failed) : nil)
             """, overlays: "\(mayChange ? deletion(address) : nil)\(toast(for: Self.results))")
@@ -66,11 +66,11 @@ struct EndpointPage: DashboardPage {
         let isRefused = attempts.last?.result.status.map { [400, 401, 403].contains($0) } ?? false
         let hint: HTML? =
             isRefused && endpoint.endpoint.format == .standard
-            ? "<p class=\"small\">If your server says that the signature is wrong, let it verify the bytes as they came, before it reads the JSON.</p>"
+            ? "<p class=\"small\">If signature verification fails, make sure that your server checks the raw request body before parsing the JSON.</p>"
             : nil
         return """
             <section class="case" aria-labelledby="event"><h2 id="event"><code>\(event)</code></h2>
-            \(dataTable(rows, "Sent", "Answer", .extraNumber("Took"), kind: "list tight"))\(hint)</section>
+            \(dataTable(rows, "Sent", "Response", .extraNumber("Duration"), kind: "list tight"))\(hint)</section>
             """
     }
 
@@ -78,31 +78,31 @@ struct EndpointPage: DashboardPage {
         let isPaused = endpoint.standing.pause != nil
         let again: HTML? =
             failed == 0
-            ? nil : "<button class=\"button\" name=\"do\" value=\"retry-failed\">Send all that were given up</button>"
+            ? nil : "<button class=\"button\" name=\"do\" value=\"retry-failed\">Retry failed deliveries</button>"
         let secret: HTML? = "<button class=\"button\" name=\"do\" value=\"secret\">Replace the secret</button>"
         let skip: HTML? =
-            isPaused ? "<button class=\"button\" name=\"do\" value=\"skip\">Resume from now on</button>" : nil
+            isPaused ? "<button class=\"button\" name=\"do\" value=\"skip\">Resume and skip the backlog</button>" : nil
         return """
-            <section aria-labelledby="acts"><h2 id="acts">What you can do</h2>
+            <section aria-labelledby="acts"><h2 id="acts">Actions</h2>
               <form class="acts" method="post" action="\(address)">
                 <button class="button first" name="do" value="test">Send a test</button>\(again)
                 <button class="button" name="do" value="\(isPaused ? "resume" : "pause")">\(isPaused ? "Resume" : "Pause")</button>\(skip)
                 \(endpoint.endpoint.format == .standard ? secret : nil)
                 <a class="button danger" href="#delete">Delete…</a></form>
-              <p class="small soft">A test sends what it would get if a season ended now.</p></section>
+              <p class="small soft">A test sends a sample end-of-season event.</p></section>
             """
     }
 
     private func deletion(_ address: String) -> HTML {
         dialog(
-            id: "delete", [("do", "delete")], to: address, "Send nothing to \(endpoint.place) any more?",
-            "<p>What it has yet to get is forgotten, too. You can’t undo it.</p>", "Delete it")
+            id: "delete", [("do", "delete")], to: address, "Delete the endpoint \(endpoint.place)?",
+            "<p>Pending deliveries will be discarded. This can’t be undone.</p>", "Delete")
     }
 
     private static let results: [String: HTML] = [
-        "test": "A test is on its way.", "retry": "It is on its way again.",
-        "retry-failed": "They are on their way again.", "pause": "Events wait from now on.",
-        "resume": "Events are on their way.", "skip": "It gets what happens from now on.",
+        "test": "Test event queued.", "retry": "Retry queued.",
+        "retry-failed": "Retries queued.", "pause": "Deliveries paused.",
+        "resume": "Deliveries resumed.", "skip": "Deliveries resumed for new events.",
     ]
 
     static func submit(_ context: RequestContext) async throws -> Response {

@@ -23,22 +23,22 @@ struct FindPlayerPage: View {
         // A page doesn't show the space that a pasted name brings along.
         let trimmed = query.trimmed("user")
         let hint: HTML? =
-            trimmed == name ? nil : trimmed.map { " This one begins or ends with a space. Try \(link(to: $0))." }
+            trimmed == name ? nil : trimmed.map { " Your search begins or ends with a space. Try \(link(to: $0))." }
         let isGuest = trimmed.flatMap(GuestLabel.idPrefix(for:)) != nil
         let advice: HTML? =
             isGuest
-            ? "<p class=\"also\">To find a guest without a name, search on the page of their leaderboard.</p>" : nil
+            ? "<p class=\"also\">To find a guest without a name, search on their leaderboard’s page.</p>" : nil
         let words: HTML =
             (matches.isEmpty && !isGuest ? name : nil).map {
-                "<h1 class=\"say\"><strong><bdi>\($0)</bdi></strong> has never played here.</h1><p class=\"also\">No player has this id, and no name begins with it.\(hint)</p>"
+                "<h1 class=\"say\">No results for <strong><bdi>\($0)</bdi></strong></h1><p class=\"also\">No player has this ID or a name that starts with it.\(hint)</p>"
             }
-            ?? "<h1 class=\"say\">Which <strong>player</strong>?</h1>\(advice)"
+            ?? "<h1 class=\"say\">Find a <strong>player</strong></h1>\(advice)"
         return frame(
             "Find a player", in: nil,
             """
             <header class="field"><div class="wide">\(words)</div></header>
             <div class="wide page"><form class="input joined" action="\(home)/player">
-              <label for="who">Name or id</label><input id="who" name="user" value="\(name ?? "")" required autocomplete="off"><button class="button first">Find</button></form>\(results)</div>
+              <label for="who">Name or ID</label><input id="who" name="user" value="\(name ?? "")" required autocomplete="off"><button class="button first">Find</button></form>\(results)</div>
             \(query["done"] == "forget" ? toast("They are forgotten. Nobody can bring them back.") : nil)
             """)
     }
@@ -51,7 +51,7 @@ struct FindPlayerPage: View {
         }
         let more: HTML? =
             matches.count < Self.matchCountMax
-            ? nil : "<p class=\"small soft\">These are the first \(matches.count). Type more to narrow the search.</p>"
+            ? nil : "<p class=\"small soft\">Showing the first \(matches.count). Type more to narrow the search.</p>"
         return "<section><h2>Matches</h2><table class=\"list\"><tbody>\(rows)</tbody></table>\(more)</section>"
     }
 }

@@ -52,17 +52,19 @@ struct HiddenPage: SimplePage {
         let scope = listing.next == nil && query["behind"] == nil ? "" : " on these \(listing.items.count) leaderboards"
         let title: HTML =
             sections.isEmpty
-            ? "<strong>Nobody</strong> is hidden\(scope)." : "These players are <strong>hidden</strong>."
-        let more = listing.link("Look at further leaderboards", to: "\(home)/hidden?behind=")
+            ? "No <strong>hidden players</strong>\(scope)" : "<strong>Hidden</strong> players"
+        let more = listing.link("More leaderboards", to: "\(home)/hidden?behind=")
         return frame(
             "Hidden players", in: "Players", heading: title,
-            remark: "A hidden player is banned from the rankings: only they can still see themselves.",
+            remark: "A hidden player is banned from the rankings: their entries are visible only to them.",
             "\(sections)\(more)")
     }
 
     private func hiddenSection(_ names: [[UInt8]], on board: LeaderboardDescription?) -> HTML {
         let shown: [String] = names.prefix(Self.hiddenCountMax).map { text(of: $0) }
-        var (heading, address, list): (HTML, String, String) = ("On all boards", "\(home)/player", "\(home)/hidden?")
+        var (heading, address, list): (HTML, String, String) = (
+            "On all leaderboards", "\(home)/player", "\(home)/hidden?"
+        )
         var fields: [(String, String)] = [("do", "show")]
         if let board {
             heading = "On \(link(toBoard: board.key.id))"

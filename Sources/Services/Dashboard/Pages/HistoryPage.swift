@@ -102,9 +102,9 @@ struct HistoryPage: SimplePage {
                 case .events: "Other events"
                 case .deliveries: "Finished webhook deliveries"
                 case .waitingDeliveries: "Webhooks that were never delivered"
-                case .analytics: "Score counts of single leaderboards"
+                case .analytics: "Score counts per leaderboard"
                 case .distributions: "Score distributions"
-                case .players: "Visits of players, who count as new if they return"
+                case .players: "Player activity (returning players count as new)"
                 }
             return feed.trims[part].map { "<li>\(name): up to \($0.description)</li>" }
         }

@@ -62,10 +62,11 @@ struct ImportPage: DashboardPage {
         } catch {
             let problem = AdminProblem(explaining: error)
             context.dashboard.log(problem, of: error)
-            let cause = problem.code == .unavailable ? "The service can’t take scores right now." : problem.detail
+            let cause = problem.code == .unavailable ? "The service can’t accept scores right now." : problem.detail
             var preview = preview
             preview.interruption = AdminProblem(
-                problem.code, "\(cause) Some rows may be entered. Import again to continue: none counts twice.")
+                problem.code,
+                "\(cause) Some rows may have been imported. Import the file again to finish; no row counts twice.")
             return preview.response
         }
     }

@@ -42,7 +42,7 @@ struct ImportPreview: View {
             ? "<strong>\(Words.count(file.scoreCount, "score"))</strong> can be imported."
             : "This file <strong>can’t be imported</strong> yet."
         let reason =
-            interruption?.detail ?? file.problem ?? (isReady ? nil : "It has no scores that the leaderboard can take.")
+            interruption?.detail ?? file.problem ?? (isReady ? nil : "It has no valid scores for this leaderboard.")
         let alert: HTML? = reason.map { "<p class=\"error\" role=\"alert\">\($0)</p>" }
         // Enter presses the first button, which must not be the one that imports.
         return importFrame(
@@ -76,7 +76,7 @@ struct ImportPreview: View {
     }
 
     private var report: HTML? {
-        listSection("How it was read", file.report.map { "<li><strong>\($0)</strong> <bdi>\($1)</bdi></li>" })
+        listSection("Detected format", file.report.map { "<li><strong>\($0)</strong> <bdi>\($1)</bdi></li>" })
     }
 
     private var options: HTML {

@@ -15,8 +15,8 @@ struct ImportSummary: View {
 
     func render() -> HTML {
         let counts = [
-            ("Entered", tally.entered), ("No better than the player’s all-time score", tally.unchanged),
-            ("Skipped, because this file was sent before", tally.skipped), ("Refused", tally.refused.count),
+            ("Imported", tally.entered), ("No better than the player’s all-time score", tally.unchanged),
+            ("Skipped (already imported)", tally.skipped), ("Refused", tally.refused.count),
             ("Left out", file.badRowCount),
         ]
         let items: [HTML] = counts.filter { $1 > 0 }.map { "<li>\($0) <strong>\(Words.number($1))</strong></li>" }
@@ -27,13 +27,13 @@ struct ImportSummary: View {
         let skipped: HTML? =
             tally.skipped == 0
             ? nil
-            : "<p>Entered rows are remembered for 24 hours, so that none counts twice.</p>"
+            : "<p>Imported rows are remembered for 24 hours to prevent duplicates.</p>"
         let names: HTML? =
             tally.failedNames == 0
             ? nil
             : "<p>Up to \(Words.count(tally.failedNames, "name")) couldn’t be stored. Check the rules for names and your plan’s storage, then <a href=\"/docs/build/names#use-existing-names\">adopt them from the entries</a>.</p>"
         return importFrame(
-            "<strong>\(Words.count(tally.entered, "score"))</strong> entered.",
+            "<strong>\(Words.count(tally.entered, "score"))</strong> imported.",
             "<a href=\"\(boardPath)\">See the ranking</a>, or <a href=\"\(boardPath)/import\">import another file</a>.",
             """
             <div class="wide page split"><section><h2>\(Words.count(file.scoreCount + file.badRowCount, "row"))</h2><ul class="marks">\(items)</ul>\(late)\(skipped)\(names)</section>
@@ -48,7 +48,7 @@ struct ImportSummary: View {
         case .seasonClosed(_, let season): "The season \(season) has closed."
         case .score: "The score or its sum is outside the leaderboard’s bounds."
         case .objection(.scoreStruck): "A moderator has struck this score."
-        case .objection(.buildRefused): "The leaderboard takes only scores that name a build."
+        case .objection(.buildRefused): "This leaderboard requires a build with each score."
         case .objection(.notJoined): "The player hasn’t joined the tournament."
         case .objection(.tournamentClosed): "Its time is outside the running tournament."
         default: AdminProblem(explaining: error).detail

@@ -10,24 +10,24 @@ extension LeaderboardPage {
         if publicPages.isEmpty {
             guard mayChange else { return nil }
             return """
-                <section><h2>Only your team sees it</h2><p>Players can have a page of it, which moves by itself.</p>\
-                \(button("Make a public page", to: boardPath, [("do", "publish")]))</section>
+                <section><h2>No public page</h2><p>Share a live ranking with your players.</p>\
+                \(button("Create a public page", to: boardPath, [("do", "publish")]))</section>
                 """
         }
         let another: HTML? =
             mayChange ? "<p class=\"links\"><a href=\"\(boardPath)/public\">Add another page</a></p>" : nil
-        return "<section><h2>Everybody can see it</h2>\(publicPages.map(links))\(publicHeading)\(another)</section>"
+        return "<section><h2>Public pages</h2>\(publicPages.map(links))\(publicHeading)\(another)</section>"
     }
 
     private func links(to page: PublicBoard) -> HTML {
         let link = "\(state.publicURL)/b/\(page.slug)"
         let controls: HTML = """
             <p class="links"><a href="\(boardPath)/public?page=\(page.slug)">Address, title and colours</a></p>\
-            \(button("Take it down", to: boardPath, [("do", "unpublish"), ("page", page.slug)], kind: "quiet"))
+            \(button("Unpublish", to: boardPath, [("do", "unpublish"), ("page", page.slug)], kind: "quiet"))
             """
         return """
             <p><a href="\(link)">\(link)</a></p>\
-            <p class="small"><a href="\(link)?overlay&rows=5">For streams</a>, and <a href="/docs/build/live-boards">for your own site</a></p>\(mayChange ? controls : nil)
+            <p class="small"><a href="\(link)?overlay&rows=5">Stream overlay</a> · <a href="/docs/build/live-boards">Embed on your site</a></p>\(mayChange ? controls : nil)
             """
     }
 
@@ -60,11 +60,11 @@ extension LeaderboardPage {
         switch query["done"] {
         case "publish":
             toast(
-                "Everybody who has the link can see it now.",
+                "Published. Anyone with the link can view it.",
                 undo: button("Undo", to: boardPath, [("do", "unpublish"), ("page", query["page"] ?? "")]))
         case "unpublish":
             toast(
-                publicPages.isEmpty ? "Only your team sees it now." : "That page is taken down.",
+                publicPages.isEmpty ? "Unpublished. Only your team can view it." : "Page unpublished.",
                 undo: button("Undo", to: boardPath, [("do", "publish"), ("former", query["former"] ?? "")]))
         default: nil
         }
@@ -74,6 +74,6 @@ extension LeaderboardPage {
     var publicHeading: HTML? {
         guard may(.manage) else { return nil }
         return
-            "<p class=\"small\">It is headed “<bdi>\(project.name)</bdi>”. <a href=\"\(home)/name\">Rename the project</a></p>"
+            "<p class=\"small\">Its heading is “<bdi>\(project.name)</bdi>”. <a href=\"\(home)/name\">Rename the project</a></p>"
     }
 }

@@ -82,13 +82,13 @@ struct LeaderboardPage: DashboardPage {
               </section>
               <div class="beside">
                 <section><h2>Find a player</h2>
-                  <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or id</label>\(rankingFields)
-                  <input id="who" name="user" value="\(wanted.map { displayName(of: $0) ?? $0 } ?? "")" placeholder="Name or id" autocomplete="off"><button class="button">Find</button></form></section>
+                  <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or ID</label>\(rankingFields)
+                  <input id="who" name="user" value="\(wanted.map { displayName(of: $0) ?? $0 } ?? "")" placeholder="Name or ID" autocomplete="off"><button class="button">Find</button></form></section>
                 \(dimensionFilter(definition, board, at: boardPath))\(marks())
-                <section><h2>How it counts</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or see what <a href=\"\(boardPath)/replay\">other rules</a> would have made of it</p>\(displayLink)" : nil)</section>
-                <section><h2>The end</h2><p class="links"><a href="\(boardPath)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and the next seasons</a></p>\(winnersLink)</section>
+                <section><h2>Scoring</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or see what <a href=\"\(boardPath)/replay\">other rules</a> would have made of it</p>\(displayLink)" : nil)</section>
+                <section><h2>Results</h2><p class="links"><a href="\(boardPath)/end">Preview the winners</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and upcoming seasons</a></p>\(winnersLink)</section>
                 \(publication())
-                <section><h2>Import and export</h2><p><a href="\(boardPath)/table.csv?\(place)">This ranking as a table</a>, for spreadsheets</p>\(importLink)</section>
+                <section><h2>Import and export</h2><p><a href="\(boardPath)/table.csv?\(place)">Export this ranking as CSV</a></p>\(importLink)</section>
               </div>
             </div>
             \(done(place))\(changeDone())\(endDone())\(publicationDone())
@@ -136,15 +136,15 @@ struct LeaderboardPage: DashboardPage {
     private func whoLeads() -> HTML {
         let season = summary.page.season ?? ""
         guard let leader = summary.leader else {
-            if isOver() { return "Nobody is on <strong>\(thisBoard)</strong> in \(season), which is over." }
-            if season.isEmpty { return "Nobody is on <strong>\(thisBoard)</strong> yet." }
-            return "Nobody is on <strong>\(thisBoard)</strong> in this season yet."
+            if isOver() { return "<strong>\(thisBoard)</strong> had no scores in \(season)." }
+            if season.isEmpty { return "No scores on <strong>\(thisBoard)</strong> yet." }
+            return "No scores on <strong>\(thisBoard)</strong> this season."
         }
         let name = link(to: text(of: leader.user))
-        if isOver() { return "<strong>\(name)</strong> is first on \(thisBoard) in \(season), which is over." }
-        guard let lead = summary.lead else { return "<strong>\(name)</strong> is alone on \(thisBoard)." }
+        if isOver() { return "<strong>\(name)</strong> finished first on \(thisBoard) in \(season)." }
+        guard let lead = summary.lead else { return "<strong>\(name)</strong> is the only player on \(thisBoard)." }
         if summary.page.entries[1].rank == leader.rank || lead == "0" {
-            return "<strong>\(name)</strong> leads \(thisBoard), with <strong>the same score</strong> as the next."
+            return "<strong>\(name)</strong> is <strong>tied for the lead</strong> on \(thisBoard)."
         }
         return "<strong>\(name)</strong> leads \(thisBoard) by <strong>\(lead)</strong>."
     }
@@ -161,9 +161,9 @@ struct LeaderboardPage: DashboardPage {
         let spread: HTML? =
             total > 2
             ? summary.spread.map { gap in
-                gap == "0" ? " The first \(count) have the same score." : " The first \(count) are within \(gap)."
+                gap == "0" ? " The top \(count) are tied." : " The top \(count) are within \(gap) of each other."
             } : nil
-        return "<strong>\(Words.count(total, "player"))</strong> \(total == 1 ? "is" : "are") on it.\(spread)"
+        return "<strong>\(Words.count(total, "player"))</strong> \(total == 1 ? "is" : "are") ranked.\(spread)"
     }
 
     /// What the ground shows.
@@ -174,7 +174,7 @@ struct LeaderboardPage: DashboardPage {
             [Words.ordinal($0.rank.number), playerLabel(text(of: $0.user)), format.text($0.score, column: 0)]
         }
         return Charts.table(
-            of: "first-ten", caption: "The first \(rows.count)", columns: ["Place", "Player", "Score"], rows: rows,
+            of: "first-ten", caption: "Top \(rows.count)", columns: ["Place", "Player", "Score"], rows: rows,
             places: Charts.places(summary.scores))
     }
 
@@ -210,7 +210,7 @@ struct LeaderboardPage: DashboardPage {
             let isNow = start + index == 0 && !season.isClosed
             return tab(
                 selection(window: window.name, season: season.season.id),
-                isNow ? "Now, \(season.season.id)" : season.season.id,
+                isNow ? "Current: \(season.season.id)" : season.season.id,
                 isCurrent: isCurrent, isExtra: index == 2 && all.count == 3)
         }
         func step(_ words: String, to index: Int) -> HTML {
@@ -283,10 +283,10 @@ struct LeaderboardPage: DashboardPage {
                 "<li><a href=\"\(address)\"><bdi>\(playerLabel(user))</bdi></a> \(Words.ordinal(entry.rank.number))</li>"
         }
         if !matches.isEmpty {
-            return "<p role=\"status\">Which player do you mean?</p><ul class=\"marks\">\(matches)</ul>"
+            return "<p role=\"status\">Several players match:</p><ul class=\"marks\">\(matches)</ul>"
         }
         if search.isPartial { return "<p class=\"error\" role=\"status\">\(NameSearch.partialHint)</p>" }
-        let hint: HTML = query.trimmed("user") == player ? "" : " This one begins or ends with a space."
+        let hint: HTML = query.trimmed("user") == player ? "" : " Your search begins or ends with a space."
         return
             "<p class=\"error\" role=\"status\"><bdi>\(playerLabel(player))</bdi> has no score here.\(hint)</p>"
     }
@@ -305,22 +305,22 @@ struct LeaderboardPage: DashboardPage {
     /// The scores that it takes.
     private func marks() -> HTML? {
         guard let found = distribution else { return nil }
-        let names = [1: "Top 1%", 10: "Top 10%", 25: "Top quarter", 50: "Top half"]
+        let names = [1: "Top 1%", 10: "Top 10%", 25: "Top 25%", 50: "Top 50%"]
         let format = ScoreFormat(found.marks.filter { names[$0.percent] != nil }.map(\.score), of: summary.definition)
         let items: [HTML] = found.marks.compactMap { mark in
             names[mark.percent].map { "<li>\($0) <strong>\(format.text(mark.score, column: 0))</strong></li>" }
         }
-        return "<section><h2>What it takes</h2><ul class=\"marks\">\(items)</ul></section>"
+        return "<section><h2>Score cutoffs</h2><ul class=\"marks\">\(items)</ul></section>"
     }
 
     private func expiry(_ definition: LeaderboardDefinition) -> HTML? {
-        definition.expiry.idleDays.map { "<p>Who sends no score for \(Words.count($0, "day")) leaves the board.</p>" }
+        definition.expiry.idleDays.map { "<p>Players are removed after \(Words.count($0, "day")) without a score.</p>" }
     }
 
     private func missingSnapshots(_ description: LeaderboardDescription) -> HTML? {
         guard description.hasOutgrownSnapshots else { return nil }
         let limit = Words.count(LeaderboardDescription.snapshotEntryCountMax, "player")
-        return "<p class=\"error\">It gets no new snapshots while it has more than \(limit).</p>"
+        return "<p class=\"error\">Snapshots are paused while it has more than \(limit).</p>"
     }
 
     // MARK: Forms
@@ -353,7 +353,7 @@ struct LeaderboardPage: DashboardPage {
         let fields = [("user", who), ("place", place)]
         if done == "hide" {
             return toast(
-                "<bdi>\(playerLabel(who))</bdi> is hidden on \(thisBoard). Only they can still see themselves.",
+                "<bdi>\(playerLabel(who))</bdi> is hidden on \(thisBoard). Only they can see their entry.",
                 undo: button("Undo", to: boardPath, fields + [("do", "show")]))
         }
         return toast(
@@ -363,7 +363,7 @@ struct LeaderboardPage: DashboardPage {
 
     private func endDone() -> HTML? {
         guard query["done"] == "end", let season = query["season"] else { return nil }
-        return toast("The season \(season) is over. The next score begins another one.")
+        return toast("Season \(season) has ended. The next score starts a new one.")
     }
 
     /// Says so, and has the rules as they were.
@@ -371,6 +371,6 @@ struct LeaderboardPage: DashboardPage {
         guard query["done"] == "change" else { return nil }
         let old = BoardRules(of: summary.definition).fields.map(\.name).filter(query.has).map { ($0, query[$0] ?? "") }
         return toast(
-            "The new rules hold on \(thisBoard).", undo: button("Undo", to: boardPath, old + [("do", "change")]))
+            "Rules updated for \(thisBoard).", undo: button("Undo", to: boardPath, old + [("do", "change")]))
     }
 }

@@ -22,15 +22,17 @@ struct LeaderboardsPage: DashboardPage {
         let boards = listing.items
         let count = Words.first(boards.count) + (after == nil ? "" : " more")
         let title: HTML =
-            "<strong>\(count) \(boards.count == 1 ? "board" : "boards")</strong> \(boards.count == 1 ? "is" : "are") in play\(listing.next == nil ? "" : ", and others follow")."
+            "<strong>\(count) \(boards.count == 1 ? "leaderboard" : "leaderboards")</strong> \(boards.count == 1 ? "is" : "are") active\(listing.next == nil ? "" : ", with more on the next page")."
         let scope = after == nil && listing.next == nil ? "" : "Of these, "
-        let end: HTML? = nextEnd(among: boards).map { "<br> \(scope)\($0.board) ends first, in \($0.countdown)." }
+        let end: HTML? = nextEnd(among: boards).map {
+            "<br> \(scope)\($0.board) is the next to end, in \($0.countdown)."
+        }
         let more = listing.link("More leaderboards", to: "\(home)/leaderboards?after=")
         return frame(
             "Leaderboards", in: "Leaderboards",
             """
             <header class="field"><div class="wide"><h1 class="say">\(title)\(end)</h1>\(mayChange ? "<a class=\"button\" href=\"\(home)/new\">New leaderboard</a>" : nil)</div></header>
-            <div class="wide page"><section aria-labelledby="played"><h2 id="played" class="unseen">In play</h2>\(table(boards))\(more)</section></div>
+            <div class="wide page"><section aria-labelledby="played"><h2 id="played" class="unseen">Active leaderboards</h2>\(table(boards))\(more)</section></div>
             """)
     }
 }

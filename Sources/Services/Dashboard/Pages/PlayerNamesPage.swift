@@ -17,7 +17,7 @@ struct PlayerNamesPage: DashboardPage {
             settings?.isUnique == true
             ? "Player names are <strong>unique</strong>" : "Players can <strong>share a name</strong>"
         let blocked: String = count == 0 ? "no words" : Words.count(count, "word")
-        let main: HTML = mayChange ? rulesForm(settings) : "<p>Your role doesn’t let you change this.</p>"
+        let main: HTML = mayChange ? rulesForm(settings) : "<p>You don’t have permission to change this.</p>"
         return frame(
             "Player names", in: "Players",
             heading: "\(sharing), and <strong>\(blocked)</strong> \(count == 1 ? "is" : "are") blocked.",

@@ -37,18 +37,18 @@ struct PlayersPage: DashboardPage {
         return frame(
             "Players", in: "Players", heading: sentences(course, days[29]),
             remark:
-                "<strong>\(Words.number(days[29].players))</strong> today, and <strong>\(Words.number(course.playerCount))</strong> since the first score. \(hiddenLink)",
+                "<strong>\(Words.number(days[29].players))</strong> today, and <strong>\(Words.number(course.playerCount))</strong> in total. \(hiddenLink)",
             """
-            <section aria-labelledby="how-many"><h2 id="how-many" class="unseen">How many</h2>\(counts(days.dropLast()))</section>
-              <section aria-labelledby="new"><h2 id="new">New and returning, day by day</h2>\(chart(days.suffix(28)))</section>
+            <section aria-labelledby="how-many"><h2 id="how-many" class="unseen">Active players</h2>\(counts(days.dropLast()))</section>
+              <section aria-labelledby="new"><h2 id="new">New and returning players</h2>\(chart(days.suffix(28)))</section>
               <div class="half">
-                <section aria-labelledby="back"><h2 id="back">Who comes back</h2>\(cohorts(course))</section>
-                <section aria-labelledby="boards"><h2 id="boards">Where they play</h2>\(table(trends))</section>
+                <section aria-labelledby="back"><h2 id="back">Retention</h2>\(cohorts(course))</section>
+                <section aria-labelledby="boards"><h2 id="boards">Scores by leaderboard</h2>\(table(trends))</section>
               </div>
-              <section aria-labelledby="when"><h2 id="when">When they play</h2>\(chart(hours))</section>
+              <section aria-labelledby="when"><h2 id="when">Scores by hour</h2>\(chart(hours))</section>
               <section aria-labelledby="about"><h2 id="about">About these figures</h2>
-                <p>A player is somebody who sent a score. Days are those of \(zone.id). The last score that was counted came \(asOf).</p>
-                <p>As CSV: <a href="\(home)/players/players.csv">players</a>, <a href="\(home)/players/retention.csv">who comes back</a>, <a href="\(home)/players/leaderboards.csv">leaderboards</a>, <a href="\(home)/players/hours.csv">hours</a>.</p></section>
+                <p>A player is anyone who submitted a score. Dates are in \(zone.id). The latest score included was submitted \(asOf).</p>
+                <p>Export as CSV: <a href="\(home)/players/players.csv">players</a>, <a href="\(home)/players/retention.csv">retention</a>, <a href="\(home)/players/leaderboards.csv">leaderboards</a>, <a href="\(home)/players/hours.csv">hours</a>.</p></section>
             """)
     }
 
@@ -58,7 +58,7 @@ struct PlayersPage: DashboardPage {
         guard let share = course.cohort(today - 8...today - 2, today: today).shares[0] else { return played }
         let whole = share < 10 ? 100 : 10
         let part = Int((share * Double(whole) / 100).rounded())
-        return "\(played) <strong>\(part)&nbsp;in&nbsp;\(whole)</strong> newcomers came back the next day."
+        return "\(played) <strong>\(part)&nbsp;in&nbsp;\(whole)</strong> new players returned the next day."
     }
 
     /// - Parameter days: 29, up to yesterday
@@ -76,8 +76,8 @@ struct PlayersPage: DashboardPage {
         let weekday = Words.name(CivilDate(dayNumber: today - 1).weekday)
         let items = [
             item("Yesterday", days.map(\.players), back: 7, "the \(weekday) before"),
-            item("7 days to yesterday", days.map(\.weekPlayers), back: 7, "in the 7 before"),
-            item("28 days to yesterday", days.map(\.monthPlayers), back: 28, "in the 28 before"),
+            item("Last 7 full days", days.map(\.weekPlayers), back: 7, "the previous 7 days"),
+            item("Last 28 full days", days.map(\.monthPlayers), back: 28, "the previous 28 days"),
         ]
         return "<ul class=\"stats\">\(items)</ul>"
     }
@@ -86,7 +86,7 @@ struct PlayersPage: DashboardPage {
         Charts.bars(
             "days", days.map { (Words.shortDay(Timestamp(day: $0.number)), [$0.returning, $0.new]) },
             columns: ["Day", "returning", "new"], every: 7,
-            "People a day in the last four weeks: at most \(Words.number(days.map(\.players).max() ?? 0)).")
+            "Daily players over the last four weeks, peaking at \(Words.number(days.map(\.players).max() ?? 0)).")
     }
 
     private func chart(_ hours: ScoreCourse) -> HTML {
@@ -96,13 +96,13 @@ struct PlayersPage: DashboardPage {
         let bars = Charts.bars(
             "hours", sums.enumerated().map { ("\($0):00", [$1.changes, $1.scores - $1.changes]) },
             columns: ["Hour", "scores that changed an entry", "others"], every: 6,
-            "Scores of the last 7 days by the hour of the day.")
+            "Scores by hour of day over the last 7 days.")
         return "\(bars)<p class=\"small soft\">\(peak)</p>"
     }
 
     private func cohorts(_ course: PlayerCourse) -> HTML {
         let weeks = course.cohorts(today - 49...today, byWeeks: true, today: today).filter { $0.players > 0 }
-        if weeks.isEmpty { return "<p class=\"soft\">Nobody was new in the last seven weeks.</p>" }
+        if weeks.isEmpty { return "<p class=\"soft\">No new players in the last seven weeks.</p>" }
         let rows: [HTML] = weeks.map { week in
             let cells: [HTML] = week.shares.map { share in
                 guard let share else {
@@ -114,15 +114,15 @@ struct PlayersPage: DashboardPage {
                 "<tr><th scope=\"row\">\(Words.shortDay(Timestamp(day: week.start)))</th><td class=\"num extra\">\(Words.number(week.players))</td>\(cells)</tr>"
         }
         return dataTable(
-            rows, "First played in the week of", .extraNumber("People"), .number("next day"), .number("after 7"),
-            .number("after 28"), kind: "list heat")
+            rows, "Week of first score", .extraNumber("Players"), .number("Day 1"), .number("Day 7"),
+            .number("Day 28"), kind: "list heat")
     }
 
     private func table(_ trends: [BoardTrend]) -> HTML {
-        if trends.isEmpty { return "<p class=\"soft\">No scores came in the last two weeks.</p>" }
+        if trends.isEmpty { return "<p class=\"soft\">No scores in the last two weeks.</p>" }
         let more: HTML? =
             trends.count > Self.trendCountMax
-            ? "<p class=\"small soft\">These have the most scores. <a href=\"\(home)/players/leaderboards.csv\">All as CSV</a></p>"
+            ? "<p class=\"small soft\">Showing the most active leaderboards. <a href=\"\(home)/players/leaderboards.csv\">Export all as CSV</a></p>"
             : nil
         let rows: [HTML] = trends.prefix(Self.trendCountMax).map { trend in
             let change = trend.change.map { "\($0 < 0 ? "−" : "+")\(Words.number(Int(abs($0).rounded())))%" } ?? "new"
@@ -133,7 +133,7 @@ struct PlayersPage: DashboardPage {
                 """
         }
         return """
-            \(dataTable(rows, "Scores on", .extraNumber("Today"), .number("7 days before"), .number("Change")))\(more)
+            \(dataTable(rows, "Leaderboard", .extraNumber("Today"), .number("Previous 7 days"), .number("Change")))\(more)
             """
     }
 }
@@ -144,11 +144,11 @@ private struct NoPlayersPage: View {
 
     func render() -> HTML {
         let title: HTML =
-            isCounted ? "<strong>Nobody</strong> has played yet." : "Players <strong>aren’t counted</strong> here."
+            isCounted ? "<strong>Nobody</strong> has played yet." : "Player analytics are <strong>off</strong>."
         let reason =
             isCounted
-            ? "With the first score you see here who plays, and who comes back."
-            : "That takes a history, and this project keeps none."
+            ? "Activity and retention appear here after the first score."
+            : "Analytics require the event history, which is off for this project."
         return frame(
             "Players", in: "Players",
             """

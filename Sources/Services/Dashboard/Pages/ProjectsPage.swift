@@ -28,7 +28,7 @@ struct ProjectsPage: DashboardPage {
         }
         let address = "/p?" + (tenant.map { "tenant=\($0.text)&" } ?? "") + "after="
         return frame(
-            "Projects", in: nil, heading: "Which <strong>project</strong>?",
+            "Projects", in: nil, heading: "Select a <strong>project</strong>",
             """
             <section>\(dataTable(rows, "Project", "Tenant"))
               \(projects.link("More projects", to: address))</section>

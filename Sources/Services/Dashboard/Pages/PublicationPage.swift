@@ -22,8 +22,8 @@ struct PublicationPage: DashboardPage {
         let blank = PublicBoard(slug: publicPages.isEmpty ? PublicBoard.slug(of: id) : "", leaderboard: id)
         let mistake = mistake()
         let remark: HTML =
-            current.map { "It is at <a href=\"\(state.publicURL)/b/\($0.slug)\"><bdi>/b/\($0.slug)</bdi></a>." }
-            ?? "Everybody who has its link can see it."
+            current.map { "Published at <a href=\"\(state.publicURL)/b/\($0.slug)\"><bdi>/b/\($0.slug)</bdi></a>." }
+            ?? "Anyone with the link can view it."
         let editor: HTML = """
             <form class="stack" method="post" action="\(boardPath)/public"><input type="hidden" name="page" value="\(current?.slug ?? "")">\(mistake.message)
               \(fields(mistake.isMade ? form : Form((current ?? blank).formText)))
@@ -32,7 +32,7 @@ struct PublicationPage: DashboardPage {
         return frame(
             "Public page of \(thisBoardText)", in: "Leaderboards", trail: boardTrail,
             heading: "\(current == nil ? "A new" : "The") <strong>public page</strong> of \(thisBoard).",
-            remark: remark, isSplit: true, "\(mayChange ? editor : "<p>Your role doesn’t let you change this.</p>")",
+            remark: remark, isSplit: true, "\(mayChange ? editor : "<p>You don’t have permission to change this.</p>")",
             overlays: toast(for: ["save": "Saved."]))
     }
 
@@ -55,7 +55,7 @@ struct PublicationPage: DashboardPage {
                 "window", "Ranking", usual + definition.windows.map { ($0.name, $0.name) },
                 chosen: values["window"] ?? ""))
         if !definition.dimensions.isEmpty {
-            let choices = [("", "None: show everybody")] + definition.dimensions.map { ($0, $0) }
+            let choices = [("", "None (all players)")] + definition.dimensions.map { ($0, $0) }
             fields.append(select("dimension", "Dimension", choices, chosen: values["dimension"] ?? ""))
             fields.append(
                 input("value", "Value", "The dimension’s value, exactly as your game sends it.", "dir=\"auto\""))
@@ -73,7 +73,7 @@ struct PublicationPage: DashboardPage {
     static func submit(_ context: RequestContext) async throws -> Response {
         var page = PublicBoard(context.form, of: context.id)
         if context.form["value"] != nil && page.dimension == nil || page.filter?.value == "" {
-            throw AdminProblem(.invalidFields, "Give both a dimension and its value, or neither.")
+            throw AdminProblem(.invalidFields, "Enter both a dimension and a value, or leave both empty.")
         }
         try check(page, against: try await context.leaderboard().definition)
         // A colour input can't be empty.

@@ -36,27 +36,27 @@ struct ReplayPage: SimplePage {
                 otherRules(than: definition)
             }
         return frame(
-            "Other rules for \(thisBoardText)", in: "Leaderboards", scripts: replay == nil ? [] : ["live.js"],
+            "Re-rank \(thisBoardText)", in: "Leaderboards", scripts: replay == nil ? [] : ["live.js"],
             """
             <header class="field"><div class="wide">
               <p class="when"\(replay == nil ? nil : " data-live" as HTML)>\(boardTrail)</p>
               <h1 class="say" data-fresh="title">\(title(replay, comparison))</h1>
-              <p class="also">Now: \(definition.inSentences)</p></div></header>
+              <p class="also">Current rules: \(definition.inSentences)</p></div></header>
             <div class="wide page" data-fresh="replay">\(main)</div>
             """)
     }
 
     private func title(_ replay: Replay?, _ comparison: DraftComparison?) -> HTML {
-        guard let replay else { return "What if <strong>other rules</strong> had held on \(thisBoard)?" }
+        guard let replay else { return "<strong>Re-rank</strong> \(thisBoard) with different rules" }
         if replay.progress.stage == .failed {
-            return "The scores of <strong>\(thisBoard)</strong> couldn’t be ranked again."
+            return "<strong>\(thisBoard)</strong> couldn’t be re-ranked."
         }
-        if replay.progress.isExchanging { return "<strong>One moment</strong>: \(thisBoard) gets other rules." }
+        if replay.progress.isExchanging { return "<strong>Applying</strong> the new rules to \(thisBoard)…" }
         guard let comparison else {
             return
-                "<strong>\(Words.count(replay.progress.scoreCount, "score"))</strong> of \(thisBoard) are ranked again so far."
+                "<strong>\(Words.count(replay.progress.scoreCount, "score"))</strong> of \(thisBoard) re-ranked so far"
         }
-        if replay.progress.isAdopted { return "The <strong>new rules</strong> hold on \(thisBoard)." }
+        if replay.progress.isAdopted { return "The <strong>new rules</strong> now apply to \(thisBoard)." }
         let count = comparison.movedCount
         if count == 0, preview?.rankings.contains(where: { $0.comparison.movedCount > 0 }) == true {
             return "Places would change in <strong>other rankings</strong> of \(thisBoard)."
@@ -79,23 +79,23 @@ struct ReplayPage: SimplePage {
             select(field, label, all.map { ($0.0, $0.2) }, chosen: all.first { $0.1 == chosen }?.0 ?? "")
         }
         return """
-            <section aria-labelledby="rules"><h2 id="rules">Rank all scores again</h2>
+            <section aria-labelledby="rules"><h2 id="rules">Re-rank all scores</h2>
               <form class="stack" method="post" action="\(boardPath)"><input type="hidden" name="do" value="replay">\(mistake.message)
             \(choice("operator", "What counts", NewBoard.operations, sent?.operation ?? column.operator))
             \(choice("order", "What is better", NewBoard.orders, sent?.order ?? column.order))
-                <div class="input"><label for="without">Whose scores don’t count</label><input id="without" name="without" value="\(mistake.typed["without"] ?? "")" autocomplete="off" aria-describedby="without-hint"><p class="hint" id="without-hint">User ids, with commas between. Empty: everybody’s count.</p></div>
+                <div class="input"><label for="without">Exclude players</label><input id="without" name="without" value="\(mistake.typed["without"] ?? "")" autocomplete="off" aria-describedby="without-hint"><p class="hint" id="without-hint">Comma-separated player IDs. Leave empty to include everyone.</p></div>
                 \(choice("results", "Closed seasons with rewards or leagues", [("keep", false, "Keep their results"), ("change", true, "Re-rank them too")], mistake.typed["results"] == "change"))
                 \(mayChange ? "<p class=\"acts\"><button class=\"button first\">Show me who would move</button></p>" : nil)
-                <p class="small soft">Nobody sees it until you say so.</p></form></section>
+                <p class="small soft">Nothing changes until you apply the new rules.</p></form></section>
             """
     }
 
     private func waiting(_ replay: Replay) -> HTML {
         let reason: HTML =
             replay.progress.problem.map { "<p class=\"reason\">\($0)</p>" }
-            ?? "<p>This page shows who would move as soon as all scores are there.</p>"
+            ?? "<p>The preview appears here once all scores have been processed.</p>"
         return
-            "<section>\(reason)\(mayChange ? button("Forget it", to: boardPath, [("do", "drop-replay")]) : nil)</section>"
+            "<section>\(reason)\(mayChange ? button("Discard", to: boardPath, [("do", "drop-replay")]) : nil)</section>"
     }
 
     private func changes(_ comparison: DraftComparison, _ replay: Replay) -> HTML {
@@ -120,13 +120,13 @@ struct ReplayPage: SimplePage {
         let warning: [HTML] = sentences.map { "<p class=\"reason\">\($0)</p>" }
         let act =
             isAdopted
-            ? button("Back to the former rules", to: boardPath, [("do", "undo-replay")])
-            : button("Let these rules hold", to: boardPath, [("do", "adopt-replay")], kind: "button first")
-        let furthest = dataTable(moves, "Player", .number("Now"), .number("Then"), kind: "list tight")
-        let table: HTML? = moves.isEmpty ? nil : "<section><h2>Who moves furthest</h2>\(furthest)</section>"
+            ? button("Restore the previous rules", to: boardPath, [("do", "undo-replay")])
+            : button("Apply these rules", to: boardPath, [("do", "adopt-replay")], kind: "button first")
+        let furthest = dataTable(moves, "Player", .number("Before"), .number("After"), kind: "list tight")
+        let table: HTML? = moves.isEmpty ? nil : "<section><h2>Biggest changes</h2>\(furthest)</section>"
         return """
             <section><p>\(isAdopted ? "Before" : "Then"): \(replay.draft.inSentences)</p>\(warning)\(gaps.isEmpty ? nil : "<ul class=\"small\">\(gaps)</ul>" as HTML)
-            \(mayChange ? "<div class=\"acts\">\(act)\(button("Forget it", to: boardPath, [("do", "drop-replay")]))</div>" : nil)</section>
+            \(mayChange ? "<div class=\"acts\">\(act)\(button("Discard", to: boardPath, [("do", "drop-replay")]))</div>" : nil)</section>
             \(changedWinners)\(table)\(changedRankings)
             <div class="split">\(first("Now", comparison.firstBefore))\(first(isAdopted ? "Before" : "Then", comparison.firstAfter))</div>
             """
@@ -143,7 +143,7 @@ struct ReplayPage: SimplePage {
             }
             let more: HTML? =
                 rows.count < DraftComparison.moveCountMax
-                ? nil : "<p class=\"small\">These are the first \(rows.count).</p>"
+                ? nil : "<p class=\"small\">Showing the first \(rows.count).</p>"
             return """
                 <section><h2>Winners of \(season.window) \(season.id) that would change</h2>\(dataTable(rows, "Player", "Reward now", "Reward then", kind: "list tight"))\(more)</section>
                 """
@@ -161,7 +161,7 @@ struct ReplayPage: SimplePage {
         }
         if rows.isEmpty { return nil }
         return """
-            <section><h2>Rankings that would change</h2>\(dataTable(rows, "Ranking", "State", .number("Moved"), .number("Players then"), kind: "list tight"))</section>
+            <section><h2>Rankings that would change</h2>\(dataTable(rows, "Ranking", "State", .number("Moved"), .number("Players after"), kind: "list tight"))</section>
             """
     }
 
@@ -186,7 +186,7 @@ struct ReplayPage: SimplePage {
             let name = name.trimmingPrefix(while: \.isWhitespace)
             if name.isEmpty { continue }
             guard let user = playerName(String(name)) else {
-                throw AdminProblem(.invalidFields, "Nobody can be called \(name).")
+                throw AdminProblem(.invalidFields, "\(name) isn’t a valid player ID.")
             }
             progress.withoutUsers.append(text(of: user))
         }

@@ -54,28 +54,28 @@ struct ReviewPage: SimplePage {
     func render() -> HTML {
         let cases: [HTML] = zip(shown, evidence).map { article($0, $1) }
         let only: HTML? = player.map {
-            "<p>Showing \(Words.count(cases.count, "open review")) of \(link(to: $0)). <a href=\"\(home)/review\">Show everybody’s</a></p>"
+            "<p>Showing \(Words.count(cases.count, "open review")) of \(link(to: $0)). <a href=\"\(home)/review\">Show all</a></p>"
         }
         let more: HTML? =
             player == nil && openReviews.count > cases.count
-            ? "<p class=\"small soft\">These are the latest \(cases.count). The others come up as you decide, and a player’s page leads to theirs.</p>"
+            ? "<p class=\"small soft\">Showing the latest \(cases.count). More appear as you resolve these. You can also open a review from the player’s page.</p>"
             : nil
         let decided = decidedEarlier()
         let title: HTML =
             switch openReviews.count {
-            case 0: "<strong>Nothing</strong> is waiting for your decision."
-            case 1: "<strong>One score</strong> is waiting for your decision."
-            default: "<strong>\(openReviewCount) scores</strong> are waiting for your decision."
+            case 0: "<strong>No scores</strong> need review."
+            case 1: "<strong>One score</strong> needs review."
+            default: "<strong>\(openReviewCount) scores</strong> need review."
             }
         let clear: HTML =
             checksScores
-            ? "<h2>All clear</h2><p>When a score looks too good to be true, it waits here until you decide. You’ll see it on Today.</p><p><a href=\"\(reviewRulesAddress)\">Rules</a> say what is too good. A leaderboard without a rule isn’t checked.</p>"
-            : "<h2>No score is checked</h2><p>\(whyUnchecked)</p>"
+            ? "<h2>All clear</h2><p>Suspicious scores appear here for review. They also appear on the Today page.</p><p><a href=\"\(reviewRulesAddress)\">Rules</a> determine which scores are flagged. Leaderboards without rules aren’t checked.</p>"
+            : "<h2>No review rules</h2><p>\(whyUnchecked)</p>"
         let empty: HTML? = openReviews.isEmpty ? "<section class=\"empty\">\(clear)</section>" : nil
-        let rules: HTML = " · <a href=\"\(reviewRulesAddress)\">Which scores come here?</a>"
+        let rules: HTML = " · <a href=\"\(reviewRulesAddress)\">Review rules</a>"
         return frame(
             "Review", in: "Review", scripts: ["review.js"], heading: title,
-            remark: "You can undo whatever you decide. \(hiddenLink)\(rules)",
+            remark: "You can undo any decision. \(hiddenLink)\(rules)",
             "\(only)\(cases)\(more)\(empty)\(decided)",
             overlays: decision())
     }
@@ -94,8 +94,8 @@ struct ReviewPage: SimplePage {
         let finding = review.finding
         let seen: HTML =
             review.isStruck
-            ? "The score is struck. Decide about the player to close the review."
-            : review.hides ? "Until you decide, only they can see it." : "Everybody can see it."
+            ? "The score was struck. Keep or hide the player to close the review."
+            : review.hides ? "Hidden from other players until you decide." : "Visible to all players."
         return """
             <article class="case" tabindex="0" aria-labelledby="\(review.id)">
               <header><h2 id="\(review.id)">\(link(to: finding.user)) sent \(Details.number(finding.score, formatter(ofBoard: review.key.id))) to \(link(toBoard: review.key.id))</h2>
@@ -174,7 +174,7 @@ struct ReviewPage: SimplePage {
         let latest = decided.prefix(Self.caseCountMax)
         let more: HTML? =
             decided.count > latest.count
-            ? "<p class=\"small soft\">These are the latest \(latest.count). A developer can <a href=\"/docs/run/moderation#review-queue\">list all decisions</a>.</p>"
+            ? "<p class=\"small soft\">Showing the latest \(latest.count). A developer can <a href=\"/docs/run/moderation#review-queue\">list all decisions</a>.</p>"
             : nil
         let rows: [HTML] = latest.map { review in
             let isKept = review.state == .kept
@@ -186,7 +186,7 @@ struct ReviewPage: SimplePage {
                 """
         }
         return landmark(
-            "earlier", "Decided earlier", "\(dataTable(rows, "Player", .extra("Reason"), "Decision", .action))\(more)")
+            "earlier", "Past decisions", "\(dataTable(rows, "Player", .extra("Reason"), "Decision", .action))\(more)")
     }
 
     private func reversal(of review: Review) -> HTML {
@@ -212,9 +212,9 @@ struct ReviewPage: SimplePage {
 
     private func decision() -> HTML? {
         guard let done = query["done"], let id = query["case"], Self.decisions[done] != nil else { return nil }
-        if done == "reopen" { return toast("It waits for a decision again.") }
+        if done == "reopen" { return toast("Review reopened.") }
         return toast(
-            done == "hide" ? "Done. All places are already up to date." : "Done. The score stays.",
+            done == "hide" ? "Hidden. The rankings have been updated." : "Score kept.",
             undo: button("Undo <kbd>U</kbd>", to: "\(home)/review", [("case", id), ("do", "reopen")], shortcut: "u"))
     }
 }

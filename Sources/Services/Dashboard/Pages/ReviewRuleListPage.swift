@@ -44,11 +44,11 @@ struct ReviewRuleListPage: DashboardPage {
         }
         let table: HTML =
             rows.isEmpty
-            ? "<p>There is no leaderboard to check. <a href=\"\(home)/leaderboards\">Make one first</a>.</p>"
-            : dataTable(rows, "Board", "What comes to Review")
+            ? "<p>You have no leaderboards yet. <a href=\"\(home)/leaderboards\">Create one</a>.</p>"
+            : dataTable(rows, "Leaderboard", "Flag for review")
         return frame(
-            "Rules of reviews", in: "Review", trail: "<a href=\"\(home)/review\">Review</a>",
-            heading: "Which scores are <strong>too good</strong> to be true?",
+            "Review rules", in: "Review", trail: "<a href=\"\(home)/review\">Review</a>",
+            heading: "Review <strong>rules</strong>",
             remark: "Each leaderboard has its own rules.\(mayChange ? " Choose one to set them." : "")",
             "<section>\(table)\(listing.link("More leaderboards", to: "\(reviewRulesAddress)?after="))</section>")
     }

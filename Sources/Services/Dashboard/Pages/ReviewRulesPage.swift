@@ -24,14 +24,14 @@ struct ReviewRulesPage: DashboardPage {
         let main: HTML =
             mayChange
             ? rulesForm(rules, of: id, definition)
-            : "<section>\(list(rules, on: definition))<p>Your role doesn’t let you change the rules.</p></section>"
+            : "<section>\(list(rules, on: definition))<p>You don’t have permission to change the rules.</p></section>"
         return frame(
-            "Rules of reviews on \(thisBoardText)", in: "Review",
+            "Review rules for \(thisBoardText)", in: "Review",
             trail: "<a href=\"\(home)/review\">Review</a> / <a href=\"\(reviewRulesAddress)\">Rules</a>",
             heading:
                 "<strong>\(Words.first(rules.count)) \(rules.count > 1 ? "rules" : "rule")</strong> \(rules.count > 1 ? "check" : "checks") the scores of \(link(toBoard: id)).",
             remark:
-                "What a rule finds waits on Review for a decision. Here, a \(definition.prefersLowerScores ? "lower" : "higher") score counts as better.",
+                "Flagged scores go to the review queue. On this leaderboard, a \(definition.prefersLowerScores ? "lower" : "higher") score is better.",
             isSplit: true, main, overlays: reviewRulesChanged(on: id))
     }
 
@@ -39,10 +39,10 @@ struct ReviewRulesPage: DashboardPage {
         let values = state.refusal == nil ? Form(Self.encoded(rules, definition)) : form
         let fields = ruleFields(values, definition, beyond: definition.prefersLowerScores ? "below" : "above")
         return """
-            <section aria-labelledby="rules"><h2 id="rules">What comes to Review</h2>
+            <section aria-labelledby="rules"><h2 id="rules">Flag for review</h2>
               <form class="stack" method="post" action="\(reviewRulesAddress(of: id))">
-                <p>Leave a field empty to do without its rule. Rules check new scores only.</p>\(fields)
-                <p class="acts"><button class="button first">Set the rules</button></p></form></section>
+                <p>Leave a field empty to turn its rule off. Rules check new scores only.</p>\(fields)
+                <p class="acts"><button class="button first">Save rules</button></p></form></section>
             """
     }
 
@@ -61,7 +61,7 @@ struct ReviewRulesPage: DashboardPage {
             return nil
         }
         return toast(
-            "The new rules hold on \(thisBoard).",
+            "Rules updated for \(thisBoard).",
             undo: button("Undo", to: reviewRulesAddress(of: id), old.flatMap { $0.fields(on: definition) }))
     }
 
@@ -93,20 +93,20 @@ extension DashboardPage {
             }
             return """
                 <h3>\(title)</h3>\(warning)\(input(kind.rawValue, label, hint))\(more)
-                <div class="choices"><label><input type="checkbox" name="\(kind.hidingField)"\(mark)> Hide such a player until somebody has decided<span class="unseen"> (\(title))</span></label></div>
+                <div class="choices"><label><input type="checkbox" name="\(kind.hidingField)"\(mark)> Hide the player until reviewed<span class="unseen"> (\(title))</span></label></div>
                 """
         }
-        let seconds = input(ReviewRule.secondsField, "Within this many seconds", "Empty: 60.")
+        let seconds = input(ReviewRule.secondsField, "Within this many seconds", "Defaults to 60.")
         return [
             rule(
-                .beyond, "Too good", "A score \(beyond)",
+                .beyond, "Implausible score", "A score \(beyond)",
                 definition.formatter().unitsPerSecond == nil
-                    ? "The best score that you believe." : "The best time that you believe, such as 1:05.000."),
-            rule(.jump, "A sudden jump", "Times better than the player’s previous score", "Such as 10."),
-            rule(.pace, "Too often", "The most scores that a player can send", "Such as 20.", more: seconds),
+                    ? "The best believable score." : "The best believable time, such as 1:05.000."),
+            rule(.jump, "Sudden jump", "Times better than the player’s previous score", "For example, 10."),
+            rule(.pace, "Too frequent", "Maximum scores per player", "For example, 20.", more: seconds),
             rule(
-                .outlier, "Far ahead", "Times better than it takes to be in the top 10%",
-                "Such as 3. It counts from \(ReviewRule.entryCountMin) entries on."),
+                .outlier, "Far ahead", "Times better than the top 10% cutoff",
+                "For example, 3. Applies once there are \(ReviewRule.entryCountMin) entries."),
         ]
     }
 }

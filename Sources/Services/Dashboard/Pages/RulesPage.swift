@@ -48,21 +48,23 @@ struct RulesPage: DashboardPage {
         func menu(_ field: String, _ label: String, _ choices: [(String, String)]) -> HTML? {
             values[field].map { select(field, label, choices, chosen: $0) }
         }
-        let direction: String = definition.prefersLowerScores ? "less" : "more"
-        let example: String = definition.formatter().unitsPerSecond == nil ? "" : " Write it like 1:05.000."
-        let bestHint: HTML = "A player who sends \(direction) has cheated, or found a bug.\(example)"
-        let worstHint: HTML = "Leave it empty for no limit. Scores that are there already stay."
-        let minimums = wanted.minimums.map { input($0.field, "Minimum score for \($0.subject)", "Empty: any score.") }
+        let direction: String = definition.prefersLowerScores ? "Lower" : "Higher"
+        let example: String = definition.formatter().unitsPerSecond == nil ? "" : " Use the format 1:05.000."
+        let bestHint: HTML = "\(direction) scores are rejected.\(example)"
+        let worstHint: HTML = "Leave empty for no limit. Existing scores aren’t affected."
+        let minimums = wanted.minimums.map {
+            input($0.field, "Minimum score for \($0.subject)", "Leave empty for no minimum.")
+        }
         let closing = menu("closing", "A season closes", BoardRules.closings.map { ($0.name, $0.words) })
         let hold = menu("hold", "Rewards can be claimed", BoardRules.claimHolds.map { ($0.name, $0.words) })
         let title: HTML =
             changes.isEmpty
-            ? "What should <strong>hold</strong> on \(thisBoard)?"
+            ? "Edit the <strong>rules</strong> for \(thisBoard)"
             : "<strong>\(Words.first(changes.count)) \(changes.count == 1 ? "thing" : "things")</strong> would change on \(thisBoard)."
         return frame(
-            "Rules of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title,
+            "Rules for \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title,
             remark:
-                "What decides the order stays as it is: \(definition.inShort). Or <a href=\"\(boardPath)/replay\">rank all scores again</a>.",
+                "The ranking order is fixed: \(definition.inShort). To change it, <a href=\"\(boardPath)/replay\">re-rank the leaderboard</a>.",
             isSplit: true,
             """
             <section aria-labelledby="rules"><h2 id="rules" class="unseen">Rules</h2>
@@ -72,10 +74,10 @@ struct RulesPage: DashboardPage {
                   \(input("idle", "Days without a score until somebody leaves the board", "Empty: everybody stays."))
                   \(input("seasons", "How many past seasons are kept", "Empty: all of them."))
                   \(minimums)\(closing)\(hold)
-                  <p class="acts"><button class="button\(changes.isEmpty ? " first" : "")">See what would change</button></p></form></section>
+                  <p class="acts"><button class="button\(changes.isEmpty ? " first" : "")">Preview changes</button></p></form></section>
               <div class="beside">\(proposal(changes, wanted, definition.version))
                 \(definition.isPlainSet ? nil : moreRules)
-                <section><h2>Not needed any more?</h2><p><a class="button danger" href="#delete">Delete \(id)…</a></p></section></div>
+                <section><h2>Delete leaderboard</h2><p><a class="button danger" href="#delete">Delete \(id)…</a></p></section></div>
             """, overlays: deletion(id))
     }
 
@@ -86,18 +88,18 @@ struct RulesPage: DashboardPage {
         let items: [HTML] = changes.map { "<li>\($0)</li>" }
         let fields = wanted.fields.map { ($0.name, $0.value) } + [("do", "change"), ("version", String(version))]
         return """
-            <section><h2>What would change</h2><ul class="stack">\(items)</ul>\
+            <section><h2>Changes</h2><ul class="stack">\(items)</ul>\
             <p class="acts">\(button("Do it", to: boardPath, fields, kind: "button first"))</p></section>
             """
     }
 
     /// The fragment in the form's address opens the dialog again after a refusal.
     private func deletion(_ id: String) -> HTML {
-        let field = mistake(if: form["do"] == "delete").confirmation("Type its name to be sure")
+        let field = mistake(if: form["do"] == "delete").confirmation("Type its name to confirm")
         return dialog(
             id: "delete", [("do", "delete")], to: "\(boardPath)#delete", "Delete \(id)?",
-            "<p>All its scores and past seasons go with it. Until it is purged, you can bring it back from “Recently deleted” in the project menu. A Redis sorted set can’t be brought back.</p>\(field)",
-            "Delete it", cancel: "Keep it")
+            "<p>This deletes all its scores and past seasons. Until it is purged, you can restore it from “Recently deleted” in the project menu. A Redis sorted set can’t be restored.</p>\(field)",
+            "Delete", cancel: "Cancel")
     }
 
     // MARK: Changing

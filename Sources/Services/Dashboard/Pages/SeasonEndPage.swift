@@ -30,7 +30,7 @@ struct SeasonEndPage: DashboardPage {
             ?? "Nobody would win <strong>\(thisBoard)</strong> yet."
         let isOver = page.nextReset.map { definition.realTime(of: $0) <= now } ?? false
         let mayEnd = mayChange && page.nextReset != nil && !isOver && page.total > 0
-        let lead = isOver ? "It ended" : "Nothing ends by looking at this. It really ends"
+        let lead = isOver ? "It ended" : "This is a preview. The season ends"
         let end: HTML =
             page.nextReset.map {
                 "\(lead) on <strong>\(Words.date($0)) at \(Words.clock($0))</strong> UTC."
@@ -55,9 +55,9 @@ struct SeasonEndPage: DashboardPage {
         let told: HTML? =
             page.nextReset == nil
             ? nil
-            : "<section><h2>What your programs hear</h2><div class=\"code\"><pre class=\"shown\" tabindex=\"0\"><code>\(event)</code></pre></div><p class=\"small\">It comes as an <a href=\"/docs/build/events\">event</a>, with the first 100. There, <code>entries</code> also counts hidden players.</p></section>"
+            : "<section><h2>Webhook payload</h2><div class=\"code\"><pre class=\"shown\" tabindex=\"0\"><code>\(event)</code></pre></div><p class=\"small\">Sent as an <a href=\"/docs/build/events\">event</a> with the top 100. In the event, <code>entries</code> also counts hidden players.</p></section>"
         return frame(
-            "The end of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title, remark: end,
+            "Projected winners of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title, remark: end,
             """
             <section aria-labelledby="winners"><h2 id="winners">If it ended now</h2>
               \(dataTable(rows, .place, "Player", .number("Score"), kind: "ranking"))</section>
@@ -68,9 +68,9 @@ struct SeasonEndPage: DashboardPage {
     private func ending(_ window: String, _ season: String) -> HTML {
         dialog(
             id: "now", [("do", "end"), ("window", window), ("season", season)], to: boardPath,
-            "End the season \(season) of \(thisBoard) now?",
-            "<p>Its places are final then, and your programs hear of it. The next score begins another season. Nobody can take this back.</p>",
-            "End it", cancel: "Let it go on")
+            "End season \(season) of \(thisBoard) now?",
+            "<p>This makes its ranking final and notifies your webhooks. The next score starts a new season. This can’t be undone.</p>",
+            "End season", cancel: "Cancel")
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {

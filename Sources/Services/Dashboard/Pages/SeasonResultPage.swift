@@ -130,7 +130,7 @@ struct SeasonResultPage: DashboardPage {
     private var status: HTML {
         switch result.state {
         case .open:
-            guard let closing else { return "These would be the places if it closed now." }
+            guard let closing else { return "These standings are provisional." }
             let wait: HTML =
                 closing > definition.time(at: now)
                 ? "but late scores count until \(Words.date(closing)) at \(Words.clock(closing)) UTC"
@@ -254,7 +254,7 @@ struct SeasonResultPage: DashboardPage {
         let list: HTML = items.isEmpty ? "<p>It has no rewards or leagues.</p>" : "<ul class=\"marks\">\(items)</ul>"
         return """
             <section><h2>Rules of this season</h2>\(list)
-            <p class="small">A player who is erased, or hidden by a rule after the closing, <a href="/docs/build/rewards">keeps their place</a>.</p></section>
+            <p class="small">A player who is erased, or hidden by a rule after the season closes, <a href="/docs/build/rewards">keeps their place</a>.</p></section>
             """
     }
 

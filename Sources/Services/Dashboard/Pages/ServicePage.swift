@@ -22,7 +22,7 @@ struct ServicePage: SimplePage {
 
     init(_ context: RequestContext) async throws {
         state = context.state
-        guard context.isOperator else { throw AdminProblem(.forbidden, "Only an operator may see the service.") }
+        guard context.isOperator else { throw AdminProblem(.forbidden, "Only operators can view this page.") }
         report = try await ServiceReport.load(context)
         let before = ClientNumber.opaque(context.query["before"], as: Int64.self)
         let audit = try await context.admin.audit(
@@ -35,12 +35,12 @@ struct ServicePage: SimplePage {
     func render() -> HTML {
         let title: HTML =
             switch report.problems.count {
-            case 0: "<strong>All is well.</strong>"
-            case 1: "<strong>One thing</strong> needs you."
-            case let count: "<strong>\(Words.first(count)) things</strong> need you."
+            case 0: "<strong>All systems operational</strong>"
+            case 1: "<strong>One issue</strong> needs attention."
+            case let count: "<strong>\(Words.first(count)) issues</strong> need attention."
             }
         let problems: [HTML] = report.problems.map { "<li class=\"todo\"><h3>\($0)</h3></li>" }
-        let todo = problems.isEmpty ? nil : landmark("todo", "What needs you", "<ul class=\"todos\">\(problems)</ul>")
+        let todo = problems.isEmpty ? nil : landmark("todo", "Needs attention", "<ul class=\"todos\">\(problems)</ul>")
         let figures: [HTML] = report.figures.map {
             "<tr><th scope=\"row\">\($0.name)</th><td class=\"num\">\($0.value)</td></tr>"
         }
@@ -67,7 +67,7 @@ struct ServicePage: SimplePage {
               <section aria-labelledby="node"><h2 id="node">This node</h2><table class="list"><thead class="unseen"><tr><th scope="col">What</th><th scope="col">Value</th></tr></thead><tbody>\(figures)</tbody></table></section>
               <section><h2>Customers</h2><p><a href="\(CustomersPage.path)">Add or suspend a customer, or change their plan</a></p></section>
               </div>
-              <section aria-labelledby="audit"><h2 id="audit">Who changed what</h2><ol class="happened dated">\(audit)</ol>\(changes.link("Earlier changes", to: "/service?before="))</section>
+              <section aria-labelledby="audit"><h2 id="audit">Audit log</h2><ol class="happened dated">\(audit)</ol>\(changes.link("Earlier changes", to: "/service?before="))</section>
             """)
     }
 
@@ -82,7 +82,7 @@ struct ServicePage: SimplePage {
             let place = [node.member.zone, node.member.version].filter { !$0.isEmpty }.joined(separator: ", ")
             let action: HTML =
                 cluster.isDrained(node)
-                ? button("Bring back", to: "/service", [("do", "resume"), ("node", node.numberText)], kind: "quiet")
+                ? button("Resume", to: "/service", [("do", "resume"), ("node", node.numberText)], kind: "quiet")
                 : "<a class=\"quiet\" href=\"#drain-\(node.numberText)\">Drain<span class=\"unseen\"> \(node.name)</span></a>"
             return """
                 <tr><th scope="row"><strong>\(node.name)</strong>\(badge) <small>\(place)</small></th>\
@@ -94,7 +94,7 @@ struct ServicePage: SimplePage {
             dialog(
                 id: "drain-\(node.numberText)", [("do", "drain"), ("node", node.numberText)], to: "/service",
                 "Drain \(node.name)?",
-                "<p>\(effect(ofDraining: node, in: cluster))</p>", "Drain it", kind: "first")
+                "<p>\(effect(ofDraining: node, in: cluster))</p>", "Drain node", kind: "first")
         }
         return landmark(
             "nodes", "Nodes",
@@ -103,7 +103,7 @@ struct ServicePage: SimplePage {
 
     private func effect(ofDraining node: NodeSight, in cluster: ClusterState) -> String {
         guard cluster.hasSubstitute(for: node) else {
-            return "No other node could take its shards. Bring one back first."
+            return "No other node can take over its shards. Resume one first."
         }
         guard node.member.isPresent else { return "It is down, and will take no shards when it returns." }
         let move =
@@ -112,7 +112,7 @@ struct ServicePage: SimplePage {
             case (true, ""): "It is the last shared node, so its shards move to the dedicated nodes."
             case (true, let pool): "It is the last node of pool \(pool), so its customers move to other nodes."
             }
-        return move + " Then you can switch it off."
+        return move + " You can then shut it down."
     }
 
     private func pools() -> HTML? {
@@ -144,7 +144,7 @@ struct ServicePage: SimplePage {
         let rows: [HTML] = report.readers.map {
             "<tr><th scope=\"row\">\($0.reader)</th><td>\($0.log)</td><td class=\"num\">\($0.waiting)</td></tr>"
         }
-        return landmark("readers", "The log and its readers", dataTable(rows, "Reader", "Log", .number("Still ahead")))
+        return landmark("readers", "Log consumers", dataTable(rows, "Consumer", "Log", .number("Backlog")))
     }
 
     private func slowLog() -> HTML {

@@ -59,7 +59,8 @@ struct TodayPage: DashboardPage {
             ? " <a class=\"more\" href=\"\(home)/leaderboards\">All\(isPartial ? "" : " \(boards.count)")</a>" : nil
         let partial: HTML? =
             isPartial
-            ? "<p class=\"small soft\">These are the largest of the first \(Self.todayBoardCountMax) by name.</p>" : nil
+            ? "<p class=\"small soft\">Showing the largest of the first \(Self.todayBoardCountMax), taken alphabetically.</p>"
+            : nil
         return frame(
             "Today", in: "Today",
             """
@@ -74,7 +75,7 @@ struct TodayPage: DashboardPage {
             </header>
             <div class="wide page split">
               <section aria-labelledby="waiting">\(todos())\(isUnprotected ? suggestion : nil)</section>
-              <div class="beside"><section aria-labelledby="happened"><h2 id="happened">What happened</h2>\(happened(news))</section></div>
+              <div class="beside"><section aria-labelledby="happened"><h2 id="happened">Recent activity</h2>\(happened(news))</section></div>
               <section aria-labelledby="boards"><h2 id="boards">Leaderboards\(more)</h2>\(self.table(Array(played)))\(partial)</section>
             </div>
             """)
@@ -82,9 +83,9 @@ struct TodayPage: DashboardPage {
 
     private func scoresToday(_ counts: [Int]) -> HTML {
         let (today, yesterday) = (counts[counts.count - 1], counts[counts.count - 2])
-        let first: HTML = "<strong>\(Words.count(today, "score"))</strong> \(today == 1 ? "has" : "have") come today"
+        let first: HTML = "<strong>\(Words.count(today, "score"))</strong> today"
         if yesterday == 0 { return "\(first)." }
-        return "\(first). Yesterday there were \(Words.number(yesterday)) in all."
+        return "\(first), \(Words.number(yesterday)) yesterday."
     }
 
     /// Who took the lead last, and which season ends next.
@@ -97,7 +98,7 @@ struct TodayPage: DashboardPage {
         }
         if let lead, let user = lead.user {
             sentences.append(
-                "<strong>\(link(to: user))</strong> took the lead of \(link(toBoard: lead.leaderboard)) \(Words.whenPast(lead.at, now)). "
+                "<strong>\(link(to: user))</strong> took the lead on \(link(toBoard: lead.leaderboard)) \(Words.whenPast(lead.at, now)). "
             )
         } else if let first = boards.first, let leader = first.leader {
             sentences.append("<strong>\(link(to: text(of: leader.user)))</strong> leads \(link(toBoard: first.id)). ")
@@ -118,7 +119,7 @@ struct TodayPage: DashboardPage {
         let ticks = stride(from: 0, to: half, by: 3).map { (step: $0, text: day($0, of: half)) }
         return Charts.landscape(
             "course", before: before, now: current, ticks: ticks,
-            "Scores of the last two weeks, a day each, before those of the two weeks before.")
+            "Daily scores for the last two weeks, compared with the previous two.")
     }
 
     private func table(_ counts: [Int]) -> HTML {
@@ -127,7 +128,7 @@ struct TodayPage: DashboardPage {
             [day(step, of: half), Words.number(counts[half + step]), Words.number(counts[step])]
         }
         return Charts.table(
-            of: "course", caption: "Scores a day", columns: ["Day", "Scores", "Two weeks before"], rows: rows)
+            of: "course", caption: "Scores per day", columns: ["Day", "Scores", "Two weeks earlier"], rows: rows)
     }
 
     // MARK: What waits, and what happened
@@ -136,7 +137,7 @@ struct TodayPage: DashboardPage {
         let paused = endpoints.filter { $0.standing.pause.map { $0.reason != .asked } ?? false }
         var items: [HTML] = paused.map { endpoint in
             todoItem(
-                "\(endpoint.place) gets no events any more", endpoint.reason(now), "Look at it",
+                "\(endpoint.place) isn’t receiving events", endpoint.reason(now), "View endpoint",
                 to: "\(home)/connections", kind: "button first")
         }
         if !openReviews.isEmpty {
@@ -145,16 +146,16 @@ struct TodayPage: DashboardPage {
                 openReviews.count == 1 ? "One score looks" : "\(openReviewCount) scores look"
             items.append(
                 todoItem(
-                    "\(title) too good to be true", "\(state.hasMoreReviews ? "The latest are on" : "On") \(boards).",
+                    "\(title) suspicious", "\(state.hasMoreReviews ? "The latest are on" : "On") \(boards).",
                     openReviews.count == 1 ? "Review it" : "Review them", to: "\(home)/review", kind: "button first"))
         }
         items += history.warnings + subscription.warnings(home: home) + planWarnings()
         guard !items.isEmpty else {
             return
-                "<h2 id=\"waiting\">Nothing is waiting for you</h2><ul class=\"todos\"><li class=\"todo done\">\(nothingToReview)</li></ul>"
+                "<h2 id=\"waiting\">Nothing needs your attention</h2><ul class=\"todos\"><li class=\"todo done\">\(nothingToReview)</li></ul>"
         }
-        let title = items.count == 1 ? "One thing is" : "\(Words.first(items.count)) things are"
-        return "<h2 id=\"waiting\">\(title) waiting for you</h2><ul class=\"todos\">\(items)</ul>"
+        let title = items.count == 1 ? "One item needs" : "\(Words.first(items.count)) items need"
+        return "<h2 id=\"waiting\">\(title) your attention</h2><ul class=\"todos\">\(items)</ul>"
     }
 
     private var suggestion: HTML {
@@ -162,7 +163,7 @@ struct TodayPage: DashboardPage {
     }
 
     private func happened(_ news: [EventDocument]) -> HTML {
-        if news.isEmpty { return "<p class=\"small soft\">Nothing yet, or events aren’t kept.</p>" }
+        if news.isEmpty { return "<p class=\"small soft\">No activity recorded.</p>" }
         // Of those who took a lead one after another, the last one is news.
         var led: Set<String> = []
         let told = news.filter { $0.type != .leaderChanged || led.insert($0.leaderboard).inserted }
@@ -177,29 +178,29 @@ struct TodayPage: DashboardPage {
         let user: HTML = event.user.map { link(to: $0) } ?? ""
         let details = Details(event)
         switch event.type {
-        case .leaderChanged: return "\(user) took the lead of \(board)."
+        case .leaderChanged: return "\(user) took the lead on \(board)."
         case .seasonClosed:
             guard let winner = details.winner else { return "\(board)\(details.of("season")) has ended." }
             return "\(board)\(details.of("season")) has ended. \(link(to: winner)) won."
         case .seasonSettled: return "The result of \(board)\(details.of("season")) is settled."
-        case .rewardUpgraded: return "\(user) got a better reward of \(board)."
+        case .rewardUpgraded: return "\(user) had their reward upgraded on \(board)."
         case .seasonOpened: return "A new season of \(board) has started."
         case .seasonRemoved: return "An old season of \(board) was removed."
-        case .scoreStruck: return "A score of \(user) was struck from \(board)."
-        case .scoreRestored: return "A score of \(user) was restored on \(board)."
+        case .scoreStruck: return "A score by \(user) was struck from \(board)."
+        case .scoreRestored: return "A score by \(user) was restored on \(board)."
         case .entryRemoved: return "\(user) was removed from \(board)."
-        case .entryExpired: return "\(user) left \(board) after a long time without a score."
-        case .reviewOpened: return "A score of \(user) on \(board) was flagged for review."
+        case .entryExpired: return "\(user) was removed from \(board) for inactivity."
+        case .reviewOpened: return "A score by \(user) on \(board) was flagged for review."
         case .entryHidden: return "\(user) was hidden on \(board)."
-        case .entryShown: return "\(user) was shown again on \(board)."
-        case .userHidden: return "\(user) was hidden on all boards."
-        case .userShown: return "\(user) was shown again on all boards."
-        case .rewardClaimed: return "\(user) claimed a reward of \(board)."
+        case .entryShown: return "\(user) was unhidden on \(board)."
+        case .userHidden: return "\(user) was hidden on all leaderboards."
+        case .userShown: return "\(user) was unhidden on all leaderboards."
+        case .rewardClaimed: return "\(user) claimed a reward on \(board)."
         case .groupChanged: return "\(user) changed their group on \(board)."
-        case .userErased: return "A player was forgotten."
+        case .userErased: return "A player’s data was erased."
         case .leaderboardCreated: return "\(board) was created."
         case .leaderboardChanged: return "\(board) was changed."
-        case .leaderboardReplaced: return "\(board) was ranked again by other rules."
+        case .leaderboardReplaced: return "\(board) was re-ranked with new rules."
         case .leaderboardDeleted: return "\(event.leaderboard) was deleted."
         case .scoreChanged, .scoreKept: return "\(user) sent a score to \(board)."
         }
@@ -215,12 +216,12 @@ struct TodayPage: DashboardPage {
             let subject = part.meter.map { " for \($0.name.lowercased())" } ?? ""
             return todoItem(
                 "You have reached \(percent)% of \(what)\(subject)", "\(figures[0]) of \(figures[1]). \(more)",
-                "See the plan", to: "\(home)/plan")
+                "View plan", to: "\(home)/plan")
         }
         let budgets = account.budgets.compactMap { account.consumption(of: $0) }
         let quota = grace.applied(to: subscription.plan.quota, of: project, at: now)
         let limits = quota.consumptions(by: account.usage.of(project: project.id.text))
-        return budgets.compactMap { item($0, "\(account.usage.month.name)’s budget", "A budget stops nothing.") }
+        return budgets.compactMap { item($0, "\(account.usage.month.name)’s budget", "Budgets don’t limit usage.") }
             + limits.compactMap { part in
                 let end = quota.letsPlay(project) ? nil : quota.graceEnd(for: part)
                 return item(part, "your plan’s limit", end.map(PlanPage.grace(until:)) ?? PlanPage.rule(quota, project))
@@ -230,9 +231,9 @@ struct TodayPage: DashboardPage {
     /// What Today says if no score waits.
     private var nothingToReview: HTML {
         if checksScores {
-            return "<h3>All clear</h3><p>When a score looks too good to be true, it waits here until you decide.</p>"
+            return "<h3>All clear</h3><p>Suspicious scores appear here for review.</p>"
         }
-        return "<h3>No score is checked</h3><p>\(whyUnchecked)</p>"
+        return "<h3>No review rules</h3><p>\(whyUnchecked)</p>"
     }
 }
 

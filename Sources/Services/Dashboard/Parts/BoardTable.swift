@@ -9,11 +9,11 @@ extension View {
         let rows: [HTML] = boards.map { board in
             let spread = board.spread.map { gap in
                 let last = "The \(Words.ordinal(board.page.entries.count))"
-                return gap == "0" ? "\(last) has the same score as the first." : "\(last) is \(gap) behind the first."
+                return gap == "0" ? "\(last) is tied with the leader." : "\(last) is \(gap) behind the leader."
             }
             let strip: HTML? = spread.map { Charts.finish(board.scores, $0) }
             let leader: HTML? = board.leader.map { leader in
-                let lead: HTML? = board.lead.map { $0 == "0" ? ", with the same score as the next" : " by \($0)" }
+                let lead: HTML? = board.lead.map { $0 == "0" ? ", tied with the runner-up" : " by \($0)" }
                 return "<small>\(link(to: text(of: leader.user))) leads\(lead)</small>"
             }
             let isOver = board.isOver(at: now)
@@ -32,7 +32,7 @@ extension View {
                 </tr>
                 """
         }
-        return dataTable(rows, "Board", .extra("How close it is"), .number("Players"), .number("Ends in"))
+        return dataTable(rows, "Leaderboard", .extra("Score spread"), .number("Players"), .number("Ends in"))
     }
 
     /// The leaderboard whose season ends next.
@@ -58,6 +58,6 @@ extension LeaderboardDefinition {
     var shownInSentences: String {
         guard isPlainSet else { return inSentences }
         return
-            "A sorted set doesn’t say which score is better. The dashboard shows the highest first, like ZREVRANGE. To put the lowest first, say so in its adoption."
+            "Sorted sets have no ranking direction. The dashboard shows the highest first, like ZREVRANGE. To show the lowest first, change its adoption settings."
     }
 }

@@ -40,16 +40,16 @@ struct EndpointSummary {
     func reason(_ now: Timestamp) -> HTML {
         guard let pause = standing.pause else {
             guard let since = standing.failingSince else { return "" }
-            return "It has taken nothing since \(Words.whenPast(since, now)). Laurel goes on trying."
+            return "Deliveries have been failing since \(Words.whenPast(since, now)). Laurel is still retrying."
         }
         let when = Words.whenPast(pause.at, now)
         return switch pause.reason {
         case .gone where endpoint.format != .standard:
-            "The chat service refused the webhook \(when), so Laurel stopped. Was the webhook or its channel deleted?"
+            "The chat service refused the webhook \(when), so deliveries were paused. Check that the webhook and its channel still exist."
         case .gone:
-            "It answered <strong>410 Gone</strong> \(when). That means “never ask again”, so Laurel stopped. Has the address moved?"
-        case .failing: "It took nothing for five days, so Laurel stopped \(when). Is the server still there?"
-        case .asked: "Somebody paused it \(when)."
+            "The endpoint returned <strong>410 Gone</strong> \(when), so deliveries were paused. Check that its URL is correct."
+        case .failing: "Deliveries failed for five days and were paused \(when). Check that your server is running."
+        case .asked: "Paused manually \(when)."
         }
     }
 
@@ -93,7 +93,7 @@ extension View {
             let took = delivery.last.map { "\($0.milliseconds) ms" } ?? ""
             let again: HTML? =
                 resends
-                ? "<td class=\"act\">\(button("Send again<span class=\"unseen\"> \(delivery.type)</span>", to: address, [("do", "retry"), ("event", delivery.event)], kind: "quiet"))</td>"
+                ? "<td class=\"act\">\(button("Resend<span class=\"unseen\"> \(delivery.type)</span>", to: address, [("do", "retry"), ("event", delivery.event)], kind: "quiet"))</td>"
                 : nil
             return """
                 <tr><th scope="row"><a href="\(address)?event=\(Form.encoded(delivery.event))"><code>\(delivery.type)</code></a>\(about)</th>\
@@ -101,6 +101,7 @@ extension View {
                 """
         }
         let act: ColumnHeading? = resends ? .action : nil
-        return dataTable(rows, "Event", .extra("Tried"), "Answer", .extraNumber("Took"), act, kind: "list tight")
+        return dataTable(
+            rows, "Event", .extra("Attempted"), "Response", .extraNumber("Duration"), act, kind: "list tight")
     }
 }

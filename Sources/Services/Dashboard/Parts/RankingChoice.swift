@@ -32,7 +32,7 @@ extension View {
         let names = definition.dimensions(in: board.window)
         if names.isEmpty { return nil }
         let whole = BoardSelector(window: board.window, season: board.season)
-        let reset: HTML? = board == whole ? nil : " <a href=\"\(path)?\(whole.query)\">Show everybody</a>"
+        let reset: HTML? = board == whole ? nil : " <a href=\"\(path)?\(whole.query)\">Clear filter</a>"
         return """
             <section><h2>Filter</h2><form class="stack" action="\(path)">\
             <input type="hidden" name="window" value="\(board.window ?? "all")"><input type="hidden" name="season" value="\(board.season ?? "")">

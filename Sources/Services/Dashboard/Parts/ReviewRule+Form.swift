@@ -51,11 +51,11 @@ extension ReviewRule {
         let finding =
             switch kind {
             case .beyond: "A score \(definition.prefersLowerScores ? "below" : "above") \(limit)"
-            case .jump: "A score \(number) times better than the player’s one before"
+            case .jump: "A score \(number) times better than the player’s previous score"
             case .pace: "More than \(Words.count(Int(self.number), "score")) within \(Words.count(seconds, "second"))"
-            case .outlier: "A score \(number) times better than it takes to be in the best tenth"
+            case .outlier: "A score \(number) times better than the top 10% cutoff"
             }
-        return finding + (reaction == .hide ? ": the player is hidden until somebody has decided." : ".")
+        return finding + (reaction == .hide ? ": the player is hidden until reviewed." : ".")
     }
 }
 

@@ -11,7 +11,7 @@ extension RequestScoped {
 
     /// Why no score is checked, and how to change that.
     var whyUnchecked: HTML {
-        "No leaderboard has a rule that says which scores are too good to be true. \(mayChange ? "You" : "A developer") can <a href=\"\(reviewRulesAddress)\">set a rule</a>."
+        "Scores aren’t being checked for cheating. \(mayChange ? "You" : "A developer") can <a href=\"\(reviewRulesAddress)\">set a rule</a>."
     }
 
     var reviewRulesAddress: String { "\(home)/review/rules" }
@@ -19,7 +19,7 @@ extension RequestScoped {
     func reviewRulesAddress(of id: String) -> String { "\(reviewRulesAddress)/\(Form.encoded(id))" }
 
     func list(_ rules: [ReviewRule], on definition: LeaderboardDefinition) -> HTML {
-        if rules.isEmpty { return "<p class=\"soft\">No score is checked.</p>" }
+        if rules.isEmpty { return "<p class=\"soft\">No review rules.</p>" }
         let sentences: [HTML] = rules.map { "<p>\($0.sentence(on: definition))</p>" }
         return "\(sentences)"
     }

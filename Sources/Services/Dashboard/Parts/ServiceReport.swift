@@ -37,7 +37,7 @@ struct ServiceReport {
         } catch let problem as AdminProblem where problem.code == .notPossible {
             report.figures.append(("History", "off"))
         } catch let problem as AdminProblem {
-            report.problems.append("The history can’t be asked. \(problem.detail)")
+            report.problems.append("The event history is unavailable. \(problem.detail)")
         }
         let anomalies = try await administration.anomalies(of: nil, limit: anomalyCountMax + 1, call)
         report.problems += anomalies.prefix(anomalyCountMax).map { "\($0.project): \($0.anomaly.explanation)" }
@@ -62,11 +62,11 @@ struct ServiceReport {
     }
 
     private mutating func add(_ status: FeedStatus, gapCount: Int) {
-        if let problem = status.problem { problems.append("The history doesn’t go on: \(problem)") }
+        if let problem = status.problem { problems.append("The event history has stalled: \(problem)") }
         if gapCount > 0 {
-            problems.append("The history lacks \(gapCount) pieces. laurel feed refill fills them from a backup.")
+            problems.append("The event history has \(gapCount) gaps. laurel feed refill fills them from a backup.")
         }
-        let lag = "The history has yet to read"
+        let lag = "Event history backlog"
         if let bytes = status.waitingBytes { figures.append((lag, Words.size(Int(clamping: bytes)))) }
         if let count = status.waitingRecords { figures.append((lag, Words.count(Int(clamping: count), "record"))) }
     }
@@ -76,7 +76,7 @@ struct ServiceReport {
         cluster = status.state
         for log in status.logGroups {
             if let used = log.byteCount, let room = log.byteCountMax, room > 0 {
-                figures.append(("Log \(log.name) is full to", "\(Int(Double(used) / Double(room) * 100))%"))
+                figures.append(("Log \(log.name) usage", "\(Int(Double(used) / Double(room) * 100))%"))
             }
             for consumer in log.consumers {
                 let lag = consumer.unacknowledgedCount.map { Words.count(Int(clamping: $0), "record") }

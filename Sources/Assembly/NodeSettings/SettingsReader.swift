@@ -72,7 +72,7 @@ package struct SettingsReader {
 private enum OtherVariables {
     /// Those of laureld itself, of the command laurel and of load tests.
     private static let names = [
-        "LAUREL_CONFIG", "LAUREL_CA_FILE", "LAUREL_TOKEN", "LAUREL_OPERATOR_TOKEN", "LAUREL_KEY",
+        "LAUREL_CONFIG", "LAUREL_CA_FILE", "LAUREL_TOKEN", "LAUREL_OPERATOR_TOKEN", "LAUREL_KEY", "LAUREL_PROJECT",
     ]
 
     static func contains(_ name: String, _ value: String) -> Bool {

@@ -20,9 +20,20 @@ extension Administration {
                     id: id, tenant: tenant, name: name, environment: environment, settings: .initial, createdAt: now),
                 in: owner,
                 existing: quota.projects == nil ? [] : try await allProjects(of: tenant), quota: quota)
-            if chosen != nil, call.administrator != .operator { try await checkNoDataRemains(under: id) }
+            if chosen != nil, call.administrator != .operator {
+                try await checkNotReserved(id, in: tenant)
+                try await checkNoDataRemains(under: id)
+            }
             return change
         }
+    }
+
+    /// A member must not take over the service's demo, or pose as the test project of another tenant's game.
+    private func checkNotReserved(_ id: ProjectID, in tenant: TenantID) async throws {
+        let reserved = AdminProblem(.exists, "The project id \(id) is reserved.")
+        if id.text == "demo" { throw reserved }
+        guard id.text.hasSuffix("-test"), let live = ProjectID(id.text.dropLast(5)) else { return }
+        if let owner = try await store.project(live)?.tenant, owner != tenant { throw reserved }
     }
 
     /// A failover of the control database can lose a project's record. Only the operator knows whose data is left.

@@ -12,24 +12,38 @@ struct AdminRoute: Sendable {
     /// The path, with `{name}` for variable parts.
     let template: String
     var parameters: [AdminParameter] = []
+    let audience: Audience
     let answer: @Sendable (Exchange) async throws -> any AdminResult
+
+    /// The public listener serves only the routes for members. The use case still checks the tenant and the role.
+    enum Audience: Sendable {
+        case members, `operator`
+
+        /// A path that names no record of a tenant is private, unless its route says otherwise.
+        init(path: String) {
+            let records = ["{tenant}", "{project}", "{member}", "{key}", "{token}", "{invitation}"]
+            self = records.contains { path.contains($0) } ? .members : .operator
+        }
+    }
 
     init(
         _ method: HTTPRequest.Method, _ path: String, _ parameters: [AdminParameter] = [],
+        for audience: Audience? = nil,
         _ answer: @escaping @Sendable (Exchange) async throws -> any AdminResult
     ) {
         self.method = method
         template = "/admin/v1/" + path
         self.parameters = parameters
+        self.audience = audience ?? Audience(path: path)
         self.answer = answer
     }
 
     /// A route that refuses a body with fields.
     static func withoutFields(
-        _ method: HTTPRequest.Method, _ path: String,
+        _ method: HTTPRequest.Method, _ path: String, for audience: Audience? = nil,
         _ answer: @escaping @Sendable (Exchange) async throws -> any AdminResult
     ) -> AdminRoute {
-        AdminRoute(method, path) { exchange in
+        AdminRoute(method, path, for: audience) { exchange in
             try exchange.read { _ in () }
             return try await answer(exchange)
         }

@@ -61,7 +61,7 @@ extension GatewayResponder {
 
     func offerTransfer(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let offer: (code: String, seconds: Int)
-        if inquiry.caller.key != nil {
+        if inquiry.caller.userName == nil {
             offer = try await actions.issueTransferCode(for: match.userName(), by: inquiry.principal)
         } else {
             try requireOwnSession(inquiry, match)

@@ -42,7 +42,7 @@ extension AdminRoute {
                 "second_factor": .boolean(account?.hasSecondFactor == true),
             ])
         },
-        .withoutFields(.post, "members/{member}/recover") { exchange in
+        .withoutFields(.post, "members/{member}/recover", for: .operator) { exchange in
             let link = try await exchange.accounts.recover(exchange.member, exchange.call)
             return AdminAnswer([
                 "email": .string(link.ticket.email), "url": .optional(link.url),

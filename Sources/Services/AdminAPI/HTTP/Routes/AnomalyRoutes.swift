@@ -13,7 +13,7 @@ extension AdminRoute {
             return AdminPage(
                 items: try await exchange.administration.anomalies(of: project, limit: exchange.limit, exchange.call))
         },
-        AdminRoute(.get, "anomalies", [.limit, .tenant]) { exchange in
+        AdminRoute(.get, "anomalies", [.limit, .tenant], for: .members) { exchange in
             AdminPage(
                 items: try await exchange.administration.anomalies(
                     of: exchange.tenant, limit: exchange.limit, exchange.call))

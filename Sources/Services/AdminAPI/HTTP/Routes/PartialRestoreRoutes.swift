@@ -9,7 +9,7 @@ import UseCases
 extension AdminRoute {
     /// The requests of `laurel restore-part`.
     static let partialRestore: [AdminRoute] = [
-        AdminRoute(.post, "projects/{project}/restore") { exchange in
+        AdminRoute(.post, "projects/{project}/restore", for: .operator) { exchange in
             let (administration, call) = (exchange.administration, exchange.call)
             let id: ProjectID = try exchange.id("project")
             let (note, step, ban) = try exchange.read { reader -> (String?, String?, String?) in

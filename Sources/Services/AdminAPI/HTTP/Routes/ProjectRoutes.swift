@@ -5,7 +5,7 @@ import UseCases
 
 extension AdminRoute {
     static let projects: [AdminRoute] = [
-        AdminRoute(.get, "projects", [.limit, .cursor, .all, .tenant]) { exchange in
+        AdminRoute(.get, "projects", [.limit, .cursor, .all, .tenant], for: .members) { exchange in
             try await exchange.administration.projects(
                 of: exchange.tenant, withDeleted: exchange.withAll, after: exchange.after(), limit: exchange.limit,
                 exchange.call)

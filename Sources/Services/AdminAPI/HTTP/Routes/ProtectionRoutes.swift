@@ -10,7 +10,7 @@ extension AdminRoute {
         AdminRoute(.get, "projects/{project}/protection") { exchange in
             try await exchange.administration.traffic(of: exchange.id("project"), exchange.call)
         },
-        AdminRoute(.get, "unprotected-projects", [.limit, .cursor, .tenant]) { exchange in
+        AdminRoute(.get, "unprotected-projects", [.limit, .cursor, .tenant], for: .members) { exchange in
             try await exchange.administration.unprotectedProjects(
                 of: exchange.tenant, after: exchange.after(), limit: exchange.limit, exchange.call)
         },

@@ -22,7 +22,7 @@ extension AdminRoute {
                 "total": .counts(totals(usage.rows)), "now": .counts(usage.now),
             ])
         },
-        AdminRoute(.get, "audit", [.limit, .cursor, .tenant]) { exchange in
+        AdminRoute(.get, "audit", [.limit, .cursor, .tenant], for: .members) { exchange in
             try await exchange.administration.audit(
                 of: exchange.tenant,
                 before: exchange.cursor { ClientNumber.opaque($0, as: Int64.self).flatMap { $0 > 0 ? $0 : nil } },

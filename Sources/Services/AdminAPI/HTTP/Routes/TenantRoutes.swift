@@ -23,19 +23,19 @@ extension AdminRoute {
             let name = try exchange.read { $0.name("name", required: true) ?? "" }
             return try await exchange.administration.renameTenant(exchange.id("tenant"), to: name, exchange.call)
         },
-        AdminRoute(.put, "tenants/{tenant}/plan") { exchange in
+        AdminRoute(.put, "tenants/{tenant}/plan", for: .operator) { exchange in
             let plan: PlanID = try exchange.read { $0.id("plan", required: true) ?? Plan.free.id }
             return try await exchange.administration.setPlan(of: exchange.id("tenant"), to: plan, exchange.call)
         },
-        AdminRoute(.put, "tenants/{tenant}/scripts") { exchange in
+        AdminRoute(.put, "tenants/{tenant}/scripts", for: .operator) { exchange in
             let allowed = try exchange.read { $0.flag("allowed", required: true) }
             return try await exchange.administration.setScripts(
                 of: exchange.id("tenant"), allowed: allowed, exchange.call)
         },
-        .withoutFields(.post, "tenants/{tenant}/suspend") { exchange in
+        .withoutFields(.post, "tenants/{tenant}/suspend", for: .operator) { exchange in
             try await exchange.administration.suspendTenant(exchange.id("tenant"), exchange.call)
         },
-        .withoutFields(.post, "tenants/{tenant}/resume") { exchange in
+        .withoutFields(.post, "tenants/{tenant}/resume", for: .operator) { exchange in
             try await exchange.administration.resumeTenant(exchange.id("tenant"), exchange.call)
         },
         .withoutFields(.delete, "tenants/{tenant}") { exchange in

@@ -6,7 +6,7 @@ import UseCases
 
 extension AdminRoute {
     static let undeletions: [AdminRoute] = [
-        AdminRoute(.get, "deleted-projects", [.limit, .cursor, .tenant]) { exchange in
+        AdminRoute(.get, "deleted-projects", [.limit, .cursor, .tenant], for: .members) { exchange in
             let page = try await exchange.administration.deletedProjects(
                 of: exchange.tenant, after: exchange.after(), limit: exchange.limit, exchange.call)
             return AdminAnswer.page(page) { deleted in
@@ -23,7 +23,7 @@ extension AdminRoute {
         .withoutFields(.post, "projects/{project}/purge") { exchange in
             try await exchange.administration.purgeProject(exchange.id("project"), exchange.call)
         },
-        .withoutFields(.post, "tenants/{tenant}/undelete") { exchange in
+        .withoutFields(.post, "tenants/{tenant}/undelete", for: .operator) { exchange in
             let (tenant, slugs) = try await exchange.administration.undeleteTenant(exchange.id("tenant"), exchange.call)
             return AdminAnswer(tenant.json.merged(with: ["unpublished": .strings(slugs)]), version: tenant.version)
         },

@@ -45,6 +45,7 @@ package enum AdminCode: String, CaseIterable, ErrorCode {
     case projectDeleted = "project_deleted"
     case keyEnded = "key_ended"
     case tokenEnded = "token_ended"
+    case tooManyKeys = "too_many_keys"
     case tooManyTokens = "too_many_tokens"
     case lastOwner = "last_owner"
     case planLimit = "plan_limit"
@@ -104,6 +105,7 @@ extension AdminCode {
         case .projectDeleted: (409, "The project is deleted")
         case .keyEnded: (409, "The key is no longer valid")
         case .tokenEnded: (409, "The token is no longer valid")
+        case .tooManyKeys: (409, "The project has too many replaced keys")
         case .tooManyTokens: (409, "The member has too many tokens")
         case .lastOwner: (409, "A tenant needs an owner")
         case .planLimit: (403, "The plan does not allow more")

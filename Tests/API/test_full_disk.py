@@ -57,7 +57,10 @@ class FullDisk(unittest.TestCase):
                 file.write(bytes(1 << 16))
 
     def expect_recovery(self) -> None:
-        eventually(lambda: self.checkpoint_bytes() < 1 << 20 and submit(self.client, "kept-0", 1))
+        try:
+            eventually(lambda: self.checkpoint_bytes() < 1 << 20 and submit(self.client, "kept-0", 1))
+        except AssertionError:
+            self.fail(f"checkpoints have {self.checkpoint_bytes()} bytes\n{self.node.output()[-6000:]}")
         for seed in range(2, 5):
             self.assertTrue(submit(self.client, "kept-0", seed), self.node.output()[-3000:])
         self.assertGreater((self.node.data / "reserve").stat().st_size, 32 << 20)
@@ -75,6 +78,17 @@ class FullDisk(unittest.TestCase):
         self.assertEqual(self.client.ask("DELETE /v1/leaderboards/big"), {})
         self.assertFalse(submit(self.client, "kept-0", 1, 900))
         self.assertEqual(self.client.ask("POST /v1/leaderboards/big/purge"), {})
+        self.expect_recovery()
+
+    def test_reclaiming_is_retried_after_a_failed_checkpoint(self) -> None:
+        self.start("purge-after-seconds=0")
+        self.populate(self.client)
+        checkpoints = self.node.data / "checkpoints"
+        if subprocess.call(["chattr", "+i", checkpoints], stderr=subprocess.DEVNULL):
+            self.skipTest("needs immutable directories")
+        self.assertEqual(self.client.ask("DELETE /v1/leaderboards/big"), {})
+        eventually(lambda: "can't compact" in self.node.output())
+        run("chattr", "-i", checkpoints)
         self.expect_recovery()
 
     def test_a_node_that_restarts_on_a_full_disk_can_delete(self) -> None:

@@ -28,6 +28,8 @@ package final class DiskReserve: Sendable {
         var shrunk: Set<ShardID> = []
         /// How many consecutive steps found no space at all.
         var starvedSteps = 0
+        /// Consecutive failed attempts to reclaim, and the steps to skip before the next one.
+        var backoff = (failures: 0, steps: 0)
     }
 
     /// Space left for SQLite and other small files.
@@ -70,16 +72,30 @@ package final class DiskReserve: Sendable {
     func endDeletion(shrinking shard: ShardID?) {
         state.withLock { state in
             state.deletionCount -= 1
-            if let shard { state.shrunk.insert(shard) }
+            guard let shard else { return }
+            state.shrunk.insert(shard)
+            state.backoff.steps = 0
         }
     }
 
     /// Returns the shards whose space should be reclaimed now. If there are any, the log gets room.
     func beginReclaiming() -> Set<ShardID> {
         state.withLock { state in
-            guard !state.shrunk.isEmpty, isDiskFull || disk.space?.free ?? .max < segmentBytes else { return [] }
+            state.backoff.steps = max(state.backoff.steps - 1, 0)
+            guard !state.shrunk.isEmpty, state.backoff.steps == 0,
+                isDiskFull || disk.space?.free ?? .max < segmentBytes + Self.slack
+            else { return [] }
             releaseSegment(&state)
             return exchange(&state.shrunk, with: [])
+        }
+    }
+
+    /// - Parameter shards: empty if the attempt succeeded
+    func endReclaiming(retrying shards: Set<ShardID>) {
+        state.withLock { state in
+            let failures = shards.isEmpty ? 0 : min(state.backoff.failures + 1, 8)
+            state.backoff = (failures, 1 << failures)
+            state.shrunk.formUnion(shards)
         }
     }
 

@@ -12,24 +12,33 @@ extension Housekeeping {
         guard let reserve = environment.configuration.diskReserve else { return }
         // The threads refuse work only when the node is stopping.
         guard let shrunk = try? await environment.threads.runIfActive({ reserve.beginReclaiming() }) else { return }
-        if !shrunk.isEmpty { await reclaim(shrunk, using: reserve) }
-        try? await environment.threads.runIfActive { reserve.refill() }
+        let isDone = shrunk.isEmpty ? true : await reclaim(shrunk, using: reserve)
+        try? await environment.threads.runIfActive {
+            if !shrunk.isEmpty { reserve.endReclaiming(retrying: isDone ? [] : shrunk) }
+            reserve.refill()
+        }
     }
 
-    private func reclaim(_ shrunk: Set<ShardID>, using reserve: DiskReserve) async {
+    /// False if a step failed.
+    private func reclaim(_ shrunk: Set<ShardID>, using reserve: DiskReserve) async -> Bool {
         environment.logger.notice("the disk is full: reclaiming the space of deleted data")
         // The log keeps every segment that has a shard's last record.
         for shard in shards { await shard.moveToEndOfLog() }
         try? await environment.threads.runIfActive { reserve.releaseAll() }
         for shard in shards where shrunk.contains(shard.id) { await shard.removeUnfinishedCheckpoint() }
+        var isDone = true
         // The other shards' checkpoints may need the space that these free.
         for isShrunk in [true, false] {
-            for shard in shards where shrunk.contains(shard.id) == isShrunk { await shard.replaceCheckpoints() }
+            for shard in shards where shrunk.contains(shard.id) == isShrunk {
+                if await !shard.replaceCheckpoints() { isDone = false }
+            }
             await truncateLog()
             do { try await environment.threads.runIfActive { try reserve.disk.compactCheckpoints() } } catch {
                 environment.logger.warning("can't compact the checkpoints: \(error)")
+                isDone = false
             }
         }
+        return isDone
     }
 }
 
@@ -63,10 +72,11 @@ extension ShardActor {
     }
 
     /// Deleted data and old records stay until neither of the two checkpoints needs them.
-    fileprivate func replaceCheckpoints() async {
+    fileprivate func replaceCheckpoints() async -> Bool {
         for _ in 0..<2 where tail.number > 0 && !Task.isCancelled {
             while isTakingCheckpoint, (try? await environment.clock.sleep(for: .milliseconds(50))) != nil {}
-            guard await takeCheckpoint() else { return }
+            guard await takeCheckpoint() else { return false }
         }
+        return true
     }
 }

@@ -96,7 +96,9 @@ package final class RocksDBCheckpointStore: CheckpointStore {
     /// Frees the space of removed pieces now. Commits wait meanwhile.
     package func compact() throws(CheckpointStoreError) {
         try committing.withLock { collection throws(CheckpointStoreError) in
-            collection.reclaim(in: try databaseForWriting())
+            let database = try databaseForWriting()
+            collection.reclaim(in: database)
+            if database.backgroundErrorCount > 0 { throw .failed("RocksDB reported a background error") }
         }
     }
 

@@ -61,6 +61,13 @@ extension Visit {
         }
     }
 
+    /// For a session that has just ended on the server.
+    func signedOut(notice: String) -> Response {
+        var response = Response.redirect(to: "/sign-in?form=\(notice)")
+        setCookie(nil, "", lifetime: .zero, in: &response)
+        return response
+    }
+
     private func replaceSession(with value: String, lifetime: Duration, next: String) async throws -> Response {
         if let accountCookie { try await accounts.signOut(accountCookie) }
         var response = Response.redirect(to: next)

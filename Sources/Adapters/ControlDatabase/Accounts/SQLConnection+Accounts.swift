@@ -8,6 +8,8 @@ extension SQLConnection {
         case .control(let write): try apply(write, revision)
         case .save(let account): try save(account, revision)
         case .expect(let account): try checkVersion(of: account)
+        case .move(let account, let email, let session): try move(account, to: email, keeping: session, revision)
+        case .erase(let account): try erase(account, revision)
         case .link(let member, let account):
             try run(
                 "INSERT INTO account_members (id, account, created_at, revision) VALUES ($1, $2, $3, $4)"
@@ -53,11 +55,17 @@ extension SQLConnection {
 
     /// - Parameter condition: its values begin at `$2`
     func eraseUnlinkedAccounts(where condition: String, _ values: [SQLValue], _ revision: Int64) throws(SQLError) {
+        let unlinked = "\(condition) AND NOT EXISTS (SELECT 1 FROM account_members WHERE account = accounts.id)"
+        try run(
+            """
+            DELETE FROM account_tickets WHERE kind NOT IN ('invitation', 'sign_up')
+            AND email IN (SELECT email FROM accounts WHERE revision <= $1 AND \(unlinked))
+            """, [.integer(revision)] + values)
         try run(
             """
             UPDATE accounts SET email = id, password_hash = NULL, second_factor = NULL, recovery_codes = '', issuer = NULL,
                 subject = NULL, revision = $1
-            WHERE \(condition) AND NOT EXISTS (SELECT 1 FROM account_members WHERE account = accounts.id)
+            WHERE \(unlinked)
             """, [.integer(revision)] + values)
     }
 
@@ -67,7 +75,7 @@ extension SQLConnection {
         try run(UserAccount.table.insert, account.values + [.integer(revision)])
     }
 
-    private func checkVersion(of account: UserAccount) throws(SQLError) {
+    func checkVersion(of account: UserAccount) throws(SQLError) {
         var row = try run("SELECT revision FROM accounts WHERE email = $1", .text(account.email)).first
         let stored = try row?.integer()
         guard stored ?? 0 == account.version else { throw .refused(.conflict("The account")) }

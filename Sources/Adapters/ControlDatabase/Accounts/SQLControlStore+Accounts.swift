@@ -9,6 +9,15 @@ extension SQLControlStore: AccountStore {
             case .email(let email): ("email = $1", [.text(email)])
             case .member(let id): ("id = (SELECT account FROM account_members WHERE id = $1)", [.text(id.text)])
             case .identity(let issuer, let subject): ("issuer = $1 AND subject = $2", [.text(issuer), .text(subject)])
+            case .suspendedOwner(let mailbox):
+                (
+                    """
+                    (email = $1 OR email LIKE $2 ESCAPE ',') AND id IN (
+                        SELECT l.account FROM tenants t JOIN members m ON m.tenant = t.id
+                        JOIN account_members l ON l.id = m.id WHERE t.status = 'suspended' AND m.role = 'owner')
+                    """,
+                    [.text(mailbox), .text(mailbox.replacing(/[%_]/) { ",\($0.0)" }.replacing("@", with: "+%@"))]
+                )
             }
         return try await (select("\(UserAccount.table.select) WHERE \(condition)", values) as [UserAccount]).first
     }

@@ -24,6 +24,8 @@ package enum AccountQuery: Sendable {
     case email(String)
     case member(MemberID)
     case identity(issuer: String, subject: String)
+    /// An owner of a suspended tenant whose address is this one, apart from a `+tag`.
+    case suspendedOwner(mailbox: String)
 }
 
 package enum TicketQuery: Sendable {
@@ -39,6 +41,10 @@ package enum AccountWrite: Sendable {
     case save(UserAccount)
     /// Throws `.conflict` if the account has changed since it was read.
     case expect(UserAccount)
+    /// Gives the account and its members a verified address. Of its tickets, only that session remains.
+    case move(UserAccount, to: String, keeping: TicketID)
+    /// Removes the account's members, and erases its address and credentials.
+    case erase(UserAccount)
     case link(MemberID, to: AccountID)
     case issue(Ticket)
     /// Deletes a ticket. Throws `.conflict` if it is gone, so only one of two simultaneous uses succeeds.

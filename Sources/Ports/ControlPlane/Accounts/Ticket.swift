@@ -12,7 +12,7 @@ package struct Ticket: Hashable, Sendable {
     package var expiresAt: Timestamp
     /// A session's last activity.
     package var usedAt: Timestamp
-    /// The tenant that a session acts for, or that an invitation leads to. Nil if accepting creates one.
+    /// The tenant that a session acts for, or that an invitation leads to. Nil if there is none yet.
     package var tenant: TenantID?
     package var role: Member.Role?
     /// The tenant's name.
@@ -35,6 +35,8 @@ package struct Ticket: Hashable, Sendable {
         case invitation
         case signUp = "sign_up"
         case verification
+        /// Belongs to the account's current address. Its code ends in the new one.
+        case emailChange = "email_change"
         case reset
         /// The operator's reset, which also removes the second factor.
         case recovery

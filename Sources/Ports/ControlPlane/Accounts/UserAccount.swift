@@ -25,6 +25,7 @@ package struct UserAccount: Hashable, Sendable {
         self.createdAt = createdAt
     }
 
+    package var isStored: Bool { version != 0 }
     package var hasPassword: Bool { passwordHash != nil }
     package var hasSecondFactor: Bool { secondFactor != nil }
 }

@@ -65,7 +65,9 @@ extension Accounts {
         account.isVerified = account.isVerified || ticket.isMailed
         var note = note(ticket.tenant == nil ? "member.sign-up" : "member.join", by: member.record)
         (note.target, note.detail) = (tenant.target, "\(ticket.email) as \(role.rawValue)")
-        let records = (tenant.writes + member.writes).map(AccountWrite.control) + writes
+        // An earlier account with this address may have left sessions behind.
+        let revocations = account.isStored ? [] : account.revocations()
+        let records = (tenant.writes + member.writes).map(AccountWrite.control) + writes + revocations
         account.version = try await commit(
             [.consume(ticket.id), .save(account)] + records + [.link(member.record.id, to: account.id)], note)
         await administration.hooks.didChange()
@@ -93,6 +95,10 @@ extension Accounts {
 
     /// A deleted studio counts until it is purged. The monthly limit is for founders who hand theirs over.
     private func checkRoomForStudio(of account: UserAccount) async throws {
+        let mailbox = account.email.replacing(/\+[^@]*/, with: "")
+        guard try await self.account(.suspendedOwner(mailbox: mailbox)) == nil else {
+            throw AdminProblem.ownsSuspendedStudio(cannot: "create a studio")
+        }
         var count = 0
         try await administration.reading {
             for member in try await hooks.store.members(linkedTo: account.id) where member.role == .owner {
@@ -102,7 +108,6 @@ extension Accounts {
         guard count < Self.freeStudioCountMax else {
             throw AdminProblem(.planLimit, "You already own \(count) free studios. Ask the operator for another.")
         }
-        let mailbox = account.email.replacing(/\+[^@]*/, with: "")
         try await charge([limit("studios \(mailbox)", to: 2 * Self.freeStudioCountMax, minutes: 30 * 24 * 60)])
     }
 

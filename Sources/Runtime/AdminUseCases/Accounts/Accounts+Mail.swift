@@ -1,4 +1,5 @@
 package import ControlPlane
+import Cryptography
 import Formats
 import Leaderboards
 import Logging
@@ -19,40 +20,50 @@ struct LinkMail {
 
     // Anyone can cause this message, so it contains none of their text.
     static let signUp = LinkMail(
-        page: "/join", subject: "Verify your e-mail address for Laurel",
-        request: "Open this link to verify your address and finish signing up:")
+        page: "/join", subject: "Verify your email address for Laurel",
+        request: "Welcome to Laurel. To finish signing up, verify your email address:")
     static let verification = LinkMail(
-        page: "/verify", subject: "Verify your e-mail address for Laurel",
-        request: "Open this link to verify your address:")
+        page: "/verify", subject: "Verify your email address for Laurel",
+        request: "Use this link to verify the email address for your Laurel account:")
+    static let emailChange = LinkMail(
+        page: "/account/email", subject: "Confirm your new email address for Laurel",
+        request: "We received a request to use this email address for your Laurel account. "
+            + "To confirm, open this link and sign in with your current address:")
     static let reset = LinkMail(
-        page: "/reset", subject: "Reset your Laurel password", request: "Open this link to choose a new password:")
+        page: "/reset", subject: "Reset your Laurel password",
+        request: "We received a request to reset your Laurel password. Use this link to choose a new one:")
 
     static func invitation(to studio: String, as role: Member.Role) -> LinkMail {
         LinkMail(
             page: "/join", subject: "Your invitation to \(studio) on Laurel",
-            request: "You are invited to join \"\(studio)\" on Laurel as \(role.rawValue). Open this link to accept:")
+            request: "You've been invited to join \"\(studio)\" on Laurel with the \(role.rawValue) role. "
+                + "Use this link to accept:")
     }
 
     func text(url: String, ticket: Ticket) -> String {
         let hours = (ticket.expiresAt.milliseconds - ticket.createdAt.milliseconds) / 3_600_000
-        let period = hours <= 1 ? "an hour" : hours >= 48 ? "\(hours / 24) days" : "\(hours) hours"
+        let period = hours <= 1 ? "1 hour" : hours >= 48 ? "\(hours / 24) days" : "\(hours) hours"
         return """
             \(request)
 
             \(url)
 
-            The link works once and expires in \(period). If you didn't expect this message, you can ignore it.
+            This link expires in \(period) and can only be used once. If you weren't expecting this email, \
+            you can safely ignore it.
             """
     }
 }
 
 extension Accounts {
     /// Stores a link in place of the address's previous one, and mails it if possible.
+    ///
+    /// - Parameter newAddress: gets the link instead, whose code then ends in it
     func issue(
         _ kind: Ticket.Kind, to email: String, _ mail: LinkMail, _ note: AuditNote? = nil,
-        configure: (inout Ticket) -> Void = { _ in }
+        newAddress: String? = nil, configure: (inout Ticket) -> Void = { _ in }
     ) async throws -> IssuedLink {
-        var (ticket, code) = newTicket(kind, for: email)
+        let suffix = newAddress.map { "." + base64URL(Array($0.utf8)) } ?? ""
+        var (ticket, code) = newTicket(kind, for: email, suffix: suffix)
         ticket.isMailed = sendsMail
         configure(&ticket)
         let previous = try await tickets(.email(email, kind)).filter { $0.tenant == ticket.tenant }
@@ -62,29 +73,31 @@ extension Accounts {
         guard ticket.isMailed, let mailer = hooks.mailer else {
             return IssuedLink(ticket: ticket, path: path, url: url)
         }
-        var message = Mail(to: email, subject: mail.subject, text: mail.text(url: url, ticket: ticket))
-        // Strangers choose the recipients of sign-ups, so those have one share together.
-        message.payer = kind == .signUp ? "sign-ups" : ticket.tenant.map { "tenant \($0)" }
+        var message = Mail(to: newAddress ?? email, subject: mail.subject, text: mail.text(url: url, ticket: ticket))
+        // Strangers choose the recipients of sign-ups and new addresses, so those have one share together.
+        message.payer = kind == .signUp || newAddress != nil ? "sign-ups" : ticket.tenant.map { "tenant \($0)" }
         message.isLink = true
         try await administration.reading { try await mailer.send(message) }
         return IssuedLink(ticket: ticket)
     }
 
     /// Tells a person that their credentials have changed. The change stands even if this fails.
-    func notify(_ account: UserAccount, _ change: String, idempotencyKey: String? = nil) async {
-        let text = """
-            \(change)
-
-            If this wasn't you, reset your password at \(hooks.dashboardURL())/sign-in, review your tokens on the \
-            Account page, and tell the service's operator.
-            """
+    ///
+    /// - Parameter isFinal: whether the address no longer has an account, so that a password reset wouldn't help
+    func notify(_ account: UserAccount, _ change: String, idempotencyKey: String? = nil, isFinal: Bool = false) async {
+        let remedy =
+            isFinal
+            ? "contact the operator of \(hooks.dashboardURL()) right away."
+            : "reset your password at \(hooks.dashboardURL())/forgot, review the tokens on your Account page, "
+                + "and contact this service's operator."
+        let text = "\(change)\n\nIf this was you, no action is needed. If it wasn't, \(remedy)"
         do {
-            if sendsMail, idempotencyKey == nil {
+            if sendsMail, idempotencyKey == nil, !isFinal {
                 try await charge([limit("notices \(account.id)", to: 50, minutes: 24 * 60)])
             }
             try await hooks.mailer?.send(
                 Mail(
-                    to: account.email, subject: "Security notice from Laurel", text: text,
+                    to: account.email, subject: "Security alert for your Laurel account", text: text,
                     idempotencyKey: idempotencyKey))
         } catch {
             administration.hooks.logger.warning("can't queue a security notice for \(account.id): \(error)")
@@ -93,7 +106,7 @@ extension Accounts {
 
     func checkSendsMail() throws {
         guard sendsMail else {
-            throw AdminProblem(.notPossible, "This service doesn't send mail. Contact its operator.")
+            throw AdminProblem(.notPossible, "This service can't send email. Contact its operator.")
         }
     }
 
@@ -110,6 +123,6 @@ extension Accounts {
             throw AdminProblem.deadLink
         }
         account.isVerified = true
-        try await commit([.consume(ticket.id), .save(account)], note("account.verify", by: session.member))
+        try await commit([.consume(ticket.id), .save(account)], note("account.verify", by: session))
     }
 }

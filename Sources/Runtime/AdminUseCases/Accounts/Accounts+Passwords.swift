@@ -17,7 +17,7 @@ extension Accounts {
         account.passwordHash = try await hash(new: new, for: account.email, from: session.visitor)
         try await commit(
             [.save(account)] + account.revocations(except: session.id),
-            note("account.change-password", by: session.member))
+            note("account.change-password", by: session))
         await notify(account, "Your password was changed.")
     }
 
@@ -60,7 +60,7 @@ extension Accounts {
         }
         let note = try await note("account.reset-password", by: account)
         try await commit([.consume(ticket.id), .save(account)] + account.revocations(), note)
-        await notify(account, "Your password was reset from \(visitor.address).")
+        await notify(account, "Your password was reset from the IP address \(visitor.address).")
     }
 
     private func pendingReset(_ code: String) async throws -> (ticket: Ticket, account: UserAccount) {
@@ -128,6 +128,8 @@ extension Accounts {
 extension UserAccount {
     /// Revokes everything that was issued under the previous credentials.
     func revocations(except session: TicketID? = nil) -> [AccountWrite] {
-        [Ticket.Kind.session, .challenge, .reset, .recovery].map { .revokeAll($0, email: email, except: session) }
+        [Ticket.Kind.session, .challenge, .reset, .recovery, .emailChange].map {
+            .revokeAll($0, email: email, except: session)
+        }
     }
 }

@@ -41,7 +41,7 @@ extension Accounts {
         account.secondFactor = seal.seal(secret, for: account.id.text, until: .max)
         let codes = replaceRecoveryCodes(of: &account)
         try await commit(
-            [.save(account)] + account.revocations(except: session.id), note("account.enable-totp", by: session.member))
+            [.save(account)] + account.revocations(except: session.id), note("account.enable-totp", by: session))
         await notify(account, "Two-factor authentication was turned on.")
         return codes
     }
@@ -51,7 +51,7 @@ extension Accounts {
         var account = session.account
         guard account.hasSecondFactor else { return }
         account.removeSecondFactor()
-        try await commit([.save(account)], note("account.disable-totp", by: session.member))
+        try await commit([.save(account)], note("account.disable-totp", by: session))
         await notify(account, "Two-factor authentication was turned off.")
     }
 
@@ -62,8 +62,8 @@ extension Accounts {
             throw AdminProblem(.notPossible, "Turn on two-factor authentication first.")
         }
         let codes = replaceRecoveryCodes(of: &account)
-        try await commit([.save(account)], note("account.renew-codes", by: session.member))
-        await notify(account, "Your recovery codes were replaced.")
+        try await commit([.save(account)], note("account.renew-codes", by: session))
+        await notify(account, "New recovery codes were generated. Your old codes no longer work.")
         return codes
     }
 
@@ -101,7 +101,7 @@ extension Accounts {
             guard isCorrect else { throw Self.wrongCode }
         } catch var problem as AdminProblem where problem.code == .tooManyAttempts {
             await notify(
-                account, "Someone entered your password, followed by too many wrong one-time codes.",
+                account, "Someone tried to sign in with your password but entered too many wrong verification codes.",
                 idempotencyKey: "lockout \(now.milliseconds / 86_400_000)")
             problem.detail += " A recovery code still works."
             throw problem

@@ -7,10 +7,16 @@ package import UseCases
 package struct AccountSession: Sendable {
     let ticket: Ticket
     package let account: UserAccount
-    package let member: Member
+    /// Nil if the session has no tenant, or a suspended or deleted one. It can then manage only the account.
+    package let member: Member?
 
     package var id: TicketID { ticket.id }
-    package var administrator: Administrator { member.administrator }
+
+    /// Without a member, a viewer of a tenant that can't exist: it sees nothing, and has a rate limit of its own.
+    package var administrator: Administrator {
+        member?.administrator
+            ?? .member(MemberID(unchecked: account.id.text), of: TenantID(unchecked: "account \(account.id)"), .viewer)
+    }
 
     var visitor: Visitor { Visitor(address: ticket.address, userAgent: ticket.userAgent) }
 }
@@ -26,10 +32,10 @@ extension Accounts {
     /// Looks up a cookie's session and renews it. Returns nil if it has ended.
     package func session(_ cookie: String) async throws -> AccountSession? {
         guard let ticket = try await ticket(cookie, of: .session),
-            let account = try await account(.email(ticket.email)),
-            let (member, tenant) = try await memberships(of: account).first(where: { $0.tenant.id == ticket.tenant })
+            let account = try await account(.email(ticket.email))
         else { return nil }
-        guard tenant.status == .active else { throw AdminProblem.suspendedStudio }
+        let memberships = try await memberships(of: account)
+        let member = memberships.first { $0.tenant.id == ticket.tenant && $0.tenant.status == .active }?.member
         if now >= ticket.usedAt.advanced(by: Self.renewalInterval) {
             let end = min(now.advanced(by: ticket.kind.lifetime), ticket.createdAt.advanced(by: Self.sessionLifetime))
             try await commit([.renew(ticket.id, until: end)])
@@ -46,12 +52,12 @@ extension Accounts {
     }
 
     package func endSession(_ id: TicketID, of session: AccountSession) async throws {
-        try await end(sessions(of: session), only: id, note("session.end", by: session.member))
+        try await end(sessions(of: session), only: id, note("session.end", by: session))
     }
 
     package func endOtherSessions(of session: AccountSession) async throws {
         try await end(
-            sessions(of: session).filter { $0.id != session.id }, only: nil, note("session.end", by: session.member))
+            sessions(of: session).filter { $0.id != session.id }, only: nil, note("session.end", by: session))
     }
 
     /// The sessions that act as this member. Those in the person's other tenants stay private.
@@ -69,9 +75,9 @@ extension Accounts {
         return try await end(sessions, only: only, note)
     }
 
-    /// The tenants that the session can switch to, including its current one.
-    package func tenants(of session: AccountSession) async throws -> [Tenant] {
-        try await memberships(of: session.account).map(\.tenant).filter { $0.status == .active }
+    /// Includes suspended tenants.
+    package func memberships(of session: AccountSession) async throws -> [(member: Member, tenant: Tenant)] {
+        try await memberships(of: session.account)
     }
 
     package func switchTenant(to id: TenantID, _ session: AccountSession) async throws {
@@ -80,9 +86,15 @@ extension Accounts {
             throw AdminProblem(unknown: id)
         }
         guard tenant.status == .active else { throw AdminProblem.suspendedStudio }
+        try await move(session, to: member)
+    }
+
+    func move(_ session: AccountSession, to member: Member?) async throws {
         var ticket = session.ticket
-        ticket.tenant = id
-        try await commit([.consume(ticket.id), .issue(ticket)], note("session.start", by: member))
+        ticket.tenant = member?.tenant
+        try await commit(
+            [.expect(session.account), .consume(ticket.id), .issue(ticket)],
+            member.map { note("session.start", by: $0) })
     }
 
     /// Starts a session in the tenant joined last, and returns its cookie. Fails if the credentials changed meanwhile.
@@ -93,15 +105,13 @@ extension Accounts {
         with writes: [AccountWrite] = []
     ) async throws -> String {
         let memberships = try await memberships(of: account)
-        guard !memberships.isEmpty else {
+        guard account.isStored else {
             throw AdminProblem(
                 .forbidden, "\(account.email) doesn't belong to a studio. Ask an owner for an invitation.")
         }
-        guard let member = memberships.first(where: { $0.tenant.status == .active })?.member else {
-            throw AdminProblem.suspendedStudio
-        }
+        let member = (memberships.first { $0.tenant.status == .active } ?? memberships.first)?.member
         var (ticket, cookie) = newTicket(.session, for: account.email)
-        (ticket.tenant, ticket.address, ticket.userAgent) = (member.tenant, visitor.address, visitor.userAgent)
+        (ticket.tenant, ticket.address, ticket.userAgent) = (member?.tenant, visitor.address, visitor.userAgent)
         var writes = [.expect(account)] + writes
         if let previous {
             (ticket.createdAt, ticket.expiresAt) = (previous.createdAt, previous.expiresAt)
@@ -110,7 +120,7 @@ extension Accounts {
         writes += try await tickets(.email(account.email, .session)).dropFirst(Self.sessionCountMax - 1).map {
             .revoke($0.id)
         }
-        try await commit(writes + [.issue(ticket)], note("session.start", by: member))
+        try await commit(writes + [.issue(ticket)], note("session.start", by: account, as: member))
         return cookie
     }
 

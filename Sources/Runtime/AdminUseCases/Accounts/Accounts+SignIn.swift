@@ -17,7 +17,7 @@ extension Accounts {
         let email = try normalized(email: email)
         let account = try await account(.email(email))
         guard try await isPassword(password, of: account, email: email, from: visitor), let account else {
-            throw AdminProblem(.forbidden, "The e-mail address or password is incorrect.")
+            throw AdminProblem(.forbidden, "The email address or password is incorrect.")
         }
         return try await admit(account, from: visitor)
     }
@@ -30,7 +30,7 @@ extension Accounts {
         if let code {
             let ticket = try await pendingInvitation(code)
             guard ticket.email == account.email else {
-                throw AdminProblem(.forbidden, "This invitation is for another e-mail address.")
+                throw AdminProblem(.forbidden, "This invitation is for another email address.")
             }
             return try await admit(account, accepting: ticket, from: visitor)
         }
@@ -40,6 +40,7 @@ extension Accounts {
         }
         // Otherwise a stranger's invitation could capture a new colleague.
         guard invitations.count == 1, signUpPolicy != .open else {
+            if account.isStored { return try await admit(account, from: visitor) }
             throw AdminProblem(.forbidden, "Open the link in your invitation.")
         }
         return try await admit(account, accepting: ticket, from: visitor)

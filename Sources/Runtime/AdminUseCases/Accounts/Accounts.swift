@@ -1,6 +1,6 @@
 package import ControlPlane
 import Cryptography
-import Formats
+package import Formats
 import Leaderboards
 package import UseCases
 
@@ -27,6 +27,9 @@ package struct AccountHooks: Sendable {
     /// The base of all links, without a trailing slash. Never taken from a request.
     let dashboardURL: @Sendable () -> String
     let mailer: (any Mailer)?
+    /// Tells a tenant's owners and admins about a suspension or its end, once for each key.
+    package var mailStatus:
+        @Sendable (_ key: String, TenantID, _ subject: String, _ text: String) async throws -> Void = { _, _, _, _ in }
 
     package init(
         store: any AccountStore, hasher: any CredentialHasher, signUp: SignUpPolicy,
@@ -103,14 +106,22 @@ extension Accounts {
     }
 
     func note(_ action: String, by account: UserAccount) async throws -> AuditNote {
-        if let member = try await memberships(of: account).first?.member { return note(action, by: member) }
+        note(action, by: account, as: try await memberships(of: account).first?.member)
+    }
+
+    func note(_ action: String, by session: AccountSession) -> AuditNote {
+        note(action, by: session.account, as: session.member)
+    }
+
+    func note(_ action: String, by account: UserAccount, as member: Member?) -> AuditNote {
+        if let member { return note(action, by: member) }
         return AuditNote(actor: "account \(account.id)", action: action, target: account.id.text, tenant: nil)
     }
 
     func normalized(email text: String) throws -> String {
         let words = text.split(whereSeparator: \.isWhitespace)
         guard words.count == 1, Mail.isAddress(String(words[0])) else {
-            throw AdminProblem(invalid: "email", "Enter an e-mail address, such as name@example.com.")
+            throw AdminProblem(invalid: "email", "Enter an email address, such as name@example.com.")
         }
         return words[0].lowercased()
     }
@@ -122,7 +133,7 @@ extension Ticket.Kind {
         switch self {
         case .challenge: .seconds(300)
         case .reset: .seconds(3600)
-        case .signUp, .verification, .recovery: .seconds(86_400)
+        case .signUp, .verification, .emailChange, .recovery: .seconds(86_400)
         case .session: .seconds(3 * 86_400)
         case .invitation: .seconds(7 * 86_400)
         }
@@ -134,9 +145,13 @@ extension Member {
 }
 
 extension AdminProblem {
-    static var deadLink: Self { Self(.notFound, "This link has expired or was already used. Ask for a new one.") }
-    static var suspendedStudio: Self {
-        Self(.tenantSuspended, "This studio is suspended. The service's operator can tell you why.")
+    static var deadLink: Self { Self(.notFound, "This link has expired or was already used. Request a new one.") }
+    package static var suspendedStudio: Self {
+        Self(.tenantSuspended, "This studio is suspended. Contact this service's operator to restore access.")
+    }
+
+    static func ownsSuspendedStudio(cannot action: String) -> Self {
+        Self(.tenantSuspended, "You can't \(action) while you own a suspended studio. Contact this service's operator.")
     }
 
     init(field: String, code: Findings.Code = .value, _ message: String) {

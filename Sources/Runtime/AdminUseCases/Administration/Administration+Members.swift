@@ -51,6 +51,22 @@ extension Administration {
         }
     }
 
+    /// Removes the caller, whatever their role.
+    package func leave(_ tenant: TenantID, _ call: AdminCall) async throws {
+        guard case .member(let id, tenant, _) = call.administrator else { throw AdminProblem(unknown: tenant) }
+        _ = try await carryOut(call) { now in
+            let tenant = try await existingTenant(tenant, call)
+            let member = try await existingMember(id, call)
+            let existing = try await allMembers(of: tenant.id)
+            try member.checkMayLeave(tenant, existing: existing)
+            var change = try member.removed(
+                from: tenant, existing: existing, tokens: try await allTokens(of: id),
+                sponsored: try await store.sponsoredTokens(in: tenant.id, at: now), by: member.administrator, at: now)
+            (change.action, change.target) = ("member.leave", tenant.id.text)
+            return change
+        }
+    }
+
     private func changeMember(
         _ id: MemberID, _ call: AdminCall, _ decide: (Member, Tenant, [Member]) async throws -> Change<Member>
     ) async throws -> Member {

@@ -50,7 +50,7 @@ extension Member {
         from tenant: Tenant, existing: [Member], tokens: [TokenRecord], sponsored: [TokenRecord],
         by administrator: Administrator, at now: Timestamp
     ) throws(AdminProblem) -> Change<Member> {
-        try administrator.check(isOwner ? .own : .manage, in: self.tenant)
+        if administrator != self.administrator { try administrator.check(isOwner ? .own : .manage, in: self.tenant) }
         guard !isRemoved else { return .none(self) }
         var member = self
         member.isRemoved = true
@@ -60,6 +60,19 @@ extension Member {
             "member.remove", member, of: self.tenant,
             writes: try writes(member, in: tenant, existing: existing) + (tokens + ending).revocations(at: now),
             detail: email + ending.auditDetail)
+    }
+
+    func checkMayLeave(_ tenant: Tenant, existing: [Member]) throws(AdminProblem) {
+        try checkNotSuspendedOwner(of: tenant, toDo: "leave \(tenant.name)")
+        guard isOwner, !existing.contains(where: { $0.isOwner && $0.id != id }) else { return }
+        throw AdminProblem(
+            .lastOwner,
+            "You're the only owner of \(tenant.name). Make another member an owner or delete the studio first.")
+    }
+
+    /// Guards what would free the owner's address for a new sign-up.
+    func checkNotSuspendedOwner(of tenant: Tenant, toDo action: String) throws(AdminProblem) {
+        if isOwner, tenant.status == .suspended { throw .ownsSuspendedStudio(cannot: action) }
     }
 
     private var isOwner: Bool { role == .owner && !isRemoved }

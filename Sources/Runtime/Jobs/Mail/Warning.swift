@@ -1,6 +1,7 @@
 import Billing
 import EventHistories
 import Formats
+import Leaderboards
 
 /// A notice in words.
 struct Warning {
@@ -15,35 +16,37 @@ struct Warning {
         switch notice.kind {
         case .budgetReached:
             subject = "\(tenant) has reached \(percent)% of its monthly budget"
-            text = "\(tenant) has used \(notice.usage). A budget only warns: it doesn't stop your games."
+            text = "\(tenant) has used \(notice.usage). This is only an alert. Your games will keep running."
             page = "plan"
         case .limitReached:
             let stops = notice.data["stops"] == .boolean(true)
             let remedy =
                 notice.string("meter") == "requests"
-                ? "Change your plan, or wait for the next month (UTC)." : "Delete some data, or change your plan."
+                ? "Upgrade your plan, or wait until usage resets next month (UTC)."
+                : "Delete some data or upgrade your plan."
             let consequence =
                 switch (notice.string("meter") == "history_bytes", notice.text("grace_until")) {
-                case (true, let end?): "From \(end) on, its oldest history is dropped. Rankings aren't affected."
-                case (true, nil): "At the limit, its oldest history is dropped. Rankings aren't affected."
+                case (true, let end?):
+                    "Starting \(end.prefix(10)), its oldest history is deleted. Rankings aren't affected."
+                case (true, nil): "At the limit, its oldest history is deleted. Rankings aren't affected."
                 case (false, let end?):
-                    "More of its data counts since an upgrade. Your game keeps running until \(end). "
-                        + "Free some space or change your plan by then."
+                    "More kinds of data now count toward this limit, which takes effect on \(end.prefix(10)). "
+                        + "To avoid an interruption, free up space or upgrade your plan before then."
                 case (false, nil) where percent == 95:
-                    "With fair shares, the rest is for secret keys, and players' requests are refused. \(remedy)"
+                    "Players' requests are rejected, because fair shares reserve the rest for secret keys. \(remedy)"
                 case (false, nil) where percent == 90:
-                    "With fair shares, players' new entries are refused between 90% and 95%. \(remedy)"
-                case (false, nil) where stops: "Requests that exceed the limit are refused. \(remedy)"
-                case (false, nil): "Your game keeps running beyond the limit."
+                    "Because fair shares are on, players' new entries are rejected between 90% and 95%. \(remedy)"
+                case (false, nil) where stops: "Requests over the limit are rejected. \(remedy)"
+                case (false, nil): "Your game will keep running if it goes over the limit."
                 }
             subject = "\(project) has reached \(percent)% of a plan limit"
             text = "\(project) has used \(notice.usage). \(consequence)"
             page = "plan"
         case .endpointDisabled:
             let reason = notice.string("reason") == "gone" ? "returned 410 Gone" : "keeps failing"
-            subject = "A webhook of \(project) is paused"
+            subject = "A webhook endpoint for \(project) is paused"
             text = """
-                Laurel has stopped sending events to \(notice.string("url")) because it \(reason). \
+                We stopped sending events to \(notice.string("url")) because it \(reason). \
                 Fix the endpoint, then resume it in the dashboard.
                 """
             page = "connections/\(notice.string("endpoint"))"
@@ -53,12 +56,25 @@ struct Warning {
 }
 
 extension Notice {
-    /// `80.15 of 100.00 EUR in 2026-03`
+    /// `80.15 of 100.00 EUR in 2026-03`, or `90 MiB of its 100 MiB of storage`
     fileprivate var usage: String {
-        let currency = Currency(rawValue: string("currency"))
-        let amounts = [number("used"), number("limit")].map { currency?.text($0) ?? String($0) }
-        let unit = currency?.rawValue ?? string("meter").replacing("_", with: " ")
-        return "\(amounts[0]) of \(amounts[1]) \(unit) in \(string("month"))"
+        let (used, limit, meter) = (number("used"), number("limit"), string("meter"))
+        if let currency = Currency(rawValue: string("currency")) {
+            return "\(currency.text(used)) of \(currency.text(limit)) \(currency.rawValue) in \(string("month"))"
+        }
+        if meter.hasSuffix("_bytes") {
+            return "\(size(used)) of its \(size(limit)) of \(meter == "stored_bytes" ? "storage" : meter.dropLast(6))"
+        }
+        let period = Meter(rawValue: meter)?.isLevel == false ? " in \(string("month"))" : ""
+        return
+            "\(Numerals.number(Int(used))) of \(Numerals.number(Int(limit))) \(meter.replacing("_", with: " "))\(period)"
+    }
+
+    private func size(_ bytes: Int64) -> String {
+        let power = min(4, (63 - bytes.leadingZeroBitCount) / 10)
+        let unit: Int64 = 1 << (10 * power)
+        let tenths: Int64 = bytes % unit * 10 / unit
+        return "\(bytes / unit)\(tenths == 0 ? "" : ".\(tenths)") \(["B", "KiB", "MiB", "GiB", "TiB"][power])"
     }
 
     fileprivate func string(_ name: String) -> String { text(name) ?? "" }

@@ -9,7 +9,7 @@ extension RequestContext {
     /// Throws if the user signed in with a token.
     func accountSession() throws -> AccountSession {
         guard let session = state.session else {
-            throw AdminProblem(.forbidden, "You signed in with a token. Sign in with your e-mail address for this.")
+            throw AdminProblem(.forbidden, "You’re signed in with a token. To continue, sign in with your email.")
         }
         return session
     }
@@ -29,6 +29,11 @@ extension RequestContext {
     func revokeToken() async throws { _ = try await admin.revokeToken(form.id("token"), call) }
 }
 
+extension PageState {
+    /// Whether the user is signed in, but not to an active studio.
+    var isOutsideStudios: Bool { session != nil && session?.member == nil }
+}
+
 extension Form {
     func id<ID: RecordID>(_ field: String) throws -> ID {
         guard let id = self[field].flatMap({ ID($0) }) else { throw AdminProblem.notFound }
@@ -38,6 +43,14 @@ extension Form {
 
 /// Sessions, tokens and links, as the pages about accounts and members show them.
 extension View {
+    /// Confirms a change to the account. Nil with single sign-on, which needs a recent sign-in instead.
+    var passwordField: HTML? {
+        guard let account = state.session?.account, account.hasPassword else { return nil }
+        return "\(Input.username(account.email))\(Input.password.render(mistake(), isMain: true))"
+    }
+
+    var accountTrail: HTML { "<a href=\"\(AccountPage.path)\">Your account</a>" }
+
     func sessionList(_ sessions: [Ticket], to address: String, endAll label: HTML) -> HTML {
         let rows: [HTML] = sessions.map { session in
             let device = deviceName(userAgent: session.userAgent)
@@ -64,7 +77,7 @@ extension View {
             let sponsors = token.sponsors.map { origins[$0.text] ?? $0.text }.joined(separator: ", ")
             let origin: HTML? = creator.map { "<small>Created by <bdi>\($0)</bdi></small>" }
             let dependence: HTML? =
-                sponsors.isEmpty ? nil : "<small>Depends on the rights of <bdi>\(sponsors)</bdi></small>"
+                sponsors.isEmpty ? nil : "<small>Depends on the permissions of <bdi>\(sponsors)</bdi></small>"
             return """
                 <tr><th scope="row"><strong><bdi>\(token.name)</bdi></strong><small>\(token.hint)</small>\(origin)\(dependence)</th>\
                 <td class="extra">\(Words.whenPast(token.createdAt, now))</td><td data-label="Expires">\(token.expiresAt.map(Words.date) ?? "never")</td>\
@@ -74,11 +87,11 @@ extension View {
         let dialogs: [HTML] = tokens.map { token in
             dialog(
                 "revoke", on: ("token", token.id.text), to: address, "Revoke <bdi>\(token.name)</bdi>?",
-                "<p>Scripts and browsers that use this token lose access at once.</p>", "Revoke the token",
+                "<p>Scripts and browsers that use this token will lose access immediately.</p>", "Revoke token",
                 kind: "danger first")
         }
         let note: HTML =
-            "<p class=\"small soft\">Tokens are for the <code>laurel</code> command and the admin API, and need no second factor. Owners and admins create them on the Members page.</p>"
+            "<p class=\"small soft\">Use tokens with the <code>laurel</code> CLI and the admin API. They don’t require two-factor authentication. Owners and admins create them on the Members page.</p>"
         return credentialList("Tokens", ("Token", "Created", "Expires"), rows, "\(note)\(dialogs)")
     }
 
@@ -94,8 +107,8 @@ extension View {
     func shown(_ link: IssuedLink) -> HTML? {
         link.url.map {
             shownOnce(
-                $0, "The link for <bdi>\(link.ticket.email)</bdi>",
-                "Pass it on privately. It works once, until \(Words.date(link.ticket.expiresAt)), \(Words.clock(link.ticket.expiresAt)) UTC."
+                $0, "Link for <bdi>\(link.ticket.email)</bdi>",
+                "Share this link privately. It can be used once and expires on \(Words.date(link.ticket.expiresAt)), \(Words.clock(link.ticket.expiresAt)) UTC."
             )
         }
     }
@@ -103,15 +116,15 @@ extension View {
     func shownOnce(_ secret: String, _ title: HTML, _ advice: HTML) -> HTML {
         """
         <section class="case" role="status" aria-labelledby="fresh"><h2 id="fresh">\(title)</h2>
-        <p class="reason">\(advice) It’s shown only this once.</p><div class="code"><pre class="shown" tabindex="0"><code>\(secret)</code></pre></div></section>
+        <p class="reason">\(advice) You won’t be able to see it again.</p><div class="code"><pre class="shown" tabindex="0"><code>\(secret)</code></pre></div></section>
         """
     }
 
     /// Confirms an action of `sessionList` or `tokenList`.
     var credentialToast: HTML? {
         toast(for: [
-            "end-session": "The session has ended.", "end-sessions": "The sessions have ended.",
-            "revoke": "The token is revoked.",
+            "end-session": "Session signed out.", "end-sessions": "Sessions signed out.",
+            "revoke": "Token revoked.",
         ])
     }
 }

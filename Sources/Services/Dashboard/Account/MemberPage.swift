@@ -46,13 +46,13 @@ struct MemberPage: SimplePage {
         let address = "\(home)/members/\(member.id.text)"
         let status =
             account.map { "Two-factor authentication is \($0.hasSecondFactor ? "on" : "off")." }
-            ?? "They have no account yet. Invite them, so that they can choose a password."
+            ?? "They don’t have an account yet. Invite them to create one."
         return frame(
             member.email, in: nil, heading: "Sessions and <strong>tokens</strong>",
             remark: "<bdi>\(member.email)</bdi> has the \(member.role.rawValue) role. \(status)",
             """
             \(recovery.flatMap { shown($0) })
-            \(account == nil ? nil : sessionList(sessions, to: address, endAll: "End all sessions"))
+            \(account == nil ? nil : sessionList(sessions, to: address, endAll: "Sign out all sessions"))
             \(tokenList(tokens, origins: origins, to: address))\(recoveryForm(to: address))
             <p><a href="\(home)/members">All members</a></p>
             """, overlays: credentialToast)
@@ -62,8 +62,8 @@ struct MemberPage: SimplePage {
         guard isOperator, account != nil else { return nil }
         return """
             <section aria-labelledby="recover"><h2 id="recover">Locked out?</h2><div class="stack">
-            <p>A recovery link sets a new password and turns two-factor authentication off. Confirm their identity before you pass it on.</p>
-            \(button("Create a recovery link", to: address, [("do", "recover")]))</div></section>
+            <p>A recovery link sets a new password and turns two-factor authentication off. Confirm their identity before you share it.</p>
+            \(button("Create recovery link", to: address, [("do", "recover")]))</div></section>
             """
     }
 }

@@ -45,7 +45,7 @@ struct MembersPage: SimplePage {
         let title: HTML =
             members.isEmpty && after == nil
             ? "<bdi>\(project.name)</bdi> has <strong>no members</strong> yet."
-            : "<strong>\(count) \(members.count > 1 ? "members" : "member")</strong> can work on <bdi>\(project.name)</bdi>\(listing.next == nil ? "" : ", and others follow")."
+            : "<strong>\(count) \(members.count > 1 ? "members" : "member")</strong> can access <bdi>\(project.name)</bdi>\(listing.next == nil ? "" : ", with more on the next page")."
         let rows: [HTML] = members.map { member in
             let badge: HTML? = member.email == state.email ? " <span class=\"badge\">you</span>" : nil
             let email: HTML = "<bdi>\(member.email)</bdi>"
@@ -63,7 +63,7 @@ struct MembersPage: SimplePage {
             ? nil
             : """
             <section aria-labelledby="members"><h2 id="members" class="unseen">Members</h2>
-            \(dataTable(rows, "Member", "Role", .extra("Can"), .actions, kind: "list people"))\(listing.link("More members", to: "\(home)/members?after="))</section>
+            \(dataTable(rows, "Member", "Role", .extra("Permissions"), .actions, kind: "list people"))\(listing.link("More members", to: "\(home)/members?after="))</section>
             """
         let adding: HTML =
             roles.isEmpty
@@ -88,24 +88,24 @@ struct MembersPage: SimplePage {
     private func newMember(_ roles: [Member.Role]) -> HTML {
         let mistake = mistake(if: form["do"] == "invite" || form["do"] == "add")
         let chosen = roles.first { $0.rawValue == mistake.typed["role"] } ?? roles.last
-        let first: HTML? = roles == [.owner] ? " The first member is an owner." : nil
+        let first: HTML? = roles == [.owner] ? " The first member must be an owner." : nil
         return """
             <section aria-labelledby="new"><h2 id="new">New member</h2>
               <form class="stack" method="post" action="\(home)/members">
-                \(mistake.input("email", "E-mail address", mistake.typed["email"], "inputmode=\"email\" required maxlength=\"\(Member.emailByteCountMax)\" autocomplete=\"off\" spellcheck=\"false\"", hint: "\(sendsMail ? "They get a link by e-mail" : "You get a link to pass on"), with which they choose a password. For a script, add a member with a token instead.\(first)"))
+                \(mistake.input("email", "Email address", mistake.typed["email"], "inputmode=\"email\" required maxlength=\"\(Member.emailByteCountMax)\" autocomplete=\"off\" spellcheck=\"false\"", hint: "\(sendsMail ? "We’ll email them a link" : "You’ll get a link that they can use") to set a password. For a script, add a member with a token instead.\(first)"))
                 \(choice(among: roles, chosen))
                 <p class="acts"><button class="button first" name="do" value="invite">Invite</button> <button class="button" name="do" value="add">Add with a token</button></p></form></section>
             """
     }
 
     private func choice(among roles: [Member.Role], _ chosen: Member.Role?) -> HTML {
-        radios("role", "Role", roles.map { ($0.rawValue, Optional($0), "\($0.rawValue): can \($0.words)") }, chosen)
+        radios("role", "Role", roles.map { ($0.rawValue, Optional($0), "\($0.rawValue): \($0.words)") }, chosen)
     }
 
     private func invitationList(_ roles: [Member.Role]) -> HTML? {
         let rows: [HTML] = invitations.map { invitation in
             let withdrawal = button(
-                "Revoke<span class=\"unseen\"> the invitation of \(invitation.email)</span>", to: "\(home)/members",
+                "Revoke<span class=\"unseen\"> the invitation for \(invitation.email)</span>", to: "\(home)/members",
                 [("do", "withdraw"), ("invitation", invitation.id.text)], kind: "quiet")
             return """
                 <tr><th scope="row"><strong><bdi>\(invitation.email)</bdi></strong></th><td class="extra">\(Words.date(invitation.expiresAt))</td>\
@@ -120,29 +120,30 @@ struct MembersPage: SimplePage {
         let (field, address) = (("member", member.id.text), "\(home)/members")
         let name: HTML = "<bdi>\(member.email)</bdi>"
         let isOwn = member.email == state.email
-        let warning: HTML? = isOwn ? "<p>This is you. You can’t take back a role that you give up.</p>" : nil
+        let warning: HTML? =
+            isOwn ? "<p>You’re changing your own role. You won’t be able to change it back yourself.</p>" : nil
         let losses: [HTML] = roles.filter { $0 != member.role }.compactMap { role in
-            endingTokens(when: member, becomes: role).map { "<p>The \(role.rawValue) role ends \($0).</p>" }
+            endingTokens(when: member, becomes: role).map { "<p>The \(role.rawValue) role revokes \($0).</p>" }
         }
         let sponsored: HTML? = endingTokens(when: member, becomes: nil).map {
-            "<p>This also ends \($0). Create replacements first.</p>"
+            "<p>This also revokes \($0). Create replacements first.</p>"
         }
         let role = dialog(
-            "role", on: field, to: address, "What may \(name) do?",
+            "role", on: field, to: address, "Change role for \(name)",
             "\(choice(among: roles, member.role))\(losses)\(warning)",
-            "Change the role")
+            "Save role")
         let token = dialog(
-            "token", on: field, to: address, "Make a token for \(name)?",
+            "token", on: field, to: address, "Create a token for \(name)?",
             """
-            <p>Their other tokens stay valid. A token that a member makes for a colleague ends when that member \
+            <p>Their other tokens stay valid. A token created for a colleague is revoked if its creator \
             is removed or can no longer grant the colleague’s role.</p><fieldset class="choices"><legend>Expires</legend>\
             <label><input type="radio" name="days" value="90" checked> in 90 days</label><label><input type="radio" name="days" value=""> never</label></fieldset>
             """,
-            "Make a token")
+            "Create token")
         let removal = dialog(
             "remove", on: field, to: address, "Remove \(name)?",
-            "<p>\(isOwn ? "This is you. You are" : "They are") signed out at once, and all \(isOwn ? "your" : "their") tokens end. Keys, and members whom \(isOwn ? "you" : "they") added, stay.</p>\(sponsored)",
-            "Remove the member", kind: "danger first")
+            "<p>\(isOwn ? "You’re removing yourself. You’ll" : "They’ll") lose access immediately, and \(isOwn ? "your" : "their") tokens will be revoked. API keys and members that \(isOwn ? "you" : "they") added aren’t affected.</p>\(sponsored)",
+            "Remove member", kind: "danger first")
         return "\(role)\(token)\(removal)"
     }
 
@@ -192,7 +193,7 @@ struct MembersPage: SimplePage {
         let expiry = fresh.record.expiresAt.map { " It expires on \(Words.date($0))." } ?? ""
         var page = try await Self(context)
         page.fresh = page.shownOnce(
-            fresh.token.text, "The token of <bdi>\(member.email)</bdi>", "Copy it now.\(expiry)")
+            fresh.token.text, "Token for <bdi>\(member.email)</bdi>", "Copy it now.\(expiry)")
         return .page(page.render(), status: 201)
     }
 
@@ -200,34 +201,34 @@ struct MembersPage: SimplePage {
     private static func email(in form: Form) throws -> String {
         let email = form.trimmed("email")?.lowercased() ?? ""
         guard Member.isEmail(email) else {
-            throw AdminProblem(.invalidFields, "An e-mail address has the form name@example.com.")
+            throw AdminProblem(.invalidFields, "Enter an email address, such as name@example.com.")
         }
         return email
     }
 
     private static func role(in form: Form) throws -> Member.Role {
         guard let role = Member.Role(rawValue: form["role"] ?? "") else {
-            throw AdminProblem(.invalidFields, "Choose one of the roles.")
+            throw AdminProblem(.invalidFields, "Select a role.")
         }
         return role
     }
 
     private static let results: [String: HTML] = [
-        "invite": "The invitation is on its way.",
-        "withdraw": "The invitation is revoked, and its link no longer works.",
-        "role": "The new role holds from now on.",
-        "remove": "The member is removed, and can’t sign in any more.",
+        "invite": "Invitation sent.",
+        "withdraw": "Invitation revoked.",
+        "role": "Role updated.",
+        "remove": "Member removed.",
     ]
 }
 
 extension Member.Role {
-    /// What follows "can".
+    /// The role's permissions.
     fileprivate var words: String {
         switch self {
-        case .owner: "do everything"
-        case .admin: "do everything but change owners or delete the studio"
-        case .developer: "change leaderboards, hide players and decide on scores"
-        case .viewer: "look"
+        case .owner: "Full access"
+        case .admin: "Manage games, keys and members, except owners"
+        case .developer: "Edit leaderboards, moderate players and review scores"
+        case .viewer: "View only"
         }
     }
 }

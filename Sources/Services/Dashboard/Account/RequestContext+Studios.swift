@@ -6,11 +6,19 @@ import PageParts
 import UseCases
 
 extension RequestContext {
+    /// Where a session without an active studio goes instead. Nil for the account's own pages.
+    func detour(from path: [String]) async throws -> Response? {
+        if path.first == "account" || path == ["verify"] { return nil }
+        if path.count > 1, path[0] == "p", let id = ProjectID(path[1]) { return try await switchOffer(for: id) }
+        return .redirect(to: AccountPage.path)
+    }
+
     /// Offers to switch if the project is in another of the user's studios. A link alone never changes the session.
     func switchOffer(for id: ProjectID) async throws -> Response {
         guard let studio = try await studio(owning: id) else { throw AdminProblem.notFound }
+        guard studio.status == .active else { throw AdminProblem.suspendedStudio }
         let next = visit.isChange ? "/p/\(id.text)" : Visit.localPath(visit.request.head.path)
-        let lost = visit.isChange ? " The form changed nothing: switch, and send it again." : ""
+        let lost = visit.isChange ? " Your changes weren’t saved. Switch studios and try again." : ""
         var response = visit.page(
             "Switch studios?",
             """
@@ -25,8 +33,8 @@ extension RequestContext {
 
     private func studio(owning id: ProjectID) async throws -> Tenant? {
         guard let session = state.session else { return nil }
-        for studio in try await admin.accounts.tenants(of: session) {
-            let viewer = AdminCall(.member(session.member.id, of: studio.id, .viewer))
+        for (member, studio) in try await admin.accounts.memberships(of: session) {
+            let viewer = AdminCall(.member(member.id, of: studio.id, .viewer))
             if try await project(id, seenBy: viewer) != nil { return studio }
         }
         return nil

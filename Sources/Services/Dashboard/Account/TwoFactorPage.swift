@@ -65,13 +65,13 @@ struct TwoFactorPage: DashboardPage {
             """
         }
         let code = Input(
-            name: "code", label: "Code", autocomplete: "one-time-code", hint: "The six digits that the app shows.")
+            name: "code", label: "Code", autocomplete: "one-time-code", hint: "Enter the 6-digit code from your app.")
         return """
             <section aria-labelledby="scan"><h2 id="scan">1. Scan this with an authenticator app</h2><div class="stack">\(picture)
               <p>Or <a href="\(setup.uri)">open the app</a> on this device, or enter this setup key:</p><code id="secret" class="small">\(setup.secret)</code></div></section>
             <section aria-labelledby="confirm"><h2 id="confirm">2. Confirm</h2>
               <form class="stack" method="post" action="\(Self.path)"><input type="hidden" name="do" value="enable"><input type="hidden" name="setup" value="\(setup.sealed)">
-                \(code.render(mistake()))\(passwordField)<button class="button first">Turn it on</button></form></section>
+                \(code.render(mistake()))\(passwordField)<button class="button first">Turn on</button></form></section>
             """
     }
 
@@ -84,14 +84,9 @@ struct TwoFactorPage: DashboardPage {
     private var manageForm: HTML {
         """
         <form class="stack" method="post" action="\(Self.path)">
-          <p>New recovery codes replace the old ones. To move to another phone, turn it off and set it up again.</p>\(passwordField)
-          <p class="acts"><button class="button" name="do" value="renew">Replace the recovery codes</button>
-          <button class="button danger" name="do" value="disable">Turn it off</button></p></form>
+          <p>New recovery codes replace the old ones. To switch phones, turn off two-factor authentication and set it up again.</p>\(passwordField)
+          <p class="acts"><button class="button" name="do" value="renew">Generate new recovery codes</button>
+          <button class="button danger" name="do" value="disable">Turn off</button></p></form>
         """
-    }
-
-    private var passwordField: HTML? {
-        guard let account = state.session?.account, account.hasPassword else { return nil }
-        return "\(Input.username(account.email))\(Input.password.render(mistake(), isMain: true))"
     }
 }

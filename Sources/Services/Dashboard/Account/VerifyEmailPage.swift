@@ -9,11 +9,11 @@ enum VerifyEmailPage: Resource {
         if let refusal = context.state.refusal { throw refusal }
         _ = try context.accountSession()
         return context.visit.page(
-            "Verify your address",
+            "Verify your email",
             """
             <p class="also">Confirm that <bdi>\(context.state.email ?? "")</bdi> is yours.</p>
             <form method="post" action="/verify"><input type="hidden" name="code" value="\(context.visit.linkCode)">
-              <button class="button first">Verify the address</button></form>
+              <button class="button first">Verify email</button></form>
             """)
     }
 

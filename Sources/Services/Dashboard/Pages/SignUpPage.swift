@@ -21,10 +21,10 @@ enum SignUpPage {
                 "Check your inbox",
                 """
                 <p class="also" role="status">\(subject) is on its way. Open it to confirm your address and choose a password.</p>
-                <p class="small">Nothing after a few minutes? Check your spam folder, or <a href="/sign-up">try again</a>.</p>
+                <p class="small">Didn’t get an email? Check your spam folder, or <a href="/sign-up">try again</a>.</p>
                 """)
         case .invited:
-            let resend: HTML? = accounts.sendsMail ? form(email, button: "Send my link again") : nil
+            let resend: HTML? = accounts.sendsMail ? form(email, button: "Resend invitation") : nil
             return visit.page(
                 "Sign-up is by invitation",
                 "<p class=\"also\">Open the link in your invitation, or ask this service’s operator for one.</p>\(resend)\(signIn)"
@@ -32,7 +32,7 @@ enum SignUpPage {
         case .open:
             let studio = Input(name: "studio", label: "Studio name", autocomplete: "organization").render(
                 visit.mistake())
-            return visit.page("Sign up your studio", "\(form("\(studio)\(email)", button: "Sign up"))\(signIn)")
+            return visit.page("Create your studio", "\(form("\(studio)\(email)", button: "Sign up"))\(signIn)")
         }
     }
 

@@ -10,20 +10,21 @@ enum ForgotPasswordPage {
     static func show(_ visit: Visit) async throws -> Response {
         guard try visit.accounts.sendsMail else {
             return visit.page(
-                title, "<p class=\"also\">This server sends no e-mail. Ask its operator for a recovery link.</p>\(back)"
+                title,
+                "<p class=\"also\">This service can’t send email. Ask its operator for a recovery link.</p>\(back)"
             )
         }
         if visit.query["done"] == "sent" {
             return visit.page(
                 "Check your inbox",
-                "<p class=\"also\">If that address has an account with a password, a link to reset it is on the way.</p>\(back)"
+                "<p class=\"also\">If that address has an account with a password, we’ve sent it a reset link.</p>\(back)"
             )
         }
         return visit.page(
             title,
             """
             <form method="post" action="/forgot" class="stack">\(Input.email.render(visit.mistake(), isMain: true))
-              <button class="button first">Send the link</button></form>\(back)
+              <button class="button first">Send reset link</button></form>\(back)
             """)
     }
 

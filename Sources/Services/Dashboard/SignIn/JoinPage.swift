@@ -8,7 +8,7 @@ import UseCases
 enum JoinPage {
     static func show(_ visit: Visit) async throws -> Response {
         let invitation = try await visit.accounts.invitation(visit.linkCode)
-        let isSignedIn = await session(visit)?.account.email == invitation.email
+        let isSignedIn = try await visit.accountSession()?.account.email == invitation.email
         var field = invitation.hasAccount ? Input.password : Input.newPassword
         if invitation.hasAccount {
             field.hint = "You already have an account. <a href=\"/forgot\">Forgot your password?</a>"
@@ -21,16 +21,13 @@ enum JoinPage {
             <p class="also">\(invitation.isNewStudio ? "Create" : "Join") <strong><bdi>\(invitation.studio)</bdi></strong> as <bdi>\(invitation.email)</bdi>, with the \(invitation.role.rawValue) role.</p>
             <form method="post" action="/join" class="stack"><input type="hidden" name="code" value="\(visit.linkCode)">
               \(Input.username(invitation.email))\(password)
-              <p class="acts"><button class="button first">\(invitation.hasAccount ? "Join the studio" : "Create the account")</button>\(provider)</p></form>
+              <p class="acts"><button class="button first">\(invitation.hasAccount ? "Join studio" : "Create account")</button>\(provider)</p></form>
             """)
     }
 
     static func submit(_ visit: Visit) async throws -> Response {
         let outcome = try await visit.accounts.accept(
-            visit.linkCode, password: visit.form["password"] ?? "", session: await session(visit), from: visit.client)
+            visit.linkCode, password: visit.form["password"] ?? "", session: visit.accountSession(), from: visit.client)
         return try await visit.welcome(outcome, next: nil)
     }
-
-    /// A session in a suspended studio mustn't prevent joining another one.
-    private static func session(_ visit: Visit) async -> AccountSession? { try? await visit.accountSession() }
 }

@@ -13,7 +13,7 @@ enum ResetPasswordPage {
             <p class="also">This signs <bdi>\(email)</bdi> out on all devices.</p>
             <form method="post" action="/reset" class="stack"><input type="hidden" name="code" value="\(visit.linkCode)">
               \(Input.username(email))\(Input.newPassword.render(visit.mistake(), isMain: true))
-              <button class="button first">Set the password</button></form>
+              <button class="button first">Reset password</button></form>
             """)
     }
 

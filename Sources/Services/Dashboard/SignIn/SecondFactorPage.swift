@@ -12,13 +12,13 @@ enum SecondFactorPage {
         guard visit.cookie(cookie) != nil else { return restart(visit) }
         let field = Input(
             name: "code", label: "Code", autocomplete: "one-time-code",
-            hint: "The six digits from your authenticator app, or one of your recovery codes.")
+            hint: "Enter the 6-digit code from your authenticator app, or one of your recovery codes.")
         return visit.page(
             "Enter your code",
             """
             <form method="post" action="/sign-in/code" class="stack"><input type="hidden" name="next" value="\(visit.next)">
               \(field.render(visit.mistake(), isMain: true))<button class="button first">Sign in</button></form>
-            <p class="small">If you have lost both, ask the operator of this service for a recovery link.</p>
+            <p class="small">Lost both? Ask this service’s operator for a recovery link.</p>
             """)
     }
 

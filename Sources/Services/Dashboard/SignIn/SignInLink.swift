@@ -31,11 +31,11 @@ enum SignInLink {
             let studio = try await visit.admin.tenant(tenant, call).name
             identity = "<bdi>\(email)</bdi> of <strong><bdi>\(studio)</bdi></strong>"
         }
-        let replacing = visit.cookie() == nil ? "" : " It ends your current session."
+        let replacing = visit.cookie() == nil ? "" : " You’ll be signed out of your current session."
         return visit.page(
             "Sign in",
             """
-            <p class="also">This link signs you in as \(identity).\(replacing) Continue only if you asked for it.</p>
+            <p class="also">This link signs you in as \(identity).\(replacing) Continue only if you requested this link.</p>
             <form method="post" action="/enter"><input type="hidden" name="code" value="\(visit.linkCode)">
               <p class="acts"><button class="button first">Sign in</button> <a class="button" href="/">Cancel</a></p></form>
             """)
@@ -78,8 +78,8 @@ enum SignInLink {
     private static var deadLink: AdminProblem {
         AdminProblem(
             .forbidden,
-            "The link was used before, or is too old. laurel dashboard prints a new one. "
-                + "Or go to the first page, and sign in with a token.")
+            "This link has expired or was already used. Run laurel dashboard to get a new one, "
+                + "or sign in with a token.")
     }
 }
 

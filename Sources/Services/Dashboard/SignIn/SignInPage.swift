@@ -51,9 +51,11 @@ enum SignInPage {
     }
 
     private static let notices = [
-        "lost": "Your session had ended, so the form changed nothing. Sign in, and send it again.",
-        "expired": "That took too long. Sign in again.",
-        "reset": "Your password is changed. Sign in with the new one.",
+        "lost": "Your session expired, so your changes weren’t saved. Sign in and try again.",
+        "expired": "Your sign-in attempt expired. Try again.",
+        "left": "You’ve left the studio.",
+        "deleted": "Your account has been deleted.",
+        "reset": "Your password has been reset. Sign in with your new password.",
     ]
 
     private static func tokenForm(_ visit: Visit) -> HTML {
@@ -61,11 +63,11 @@ enum SignInPage {
         let hint: HTML =
             visit.settings.admitsOperator
             ? """
-            If you started Laurel yourself, it is in the file <code>operator.key</code> in the data directory: \
+            If you started Laurel yourself, your token is in <code>operator.key</code> in the data directory: \
             <code>laurel-data</code>, or <code>/var/lib/laurel</code> with the package. \
             <code>laurel dashboard</code> prints a link that signs you in.
             """
-            : "It begins with <code>lrl_member_</code>. The operator’s token doesn’t work at this address."
+            : "Member tokens start with <code>lrl_member_</code>. The operator’s token doesn’t work at this address."
         let field = Input(
             name: "token", label: "Your token", type: "password", autocomplete: "current-password", hint: hint)
         return """

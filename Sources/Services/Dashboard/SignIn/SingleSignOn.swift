@@ -88,7 +88,7 @@ enum SingleSignOn {
         case .provider(let reason):
             visit.dashboard.logger.warning("single sign-on failed: \(reason)")
             problem = AdminProblem(
-                .unavailable, "The identity provider is unreachable or misconfigured. The server’s log has the reason.")
+                .unavailable, "The identity provider is unreachable or misconfigured. See the server log for details.")
         case nil:
             problem = AdminProblem(explaining: error)
             visit.dashboard.log(problem, of: error)

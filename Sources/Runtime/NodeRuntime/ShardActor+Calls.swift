@@ -48,6 +48,7 @@ extension ShardActor {
             try await load(missing)
             try admitWrite(isDeletion: Change.isDeletion)
         }
+        if let request = change as? ClearRequest, try await !outlastScores(before: request) { return nil }
         try expect(change.key)
         try admitWaiter(of: change.key.project)
         if let request = change as? RestoreStepRequest { try expectKeys(of: request) }

@@ -28,6 +28,7 @@ extension Shard {
     package var values: RedisValues { RedisValues(shard: self) }
 
     // Views of the kernel itself.
+    package var clearing: Clearing { Clearing(shard: self) }
     package var directory: PlayerDirectory { PlayerDirectory(shard: self) }
     package var keyspace: Keyspace { Keyspace(shard: self) }
     package var partialRestore: PartialRestore { PartialRestore(shard: self) }

@@ -44,7 +44,8 @@ extension Shard {
             found.mayHaveData = users.contains { adoptions.playerCase(of: $0, in: key).hides }
         }
         guard let leaderboard = try? resident(key, at: max(now, time)) else { return found }
-        if !leaderboard.isPlainSet { found.createdAt = leaderboard.createdAt }
+        // Bans outlast a clear, so their causes do too.
+        if !leaderboard.isPlainSet { found.createdAt = leaderboard.lineage?.createdAt ?? leaderboard.createdAt }
         // A seat needs no member.
         if leaderboard.definition.contest.tournament != nil { found.mayHaveData = true }
         for user in users {

@@ -188,6 +188,9 @@ package enum Objection: UInt8, ByteCodedCase {
     case copyOutdated = 45
     /// The definition lists the dimension's values, and this isn't one.
     case unlistedValue = 50
+    case noClearToUndo = 60
+    /// Undoing a clear would remove later scores or rules.
+    case changedSinceClear = 61
 }
 
 extension Submission {

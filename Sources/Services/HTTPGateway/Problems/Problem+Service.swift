@@ -124,6 +124,8 @@ extension Problem {
                 .unavailable, "An erasure or atomic submission is in the way, or took too long. Nothing was changed.",
                 retryAfter: 1)
         case .copyOutdated: self.init(.versionConflict, DeletedLeaderboard.outdatedAdvice)
+        case .noClearToUndo: self.init(.unknownLeaderboard, ClearCommand.noClearAdvice)
+        case .changedSinceClear: self.init(.versionConflict, ClearCommand.changedAdvice)
         case .unlistedValue:
             self.init(
                 .invalidValue, at: "dimensions", "The leaderboard's definition lists the values that are allowed.")

@@ -102,4 +102,10 @@ extension IdempotencyKeys {
 extension Leaderboard {
 
     func isSame(as origin: RequestPage.Origin) -> Bool { origin.incarnation == incarnation && origin.id == key.id }
+
+    /// Whether it is the same, or has replaced that one in a clear or an undo.
+    func continues(_ origin: RequestPage.Origin) -> Bool {
+        if isSame(as: origin) { return true }
+        return origin.id == key.id && lineage?.steps.contains { $0.incarnation == origin.incarnation } == true
+    }
 }

@@ -65,16 +65,28 @@ package struct IdempotencyKeys {
         let archived = try archivedReceipt(of: key, in: leaderboard, at: now).map {
             KnownRequest(
                 fingerprint: $0.fingerprint, time: $0.time,
-                leaderboard: leaderboard.isSame(as: $0.origin) ? leaderboard.number : nil, outcome: $0.outcome,
+                leaderboard: leaderboard.continues($0.origin) ? leaderboard.number : nil, outcome: $0.outcome,
                 player: $0.player, windows: $0.origin.windows)
         }
         guard archived?.leaderboard == nil, requests.count > 0 else { return archived }
         let name = requestName(key, project: leaderboard.key.project)
         guard let answer = requests.answer(to: name, at: now) else { return archived }
+        let cleared = windowsOfClearedCopy(of: leaderboard, with: answer)
+        let isOwn = cleared != nil || isUndeleted(leaderboard, with: answer)
         return KnownRequest(
             fingerprint: answer.fingerprint, time: answer.time,
-            leaderboard: isUndeleted(leaderboard, with: answer) ? leaderboard.number : answer.leaderboard,
-            outcome: answer.outcome, player: requests.player(sharing: name))
+            leaderboard: isOwn ? leaderboard.number : answer.leaderboard, outcome: answer.outcome,
+            player: requests.player(sharing: name), windows: cleared)
+    }
+
+    /// Nil unless a clear or an undo has removed the score, which a retry must not bring back. Empty if its copy isn't
+    /// in memory.
+    private func windowsOfClearedCopy(of leaderboard: Leaderboard, with answer: RequestTable.Answer) -> [String]? {
+        guard answer.leaderboard != leaderboard.number, let steps = leaderboard.lineage?.steps else { return nil }
+        guard let key = shard.leaderboards[answer.leaderboard]?.key else {
+            return steps.contains { $0.number == answer.leaderboard } ? [] : nil
+        }
+        return steps.contains { $0.removed?.trashKey == key } ? shard.inMemory(key)?.form.windowNames ?? [] : nil
     }
 
     /// A partial restore hands keys to the restored copy. If the replaced one is undeleted, it still has their scores.

@@ -104,7 +104,7 @@ extension IdempotencyKeys {
         // A partial restore has rolled these scores back, so they count when they are sent again.
         let absences = leaderboard.absences
         found.removeAll { absences.include($0.time) && leaderboard.isSame(as: $0.origin) }
-        return found.last { leaderboard.isSame(as: $0.origin) } ?? found.last
+        return found.last { leaderboard.continues($0.origin) } ?? found.last
     }
 
     private func receipts(of digest: RequestDigest, in archived: ProjectRequests) throws(Refusal)

@@ -33,7 +33,11 @@ package struct Trash {
     }
 
     /// Returns false if the leaderboard can't be kept.
-    func moveToTrash(_ key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) -> Bool {
+    ///
+    /// - Parameter sparing: a copy that leaves the trash in the same step
+    func moveToTrash(_ key: LeaderboardKey, sparing: DeletedLeaderboard? = nil, into record: inout RecordBuilder)
+        throws(Refusal) -> Bool
+    {
         guard let whole = trashable(key) else { return false }
         guard whole.promises.isEmpty, missing(toDelete: key, at: record.time).isEmpty else { throw .objection(.busy) }
         let earliest = shard.numbers.trash.copies(of: key).last?.deletedAt.advanced(by: .milliseconds(1))
@@ -41,19 +45,35 @@ package struct Trash {
         let deleted = DeletedLeaderboard(
             key, deletedAt: deletedAt, expiresAt: deletedAt.advanced(by: shard.settings.trashRetention),
             entryCount: whole.allTime.visibleCount)
-        let displaced = displaced(by: whole)
+        let displaced = displaced(by: whole, inPlaceOf: sparing)
         let discarded = displaced.flatMap { shard.numbers.trash.numbers(of: $0) }
         let notes = shard.results.seasonMarks(paidBy: whole, forCopiesBut: displaced)
         let moved = shard.partNumbers(of: whole) + [whole.number]
-        var count = shard.settings.records.tombstoneByteCountMax + 1024
-        count += discarded.count * record.measure { $0.writeVarint(UInt64(shard.nextNumber)) }
-        count += moved.count * record.measure(TrashOperation(leaderboard: 0, prefix: deleted.prefix))
-        for note in notes { count += record.measure(note) }
-        try record.reserve(count)
+        try record.reserve(byteCount(toMove: moved.count, discarding: discarded.count, notes, &record))
         for number in discarded { shard.discard(number, into: &record) }
         for note in notes { shard.carryOut(note, into: &record) }
         for number in moved { log(TrashOperation(leaderboard: number, prefix: deleted.prefix), into: &record) }
         return true
+    }
+
+    /// An upper bound for what a deletion logs.
+    func byteCount(toDelete whole: Leaderboard, sparing: DeletedLeaderboard? = nil, _ record: inout RecordBuilder)
+        -> Int
+    {
+        let discarded = displaced(by: whole, inPlaceOf: sparing).flatMap { shard.numbers.trash.numbers(of: $0) }
+        let notes = trashable(whole.key) == nil ? [] : shard.results.seasonMarks(paidBy: whole, forCopiesBut: [])
+        return byteCount(toMove: shard.partNumbers(of: whole).count + 1, discarding: discarded.count, notes, &record)
+    }
+
+    private func byteCount(
+        toMove movedCount: Int, discarding discardedCount: Int, _ notes: [NoteOperation], _ record: inout RecordBuilder
+    ) -> Int {
+        let prefix = String(repeating: "0", count: DeletedLeaderboard.prefixByteCount)
+        var count = shard.settings.records.tombstoneByteCountMax + 1024
+        count += discardedCount * record.measure { $0.writeVarint(UInt64(shard.nextNumber)) }
+        count += movedCount * record.measure(TrashOperation(leaderboard: 0, prefix: prefix))
+        for note in notes { count += record.measure(note) }
+        return count
     }
 
     /// Brings a deleted leaderboard back: by default the latest that had the key.
@@ -64,24 +84,44 @@ package struct Trash {
             let whole = shard.numbers[deleted.trashKey].map(shard.residentLeaderboard)
         else { throw .unknownLeaderboard }
         shard.keyspace.deleteIfExpired(key, into: &record)
+        try admitReturn(of: whole, deleted, replacing: nil, &record)
+        bringBack(whole, deleted, &record)
+        shard.reviews.takeOverCases(under: key, &record)
+        return whole.description
+    }
+
+    /// Throws unless a deleted leaderboard can return once `served` has gone.
+    func admitReturn(
+        of whole: Leaderboard, _ deleted: DeletedLeaderboard, replacing served: Leaderboard?,
+        _ record: inout RecordBuilder
+    ) throws(Refusal) {
         let all = shard.numbers.trash.numbers(of: deleted).map(shard.residentLeaderboard)
-        if shard.values.value(key, at: record.time) != nil || all.contains(where: { shard.contains($0.key.untrashed) })
-        {
+        let leaving = served.map { [$0] + shard.partNumbers(of: $0).map(shard.residentLeaderboard) } ?? []
+        let needed = Set(all.map(\.key.untrashed)).subtracting(leaving.map(\.key))
+        if shard.values.value(deleted.key, at: record.time) != nil || needed.contains(where: { shard.contains($0) }) {
             throw .leaderboardExists
         }
         try shard.propose(.undeletion(whole, deleted), into: &record)
-        var growth = Holdings(leaderboards: 1)
+        var growth = Holdings(leaderboards: served == nil ? 1 : 0)
         for leaderboard in all {
             growth.entries += leaderboard.countedSize.entries
             growth.storedBytes += leaderboard.countedSize.storedBytes - DeletedLeaderboard.prefixByteCount
         }
-        try shard.account(of: key.project).require(growth)
-        try shard.reviews.reserveRoom(toTakeOver: key, &record)
-        try noteUndeletion(of: key, into: &record)
-        for leaderboard in all { log(TrashOperation(leaderboard: leaderboard.number, prefix: ""), into: &record) }
+        for leaderboard in leaving {
+            growth.entries -= leaderboard.countedSize.entries
+            growth.storedBytes -= leaderboard.countedSize.storedBytes
+        }
+        try shard.account(of: deleted.key.project).require(growth)
+        if served == nil { try shard.reviews.reserveRoom(toTakeOver: deleted.key, &record) }
+        try noteUndeletion(of: deleted.key, into: &record)
+    }
+
+    /// Precondition: its return was admitted, and its keys are free.
+    func bringBack(_ whole: Leaderboard, _ deleted: DeletedLeaderboard, _ record: inout RecordBuilder) {
+        for number in shard.numbers.trash.numbers(of: deleted) {
+            log(TrashOperation(leaderboard: number, prefix: ""), into: &record)
+        }
         noteAbsence(since: deleted.deletedAt, of: whole, &record)
-        shard.reviews.takeOverCases(under: key, &record)
-        return whole.description
     }
 
     /// Removes a deleted leaderboard permanently: by default all that had the key.
@@ -99,7 +139,17 @@ package struct Trash {
 
     /// Records that the history's events from `start` until now aren't this leaderboard's.
     func noteAbsence(since start: Timestamp, of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        var absences = leaderboard.absences + [Absence(start: start, end: record.time)]
+        add(Absence(start: start, end: record.time), to: leaderboard, &record)
+    }
+
+    /// The same for one millisecond.
+    func noteAbsence(around time: Timestamp, of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        let absence = Absence(start: time.advanced(by: .milliseconds(-1)), end: time.advanced(by: .milliseconds(1)))
+        add(absence, to: leaderboard, &record)
+    }
+
+    private func add(_ absence: Absence, to leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        var absences = leaderboard.absences + [absence]
         if absences.count > Self.absenceCountMax {
             let first = absences.removeFirst()
             absences[0].start = first.start
@@ -129,7 +179,9 @@ extension Leaderboard {
 }
 
 extension Trash: ShardComponent {
-    static var storage: [ComponentStorage] { [.keys(.deleted), .keys(.deletedPart), .notes(["U": [Absence].self])] }
+    static var storage: [ComponentStorage] {
+        [.keys(.deleted), .keys(.deletedPart), .notes(["U": [Absence].self, "\u{B0}": Lineage.self])]
+    }
     static let payer = Payer.allowance
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {

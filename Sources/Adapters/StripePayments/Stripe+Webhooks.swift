@@ -12,7 +12,12 @@ extension Stripe {
         guard let event = try? body.withUnsafeBytes({ try JSONValue($0) }) else {
             throw PaymentError.invalidWebhook("The body isn't JSON.")
         }
-        guard case .string(let customer)? = event["data"]?["object"]?["customer"] else { return nil }
+        if event["livemode"] == .boolean(isTestMode) {
+            throw PaymentError.invalidWebhook(
+                "One of stripe-secret-key and stripe-webhook-secret is for live mode, and the other for test mode.")
+        }
+        let field = event["type"] == .string("customer.deleted") ? "id" : "customer"
+        guard case .string(let customer)? = event["data"]?["object"]?[field] else { return nil }
         return customer
     }
 

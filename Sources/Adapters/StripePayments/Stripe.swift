@@ -8,7 +8,7 @@ package import Leaderboards
 package struct Stripe: PaymentProvider {
     package let pageOrigins: [String]
     let webhookSecret: String
-    private let client: StripeClient
+    let client: StripeClient
 
     package init(origin: String, secretKey: String, webhookSecret: String, http: any HTTPClient) {
         self.webhookSecret = webhookSecret
@@ -16,18 +16,7 @@ package struct Stripe: PaymentProvider {
         pageOrigins = ["https://checkout.stripe.com", "https://billing.stripe.com", origin]
     }
 
-    package func price(_ id: String) async throws -> ProviderPrice {
-        let price: StripePrice = try await client.get("/v1/prices/\(id)")
-        guard price.active, price.recurring?.interval == "month", price.recurring?.intervalCount == 1 else {
-            throw PaymentError.refused("\(id) isn't an active monthly price.")
-        }
-        return ProviderPrice(price)
-    }
-
-    package func meter(_ id: String) async throws -> Meter? {
-        let meter: StripeMeter = try await client.get("/v1/billing/meters/\(id)")
-        return Meter.allCases.first { $0.eventName == meter.eventName && meter.defaultAggregation.formula == "sum" }
-    }
+    package var isTestMode: Bool { client.secretKey.split(separator: "_").dropFirst().first == "test" }
 
     package func createCustomer(for tenant: Tenant) async throws -> String {
         let form = [
@@ -36,6 +25,22 @@ package struct Stripe: PaymentProvider {
         ]
         let customer: StripeObject = try await client.post("/v1/customers", form)
         return customer.id
+    }
+
+    package func status(ofCustomer customer: String) async throws -> ProviderCustomer.Status {
+        guard let found: StripeCustomer = try await client.find("/v1/customers/\(customer)") else { return .unknown }
+        return found.deleted == true ? .deleted : .active
+    }
+
+    package func unpaidInvoice(of customer: String) async throws -> String? {
+        for status in ["open", "uncollectible"] {
+            let list: StripeList<StripeInvoice> = try await client.get(
+                "/v1/invoices", ["customer": customer, "status": status, "limit": "100"])
+            if let invoice = list.data.last(where: { $0.attempted && $0.amountRemaining > 0 }) {
+                return invoice.hostedInvoiceUrl ?? invoice.id
+            }
+        }
+        return nil
     }
 
     package func customers(createdBefore time: Timestamp) async throws -> [ProviderCustomer] {
@@ -55,6 +60,8 @@ package struct Stripe: PaymentProvider {
         var form = ["mode": "subscription", "customer": customer, "success_url": url, "cancel_url": url]
         form["subscription_data[metadata][\(StripeSubscription.planKey)]"] = offer.plan.text
         form["subscription_data[billing_mode][type]"] = "flexible"
+        // Otherwise Checkout picks one of a price's other currencies by the visitor's location.
+        form["currency"] = offer.prices.first?.currency.lowercased()
         // Billing periods are calendar months, like statements and quotas.
         for (unit, value) in ["day_of_month": "1", "hour": "0", "minute": "0", "second": "0"] {
             form["subscription_data[billing_cycle_anchor_config][\(unit)]"] = value
@@ -68,27 +75,31 @@ package struct Stripe: PaymentProvider {
     }
 
     package func expireCheckout(_ id: String) async throws {
-        let session: StripeSessionStatus = try await client.get("/v1/checkout/sessions/\(id)")
-        guard session.status == "open" else { return }
+        let session: StripeSessionStatus? = try await client.find("/v1/checkout/sessions/\(id)")
+        guard session?.status == "open" else { return }
         let _: StripeObject = try await client.post("/v1/checkout/sessions/\(id)/expire")
     }
 
-    package func portalURL(for customer: String, returningTo url: String) async throws -> String {
-        let session: StripeSession = try await client.post(
-            "/v1/billing_portal/sessions", ["customer": customer, "return_url": url])
-        return session.url
-    }
-
     package func subscriptions(of customer: String) async throws -> [ProviderSubscription] {
-        let list: StripeList<StripeSubscription> = try await client.get(
+        let list: StripeList<StripeSubscription>? = try await client.find(
             "/v1/subscriptions", ["customer": customer, "limit": "100"])
-        return try list.data.compactMap { try ProviderSubscription($0) }
+        return try list?.data.compactMap { try ProviderSubscription($0) } ?? []
     }
 
-    package func change(_ subscription: ProviderSubscription, to offer: Offer) async throws {
+    package func change(
+        _ subscription: ProviderSubscription, to offer: Offer, then downgrade: Downgrade?, _ proration: Proration
+    ) async throws {
+        // An empty value removes a key. Without prorations, Stripe wouldn't bill the usage of a removed price.
         var form = [
             "metadata[\(StripeSubscription.planKey)]": offer.plan.text, "proration_behavior": "create_prorations",
+            "metadata[\(StripeSubscription.nextPlanKey)]": downgrade?.plan.text ?? "",
+            "metadata[\(StripeSubscription.nextPlanTimeKey)]": downgrade.map { String($0.seconds) } ?? "",
         ]
+        switch proration {
+        case .invoicedNow: form["proration_behavior"] = "always_invoice"
+        case .onNextInvoice: break
+        case .backdated(let time): form["proration_date"] = String(time.milliseconds / 1000)
+        }
         if subscription.endsWithPeriod {
             form["cancel_at_period_end"] = "false"
         } else if subscription.end != nil {
@@ -134,5 +145,5 @@ package struct Stripe: PaymentProvider {
 }
 
 extension Meter {
-    fileprivate var eventName: String { "laurel_\(rawValue)" }
+    var eventName: String { "laurel_\(rawValue)" }
 }

@@ -17,6 +17,15 @@ struct StripeClient: Sendable {
         try await send(request("GET", path + (query.isEmpty ? "" : "?" + Self.encoded(query))))
     }
 
+    /// Nil if Stripe doesn't know an ID in the request.
+    func find<Object: Decodable>(_ path: String, _ query: [String: String] = [:]) async throws -> Object? {
+        do {
+            return try await get(path, query) as Object
+        } catch PaymentError.refused(_, code: "resource_missing") {
+            return nil
+        }
+    }
+
     func post<Object: Decodable>(_ path: String, _ form: [String: String] = [:]) async throws -> Object {
         try await post(path, body: Self.encoded(form), type: "application/x-www-form-urlencoded")
     }

@@ -20,6 +20,14 @@ struct StripeCustomer: Decodable {
 
     let id: String
     let metadata: [String: String]?
+    let deleted: Bool?
+}
+
+struct StripeInvoice: Decodable {
+    let id: String
+    let attempted: Bool
+    let amountRemaining: Int64
+    let hostedInvoiceUrl: String?
 }
 
 struct StripeFailure: Decodable {
@@ -30,8 +38,11 @@ struct StripeFailure: Decodable {
 
 struct StripeMeter: Decodable {
     struct Aggregation: Decodable { let formula: String }
+    struct Mapping: Decodable { let eventPayloadKey: String }
 
-    let eventName: String
+    let eventName, status: String
+    let eventTimeWindow: String?
+    let customerMapping, valueSettings: Mapping
     let defaultAggregation: Aggregation
 }
 
@@ -39,12 +50,22 @@ struct StripePrice: Decodable {
     struct Recurring: Decodable {
         let interval: String
         let intervalCount: Int
-        let meter: String?
+        let meter, usageType: String?
     }
+
+    struct Tier: Decodable {
+        let upTo: Int64?
+        let unitAmountDecimal, flatAmountDecimal: String?
+    }
+
+    struct Transformation: Decodable { let divideBy: Int64 }
 
     let id, currency: String
     let active: Bool
     let unitAmount: Int64?
+    let unitAmountDecimal, tiersMode: String?
+    let tiers: [Tier]?
+    let transformQuantity: Transformation?
     let recurring: Recurring?
 }
 
@@ -56,6 +77,8 @@ struct StripeSubscription: Decodable {
     }
 
     static let planKey = "laurel_plan"
+    static let nextPlanKey = "laurel_next_plan"
+    static let nextPlanTimeKey = "laurel_next_plan_at"
 
     let id, status: String
     let startDate: Int
@@ -96,6 +119,11 @@ extension ProviderSubscription {
         }
         self.init(id: subscription.id, status: status, startDay: subscription.startDate / 86_400)
         plan = subscription.metadata[StripeSubscription.planKey].flatMap { PlanID($0) }
+        if let next = subscription.metadata[StripeSubscription.nextPlanKey].flatMap({ PlanID($0) }),
+            let seconds = subscription.metadata[StripeSubscription.nextPlanTimeKey].flatMap({ UInt32($0) })
+        {
+            downgrade = Downgrade(to: next, seconds: Int64(seconds))
+        }
         for item in subscription.items.data { prices[item.id] = ProviderPrice(item.price) }
         endsWithPeriod = subscription.cancelAtPeriodEnd
         endSeconds = subscription.cancelAt ?? (endsWithPeriod ? subscription.items.data.first?.currentPeriodEnd : nil)

@@ -8,6 +8,7 @@ import NodeSettings
 import NodeStorage
 import ServiceLifecycle
 import StripePayments
+import Telemetry
 import UseCases
 
 extension OpenNode {
@@ -29,6 +30,19 @@ extension OpenNode {
         var hasRelinked = false
         /// When each was last read from Stripe. The coordinator may have linked a customer since.
         var refreshes: [TenantID: (day: Int, customer: String?)] = [:]
+        var failures: [TenantID: String] = [:]
+        var offerProblems: [String] = []
+        var offerHour: Int64?
+
+        /// Hourly, and in every round while there is a problem.
+        mutating func checkOffers(with administration: Administration) async {
+            let hour = minute.map { $0 / 60 }
+            guard offerHour != hour || !offerProblems.isEmpty else { return }
+            offerHour = hour
+            do { offerProblems = try await administration.offerProblems() } catch {
+                offerProblems = error is PaymentError ? ["\(error)"] : []
+            }
+        }
     }
 
     /// Maintains the subscriptions of this node's tenants as each minute begins, and reads each from Stripe once a day.
@@ -41,6 +55,8 @@ extension OpenNode {
             hooks: hooks, clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
         let bulkhead = Bulkhead("subscription maintenance", logger: context.logger)
         let (start, share, isCopy) = (administration.clock(), share, context.settings.isCopy)
+        let health = PaymentFaults()
+        context.checks.add { await share().isEmpty ? [] : health.faults }
         return PeriodicJob(
             "subscription maintenance", every: .seconds(1), state: SubscriptionRounds(), logger: context.logger,
             when: { await !share().isEmpty }
@@ -54,17 +70,33 @@ extension OpenNode {
                     rounds.hasRelinked = true
                 }
             }
+            var failures: [TenantID: String] = [:]
             for subscription in try await administration.subscriptionsToMaintain() where !Task.isCancelled {
                 if isCopy, subscription.customer != nil { continue }
                 let tenant = subscription.tenant
                 // A round can take minutes, in which the shard may move.
                 guard await share().includes(tenant: tenant.text) else { continue }
                 let isFresh = rounds.refreshes[tenant].map { $0 == (now.day, subscription.customer) } ?? false
+                // The bulkhead may skip a tenant that failed.
+                failures[tenant] = rounds.failures[tenant]
                 await bulkhead.run(for: "tenant \(tenant)") {
-                    try await administration.maintain(subscription, refreshes: !isFresh)
+                    do {
+                        try await administration.maintain(subscription, refreshes: !isFresh)
+                    } catch let error as PaymentError {
+                        failures[tenant] = error.description
+                        throw error
+                    }
+                    failures[tenant] = nil
                     rounds.refreshes[tenant] = (now.day, subscription.customer)
                 }
             }
+            rounds.failures = failures
+            if await share().isCoordinator {
+                await rounds.checkOffers(with: administration)
+            } else {
+                rounds.offerProblems = []
+            }
+            health.update(offers: rounds.offerProblems, tenants: failures)
         }
     }
 }

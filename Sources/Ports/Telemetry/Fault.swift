@@ -4,7 +4,7 @@ package struct Fault: Sendable, Equatable {
     package enum Kind: String, Sendable, CaseIterable {
         /// A dependency has come back empty, older or foreign. Outages are of other kinds.
         case control, history, log
-        case clocks, settings, regions, memory, disk, webhooks
+        case clocks, settings, regions, memory, disk, webhooks, payments
         case node, postgres, feed, checkpoints, idempotency, certificates, requests, latency
     }
 

@@ -5,13 +5,18 @@ package import Leaderboards
 package protocol PaymentProvider: Sendable {
     /// The origins of the hosted pages.
     var pageOrigins: [String] { get }
+    /// Whether payments are only simulated.
+    var isTestMode: Bool { get }
 
-    /// Throws unless the price is active and monthly.
+    /// Throws unless the price is active and monthly, and its meter can take Laurel's reports.
     func price(_ id: String) async throws -> ProviderPrice
     /// The usage that one of the provider's meters adds up. Nil if it measures something else.
     func meter(_ id: String) async throws -> Meter?
 
     func createCustomer(for tenant: Tenant) async throws -> String
+    func status(ofCustomer customer: String) async throws -> ProviderCustomer.Status
+    /// The payment page of an overdue invoice, or its ID if it has none.
+    func unpaidInvoice(of customer: String) async throws -> String?
     /// Those that `createCustomer` made, newest first.
     func customers(createdBefore time: Timestamp) async throws -> [ProviderCustomer]
     func createCheckout(of offer: Offer, for customer: String, returningTo url: String) async throws -> (
@@ -19,12 +24,15 @@ package protocol PaymentProvider: Sendable {
     )
     /// Does nothing if the checkout is already completed or expired.
     func expireCheckout(_ id: String) async throws
+    /// The portal lets a customer neither switch prices nor cancel before the period ends.
     func portalURL(for customer: String, returningTo url: String) async throws -> String
 
     /// Those that haven't ended, newest first.
     func subscriptions(of customer: String) async throws -> [ProviderSubscription]
-    /// Takes effect at once, with proration, and withdraws a cancellation.
-    func change(_ subscription: ProviderSubscription, to offer: Offer) async throws
+    /// Sets the prices, replaces the pending downgrade, and withdraws a cancellation.
+    func change(
+        _ subscription: ProviderSubscription, to offer: Offer, then downgrade: Downgrade?, _ proration: Proration
+    ) async throws
     func cancelAtPeriodEnd(_ subscription: ProviderSubscription) async throws
 
     /// The meter's total in the minute that begins at `minute`.
@@ -34,6 +42,32 @@ package protocol PaymentProvider: Sendable {
 
     /// Verifies a webhook and returns the customer that it is about, if any.
     func customer(ofWebhook body: [UInt8], signature: String, at now: Timestamp) throws -> String?
+}
+
+/// When the difference between old and new prices is settled.
+package enum Proration: Sendable {
+    case invoicedNow
+    case onNextInvoice
+    /// On the next invoice, as if the prices had changed earlier in the period.
+    case backdated(to: Timestamp)
+}
+
+/// A pending move to a paid plan whose fee isn't higher. The provider keeps it, so it survives a restore.
+/// Stored as JSON, so the names of properties stay.
+package struct Downgrade: Hashable, Sendable, Codable {
+    package let plan: PlanID
+    /// Since 1970.
+    package let seconds: Int64
+
+    package init(to plan: PlanID, seconds: Int64) {
+        self.plan = plan
+        self.seconds = seconds
+    }
+
+    package var time: Timestamp { Timestamp(seconds: seconds) }
+
+    /// The prices change in these minutes, ahead of the plan, so that the renewal charges the new fee.
+    package var handover: Range<Timestamp> { time.advanced(by: .seconds(-5 * 60))..<time }
 }
 
 package enum PaymentError: Error, Hashable, CustomStringConvertible {
@@ -50,6 +84,12 @@ package enum PaymentError: Error, Hashable, CustomStringConvertible {
 }
 
 package struct ProviderCustomer: Sendable {
+    package enum Status: Sendable {
+        case active, deleted
+        /// The customer belongs to another account or mode.
+        case unknown
+    }
+
     package let id: String
     package let tenant: TenantID
     /// Tells the tenant from one with the same ID in another installation.
@@ -67,10 +107,14 @@ package struct ProviderPrice: Hashable, Sendable, Codable {
     package let id: String
     /// In capital letters.
     package let currency: String
-    /// In minor units. Nil for tiers and fractions.
+    /// In the provider's minor units. Nil for tiers and fractions.
     package let amount: Int64?
     /// Nil for a flat fee.
     package let meterID: String?
+    /// A flat fee in major units. Only `PaymentProvider.price` sets it.
+    package var fee: DecimalAmount?
+    /// The graduated prices of usage, from the first unit on. Only `PaymentProvider.price` sets them.
+    package var tiers: [MeterPrice.Tier]?
 
     package init(id: String, currency: String, amount: Int64?, meterID: String?) {
         self.id = id
@@ -100,6 +144,7 @@ package struct ProviderSubscription: Hashable, Sendable, Codable {
     package var endSeconds: Int64?
     /// Whether that was requested as "the end of the period" rather than as a time.
     package var endsWithPeriod = false
+    package var downgrade: Downgrade?
 
     package init(id: String, status: Status, startDay: Int) {
         self.id = id

@@ -18,6 +18,8 @@ package struct Subscription: Hashable, Sendable, Codable {
     package let tenant: TenantID
     /// The tenant's ID at the payment provider.
     package var customer: String?
+    /// Whether the customer was last seen in the provider's test mode.
+    package var isTest: Bool?
     /// The ID of the only checkout that may still be open.
     package var checkout: String?
     /// The provider's subscription when it was last read.

@@ -89,26 +89,6 @@ extension Administration {
             throw AdminProblem(.paymentRefused, "The plan free is offered whenever another plan is.")
         }
     }
-
-    /// How the provider's prices differ from those that the dashboard shows. Tiers aren't compared.
-    func mismatch(of offer: Offer, at provider: any PaymentProvider) async throws -> String? {
-        guard let own = try await currentPrices(of: offer.plan) else {
-            return offer.prices.isEmpty ? nil : "Plan \(offer.plan) has no prices for this month. Set them first."
-        }
-        let fee = offer.prices.filter { $0.meterID == nil }.reduce(0) { $0 + ($1.amount ?? 0) }
-        guard fee == own.currency.minorUnits(of: own.base),
-            offer.prices.allSatisfy({ $0.currency == own.currency.rawValue })
-        else {
-            return "Plan \(offer.plan) needs Stripe prices in \(own.currency) with a flat fee of \(own.base)."
-        }
-        var meters: [Meter?] = []
-        for id in offer.prices.compactMap(\.meterID) { meters.append(try await provider.meter(id)) }
-        if meters.count == own.meters.count, own.meters.allSatisfy({ meters.contains($0.meter) }) { return nil }
-        let names = own.meters.map { "laurel_\($0.meter.rawValue)" }.joined(separator: ", ")
-        return names.isEmpty
-            ? "Plan \(offer.plan) doesn't charge for usage, so it can't have a metered Stripe price."
-            : "Plan \(offer.plan) needs one metered Stripe price for each of these meters, aggregated by sum: \(names)."
-    }
 }
 
 extension Prices? {

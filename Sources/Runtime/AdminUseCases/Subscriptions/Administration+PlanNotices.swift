@@ -29,11 +29,11 @@ extension Administration {
             let text = "\(tenant.name) is now on the \(name) plan, and its limits apply. All your data is kept."
             try await mailOwners(of: tenant, "Your plan has changed", text, key: "\(key)/\(new.plan)")
         }
-        if let change = new.subscription.scheduled, change != old.subscription.scheduled {
+        if let change = new.subscription.upcomingChange, change != old.subscription.upcomingChange {
             let name = try await existingPlan(change.plan).name
             let text =
-                "\(tenant.name) moves to the \(name) plan and its limits on \(CivilTime(change.time).date) (UTC). "
-                + "Until then, your games run as before. \(change.reason.remedy)"
+                "\(tenant.name) moves to the \(name) plan on \(CivilTime(change.time).date) (UTC). "
+                + "Until then, your current limits apply. \(change.reason.remedy)"
             try await mailOwners(of: tenant, change.reason.headline, text, key: "\(key)/\(change.reason.rawValue)")
         }
     }

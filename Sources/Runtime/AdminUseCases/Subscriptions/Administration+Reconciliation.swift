@@ -1,6 +1,7 @@
 package import ControlPlane
 import Formats
 import Leaderboards
+import Logging
 package import UseCases
 
 // Keeps plans in step with the payment provider and the clock.
@@ -35,9 +36,13 @@ extension Administration {
     package func maintain(_ stored: Subscription, refreshes: Bool) async throws {
         var isDue = refreshes || stored.scheduled.map { $0.time <= clock() } == true
         if let remote = stored.remote, remote.end == nil, try await store.tenant(stored.tenant)?.status == .deleted,
-            let current = try await reconcile(stored.tenant).remote
+            let current = try await reconcile(stored.tenant).remote, current.status != .incomplete
         {
             try await hooks.payments.existingProvider().cancelAtPeriodEnd(current)
+            isDue = true
+        }
+        if stored.remote?.dueDowngrade(at: clock()) != nil {
+            try await applyDowngrade(of: stored.tenant)
             isDue = true
         }
         try await reportUsage(of: isDue ? reconcile(stored.tenant) : stored)
@@ -57,7 +62,7 @@ extension Administration {
             let old = SubscriptionState(plan: tenant.plan, subscription: subscription)
             var new = old
             if let provider = hooks.payments.provider, let customer = subscription.customer {
-                new.observe(try await currentSubscription(of: customer, at: provider), at: clock())
+                try await observe(customer, at: provider, in: &new)
             }
             if !isEdited { try edit(&new) }
             new.advance(to: clock())
@@ -65,11 +70,39 @@ extension Administration {
             do {
                 try await commit(new, replacing: old, of: tenant, by: call)
                 isEdited = true
+                warnOfUnbilledUsage(new.subscription, replacing: subscription)
             } catch ControlError.conflict {
                 continue
             }
         }
         throw ControlError.conflict("The subscription")
+    }
+
+    private func observe(_ customer: String, at provider: any PaymentProvider, in state: inout SubscriptionState)
+        async throws
+    {
+        let remote = try await currentSubscription(of: customer, at: provider)
+        let status = remote == nil ? try await provider.status(ofCustomer: customer) : .active
+        state.observe(remote, at: clock())
+        switch status {
+        case .active: state.subscription.isTest = provider.isTestMode
+        case .deleted: state.forgetCustomer()
+        case .unknown where state.subscription.isTest == true && !provider.isTestMode: state.forgetCustomer()
+        case .unknown:
+            // A wrong key must not end the plans of paying customers.
+            throw PaymentError.unavailable(
+                "Stripe doesn't know the customer \(customer). "
+                    + "The operator must check that stripe-secret-key is for the right account and mode.")
+        }
+    }
+
+    private func warnOfUnbilledUsage(_ new: Subscription, replacing old: Subscription) {
+        guard let remote = old.remote, new.remote == nil, old.unreported != nil,
+            remote.end ?? .distantFuture > clock().advanced(by: .seconds(60))
+        else { return }
+        hooks.logger.warning(
+            "a Stripe subscription ended early, so its usage may not be invoiced",
+            metadata: ["subscription": "\(remote.id)", "tenant": "\(old.tenant)"])
     }
 
     /// Ignores subscriptions to the operator's other products.
@@ -81,7 +114,9 @@ extension Administration {
             // A switch at the provider changes the prices, but not the plan that Laurel noted there.
             let prices = Set(remote.prices.values.map(\.id))
             let plans = offers.filter { Set($0.prices.map(\.id)) == prices }.map(\.plan)
-            if !plans.contains(where: { $0 == remote.plan }) { remote.plan = plans.first ?? remote.plan }
+            if !plans.contains(where: { $0 == remote.plan }), !remote.isInHandover(at: clock()) {
+                remote.plan = plans.first ?? remote.plan
+            }
             if offers.contains(where: { $0.plan == remote.plan }) { return remote }
         }
         return nil

@@ -21,7 +21,7 @@ extension Administration {
             let stored = try await billing.subscription(of: id)
             let plan = try await existingPlan(tenant.plan)
             var summary = SubscriptionSummary(plan: plan, customer: stored?.customer, status: stored?.remote?.status)
-            if let change = stored?.scheduled, change.from == tenant.plan {
+            if let change = stored?.upcomingChange, change.from == tenant.plan {
                 let next = try await existingPlan(change.plan)
                 summary.scheduled = (change, next)
             }
@@ -47,7 +47,7 @@ extension Administration {
             let subscription = try await closeCheckout(of: id)
             let withdrawsChange = subscription.scheduled?.reason == .requested && subscription.scheduled?.from == plan
             if let remote = subscription.remote {
-                try await change(remote, of: id, to: plan, offer, call)
+                try await change(remote, of: subscription, to: plan, offer, call)
             } else if !withdrawsChange, let offer, try await needsPayment(offer) {
                 return try await openCheckout(of: offer, for: tenant, subscription, returningTo: path, call)
             } else {
@@ -69,10 +69,26 @@ extension Administration {
         }
     }
 
+    /// Throws while one of the tenant's invoices at the payment provider is overdue.
+    package func requireNoDebt(of id: TenantID) async throws {
+        try await paying {
+            guard try await billing.subscription(of: id)?.customer != nil else { return }
+            try await requirePaidInvoices(of: closeCheckout(of: id))
+        }
+    }
+
+    /// Stripe stops collecting when a subscription is cancelled, so starting over would shed the debt.
+    private func requirePaidInvoices(of subscription: Subscription) async throws {
+        guard let customer = subscription.customer,
+            let invoice = try await hooks.payments.provider?.unpaidInvoice(of: customer)
+        else { return }
+        throw AdminProblem(.paymentRefused, "You have an unpaid invoice. Pay it first: \(invoice)")
+    }
+
     /// Throws if the provider would charge something other than what the owner was shown.
     private func needsPayment(_ offer: Offer) async throws -> Bool {
         if offer.plan != Plan.free.id, let provider = hooks.payments.provider,
-            let mismatch = try await mismatch(of: offer, at: provider)
+            let mismatch = try await currentMismatch(of: offer, at: provider)
         {
             throw AdminProblem(.paymentRefused, "The operator must update this offer first. \(mismatch)")
         }
@@ -83,7 +99,7 @@ extension Administration {
     private func changeWithoutPayment(_ tenant: Tenant, to plan: PlanID, _ call: AdminCall) async throws {
         let old = try await currentPrices(of: tenant.plan)
         let new = try await currentPrices(of: plan)
-        let isUpgrade = old == nil || new.baseAmount > old.baseAmount
+        let isUpgrade = old == nil || (new?.currency == old?.currency && new.baseAmount > old.baseAmount)
         try await reconcile(tenant.id, by: call) { state in
             let time = isUpgrade ? clock() : Timestamp(day: thisMonth.next.days.lowerBound)
             guard let deadline = state.subscription.scheduled, deadline.reason != .requested else {
@@ -95,18 +111,24 @@ extension Administration {
     }
 
     private func change(
-        _ remote: ProviderSubscription, of id: TenantID, to plan: PlanID, _ offer: Offer?, _ call: AdminCall
+        _ remote: ProviderSubscription, of subscription: Subscription, to plan: PlanID, _ offer: Offer?,
+        _ call: AdminCall
     ) async throws {
         let provider = try hooks.payments.existingProvider()
         guard remote.status == .active else {
             throw AdminProblem(.paymentRefused, "An invoice is unpaid. Pay it or cancel under Manage billing first.")
         }
+        if remote.isInHandover(at: clock()) {
+            throw AdminProblem(.paymentRefused, "Your plan is changing right now. Try again in five minutes.")
+        }
+        let id = subscription.tenant
         if plan == remote.plan || offer == nil {
             // The subscriber keeps their prices.
-            try await provider.change(remote, to: Offer(plan: remote.plan ?? plan, prices: Array(remote.prices.values)))
-            try await reconcile(id, by: call) { $0.plan = plan }
+            let current = Offer(plan: remote.plan ?? plan, prices: Array(remote.prices.values))
+            try await provider.change(remote, to: current, then: nil, .onNextInvoice)
+            try await reconcile(id, by: call) { if $0.subscription.remote?.plan == plan { $0.plan = plan } }
         } else if let offer, try await needsPayment(offer) {
-            try await provider.change(remote, to: offer)
+            try await switchPlan(of: subscription, remote, to: offer)
             try await reconcile(id, by: call)
         } else {
             if remote.end == nil { try await provider.cancelAtPeriodEnd(remote) }
@@ -129,12 +151,14 @@ extension Administration {
         of offer: Offer, for tenant: Tenant, _ subscription: Subscription, returningTo path: String, _ call: AdminCall
     ) async throws -> String {
         let provider = try hooks.payments.existingProvider()
+        try await requirePaidInvoices(of: subscription)
         let customer =
             if let known = subscription.customer { known } else { try await provider.createCustomer(for: tenant) }
         let checkout = try await provider.createCheckout(
             of: offer, for: customer, returningTo: hooks.payments.dashboardURL() + path)
         var subscription = subscription
         (subscription.customer, subscription.checkout) = (customer, checkout.id)
+        subscription.isTest = provider.isTestMode
         // Of two concurrent checkouts one fails here, and nobody learns its URL.
         let note = note(call, "tenant.checkout", tenant.id.text, tenant: tenant.id, detail: "plan \(offer.plan)")
         try await billing.save(subscription, with: [], note, at: clock())

@@ -33,10 +33,14 @@ private struct UsageDay {
 
 extension Administration {
     /// Sends each finished day. Usage that has missed its invoice goes on the next one.
-    func reportUsage(of stored: Subscription) async throws {
+    ///
+    /// - Parameter beforePriceChange: skips the wait for a day's last reading, as a removed price takes no more usage
+    func reportUsage(of stored: Subscription, beforePriceChange: Bool = false) async throws {
         guard var unreported = stored.unreported, let customer = stored.customer else { return }
         var isFinished: Bool { unreported.firstDay > unreported.lastDay ?? .max }
-        while !isFinished, case let day = UsageDay(day: unreported.firstDay), day.dueAt <= clock() {
+        while !isFinished, case let day = UsageDay(day: unreported.firstDay),
+            beforePriceChange ? day.day < clock().day : day.dueAt <= clock()
+        {
             try await report(day, of: stored.tenant, as: customer, unreported)
             (unreported.firstDay, unreported.sentEarly) = (day.day + 1, nil)
         }

@@ -23,15 +23,26 @@ struct SubscriptionState: Equatable {
         let isNew = previous?.id != remote.id
         trackUsage(of: remote, isNew: isNew, at: now)
         if remote.status == .pastDue {
-            guard plan == paidPlan, subscription.scheduled?.reason != .paymentFailed else { return }
+            // A switch counts once it is paid.
+            if !isNew { subscription.remote?.plan = previous?.plan }
+            guard plan == subscription.remote?.plan, subscription.scheduled?.reason != .paymentFailed else { return }
             let deadline = min(now.advanced(by: Self.gracePeriod), subscription.scheduled?.time ?? .distantFuture)
             return schedule(Plan.free.id, at: deadline, .paymentFailed)
         }
         let hasPaidUp = previous?.status == .pastDue && plan == Plan.free.id
         if isNew || hasPaidUp || previous?.plan != paidPlan { plan = paidPlan }
-        if subscription.scheduled?.time == remote.end { return }
+        if let change = subscription.scheduled, change.time == remote.end, change.reason == .requested,
+            change.from == plan
+        {
+            return
+        }
         subscription.scheduled = nil
         if let end = remote.end, plan == paidPlan { schedule(Plan.free.id, at: end, .requested) }
+    }
+
+    /// The next checkout creates a new customer.
+    mutating func forgetCustomer() {
+        (subscription.customer, subscription.isTest, subscription.unreported) = (nil, nil, nil)
     }
 
     mutating func schedule(_ next: PlanID, at time: Timestamp, _ reason: ScheduledChange.Reason) {
@@ -47,6 +58,10 @@ struct SubscriptionState: Equatable {
 
     private mutating func end(_ previous: ProviderSubscription, at now: Timestamp) {
         subscription.unreported?.lastDay = min(previous.end ?? now, now).advanced(by: .seconds(-1)).day
+        if let change = subscription.scheduled, change.reason == .requested, change.from == plan {
+            // An owner could withdraw a request, and would then keep the plan without a subscription.
+            schedule(change.plan, at: change.time, .subscriptionEnded)
+        }
         guard subscription.scheduled == nil, plan == previous.plan else { return }
         schedule(Plan.free.id, at: now.advanced(by: Self.gracePeriod), .subscriptionEnded)
     }
@@ -62,7 +77,17 @@ struct SubscriptionState: Equatable {
     /// For the audit log.
     var summary: String {
         let payment = subscription.remote.map { " (\($0.status.rawValue))" } ?? ""
-        let next = subscription.scheduled.map { ", then \($0.plan) from \($0.time)" } ?? ""
+        let next = subscription.upcomingChange.map { ", then \($0.plan) from \($0.time)" } ?? ""
         return "\(plan)\(payment)\(next)"
+    }
+}
+
+extension Subscription {
+    /// A downgrade is never stored in `scheduled`, which would grant its plan even if the subscription ended first.
+    var upcomingChange: ScheduledChange? {
+        if let scheduled { return scheduled }
+        guard let remote, remote.end == nil, let plan = remote.plan, let next = remote.downgrade, next.plan != plan
+        else { return nil }
+        return ScheduledChange(from: plan, to: next.plan, at: next.time, .requested)
     }
 }

@@ -1,0 +1,26 @@
+import ControlPlane
+import Synchronization
+import Telemetry
+
+/// The failures of the latest round of subscription maintenance.
+final class PaymentFaults: Sendable {
+    private let latest = Mutex<[Fault]>([])
+
+    var faults: [Fault] { latest.withLock { $0 } }
+
+    func update(offers: [String], tenants: [TenantID: String]) {
+        var found = offers.map {
+            Fault(
+                .payments, "Owners can't buy an offered plan. \($0)",
+                advice: "Check the key and the prices in Stripe, then run laurel offers set.")
+        }
+        if let (tenant, reason) = tenants.min(by: { $0.key.text < $1.key.text }) {
+            let others = tenants.count > 1 ? " and \(tenants.count - 1) more" : ""
+            found.append(
+                Fault(
+                    .payments, "Billing is stalled for tenant \(tenant)\(others). \(reason)",
+                    advice: "Fix the cause. Usage reports and plan changes are retried every minute."))
+        }
+        latest.withLock { $0 = found }
+    }
+}

@@ -30,7 +30,7 @@ class WithoutStripe(SubscriberTest):
         self.assertEqual(self.state(), "pro none")
         self.laurel("offers", "withdraw", "pro")
         self.choose("free")
-        self.assertIn("On 1 April 2025 you move to Free", owner.get(PAGE).text)
+        self.assertIn("On 1 April 2025, your plan changes to Free", owner.get(PAGE).text)
         self.choose("pro")
         self.assertEqual(self.state(), "pro none")
         self.laurel("subscriptions", "change", "acme", "studio")

@@ -13,9 +13,9 @@ import Testing
         #expect(Numerals.number(.decimal(0.1 + 0.2)) == "0.3")
         #expect(Numerals.number(.decimal(4.262042349639481)) == "4.262")
         #expect(Numerals.number(.integer(.min)) == "-9,223,372,036,854,775,808")
-        #expect([0, 999, 1500, 30_100_000].map(Words.size) == ["0 B", "999 B", "1.5 kB", "30.1 MB"])
-        #expect(Words.size(999_999) == "1 MB")
-        #expect([0, 100 << 20, 10 << 30, 5_000_000].map(Words.sizeLimit) == ["0 B", "100 MiB", "10 GiB", "5 MB"])
+        #expect([0, 999, 1500, 30_100_000].map(Words.size) == ["0 B", "999 B", "1.5 KiB", "28.7 MiB"])
+        #expect(Words.size(1_048_575) == "1 MiB")
+        #expect([0, 100 << 20, 10 << 30, 5_000_000].map(Words.size) == ["0 B", "100 MiB", "10 GiB", "4.8 MiB"])
         let decimals: [Double] = [1_234_567.5, -1234.05, 0.00005, 999.9999]
         #expect(decimals.map { Numerals.number(.decimal($0)) } == ["1,234,567.5", "-1,234.05", "0.00005", "1,000.0"])
     }

@@ -5,24 +5,18 @@ package enum Words {
     /// 1,204
     package static func number(_ number: Int) -> String { Numerals.number(number) }
 
-    /// 1.9 GB
+    /// 1.9 GiB
     package static func size(_ bytes: Int) -> String {
-        var (size, units) = (Double(bytes), ["B", "kB", "MB", "GB", "TB"][...])
-        // From here on it would be rounded to 1000.
-        while size >= 999.95, units.count > 1 {
-            size /= 1000
+        var (size, units) = (Double(bytes), ["B", "KiB", "MiB", "GiB", "TiB"][...])
+        // From here on it would be rounded to 1024.
+        while size >= 1023.95, units.count > 1 {
+            size /= 1024
             units.removeFirst()
         }
         let tenths = Int((size * 10).rounded())
         return tenths.isMultiple(of: 10) || tenths >= 1000
-            ? "\(tenths / 10) \(units[units.startIndex])" : "\(tenths / 10).\(tenths % 10) \(units[units.startIndex])"
-    }
-
-    /// A limit as its operator set it: 100 MiB for a whole number of binary units, otherwise like `size`.
-    package static func sizeLimit(_ bytes: Int) -> String {
-        let units = [(1 << 40, "TiB"), (1 << 30, "GiB"), (1 << 20, "MiB")]
-        guard bytes > 0, let unit = units.first(where: { bytes.isMultiple(of: $0.0) }) else { return size(bytes) }
-        return "\(number(bytes / unit.0)) \(unit.1)"
+            ? "\(number(tenths / 10)) \(units[units.startIndex])"
+            : "\(tenths / 10).\(tenths % 10) \(units[units.startIndex])"
     }
 
     /// As programs write it.

@@ -22,7 +22,7 @@ package struct Invoice: Sendable {
 
     var facts: [(name: String, value: String)] {
         [
-            ("Number", number), ("Date", statement.closedAt.map(Words.date) ?? "not closed yet"),
+            ("Number", number), ("Date", statement.closedAt.map(Words.date) ?? "Not finalised"),
             ("Period", "1 to \(Words.date(Timestamp(day: statement.month.days.upperBound))), UTC"),
         ]
     }
@@ -32,8 +32,8 @@ package struct Invoice: Sendable {
         return [Row(name: "Plan", notes: [statement.version.plan], amount: currency.figure(statement.base))]
             + statement.lines.map { line in
                 Row(
-                    name: line.meter.name + (line.meter.isLevel ? ", mean of the days" : ""), notes: notes(on: line),
-                    quantity: Words.number(Int(line.quantity)), amount: currency.figure(line.amount))
+                    name: line.meter.name + (line.meter.isLevel ? ", daily average" : ""), notes: notes(on: line),
+                    quantity: line.meter.words(line.quantity), amount: currency.figure(line.amount))
             }
     }
 
@@ -41,16 +41,16 @@ package struct Invoice: Sendable {
 
     var remarks: [String] {
         [
-            "Meters were read on \(statement.reportedDayCount) of \(statement.month.days.count) days.",
-            "Prices in version \(statement.version.number). Statement \(statement.digest.prefix(16)).",
+            "Usage was recorded on \(statement.reportedDayCount) of \(statement.month.days.count) days.",
+            "Price version \(statement.version.number). Statement \(statement.digest.prefix(16)).",
         ]
     }
 
     private func notes(on line: Statement.Line) -> [String] {
         guard let price = statement.prices[line.meter] else { return ["free"] }
-        return (price.included > 0 ? ["\(Words.number(Int(price.included))) included"] : [])
+        return (price.included > 0 ? ["\(line.meter.words(price.included)) included"] : [])
             + price.shares(of: line.quantity).map {
-                "\(Words.number(Int($0.quantity))) at \($0.tier.perMillion) \(statement.currency) a million"
+                "\(line.meter.words($0.quantity)) at \(line.meter.rate($0.tier, in: statement.currency))"
             }
     }
 
@@ -109,9 +109,20 @@ extension Meter {
         case .requests: "Requests"
         case .scores: "Scores"
         case .entries: "Entries"
-        case .storedBytes: "Stored bytes"
+        case .storedBytes: "Storage"
         case .webhooks: "Webhooks"
         }
+    }
+
+    /// 1,204, or 1.9 GiB
+    package func words(_ quantity: Int64) -> String {
+        self == .storedBytes ? Words.size(Int(quantity)) : Words.number(Int(quantity))
+    }
+
+    /// 0.4 EUR per million, or 0.25 EUR per GiB
+    package func rate(_ tier: MeterPrice.Tier, in currency: Currency) -> String {
+        if self == .storedBytes, let price = tier.perMillion.perGibibyte { return "\(price) \(currency) per GiB" }
+        return "\(tier.perMillion) \(currency) per million"
     }
 }
 

@@ -12,6 +12,7 @@ struct ChangePlanPage: SimplePage {
     let offers: [OfferedPlan]
     /// Empty without a payment provider.
     let paymentOrigins: [String]
+    let isTestMode: Bool
 
     var response: Response { .page(render(), formTargets: paymentOrigins) }
 
@@ -23,6 +24,7 @@ struct ChangePlanPage: SimplePage {
         subscription = try await admin.subscription(of: tenant, context.call)
         offers = try await admin.offeredPlans()
         paymentOrigins = admin.hooks.payments.provider?.pageOrigins ?? []
+        isTestMode = admin.hooks.payments.provider?.isTestMode == true
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
@@ -38,7 +40,7 @@ struct ChangePlanPage: SimplePage {
     func render() -> HTML {
         let also: HTML =
             subscription.notice.map { "<strong>\($0.headline).</strong> \($0.text)" }
-            ?? "It applies to all your games. <a href=\"\(home)/plan\">See what you use</a>."
+            ?? "It applies to all your games. <a href=\"\(home)/plan\">View usage</a>."
         return frame(
             "Change plan", in: "Plan", heading: "Your plan is <strong><bdi>\(subscription.plan.name)</bdi></strong>.",
             remark: also, isSplit: true, "\(choice)\(payment)")
@@ -53,6 +55,7 @@ struct ChangePlanPage: SimplePage {
         let mistake = mistake(if: !form.has("do"))
         let chosen = mistake.typed["plan"] ?? subscription.plan.id.text
         let cards = offers.map { card($0, isChosen: $0.plan.id.text == chosen) }
+        let mode: HTML? = isTestMode ? "<p><span class=\"badge\">Test mode</span> No real payments are made.</p>" : nil
         let action: HTML =
             may(.own)
             ? "<button class=\"button first\" form=\"choice\">Change plan</button>\(keep)"
@@ -60,17 +63,17 @@ struct ChangePlanPage: SimplePage {
         return """
             <section class="stack"><form class="plans" id="choice" method="post" action="\(home)/plan/change">
               <fieldset\(may(.own) ? "" : " disabled")><legend class="unseen">Plans</legend>\(cards)</fieldset></form>
-              <p class="hint">\(terms)</p>\(mistake.message)<div class="acts">\(action)</div></section>
+              <p class="hint">\(terms)</p>\(mode)\(mistake.message)<div class="acts">\(action)</div></section>
             """
     }
 
     private var terms: String {
         let timing =
             paymentOrigins.isEmpty
-            ? "An upgrade applies at once, and its prices cover the whole month. A downgrade applies when the month ends."
-            : "A paid plan applies at once, and its fee is prorated. You enter payment details at Stripe. A cancellation applies when the month ends."
+            ? "Upgrades take effect immediately and are billed for the whole month. Downgrades take effect at the end of the month."
+            : "Upgrades are prorated and charged immediately through Stripe. Downgrades and cancellations take effect at the end of the month."
         let isOffered = offers.contains { $0.plan.id == subscription.plan.id }
-        return "\(timing) Limits are per project, and a smaller plan deletes nothing."
+        return "\(timing) Limits are per project, and downgrading keeps your data."
             + (isOffered ? "" : " Your current plan isn’t offered, so you can’t return to it yourself.")
     }
 
@@ -96,19 +99,17 @@ struct ChangePlanPage: SimplePage {
         return [
             count(quota.projects, "project", "projects"), count(quota.leaderboards, "leaderboard", "leaderboards"),
             count(quota.entries, "entry", "entries"), count(quota.requestsPerMonth, "request", "requests") + " a month",
-            rate ?? "No rate limit", count(quota.streams, "live connection", "live connections"),
-            quota.storedBytes.map { "\(Words.sizeLimit(Int($0))) of storage" } ?? "Unlimited storage",
-            quota.historyLimit.map { "\(Words.sizeLimit(Int($0))) of event history" } ?? "Unlimited event history",
+            rate ?? "No rate limit", count(quota.streams, "live stream", "live streams"),
+            quota.storedBytes.map { "\(Words.size(Int($0))) of storage" } ?? "Unlimited storage",
+            quota.historyLimit.map { "\(Words.size(Int($0))) of event history" } ?? "Unlimited event history",
         ]
     }
 
     private static func usagePrices(_ prices: Prices) -> [String] {
         prices.meters.map { price in
             let meter = price.meter
-            let unit = meter == .storedBytes ? "million bytes" : "million"
             let tiers = price.tiers.map { tier in
-                "\(tier.perMillion) \(prices.currency) per \(unit)"
-                    + (tier.upTo.map { " up to \(meter.words($0))" } ?? "")
+                meter.rate(tier, in: prices.currency) + (tier.upTo.map { " up to \(meter.words($0))" } ?? "")
             }
             let included = price.included > 0 ? ["\(meter.words(price.included)) included"] : []
             return "\(meter.name): \((included + tiers).joined(separator: ", then "))."
@@ -119,7 +120,7 @@ struct ChangePlanPage: SimplePage {
         guard may(.own), subscription.customer != nil else { return nil }
         return """
             <div class="beside"><section aria-labelledby="payment"><h2 id="payment">Payment</h2>
-              <p>Stripe has your payment method, billing address and invoices.</p>
+              <p>Update your payment method and billing address, or view invoices in Stripe.</p>
               \(button("Manage billing", to: "\(home)/plan/change", [("do", "portal")]))</section></div>
             """
     }
@@ -129,7 +130,7 @@ extension SubscriptionSummary {
     /// An upcoming change or an open payment.
     var notice: (headline: String, text: String)? {
         if let (change, next) = scheduled {
-            let text = "On \(Words.date(change.time)) you move to \(next.name) and its limits. \(change.reason.remedy)"
+            let text = "On \(Words.date(change.time)), your plan changes to \(next.name). \(change.reason.remedy)"
             return (change.reason.headline, text)
         }
         if status == nil || status == .active { return nil }
@@ -139,6 +140,6 @@ extension SubscriptionSummary {
     /// The notice as items of a to-do list.
     func warnings(home: String) -> [HTML] {
         guard let notice else { return [] }
-        return [todoItem(notice.headline, "\(notice.text)", "See plan and payment", to: "\(home)/plan/change")]
+        return [todoItem(notice.headline, "\(notice.text)", "Manage plan", to: "\(home)/plan/change")]
     }
 }

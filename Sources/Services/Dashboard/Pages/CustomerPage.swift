@@ -46,19 +46,19 @@ struct CustomerPage: DashboardPage {
         return frame(
             tenant.name, in: nil, trail: "<a href=\"\(CustomersPage.path)\">Customers</a>",
             heading: "<bdi>\(tenant.name)</bdi> is \(status).",
-            remark: "A customer since \(Words.date(tenant.createdAt)), with the ID <code>\(tenant.id.text)</code>.",
+            remark: "Customer since \(Words.date(tenant.createdAt)). ID: <code>\(tenant.id.text)</code>.",
             """
             <div class="half">
               <section><h2>Plan</h2><form class="stack" method="post" action="\(address)">
                 \(select("plan", "New plan", plans.map { ($0.id.text, $0.name) }, chosen: tenant.plan.text))
-                <p class="hint">Its limits apply at once. This doesn’t change a subscription at Stripe.</p>
+                <p class="hint">The new limits apply immediately. The Stripe subscription doesn’t change.</p>
                 <p class="acts"><button class="button first">Change plan</button></p></form></section>
               <section><h2>Access</h2>\(access())</section>
               <section><h2>Games</h2>\(projects.links(of: tenant.id))<p><a class="more" href="\(NewGamePage.path)?tenant=\(tenant.id.text)">Add a game</a></p></section>
               <section><h2>Owners</h2><ul class="links">\(owners.isEmpty ? ["<li class=\"soft\">None yet</li>"] : addresses)\(members)</ul></section>
               <section><h2>Lua scripts</h2>\(scripts())</section>
             </div>\(nodes?.render())
-            """, overlays: query.has("done") ? toast("Saved. It applies within a second.") : nil)
+            """, overlays: query.has("done") ? toast("Changes saved.") : nil)
     }
 
     private func access() -> HTML {

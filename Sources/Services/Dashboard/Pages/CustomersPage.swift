@@ -41,18 +41,18 @@ struct CustomersPage: SimplePage {
     func render() -> HTML {
         let title: HTML =
             switch policy {
-            case .closed: "Sign-up is <strong>closed</strong>. Only you add customers."
+            case .closed: "Sign-up is <strong>closed</strong>. Only you can add customers."
             case .invited: "Studios sign up <strong>by invitation</strong>."
             case .open: "Sign-up is <strong>open</strong> to any studio."
             }
         let advice: [HTML] = unboundedPlans.map { plan in
-            "<p>The plan <bdi>\(plan.name)</bdi> is soft and costs nothing, so its customers can fill your disk. To enforce its limits, run <code>laurel plans set \(plan.id.text) --soft false</code>.</p>"
+            "<p>The plan <bdi>\(plan.name)</bdi> is free and has soft limits, so its customers can fill your disk. To enforce its limits, run <code>laurel plans set \(plan.id.text) --soft false</code>.</p>"
         }
         return frame(
             "Customers", in: nil, heading: title,
             "\(issued.flatMap { shown($0) })\(advice)\(tenantTable())\(invitations.isEmpty ? nil : invitationList())\(newCustomer())",
             overlays: toast(for: [
-                "invited": "The invitation is on its way.", "withdrawn": "The invitation is withdrawn.",
+                "invited": "Invitation sent.", "withdrawn": "Invitation revoked.",
             ]))
     }
 
@@ -72,14 +72,14 @@ struct CustomersPage: SimplePage {
             <form class="inline" action="\(Self.path)"><div class="input"><label for="customer">Find a customer by name or ID</label>
               <input id="customer" name="find" type="search" value="\(query["find"] ?? "")"></div><button class="button">Find</button></form>
             <section aria-labelledby="customers"><h2 id="customers">Customers</h2>
-              \(rows.isEmpty ? "<p>No customer found.</p>" as HTML : table)\(tenants.link("More customers", to: "\(Self.path)?\(search)after="))</section>
+              \(rows.isEmpty ? "<p>No customers found.</p>" as HTML : table)\(tenants.link("More customers", to: "\(Self.path)?\(search)after="))</section>
             """
     }
 
     private func invitationList() -> HTML {
         let rows: [HTML] = invitations.map { ticket in
             let revoke = button(
-                "Withdraw<span class=\"unseen\"> \(ticket.email)</span>", to: Self.path,
+                "Revoke<span class=\"unseen\"> \(ticket.email)</span>", to: Self.path,
                 [("invitation", ticket.id.text)],
                 kind: "quiet")
             return """
@@ -95,10 +95,10 @@ struct CustomersPage: SimplePage {
         return """
             <section aria-labelledby="new"><h2 id="new">New customer</h2>
               <form class="inline" method="post" action="\(Self.path)">
-              \(Input(name: "email", label: "Owner’s e-mail address", type: "email").render(mistake, isMain: true))
+              \(Input(name: "email", label: "Owner’s email address", type: "email").render(mistake, isMain: true))
               \(Input(name: "studio", label: "Studio name").render(mistake))
               \(select("plan", "Plan", plans.map { ($0.id.text, $0.name) }, chosen: mistake.typed["plan"] ?? Plan.free.id.text))
-              <button class="button first">Add the customer</button></form>
+              <button class="button first">Add customer</button></form>
               <p class="small soft">The owner gets an invitation, and the studio is created when they accept it.</p></section>
             """
     }

@@ -28,7 +28,7 @@ struct InvoicePage: View, Resource {
 
     func render() -> HTML {
         let download: HTML =
-            "<p class=\"acts\"><a class=\"button\" href=\"\(home)/plan/\(id).pdf\">Download as PDF</a></p>"
+            "<p class=\"acts\"><a class=\"button\" href=\"\(home)/plan/\(id).pdf\">Download PDF</a></p>"
         return frame(invoice.title, in: "Plan", heading: "\(invoice.title)", "\(invoice.html)\(download)")
     }
 }

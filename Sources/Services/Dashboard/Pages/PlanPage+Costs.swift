@@ -29,12 +29,12 @@ extension PlanPage {
         let chart = Charts.landscape(
             "costs", before: steps.map { Double(earlier.prefix($0 + 1).last ?? 0) }, now: course.map { Double($0) },
             ticks: [4, 11, 18, 25].map { ($0, name($0)) },
-            "What \(month.name) costs, day by day, before what \(month.previous.name) did: \(currency.words(statement.total)) so far."
+            "Cumulative cost in \(month.name), compared with \(month.previous.name): \(currency.words(statement.total)) so far."
         )
         return """
             <header class="field"><div class="wide">
               <h1 class="say">\(month.name) will cost about <strong>\(currency.words(expected))</strong>\(comparison).</h1>
-              <p class="also">So far it’s <strong>\(currency.words(statement.total))</strong>\(subscription.status == nil ? "" : ", before any proration"). \(rule)</p>\(figures)</div>
+              <p class="also">Month to date: <strong>\(currency.words(statement.total))</strong>\(subscription.status == nil ? "" : ", before any proration"). \(rule)</p>\(figures)</div>
               \(chart)</header>
             """
     }
@@ -42,7 +42,7 @@ extension PlanPage {
     func lines(of statement: Statement, _ plan: Plan) -> HTML {
         let currency = statement.currency
         let rows: [HTML] = statement.lines.map { line in
-            let note: HTML? = line.meter.isLevel ? " <small>mean of the month’s days</small>" : nil
+            let note: HTML? = line.meter.isLevel ? " <small>daily average</small>" : nil
             let included: HTML =
                 switch statement.prices[line.meter]?.included {
                 case nil: "<small>free</small>"
@@ -56,11 +56,11 @@ extension PlanPage {
                 """
         }
         return """
-            <section aria-labelledby="what"><h2 id="what">What it’s for</h2><table class="list">
-              <thead><tr><th scope="col">So far, in all projects</th><th scope="col" class="num">Used</th><th scope="col" class="extra strip">Of what’s included</th><th scope="col" class="num">Cost</th></tr></thead>
+            <section aria-labelledby="what"><h2 id="what">Cost breakdown</h2><table class="list">
+              <thead><tr><th scope="col">All projects, month to date</th><th scope="col" class="num">Used</th><th scope="col" class="extra strip">Included usage</th><th scope="col" class="num">Cost</th></tr></thead>
               <tbody>\(rows)</tbody>
-              <tfoot><tr><th scope="row">\(plan.name) plan, with what’s included</th><td></td><td class="extra"></td><td class="num">\(currency.words(statement.base))</td></tr>
-              <tr class="total"><th scope="row">Together</th><td></td><td class="extra"></td><td class="num">\(currency.words(statement.total))</td></tr></tfoot></table></section>
+              <tfoot><tr><th scope="row">\(plan.name) plan, base fee</th><td></td><td class="extra"></td><td class="num">\(currency.words(statement.base))</td></tr>
+              <tr class="total"><th scope="row">Total</th><td></td><td class="extra"></td><td class="num">\(currency.words(statement.total))</td></tr></tfoot></table></section>
             """
     }
 
@@ -79,8 +79,8 @@ extension PlanPage {
                 "<tr><th scope=\"row\"><a href=\"\(address)\">\(name)</a>\(badge)</th><td class=\"num\">\(statement.currency.words(statement.total))</td><td class=\"act\">\(files)</td></tr>"
         }
         return """
-            <section aria-labelledby="statements"><h2 id="statements">Statements</h2>\(dataTable(rows, "Month", .number("Sum"), ColumnHeading("Download", kind: "act")))
-              <p class="small soft">A statement closes two days after its month, and never changes after that.\(subscription.customer == nil ? "" : " You pay Stripe’s invoices, which prorate partial months.")</p></section>
+            <section aria-labelledby="statements"><h2 id="statements">Statements</h2>\(dataTable(rows, "Month", .number("Amount"), ColumnHeading("Download", kind: "act")))
+              <p class="small soft">Statements are finalised two days after the month ends.\(subscription.customer == nil ? "" : " You pay Stripe’s invoices, which prorate partial months.")</p></section>
             """
     }
 
@@ -98,8 +98,8 @@ extension PlanPage {
         return """
             <div class="beside"><section aria-labelledby="your-budget"><h2 id="your-budget">Your budget</h2>
               <form class="stack" method="post" action="\(home)/plan">
-                \(mistake.input("budget", "For a month, in \(statement.currency.rawValue)", amount, "inputmode=\"decimal\"", hint: "It warns on Today and by webhook. Empty: no budget."))
-                <fieldset class="choices"><legend>Tell me at</legend>\(marks)</fieldset>
+                \(mistake.input("budget", "Monthly budget in \(statement.currency.rawValue)", amount, "inputmode=\"decimal\"", hint: "Alerts appear on Today and are sent by webhook. Leave blank for no budget."))
+                <fieldset class="choices"><legend>Alert me at</legend>\(marks)</fieldset>
                 <button class="button">Save</button></form></section></div>
             """
     }
@@ -115,7 +115,7 @@ extension PlanPage {
             else {
                 throw AdminProblem(
                     .invalidFields,
-                    "A budget is a number above 0, such as 1200 or 49.50, without signs between its thousands.")
+                    "Enter an amount above 0 without thousands separators, such as 1200 or 49.50.")
             }
             budgets.insert(MonthlyBudget(.money(amount: amount), percents: percents(in: context.form)), at: 0)
         }
@@ -127,7 +127,7 @@ extension PlanPage {
     func savedBudget() -> HTML? {
         guard query.has("was") else { return nil }
         let fields = [("budget", query["was"] ?? "")] + Self.percents(in: query).map { ("at\($0)", "on") }
-        return toast("Your budget is saved.", undo: button("Undo", to: "\(home)/plan", fields))
+        return toast("Budget saved.", undo: button("Undo", to: "\(home)/plan", fields))
     }
 
     private static func percents(in form: Form) -> [Int] { Array((1...1000).filter { form.has("at\($0)") }.prefix(10)) }

@@ -30,13 +30,7 @@ struct PlanPage: SimplePage {
 
         var part: Double { included.map { Double(used ?? 0) / Double(max($0, 1)) } ?? 0 }
 
-        /// A size has the unit of its limit.
-        func text(_ number: Int64) -> String {
-            guard isSize else { return Words.number(Int(number)) }
-            let mebibyte: Int64 = 1 << 20
-            let isBinary = number >= mebibyte && included?.isMultiple(of: mebibyte) == true
-            return Words.sizeLimit(Int(isBinary ? number - number % mebibyte : number))
-        }
+        func text(_ number: Int64) -> String { isSize ? Words.size(Int(number)) : Words.number(Int(number)) }
     }
 
     init(_ context: RequestContext) async throws {
@@ -68,7 +62,8 @@ struct PlanPage: SimplePage {
             Share(name: "Projects in your studio", used: use["projects"] ?? 0, included: quota.projects),
         ]
         let limits = landmark(
-            "limits", "Limits of \(project.name)", "\(grace)\(table(shares))\(remedy(shares))\(choice(quota, project))")
+            "limits", "Limits for \(project.name)", "\(grace)\(table(shares))\(remedy(shares))\(choice(quota, project))"
+        )
         let statements = table(self.statements)
         guard let statement = account.statement, let before else {
             let rule: HTML? = shares.contains { $0.included != nil } ? "\(Self.rule(quota, project))" : nil
@@ -101,7 +96,7 @@ struct PlanPage: SimplePage {
     }
 
     static func grace(until end: Timestamp) -> String {
-        "More of your data counts since an upgrade. You can stay over the limit until \(Words.date(end))."
+        "After a service update, more of your data counts towards your limits. You can stay over the limit until \(Words.date(end))."
     }
 
     private func remedy(_ shares: [Share]) -> HTML? {
@@ -127,18 +122,19 @@ struct PlanPage: SimplePage {
     private func choice(_ quota: Quota, _ project: Project) -> HTML? {
         guard mayChange, quota.limitsPlaying, quota.isSoft == true else { return nil }
         let plays = quota.letsPlay(project)
-        let label: HTML = plays ? "Stop the game at a limit" : "Let the game go on at a limit"
+        let label: HTML = plays ? "Enforce limits" : "Allow usage over limits"
         return "<div class=\"acts\">\(button(label, to: "\(home)/plan", [("stop", plays ? "yes" : "no")]))</div>"
     }
 
     private func title(_ shares: [Share], _ plan: Plan) -> HTML {
-        let fullest = shares.filter { $0.noun != nil }.max { $0.part < $1.part }!
+        let fullest = shares.filter { $0.noun != nil && $0.included != nil }.max { $0.part < $1.part }
         if shares.allSatisfy({ $0.included == nil }) {
-            return "Your plan <strong>\(plan.name)</strong> has <strong>no limits</strong>."
+            return "Your <strong>\(plan.name)</strong> plan has <strong>no limits</strong>."
         }
+        guard let fullest else { return "You’re on the <strong>\(plan.name)</strong> plan." }
         if fullest.part >= 1 { return "You’ve reached your <strong>\(fullest.noun ?? "") limit</strong>." }
         return
-            "You’re using <strong>\(Int(fullest.part * 100))%</strong> of what your plan <strong>\(plan.name)</strong> includes."
+            "You’re using <strong>\(Int(fullest.part * 100))%</strong> of your \(fullest.noun ?? "") limit on the <strong>\(plan.name)</strong> plan."
     }
 
     private func table(_ shares: [Share]) -> HTML {
@@ -153,26 +149,20 @@ struct PlanPage: SimplePage {
                 "<tr><th scope=\"row\">\(share.name)</th><td class=\"num\">\(share.used.map(share.text) ?? "–")</td><td>\(included)</td></tr>"
         }
         return """
-            \(dataTable(rows, "What", .number("Used"), ColumnHeading("Limit", kind: "strip")))
-            <p class="small soft">Requests are added up every 15 seconds, so the latest ones may be missing. A player has an entry in each ranking that they are in, such as all time and each season. When the <a href="\(home)/history">event history</a> is full, its oldest data is dropped.</p>
+            \(dataTable(rows, "Resource", .number("Used"), ColumnHeading("Limit", kind: "strip")))
+            <p class="small soft">Usage updates every 15 seconds. A player has an entry in each ranking that they are in, such as all time and each season. When the <a href="\(home)/history">event history</a> is full, its oldest data is dropped.</p>
             """
     }
 
     static func rule(_ quota: Quota, _ project: Project) -> String {
         if !quota.limitsPlaying {
-            return "However much they play, your players can keep playing."
+            return "Your plan doesn’t limit gameplay."
         }
         if quota.letsPlay(project) {
-            return "At a limit your players can keep playing. Only new leaderboards and keys are refused."
+            return "If you reach a limit, your players can keep playing, but you can’t create leaderboards or keys."
         }
-        let reserve = " Players’ devices stop at 90% to 95%, because fair shares keep the rest for secret keys."
-        return "At a limit, further requests or new entries are refused, and snapshots pause."
+        let reserve = " The last 5% to 10% of each limit is reserved for secret keys."
+        return "If you reach a limit, further requests or new entries are refused, and snapshots pause."
             + (project.settings.hasFairShares ? reserve : "")
-    }
-}
-
-extension Meter {
-    func words(_ quantity: Int64) -> String {
-        self == .storedBytes ? Words.sizeLimit(Int(quantity)) : Words.number(Int(quantity))
     }
 }

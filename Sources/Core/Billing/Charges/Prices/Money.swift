@@ -22,6 +22,12 @@ package struct DecimalAmount: Hashable, Sendable, Codable, RawRepresentable, Cus
     }
 
     package var description: String { rawValue }
+
+    /// A price per million bytes as a price per GiB, rounded to six decimals.
+    var perGibibyte: DecimalAmount? {
+        let millionths = (Int128(billionths) << 30 + 500_000_000) / 1_000_000_000
+        return DecimalAmount(rawValue: decimal(Int64(millionths), digitCount: 6))
+    }
 }
 
 /// A code of ISO 4217. Amounts that are owed are whole numbers of its minor unit, such as cents.

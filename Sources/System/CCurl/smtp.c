@@ -6,6 +6,10 @@
 
 _Static_assert(LAUREL_SMTP_REASON_SIZE >= CURL_ERROR_SIZE, "libcurl writes its errors into the reason");
 
+// By itself, libcurl prefers Kerberos (GSSAPI), which ignores the password, and never tries a second mechanism.
+#define PLAIN_MECHANISMS "AUTH=PLAIN;AUTH=LOGIN"
+#define CHALLENGE_MECHANISMS "AUTH=DIGEST-MD5;AUTH=CRAM-MD5;AUTH=NTLM"
+
 struct transfer {
     const char *unsent;
     bool (*is_cancelled)(void *);
@@ -62,6 +66,7 @@ bool laurel_smtp_send(
     if (roots.len > 0) SET(CAINFO_BLOB, &roots);
     SET(USERNAME, user);
     SET(PASSWORD, password);
+    SET(LOGIN_OPTIONS, requires_tls ? PLAIN_MECHANISMS : PLAIN_MECHANISMS ";" CHALLENGE_MECHANISMS);
     SET(MAIL_FROM, sender);
     SET(MAIL_RCPT, recipients);
     SET(UPLOAD, 1L);
@@ -77,6 +82,11 @@ bool laurel_smtp_send(
 #undef SET
 
     if (result == CURLE_OK) result = curl_easy_perform(curl);
+    if (requires_tls && result == CURLE_LOGIN_DENIED && !transfer.refusal[0]) {
+        // The server offers neither PLAIN nor LOGIN.
+        result = curl_easy_setopt(curl, CURLOPT_LOGIN_OPTIONS, CHALLENGE_MECHANISMS);
+        if (result == CURLE_OK) result = curl_easy_perform(curl);
+    }
     curl_easy_cleanup(curl);
     curl_slist_free_all(recipients);
     if (transfer.refusal[0] || !reason[0]) {

@@ -38,9 +38,11 @@ struct Profile: Decodable {
     let email: String?
     /// Nil if the provider doesn't say.
     let isEmailVerified: Bool?
+    /// The Google Workspace domain that manages the account.
+    private let hostedDomain: String?
 
     private enum CodingKeys: String, CodingKey {
-        case sub, email
+        case sub, email, hd
         case isEmailVerified = "email_verified"
     }
 
@@ -48,6 +50,7 @@ struct Profile: Decodable {
         let claims = try decoder.container(keyedBy: CodingKeys.self)
         subject = try claims.decode(String.self, forKey: .sub)
         email = try claims.decodeIfPresent(String.self, forKey: .email)
+        hostedDomain = try? claims.decode(String.self, forKey: .hd)
         // Some providers send the Boolean as a string.
         let word = try? claims.decode(String.self, forKey: .isEmailVerified)
         isEmailVerified = try word.map { $0 == "true" } ?? claims.decodeIfPresent(Bool.self, forKey: .isEmailVerified)
@@ -65,6 +68,12 @@ struct Profile: Decodable {
         let isListed = client.domains.contains { email.lowercased().hasSuffix("@" + $0) }
         guard isListed || client.domains.isEmpty else {
             throw .refused("Single sign-on isn’t enabled for the domain of your e-mail address.")
+        }
+        // A personal Google account keeps a verified company address after its owner has left the company.
+        if isListed, client.issuer.text == "https://accounts.google.com", hostedDomain == nil,
+            !email.lowercased().hasSuffix("@gmail.com")
+        {
+            throw .refused("This is a personal Google account. Sign in with your Google Workspace account.")
         }
         guard isEmailVerified ?? isListed else {
             throw .refused("Your identity provider hasn’t verified your e-mail address.")

@@ -65,7 +65,7 @@ struct ClearPage: DashboardPage {
 
     private func restoreDialog(_ copy: DeletedLeaderboard) -> HTML {
         dialog(
-            id: dialogID(copy), [("do", "restore"), ("at", copy.deletedAt.description)], to: address,
+            id: dialogID(copy), [("do", "undo-clear"), ("at", copy.deletedAt.description)], to: address,
             "Restore the scores of \(Words.count(copy.entryCount, "player"))?",
             """
             <p>The leaderboard returns to the scores and rules that it had then. Bans stay as they are now.</p>\
@@ -75,7 +75,7 @@ struct ClearPage: DashboardPage {
 
     static func submit(_ context: RequestContext) async throws -> Response {
         var command = ClearCommand(requestKey: context.form["once"])
-        if context.form["do"] == "restore" {
+        if context.form["do"] == "undo-clear" {
             guard let time = context.form["at"].flatMap({ Timestamp(rfc3339: $0) }) else { throw AdminProblem.notFound }
             command.undo = ClearCommand.Undo(deletedAt: time, isForced: true)
         } else if context.form["sure"] != context.id {

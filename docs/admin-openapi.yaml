@@ -1308,6 +1308,7 @@ paths:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: suspendTenant
+      requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/StatusReason"}}}}
       summary: Suspend a tenant. Its requests are rejected, but its data is kept.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
@@ -1319,6 +1320,7 @@ paths:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: resumeTenant
+      requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/StatusReason"}}}}
       summary: Resume a suspended tenant.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
@@ -1837,6 +1839,10 @@ components:
         leaderboards: {$ref: "#/components/schemas/Leaderboards"}
         rate: {$ref: "#/components/schemas/Rate"}
         expires_at: {$ref: "#/components/schemas/OptionalTime"}
+    StatusReason:
+      type: object
+      additionalProperties: false
+      properties: {reason: {type: string, minLength: 1, maxLength: 1000, description: Emailed to the tenant's owners and admins.}}
     Rotation:
       type: object
       additionalProperties: false

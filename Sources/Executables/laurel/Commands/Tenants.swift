@@ -62,20 +62,24 @@ struct Tenants: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Reject all requests of a tenant. Its data stays.")
         @Argument(help: "The id of the tenant.") var tenant: String
+        @Option(help: "The reason, which is emailed to the tenant's owners and admins.") var reason: String?
         @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(.post, "tenants/\(escaped(tenant))/suspend", show: fields)
+            let body = JSONValue.members(("reason", reason.map(JSONValue.string)))
+            try await options.send(.post, "tenants/\(escaped(tenant))/suspend", body: body, show: fields)
         }
     }
 
     struct Resume: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Serve a suspended tenant again.")
         @Argument(help: "The id of the tenant.") var tenant: String
+        @Option(help: "The reason, which is emailed to the tenant's owners and admins.") var reason: String?
         @OptionGroup var options: ChangeOptions
 
         func run() async throws {
-            try await options.send(.post, "tenants/\(escaped(tenant))/resume", show: fields)
+            let body = JSONValue.members(("reason", reason.map(JSONValue.string)))
+            try await options.send(.post, "tenants/\(escaped(tenant))/resume", body: body, show: fields)
         }
     }
 

@@ -48,14 +48,6 @@ extension Administration {
         return try await changeTenant(id, .operate, call) { try $0.edited(action) { $0.allowsScripts = allowed } }
     }
 
-    package func suspendTenant(_ id: TenantID, _ call: AdminCall) async throws -> Tenant {
-        try await changeTenant(id, .operate, call) { try $0.edited("tenant.suspend") { $0.status = .suspended } }
-    }
-
-    package func resumeTenant(_ id: TenantID, _ call: AdminCall) async throws -> Tenant {
-        try await changeTenant(id, .operate, call) { try $0.edited("tenant.resume") { $0.status = .active } }
-    }
-
     package func deleteTenant(_ id: TenantID, _ call: AdminCall) async throws -> Tenant {
         try await changeTenant(id, .own, call) { tenant in
             tenant.deleted(with: try await allProjects(of: id))

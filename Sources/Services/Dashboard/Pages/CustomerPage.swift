@@ -63,14 +63,20 @@ struct CustomerPage: DashboardPage {
 
     private func access() -> HTML {
         let effect: HTML =
-            "<p>While a customer is suspended, its games’ requests are refused and its members can’t sign in. Its data is kept, and a Stripe subscription keeps running.</p>"
+            "<p>While a customer is suspended, its games’ requests are refused and its members can’t open the studio. Its data is kept, and a Stripe subscription keeps running.</p>"
+        let reason = Mistake.absent.input(
+            "reason", "Reason (optional)", form["reason"],
+            "maxlength=\"\(Administration.suspensionReasonByteCountMax)\"",
+            hint: "Included in the email to the studio’s owners and admins.")
         guard tenant.status == .active else {
-            return "<div class=\"stack\">\(effect)\(button("Resume", to: address, [("status", "active")]))</div>"
+            return """
+                <form class="stack" method="post" action="\(address)">\(hiddenInputs([("status", "active")]))
+                \(effect)\(reason)<button class="button">Resume</button></form>
+                """
         }
         let confirmation = dialog(
-            "confirm", on: ("status", "suspended"), to: address, "Suspend <bdi>\(tenant.name)</bdi>?", effect,
-            "Suspend",
-            kind: "danger first")
+            "confirm", on: ("status", "suspended"), to: address, "Suspend <bdi>\(tenant.name)</bdi>?",
+            "\(effect)\(reason)", "Suspend", kind: "danger first")
         return
             "<div class=\"stack\">\(effect)<p><a class=\"button danger\" href=\"#confirm-suspended\">Suspend…</a></p></div>\(confirmation)"
     }
@@ -87,8 +93,8 @@ struct CustomerPage: DashboardPage {
     static func submit(_ context: RequestContext) async throws -> Response {
         let id = try tenantID(context)
         switch context.form["status"] ?? context.form["scripts"] {
-        case "suspended": _ = try await context.admin.suspendTenant(id, context.call)
-        case "active": _ = try await context.admin.resumeTenant(id, context.call)
+        case "suspended": _ = try await context.admin.suspendTenant(id, reason: context.form["reason"], context.call)
+        case "active": _ = try await context.admin.resumeTenant(id, reason: context.form["reason"], context.call)
         case "allow": _ = try await context.admin.setScripts(of: id, allowed: true, context.call)
         case "deny": _ = try await context.admin.setScripts(of: id, allowed: false, context.call)
         case nil: _ = try await context.admin.setPlan(of: id, to: CustomersPage.plan(in: context.form), context.call)

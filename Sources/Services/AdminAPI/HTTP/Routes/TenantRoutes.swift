@@ -32,11 +32,13 @@ extension AdminRoute {
             return try await exchange.administration.setScripts(
                 of: exchange.id("tenant"), allowed: allowed, exchange.call)
         },
-        .withoutFields(.post, "tenants/{tenant}/suspend", for: .operator) { exchange in
-            try await exchange.administration.suspendTenant(exchange.id("tenant"), exchange.call)
+        AdminRoute(.post, "tenants/{tenant}/suspend", for: .operator) { exchange in
+            try await exchange.administration.suspendTenant(
+                exchange.id("tenant"), reason: exchange.read { $0.suspensionReason() }, exchange.call)
         },
-        .withoutFields(.post, "tenants/{tenant}/resume", for: .operator) { exchange in
-            try await exchange.administration.resumeTenant(exchange.id("tenant"), exchange.call)
+        AdminRoute(.post, "tenants/{tenant}/resume", for: .operator) { exchange in
+            try await exchange.administration.resumeTenant(
+                exchange.id("tenant"), reason: exchange.read { $0.suspensionReason() }, exchange.call)
         },
         .withoutFields(.delete, "tenants/{tenant}") { exchange in
             try await exchange.administration.deleteTenant(exchange.id("tenant"), exchange.call)
@@ -45,6 +47,10 @@ extension AdminRoute {
 }
 
 extension ObjectReader {
+    fileprivate func suspensionReason() -> String? {
+        text("reason", byteCount: 1...Administration.suspensionReasonByteCountMax, required: false)
+    }
+
     /// The id of a record.
     func id<ID: RecordID>(_ name: String, required: Bool = false) -> ID? {
         guard let text = text(name, byteCount: 1...ID.byteCountMax, required: required) else { return nil }

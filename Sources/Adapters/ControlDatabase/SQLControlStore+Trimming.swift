@@ -119,7 +119,12 @@ extension SQLControlStore {
 
     /// Erased first and removed later, so that a restored backup never has an address twice.
     private func eraseOrphanedAccounts(at now: Timestamp) async throws(ControlError) {
-        let statement = "SELECT email FROM accounts WHERE email <> id EXCEPT SELECT email_key FROM members LIMIT 1000"
+        // An account that was used in the last week still has entries in the audit log.
+        let statement = """
+            SELECT email FROM accounts WHERE email <> id
+            AND id NOT IN (SELECT target FROM audit_log WHERE tenant IS NULL AND actor LIKE 'account %')
+            EXCEPT SELECT email_key FROM members LIMIT 1000
+            """
         let addresses = try await select(statement, []) { row throws(SQLError) in SQLValue.text(try row.text()) }
         if addresses.isEmpty { return }
         let note = AuditNote(

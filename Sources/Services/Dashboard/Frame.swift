@@ -96,7 +96,7 @@ extension View {
         func add(_ name: String, _ path: String, if isOffered: Bool = true) {
             if isOffered { links.append("<li><a href=\"\(path)\">\(name)…</a></li>") }
         }
-        let mayManage = own.map { state.administrator.may(.manage, in: $0.tenant) } ?? true
+        let mayManage = own.map { state.administrator.may(.manage, in: $0.tenant) } ?? !state.isOutsideStudios
         add("All projects", "/p", if: state.menu.next != nil)
         let customer = own.flatMap { isOperator ? "?tenant=\($0.tenant.text)" : nil } ?? ""
         add("New game", NewGamePage.path + customer, if: mayManage)

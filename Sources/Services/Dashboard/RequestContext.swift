@@ -116,12 +116,13 @@ extension RequestContext {
     private func name(of text: String) async throws -> String? {
         let word = text.trimmingPrefix("member ").trimmingPrefix("key ")
         if word.hasPrefix(MemberID.prefix), let id = MemberID(word) {
-            return try await admin.member(id, call).email
+            let email = try await admin.member(id, call).email
+            return email.isEmpty ? "a former member" : email
         }
         if word.hasPrefix(TokenID.prefix), let id = TokenID(word) {
             let token = try await admin.token(id, call)
             let member = try await admin.member(token.member, call)
-            return "\(token.name) of \(member.email)"
+            return member.email.isEmpty ? "a former member’s token" : "\(token.name) of \(member.email)"
         }
         guard word.hasPrefix(KeyID.prefix), let id = KeyID(word) else { return nil }
         return try await admin.key(id, call).record.name + " (\(id.text))"

@@ -24,6 +24,8 @@ struct Route: Sendable {
         Route(get: "/p", page: ProjectsPage.self),
         Route(get: "/account", page: AccountPage.self, post: "/account"),
         Route(get: "/account/two-factor", page: TwoFactorPage.self, post: "/account/two-factor"),
+        Route(get: "/account/email", page: ChangeEmailPage.self, post: "/account/email"),
+        Route(get: "/account/delete", page: DeleteAccountPage.self, post: "/account/delete"),
         Route(get: "/verify", page: VerifyEmailPage.self, post: "/verify"),
         Route(get: "/new-game", page: NewGamePage.self, post: "/new-game"),
         Route(get: "/customers", page: CustomersPage.self, post: "/customers"),
@@ -125,10 +127,13 @@ extension RequestContext {
     mutating func respond(to path: [String], isChange: Bool) async throws -> Response {
         let inFlight = RequestInFlight.current
         inFlight?.set("administrator", id: state.administrator.text)
-        if case .member(let id, _, _) = state.administrator {
+        if state.isOutsideStudios {
+            if let response = try await detour(from: path) { return response }
+            state.email = state.session?.account.email
+        } else if case .member(let id, _, _) = state.administrator {
             state.email = try await admin.member(id, call).email
         }
-        state.menu = try await menu()
+        if !state.isOutsideStudios { state.menu = try await menu() }
         if path.isEmpty {
             if let first = state.menu.items.first { return .redirect(to: "/p/\(first.id.text)") }
             let deleted = try await DeletedProjectsPage(self).listing

@@ -26,20 +26,20 @@ extension Administration {
         let key = "plan/\(tenant.id)/\(old.subscription.version)"
         if new.plan != old.plan {
             let name = try await existingPlan(new.plan).name
-            let text = "\(tenant.name) is now on the \(name) plan, and its limits apply. All your data is kept."
+            let text = "\(tenant.name) is now on the \(name) plan. The new limits apply immediately."
             try await mailOwners(of: tenant, "Your plan has changed", text, key: "\(key)/\(new.plan)")
         }
         if let change = new.subscription.upcomingChange, change != old.subscription.upcomingChange {
             let name = try await existingPlan(change.plan).name
             let text =
-                "\(tenant.name) moves to the \(name) plan on \(CivilTime(change.time).date) (UTC). "
+                "\(tenant.name) will move to the \(name) plan on \(CivilTime(change.time).date) (UTC). "
                 + "Until then, your current limits apply. \(change.reason.remedy)"
             try await mailOwners(of: tenant, change.reason.headline, text, key: "\(key)/\(change.reason.rawValue)")
         }
     }
 
     private func mailOwners(of tenant: Tenant, _ subject: String, _ text: String, key: String) async throws {
-        let body = "\(text)\n\nYou can manage this under Plan in the dashboard.\n\(hooks.payments.dashboardURL())"
+        let body = "\(text)\n\nManage your plan in the dashboard:\n\(hooks.payments.dashboardURL())"
         try await hooks.payments.mail(key, tenant.id, subject, body)
     }
 }

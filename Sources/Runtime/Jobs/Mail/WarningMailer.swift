@@ -37,7 +37,8 @@ package struct WarningMailer: Sendable {
             else { continue }
             let base = dashboardURL()
             let link = base.isEmpty ? "" : "\(base)/p/\(notice.project)/\(warning.page)\n\n"
-            let text = "\(warning.text)\n\n\(link)You get this message as an owner or admin of \(tenant.name)."
+            let footer = "You're receiving this email because you're an owner or admin of \(tenant.name)."
+            let text = "\(warning.text)\n\n\(link)\(footer)"
             try await send(id: notice.id, on: notice.kind.rawValue, to: tenant.id, subject: warning.subject, text: text)
         }
     }

@@ -1,7 +1,9 @@
 /// The actions of the audit log, as the words between who did it and to what.
 enum AuditWords {
     static let ofAction: [String: String] = [
+        "account.change-email": "changed the email address of",
         "account.change-password": "changed the password of",
+        "account.delete": "deleted the account",
         "account.disable-totp": "turned off two-factor authentication for",
         "account.enable-totp": "turned on two-factor authentication for",
         "account.link": "linked single sign-on to",
@@ -47,6 +49,7 @@ enum AuditWords {
         "member.add": "added the member",
         "member.invite": "sent an invitation to join",
         "member.join": "joined",
+        "member.leave": "left",
         "member.remove": "removed the member",
         "member.set_role": "changed the role of",
         "member.sign-up": "signed up as the owner of",

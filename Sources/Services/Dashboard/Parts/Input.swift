@@ -12,7 +12,7 @@ struct Input {
     var autocomplete = "off"
     var hint: HTML?
 
-    static let email = Input(name: "email", label: "E-mail address", type: "email", autocomplete: "username")
+    static let email = Input(name: "email", label: "Email address", type: "email", autocomplete: "username")
     static let password = Input(name: "password", label: "Password", type: "password", autocomplete: "current-password")
     static let newPassword = Input(
         name: "password", label: "New password", type: "password", autocomplete: "new-password",

@@ -1,4 +1,5 @@
 import Leaderboards
+import ShardModel
 
 /// A starting point for a new leaderboard. Raw values appear in links.
 enum Template: String, CaseIterable {
@@ -19,7 +20,7 @@ enum Template: String, CaseIterable {
         switch self {
         case .timeTrial: ("time-trial", "Time trial", "The fastest lap on each track, weekly and all-time.")
         case .weeklyLeague: ("league", "Weekly league", "Cohorts of 30 play for prizes and promotion.")
-        case .clanWar: ("clan-war", "Clan war", "Each week, clans add up their ten best members.")
+        case .clanWar: ("clan-war", "Clan war", "Clans compete weekly with their top ten members’ points.")
         case .blank: ("", "From scratch", "Every option, including events and tournaments.")
         }
     }
@@ -46,14 +47,25 @@ enum Template: String, CaseIterable {
             var clans = GroupRule(dimension: "clan")
             (clans.top, clans.switchesNextSeason) = (10, true)
             (definition.columns[0].operator, definition.dimensions) = (.sum, [clans.dimension])
-            // Anybody can join a rival clan, and must not be able to take its points away.
-            definition.columns[0].minimum = .integer(0)
             definition.contest.groups = [clans]
         }
+        // Anybody can join a rival clan, for example, and must not be able to take its points away.
+        if definition.columns[0].operator == .sum { definition.columns[0].minimum = .integer(0) }
         definition.title = about.title
         definition.attachmentByteCountMax = 64 << 10
         definition.windows = [WindowDefinition(name: Self.window, schedule: .every(.weekly), timeZone: timeZone)]
         return definition
+    }
+
+    /// Suggestions, which the form asks the studio to adjust.
+    var safeguards: Safeguards {
+        // Points, or a lap of ten seconds.
+        let best = ReviewRule(.beyond, 10_000, .hide)
+        return switch self {
+        case .blank: Safeguards()
+        case .timeTrial: Safeguards(rules: [best], isRequired: true)
+        case .weeklyLeague, .clanWar: Safeguards(rules: [best, Safeguards.usualPace], isRequired: true)
+        }
     }
 
     private static let window = "weekly"

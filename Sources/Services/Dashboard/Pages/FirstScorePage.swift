@@ -1,13 +1,19 @@
 import AdminUseCases
 import ControlPlane
+import EventHistories
 import Leaderboards
+import NodeCalls
 import PageParts
 import ShardModel
+import UseCases
 
 /// Explains how to submit a score. In place of Today, it reloads when the first one arrives.
 struct FirstScorePage: DashboardPage {
     let state: PageState
     let board: LeaderboardDescription
+    let rules: [ReviewRule]
+    /// The IDs of the leaderboards to choose from.
+    let choices: [String]
     let key: Key
     let isWaiting: Bool
 
@@ -20,17 +26,25 @@ struct FirstScorePage: DashboardPage {
     }
 
     static func load(_ context: RequestContext) async throws -> any View {
-        try await load(context, boards: context.leaderboards(after: nil, limit: 100).items, isWaiting: false)
+        var boards = try await context.leaderboards(after: nil, limit: 100).items
+        if let id = context.query["leaderboard"] {
+            guard LeaderboardDefinition.isID(id.utf8) else { throw AdminProblem.notFound }
+            boards.removeAll { $0.key.id == id }
+            boards.insert(try await context.service.describe(context.key(id)).value, at: 0)
+        }
+        return try await load(context, boards: boards, isWaiting: false)
     }
 
     static func load(
         _ context: RequestContext, boards: [LeaderboardDescription], isWaiting: Bool
     ) async throws -> any View {
-        guard let board = boards.first(where: { LeaderboardDefinition.isID($0.key.id.utf8) }) else {
-            return NewLeaderboardPage(state: context.state, isFirst: true)
-        }
+        let usable = boards.filter { LeaderboardDefinition.isID($0.key.id.utf8) }
+        guard let board = usable.first else { return NewLeaderboardPage(state: context.state, isFirst: true) }
+        // They only tune the sample score, so the page works without them.
+        let rules = try? await context.actions.reviewQueue.rules(of: board.key)
         return Self(
-            state: context.state, board: board, key: try await key(for: board.key.id, context), isWaiting: isWaiting)
+            state: context.state, board: board, rules: rules ?? [], choices: usable.map(\.key.id).sorted(),
+            key: try await key(for: board.key.id, context), isWaiting: isWaiting)
     }
 
     private static func key(for board: String, _ context: RequestContext) async throws -> Key {
@@ -50,7 +64,7 @@ struct FirstScorePage: DashboardPage {
 
     private var examples: [Snippets.Example] {
         func snippets(_ key: String) -> Snippets {
-            Snippets(board: board.key.id, board.definition, url: state.publicURL, key: key)
+            Snippets(board, rules: rules, url: state.publicURL, key: key)
         }
         return switch key {
         case .publishable(let text): snippets(text).forDevices
@@ -65,13 +79,33 @@ struct FirstScorePage: DashboardPage {
             ? " A player must <a href=\"/docs/build/tournaments#joining-and-extra-attempts\">join the tournament</a> first."
             : nil
         let secret: HTML =
-            "Keep it on your servers: players’ devices use <a href=\"/docs/reference/sdks#on-a-players-device\">tokens</a>.\(joining)"
+            "Keep it on your servers. Players’ devices use <a href=\"/docs/reference/sdks#on-a-players-device\">tokens</a>.\(joining)"
         return switch key {
         case .publishable:
-            "This <a href=\"/docs/build/guests\">publishable key</a> is safe to ship in your game. Each run signs in a new guest."
-        case .first: "This key can do everything. \(secret)"
-        case .placeholder: "You get a key under <a href=\"\(home)/connections\">Connections</a>. \(secret)"
+            "This <a href=\"/docs/build/guests\">publishable key</a> is safe to ship in your game. The SDK remembers the player on each device."
+        case .first: "This key has full access. \(secret)"
+        case .placeholder: "Create a key under <a href=\"\(home)/connections\">Connections</a>. \(secret)"
         }
+    }
+
+    private var isForDevices: Bool { if case .publishable = key { true } else { false } }
+
+    private var placeholders: HTML {
+        let definition = board.definition
+        let names = definition.dimensions.filter { !definition.isCohort($0) }
+        let values = names.isEmpty ? "" : " and " + names.joined(separator: ", ")
+        let unit = definition.formatter().unitsPerSecond.map {
+            " Times are in \($0 == 1 ? "seconds" : "milliseconds")."
+        }
+        return "<p class=\"small\">Replace the sample score\(values) with your own.\(unit ?? "")</p>"
+    }
+
+    private var chooser: HTML? {
+        if choices.count < 2 { return nil }
+        return """
+            <section><form class="stack" action="\(home)/start">\(select("leaderboard", "Leaderboard", choices.map { ($0, $0) }, chosen: board.key.id))
+            <p class="acts"><button class="button">Show code</button></p></form></section>
+            """
     }
 
     func render() -> HTML {
@@ -85,10 +119,10 @@ struct FirstScorePage: DashboardPage {
         }
         let title: HTML =
             isWaiting
-            ? "Nobody has played yet. <strong>Send your first score</strong>, and this page comes to life."
-            : "<strong>Send a score</strong> from your game."
+            ? "No scores yet. <strong>Submit your first score</strong> to get started."
+            : "<strong>Submit a score</strong> from your game."
         let waiting: HTML = """
-            <p class="waits" role="status" data-pulse="\(home)/pulse">Waiting for your first score. This page will notice.</p>
+            <p class="waits" role="status" data-pulse="\(home)/pulse">Waiting for your first score. This page updates automatically.</p>
             <noscript><meta http-equiv="refresh" content="5"></noscript>
             """
         return frame(
@@ -98,24 +132,23 @@ struct FirstScorePage: DashboardPage {
             <header class="field loud"><div class="wide">
               <p class="when">\(Words.day(now))</p>
               <h1 class="say">\(title)</h1>
-              <p class="also">The leaderboard <strong>\(boardLabel(board.key.id))</strong> is ready. Choose a language, and paste the code where your game counts points.</p>
+              <p class="also">The leaderboard <strong>\(boardLabel(board.key.id))</strong> is ready. \(isForDevices ? "Choose your engine and paste the code into your game." : "Choose a language and run the code on your server.")</p>
             </div></header>
             <div class="wide page split">
               <section aria-labelledby="send">
                 <h2 id="send" class="unseen">Examples</h2>
                 <fieldset class="code"><legend class="unseen">Language</legend>\(tabs)\(texts)</fieldset>
-                <p class="small">\(advice) A web page needs an <a href="\(home)/connections#origins">allowed origin</a>.</p>
-                <p class="small">The <a href="/docs/reference/sdks">SDKs</a> also retry, and keep scores while a player is offline. Scores that you have already can be <a href="\(home)/leaderboards/\(Form.encoded(board.key.id))/import">imported</a>.</p>
+                \(placeholders)<p class="small">\(advice) A web page needs an <a href="\(home)/connections#origins">allowed origin</a>.</p>
+                <p class="small">The <a href="/docs/reference/sdks">SDKs</a> can queue scores while a player is offline. You can also <a href="\(home)/leaderboards/\(Form.encoded(board.key.id))/import">import existing scores</a>.</p>
                 \(isWaiting ? waiting : nil)
               </section>
-              <div class="beside"><section><h2>What comes back</h2>
-                <p>The player’s place, in the same answer: <code>"rank":1</code>. By then it’s safe on disk.</p></section>
-              <section><h2>For an SDK</h2><p>URL: <code>\(state.publicURL)</code><br>Project: <code>\(project.id.text)</code></p>
-                <p class="small">See the guides for <a href="/docs/build/godot">Godot</a>, and for <a href="/docs/reference/sdks#sign-in-without-a-backend">Unity, Swift and the web</a>.</p></section>
-              <section><h2>Then</h2><ul class="links">
-                <li><a href="\(home)/new">Make another leaderboard</a></li>
-                <li><a href="\(home)/connections">Make a key for your servers</a></li>
-                <li><a href="\(home)/members">Invite a colleague</a></li></ul></section></div>
+              <div class="beside">\(chooser)
+              <section><h2>Install an SDK</h2><p>Browsers need no install. See the guides for <a href="/docs/build/godot#set-up">Godot</a> and for <a href="/docs/reference/sdks#install">Unity, Swift and Python</a>.</p>
+                <p class="small">URL: <code>\(state.publicURL)</code><br>Project: <code>\(project.id.text)</code></p></section>
+              <section><h2>Next steps</h2><ul class="links">
+                <li><a href="\(home)/new">Create another leaderboard</a></li>
+                <li><a href="\(home)/connections">Create a server key</a></li>
+                <li><a href="\(home)/members">Invite a team member</a></li></ul></section></div>
             </div>
             """)
     }

@@ -28,32 +28,33 @@ struct NewGamePage: DashboardPage {
         let ownProject = state.menu.items.first { $0.tenant == tenant.id }
         let title: HTML =
             state.menu.items.isEmpty
-            ? "Welcome, <bdi>\(tenant.name)</bdi>. Start with <strong>your first game</strong>."
+            ? "Welcome, <bdi>\(tenant.name)</bdi>. Create <strong>your first game</strong>."
             : "Add <strong>a game</strong> to <bdi>\(tenant.name)</bdi>."
-        let plans: HTML? = ownProject.map { " <a href=\"/p/\($0.id.text)/plan\">See your plan</a>" }
+        let plans: HTML? = ownProject.map { " <a href=\"/p/\($0.id.text)/plan\">View plan</a>" }
         let main: HTML =
-            state.administrator.may(.manage, in: tenant.id) ? fields() : "<p>Ask an owner or an admin to create it.</p>"
+            state.administrator.may(.manage, in: tenant.id)
+            ? fields() : "<p>Only owners and admins can create games.</p>"
         return frame(
             "New game", in: nil, heading: title,
-            remark: "Next you choose a leaderboard, and get the code that sends its first score.", isSplit: true,
+            remark: "Next, you’ll create a leaderboard and get the code to submit scores.", isSplit: true,
             """
             \(main)
-              <div class="beside"><section><h2>The test twin</h2>
-                <p>A second project with its own leaderboards, players and keys. There you can fill a leaderboard with sample players and skip to the end of a season.</p>
-                <p class="small soft">It counts toward your plan’s projects.\(plans)</p></section></div>
+              <div class="beside"><section><h2>Test twin</h2>
+                <p>A separate project with its own leaderboards, players and keys. Use it to add sample players or skip to the end of a season.</p>
+                <p class="small soft">It counts toward your plan’s project limit.\(plans)</p></section></div>
             """)
     }
 
     private func fields() -> HTML {
         let mistake = mistake()
         let name = Input(
-            name: "name", label: "Name of the game", hint: "Players see it on public pages. You can change it later.")
+            name: "name", label: "Game name", hint: "Players see it on public pages. You can change it later.")
         let mark: HTML = !mistake.isMade || form.has("twin") ? " checked" : ""
         return """
             <form class="stack" method="post" action="\(Self.path)"><input type="hidden" name="tenant" value="\(tenant.id.text)">
               \(name.render(mistake, isMain: true))
               <div class="choices"><label><input type="checkbox" name="twin"\(mark)> Also create a test twin</label></div>
-              <p class="acts"><button class="button first">Create the game</button></p></form>
+              <p class="acts"><button class="button first">Create game</button></p></form>
             """
     }
 

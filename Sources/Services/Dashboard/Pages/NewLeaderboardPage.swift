@@ -8,7 +8,7 @@ import PageParts
 import ShardModel
 import UseCases
 
-/// The four questions that make a leaderboard.
+/// The short form for a simple leaderboard.
 struct NewBoard: Sendable {
     var id: String?
     var operation: Column.Operator
@@ -25,7 +25,7 @@ struct NewBoard: Sendable {
         ("latest", .latest, "the latest score"),
     ]
     static let orders: [(name: String, order: Column.Order, words: String)] = [
-        ("desc", .descending, "high scores, as with points"), ("asc", .ascending, "low scores, as with lap times"),
+        ("desc", .descending, "high scores, such as points"), ("asc", .ascending, "low scores, such as lap times"),
     ]
     static let periods: [(name: String, period: CalendarCycle.Period?, words: String)] = [
         ("", nil, "never"), ("day", .day, "every day"), ("week", .week, "every Monday"),
@@ -42,8 +42,8 @@ struct NewBoard: Sendable {
     }
 
     static func problem(withID id: String) -> String? {
-        if !LeaderboardDefinition.isID(Array(id.utf8)) { return "A name has 1 to 128 letters, digits and _ - . :" }
-        return id == "." || id == ".." ? "Browsers drop “\(id)” from addresses. Choose another name." : nil
+        if !LeaderboardDefinition.isID(Array(id.utf8)) { return "An ID must have 1 to 128 letters, digits or _ - . :" }
+        return id == "." || id == ".." ? "Browsers drop “\(id)” from URLs. Choose another ID." : nil
     }
 
     var definition: LeaderboardDefinition {
@@ -58,11 +58,20 @@ struct NewBoard: Sendable {
             // A time of zero or less is a bug, and could never be beaten.
             definition.columns[0].minimum = .decimal(second / 1000)
         }
+        if operation == .sum, definition.columns[0].minimum == nil { definition.columns[0].minimum = .decimal(0) }
         definition.contest.claimHold = holdsClaims ? .reviews : nil
         return definition
     }
 
-    /// What some players would have, by the rules that were chosen.
+    func rules() throws -> [ReviewRule] {
+        guard let text = form.trimmed(Safeguards.field) else { return [] }
+        let column = definition.columns[0]
+        let best = try Safeguards.format(column, definition.notations[0]).parse(text)
+        if let problem = Safeguards.problem(withBest: best, column) { throw AdminProblem(.invalidFields, problem) }
+        return [ReviewRule(.beyond, best, .hide)]
+    }
+
+    /// Sample players, ranked by the chosen rules.
     var example: [(name: String, runs: [Int], score: Int)] {
         let runs = [("ann", [40, 70]), ("bob", [60]), ("cid", [30, 50, 20])]
         let better: (Int, Int) -> Bool = order == .descending ? { $0 > $1 } : { $0 < $1 }
@@ -88,20 +97,16 @@ struct NewLeaderboardPage: DashboardPage {
     static func load(_ context: RequestContext) async throws -> any View { Self(state: context.state) }
 
     func render() -> HTML {
-        guard isFirst else {
-            return questions("<h1 class=\"say\"><strong>New leaderboard</strong>: four questions.</h1>")
-        }
         guard mayChange else {
             return frame(
-                "Today", in: "Today",
+                isFirst ? "Today" : "New leaderboard", in: isFirst ? "Today" : "Leaderboards",
                 """
-                <header class="field"><div class="wide"><h1 class="say">Nothing here yet.</h1>
-                <p class="also">Somebody with the role of a developer can make the first leaderboard.</p>\(otherProjects)</div></header>
+                <header class="field"><div class="wide"><h1 class="say">\(isFirst ? "No leaderboards yet." : "Your role can’t create leaderboards.")</h1>
+                <p class="also">Ask a developer, admin or owner to create one.</p>\(isFirst ? otherProjects : nil)</div></header>
                 """)
         }
-        return questions(
-            "<h1 class=\"say\">Nothing here yet. <strong>Make your first leaderboard</strong>: four questions.</h1>\(otherProjects)"
-        )
+        guard isFirst else { return questions("<h1 class=\"say\">Create a <strong>leaderboard</strong>.</h1>") }
+        return questions("<h1 class=\"say\">Create your <strong>first leaderboard</strong>.</h1>\(otherProjects)")
     }
 
     /// The dashboard opens on the first project, and the visitor's data may be in another.
@@ -121,7 +126,7 @@ struct NewLeaderboardPage: DashboardPage {
         }
         if others.count > links.count { links.append(", or <a href=\"/p\">all projects</a>") }
         return
-            "<p class=\"also\">This is the project <bdi>\(project.name)</bdi>. Your scores may be in another: \(links).</p>"
+            "<p class=\"also\">You’re viewing <bdi>\(project.name)</bdi>. Your scores may be in another project: \(links).</p>"
     }
 
     private var templates: HTML {
@@ -133,7 +138,10 @@ struct NewLeaderboardPage: DashboardPage {
 
     private func questions(_ heading: HTML) -> HTML {
         let mistake = mistake()
-        var new = NewBoard(mistake.isMade ? mistake.typed : query)
+        let typed = mistake.isMade ? mistake.typed : query
+        var new = NewBoard(typed)
+        let isBestWrong = NewBoard.problem(withID: new.id ?? "") == nil && (try? new.rules()) == nil
+        let (idMistake, bestMistake): (Mistake, Mistake) = isBestWrong ? (.absent, mistake) : (mistake, .absent)
         // A cleared checkbox isn't sent, so the defaults apply only to a fresh form.
         if !mistake.isMade, !query.has("operator") { (new.holdsClaims, new.sumsExactly) = (true, true) }
         let scores = new.definition.formatter()
@@ -148,21 +156,22 @@ struct NewLeaderboardPage: DashboardPage {
             """
             <header class="field"><div class="wide">\(heading)</div></header>
             <div class="wide page split">\(templates)
-              <form method="post" action="\(home)/leaderboards" class="stack" id="new"><h2>Or answer four questions</h2>
-                \(mistake.input("id", "Name, as your game will send it", new.id, "required maxlength=\"128\" pattern=\"[A-Za-z0-9_.:\\-]+\" title=\"Letters, digits and the signs _-.: without spaces\" placeholder=\"race\" autocomplete=\"off\"", hint: "Letters, digits and the signs <code>_-.:</code>, without spaces. You can’t change it later."))
-                \(radios("operator", "What counts", NewBoard.operations, new.operation))
-                \(radios("order", "What is better", NewBoard.orders, new.order))
-                \(radios("every", "A new season starts", NewBoard.periods, new.period))
+              <form method="post" action="\(home)/leaderboards" class="stack" id="new"><h2>Or create a simple leaderboard</h2>
+                \(idMistake.input("id", "Leaderboard ID", new.id, "required maxlength=\"128\" pattern=\"[A-Za-z0-9_.:\\-]+\" title=\"Letters, digits and _-.: without spaces\" placeholder=\"race\" autocomplete=\"off\"", hint: "Letters, digits and <code>_-.:</code>, without spaces. You can’t change it later."))
+                \(radios("operator", "Rank players by", NewBoard.operations, new.operation))
+                \(radios("order", "Who wins", NewBoard.orders, new.order))
+                \(radios("every", "Start a new season", NewBoard.periods, new.period))
                 \(displayFields(of: new.definition))
+                \(bestMistake.input(Safeguards.field, "\(Safeguards.label)", typed[Safeguards.field], "autocomplete=\"off\"", hint: "Recommended. Players who beat it are hidden until you review them."))
                 <fieldset class="choices"><legend>Safeguards</legend>
                 \(checkbox("hold", "hold prizes for open reviews", new.holdsClaims))
                 \(checkbox("exact", "exact sums, to \(NewBoard.sumDecimals) decimals", new.sumsExactly))</fieldset>
                 <p class="acts"><button class="button first">Create</button>
-                <button class="button" formmethod="get" formaction="\(home)/new" formnovalidate data-shows="example">Try it on examples</button></p>
+                <button class="button" formmethod="get" formaction="\(home)/new" formnovalidate data-shows="example">Preview</button></p>
               </form>
-              <div class="beside"><section id="example" aria-live="polite"><h2>An example</h2>
-                <table class="list tight"><caption class="unseen">Three players by these rules</caption>
-                <thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th><th scope="col" class="num">Sent</th></tr></thead>
+              <div class="beside"><section id="example" aria-live="polite"><h2>Example</h2>
+                <table class="list tight"><caption class="unseen">Three sample players</caption>
+                <thead><tr><th scope="col" class="place">Rank</th><th scope="col">Player</th><th scope="col" class="num">Score</th><th scope="col" class="num">Submitted</th></tr></thead>
                 <tbody>\(rows)</tbody></table>
                 <p>\(new.definition.inSentences)</p></section></div>
             </div>
@@ -173,14 +182,23 @@ struct NewLeaderboardPage: DashboardPage {
         let id = context.form["id"] ?? ""
         if let problem = NewBoard.problem(withID: id) { throw AdminProblem(.invalidFields, problem) }
         try context.form.checkFormats()
-        return .redirect(to: try await create(id, NewBoard(context.form).definition, context))
+        let new = NewBoard(context.form)
+        return .redirect(to: try await create(id, new.definition, rules: new.rules(), context))
     }
 
     /// Returns the path of the page to show next.
-    static func create(_ id: String, _ definition: LeaderboardDefinition, _ context: RequestContext) async throws
-        -> String
-    {
+    static func create(
+        _ id: String, _ definition: LeaderboardDefinition, rules: [ReviewRule] = [], _ context: RequestContext
+    ) async throws -> String {
         try await context.actions.create(id, definition, by: context.principal)
+        do {
+            if !rules.isEmpty { _ = try await context.actions.setReviewRules(rules, of: id, by: context.principal) }
+        } catch {
+            let cause = AdminProblem(explaining: error)
+            throw AdminProblem(
+                cause.code, "The leaderboard was created without cheat protection. Add it under Review. \(cause.detail)"
+            )
+        }
         let isFirst = try await context.service.list(project: context.project.id.text, after: nil, limit: 2).count == 1
         return isFirst ? context.home : "\(context.home)/leaderboards/\(Form.encoded(id))"
     }

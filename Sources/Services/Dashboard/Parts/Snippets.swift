@@ -1,84 +1,63 @@
+import Formats
 import Leaderboards
 import PageParts
+import ShardModel
 
 /// Code that submits a valid score to one leaderboard when it is pasted.
 struct Snippets {
     typealias Example = (language: String, code: HTML)
 
-    private let api: String
-    private let key: HTML
-    /// The JSON members of a submission, except for the user. JavaScript and Python read them as they are.
-    private let fields: String
-    /// The path to which a player's id is appended to join. Nil if scores need no joining.
-    private let joinPath: String?
+    let url: String
+    let project: String
+    let board: String
+    let key: HTML
+    /// One for each column.
+    let values: [String]
+    let dimensions: [(name: String, value: String)]
+    let needsJoining: Bool
+    private let needsBuild: Bool
 
-    /// Precondition: `board` is a valid id, so it needs no quoting.
-    init(board: String, _ definition: LeaderboardDefinition, url: String, key: String) {
-        api = url + "/v1"
+    /// Precondition: the leaderboard has a valid id, which needs no quoting.
+    init(_ leaderboard: LeaderboardDescription, rules: [ReviewRule], url: String, key: String) {
+        let definition = leaderboard.definition
+        (self.url, project, board) = (url, leaderboard.key.project, leaderboard.key.id)
         self.key = "<mark>\(key)</mark>"
-        let values = definition.columns.indices.map { Words.plain(definition.sampleValue(column: $0)) }
-        let score = values.count == 1 ? "\"score\":\(values[0])" : "\"scores\":[\(values.joined(separator: ","))]"
-        let build = definition.contest.builds.isRequired ? ",\"build\":\"example\"" : ""
-        fields = "\"leaderboard\":\"\(board)\",\(score)\(build)"
-        joinPath =
-            definition.contest.tournament?.needsJoining == true ? "/leaderboards/\(board)/tournament/players/" : nil
+        let best = rules.first { $0.kind == .beyond }?.number
+        values = definition.columns.indices.map {
+            Words.plain(definition.sampleValue(column: $0, best: $0 == 0 ? best : nil))
+        }
+        dimensions = definition.dimensions.filter { !definition.isCohort($0) }.map {
+            ($0, definition.allowedValues[$0]?.first ?? "example")
+        }
+        needsJoining = definition.contest.tournament?.needsJoining == true
+        needsBuild = definition.contest.builds.isRequired
     }
 
-    /// For a publishable key: each signs a guest in first.
-    var forDevices: [Example] { [("JavaScript", guestJavaScript), ("curl", guestShell), ("Python", guestPython)] }
+    /// A number, or an array if there are several columns.
+    var score: String { values.count == 1 ? values[0] : "[\(values.joined(separator: ", "))]" }
 
-    private var guestJavaScript: HTML {
-        let join: HTML? = joinPath.map { "await call('PUT', '\($0)' + user, token)\n" }
-        return """
-            const key = '\(key)'
-            const call = (method, path, credential, body) =>
-              fetch('\(api)' + path, {
-                method,
-                headers: { Authorization: 'Bearer ' + credential, 'Content-Type': 'application/json' },
-                body: JSON.stringify(body)
-              }).then(response => response.json())
-
-            const { user, token } = await call('POST', '/sessions', key, {})
-            \(join)const score = {user,\(fields)}
-            console.log(await call('POST', '/scores/update', token, score))
-            """
+    /// The optional arguments of a submission, in the syntax that the closures supply. Nil if there are none.
+    func details(
+        pair: (String, String) -> String = { "\($0): \($1)" }, dimensions list: (String) -> String,
+        build: (String) -> String
+    ) -> String? {
+        let pairs = dimensions.map { pair(Self.quoted($0.name), Self.quoted($0.value)) }
+        var parts = pairs.isEmpty ? [] : [list(pairs.joined(separator: ", "))]
+        if needsBuild { parts.append(build(Self.quoted("example"))) }
+        return parts.isEmpty ? nil : parts.joined(separator: ", ")
     }
 
-    private var guestShell: HTML {
-        let join: HTML? = joinPath.map { "call \"$(field token)\" -X PUT \"$API\($0)$(field user)\" >/dev/null\n" }
-        return #"""
-            API='\#(api)'
-            KEY=\#(key)
-            call() { curl -sS -H 'Content-Type: application/json' --oauth2-bearer "$@"; }
-            field() { echo "$GUEST" | sed -E 's/.*"'$1'":"([^"]*)".*/\1/'; }
-
-            GUEST=$(call $KEY "$API/sessions" -d '{}')
-            \#(join)call "$(field token)" "$API/scores/update" \
-              -d '{"user":"'"$(field user)"'",\#(fields)}'
-            """#
-    }
-
-    private var guestPython: HTML {
-        let join: HTML? = joinPath.map { "call('PUT', '\($0)' + guest['user'], guest['token'], {})\n" }
-        return """
-            import json, urllib.request
-
-            def call(method, path, credential, body):
-                headers = {'Authorization': 'Bearer ' + credential, 'Content-Type': 'application/json'}
-                request = urllib.request.Request('\(api)' + path,
-                    json.dumps(body).encode(), headers, method=method)
-                return json.load(urllib.request.urlopen(request))
-
-            key = '\(key)'
-            guest = call('POST', '/sessions', key, {})
-            \(join)score = {"user":guest['user'],\(fields)}
-            print(call('POST', '/scores/update', guest['token'], score))
-            """
-    }
+    /// A JSON string, which all the languages accept as a literal.
+    private static func quoted(_ text: String) -> String { JSONValue.string(text).description }
 
     /// For a secret key.
     var forServers: [Example] {
-        let (address, body) = (api + "/scores/update", "{\"user\":\"ann\",\(fields)}")
+        let address = url + "/v1/scores/update"
+        let fields = [
+            "\"user\":\"ann\",\"leaderboard\":\"\(board)\",\"\(values.count == 1 ? "score" : "scores")\":\(score)",
+            details(pair: { "\($0):\($1)" }, dimensions: { "\"dimensions\":{\($0)}" }, build: { "\"build\":\($0)" }),
+        ]
+        let body = "{\(fields.compactMap(\.self).joined(separator: ","))}"
         return [
             (
                 "curl",
@@ -86,18 +65,18 @@ struct Snippets {
                 curl \(address) \\
                   -H 'X-Api-Key: \(key)' \\
                   -H 'Content-Type: application/json' \\
-                  -d '\(body)'
+                  -d '\(body.unicodeScalars.map { $0 == "'" ? "'\\''" : String($0) }.joined())'
                 """
             ),
             (
                 "JavaScript",
                 """
-                const answer = await fetch('\(address)', {
+                const response = await fetch('\(address)', {
                   method: 'POST',
                   headers: { 'X-Api-Key': '\(key)', 'Content-Type': 'application/json' },
                   body: JSON.stringify(\(body))
                 })
-                console.log((await answer.json()).rank)
+                console.log((await response.json()).rank)
                 """
             ),
             (
@@ -119,9 +98,9 @@ struct Snippets {
                 var request = URLRequest(url: URL(string: "\(address)")!)
                 request.httpMethod = "POST"
                 request.allHTTPHeaderFields = ["X-Api-Key": "\(key)", "Content-Type": "application/json"]
-                request.httpBody = Data(#"\(body)"#.utf8)
-                let (answer, _) = try await URLSession.shared.data(for: request)
-                print(String(decoding: answer, as: UTF8.self))
+                request.httpBody = Data(\(Self.quoted(body)).utf8)
+                let (response, _) = try await URLSession.shared.data(for: request)
+                print(String(decoding: response, as: UTF8.self))
                 """
             ),
             (
@@ -131,9 +110,9 @@ struct Snippets {
 
                 var http = new HttpClient();
                 http.DefaultRequestHeaders.Add("X-Api-Key", "\(key)");
-                var score = "\(body.replacing("\"", with: "\\\""))";
-                var answer = await http.PostAsync("\(address)", new StringContent(score, Encoding.UTF8, "application/json"));
-                Console.WriteLine(await answer.Content.ReadAsStringAsync());
+                var score = \(Self.quoted(body));
+                var response = await http.PostAsync("\(address)", new StringContent(score, Encoding.UTF8, "application/json"));
+                Console.WriteLine(await response.Content.ReadAsStringAsync());
                 """
             ),
         ]
@@ -141,9 +120,15 @@ struct Snippets {
 }
 
 extension LeaderboardDefinition {
-    /// 120 points or two minutes, moved into the column's range.
-    fileprivate func sampleValue(column index: Int) -> Column.Value {
-        let usual = 120 * (formatter(column: index).unitsPerSecond ?? 1)
+    /// 120 points or two minutes, moved into the column's range and well short of the best believable score.
+    fileprivate func sampleValue(column index: Int, best: Double?) -> Column.Value {
+        var usual = 120 * (formatter(column: index).unitsPerSecond ?? 1)
+        if let best, abs(best) < 1e15 {
+            let margin = abs(best) / 2
+            usual =
+                prefersLowerScores
+                ? max(usual, (best + margin).rounded(.up)) : min(usual, (best - margin).rounded(.down))
+        }
         if let minimum = columns[index].minimum, usual < minimum.double { return minimum }
         if let maximum = columns[index].maximum, usual > maximum.double { return maximum }
         return .decimal(usual)

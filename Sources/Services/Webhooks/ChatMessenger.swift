@@ -9,20 +9,30 @@ import ShardModel
 struct ChatMessenger: Messenger {
     let base: any Messenger
     let leaderboards: any LeaderboardService
+    let history: any EventHistory
+    let names: NameDirectory
     let clock: any NodeClock
 
     func send(_ message: Message) async throws(CancellationError) -> Answer {
-        guard let (service, key) = message.chat else { return try await base.send(message) }
-        var definition: LeaderboardDefinition?
-        do throws(ServiceError) { definition = try await leaderboards.describe(key).value.definition } catch {
+        guard let chat = message.chat else { return try await base.send(message) }
+        let unwritable = Answer.unsent("The event can't be written as a chat message.", isFinal: true)
+        guard let data = message.body.withUnsafeBytes({ try? JSONValue($0) })?["data"] else { return unwritable }
+        let reporter = ChatReporter(
+            chat: chat, data: data, leaderboards: leaderboards, history: history, names: names, clock: clock)
+        switch try? await reporter.verdict() {
+        case .post(let announcement)?:
+            guard let text = announcement.text else { return unwritable }
+            return try await post(text, for: message, to: chat.service)
+        case .skip(let reason)?: return .skipped(because: reason)
+        case nil:
             if Task.isCancelled { throw CancellationError() }
-            // A deleted leaderboard's events are still sent, with its id and plain numbers.
-            guard case .refused = error else { return .unsent("The leaderboard is unavailable.") }
+            return .unsent("The leaderboard is unavailable.")
         }
-        let event = message.body.withUnsafeBytes { try? JSONValue($0) }
-        guard case .string(let type)? = event?["type"], let data = event?["data"],
-            let text = Announcement(type: type, data: data, on: definition).text
-        else { return .unsent("The event can't be written as a chat message.", isFinal: true) }
+    }
+
+    private func post(
+        _ text: String, for message: Message, to service: ChatService
+    ) async throws(CancellationError) -> Answer {
         let rewritten = Message(
             url: service.url(for: message.url), headers: message.headers.filter { $0.name != "webhook-signature" },
             body: service.body(saying: text), project: message.project)

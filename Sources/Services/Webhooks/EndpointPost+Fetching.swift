@@ -54,7 +54,9 @@ extension EndpointPost {
             event.at >= endpoint.createdAt && endpoint.includes(leaderboard: event.leaderboard)
         }
         let deliveries = wanted.flatMap { event, place in
-            Delivery.all(of: event, at: place, topCount: endpoint.topCount, to: key, queuedAt: now)
+            endpoint.format == .standard
+                ? Delivery.all(of: event, at: place, topCount: endpoint.topCount, to: key, queuedAt: now)
+                : Delivery.forChat(of: event, at: place, to: key, endpoint, queuedAt: now)
         }
         // The project's last event may have been erased.
         let end = start.advanced(to: page.hasMore ? page.end : max(page.end, known), isAhead: isAhead)

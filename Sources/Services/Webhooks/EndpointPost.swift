@@ -67,7 +67,7 @@ final class EndpointPost: Sendable {
         self.key = key
         self.wake = wake
         var first = State(
-            endpoint: endpoint, types: EventType.behind(messageTypes: endpoint.types),
+            endpoint: endpoint, types: endpoint.eventTypes,
             queue: DeliveryQueue(isOrdered: endpoint.isOrdered))
         if let standing, !standing.hasWaiting, standing.place.all == standing.place.rare {
             first.needsLoad = false
@@ -81,7 +81,7 @@ final class EndpointPost: Sendable {
 
     func update(_ endpoint: WebhookEndpoint) {
         state.withLock { state in
-            (state.endpoint, state.types) = (endpoint, EventType.behind(messageTypes: endpoint.types))
+            (state.endpoint, state.types) = (endpoint, endpoint.eventTypes)
             state.queue.isOrdered = endpoint.isOrdered
         }
     }
@@ -170,7 +170,9 @@ final class EndpointPost: Sendable {
         let secrets = endpoint.secrets(at: now).compactMap { WebhookSecret($0) }
         if secrets.isEmpty { return .unsent("The signing secret isn't valid.") }
         let signatures = secrets.map { $0.signature(of: body, id: delivery.event, at: now) }
-        let leaderboard = LeaderboardKey(project: key.project, id: delivery.leaderboard)
+        let chat = ChatService(endpoint.format).map {
+            Message.Chat(service: $0, delivery: delivery, topCount: endpoint.topCount)
+        }
         return try await messenger.send(
             Message(
                 url: endpoint.url,
@@ -178,8 +180,7 @@ final class EndpointPost: Sendable {
                     ("content-type", "application/json"), ("user-agent", "Laurel"), ("webhook-id", delivery.event),
                     ("webhook-timestamp", String(now.milliseconds / 1000)),
                     ("webhook-signature", signatures.joined(separator: " ")),
-                ], body: body, chat: ChatService(endpoint.format).map { (service: $0, leaderboard: leaderboard) },
-                project: key.project))
+                ], body: body, chat: chat, project: key.project))
     }
 
     private func finish(_ sending: DeliveryQueue.Sending, _ answer: Answer, at now: Timestamp, jitter: Double) {

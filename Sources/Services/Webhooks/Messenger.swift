@@ -1,4 +1,4 @@
-import Leaderboards
+import EventHistories
 
 /// Sends signed messages to endpoints.
 protocol Messenger: Sendable {
@@ -7,10 +7,16 @@ protocol Messenger: Sendable {
 }
 
 struct Message: Sendable {
+    struct Chat {
+        let service: ChatService
+        let delivery: Delivery
+        let topCount: Int
+    }
+
     var url: String
     var headers: [(name: String, value: String)]
     var body: [UInt8]
     /// Set if the endpoint is a chat channel.
-    var chat: (service: ChatService, leaderboard: LeaderboardKey)?
+    var chat: Chat?
     var project: String?
 }

@@ -64,7 +64,7 @@ package struct WebhookSender: Service {
             history, changes: changes, endpoints: endpoints, names: names,
             messenger: ChatMessenger(
                 base: WatchedMessenger(base: HTTPMessenger(rules: rules, client: client, clock: clock), trace: trace),
-                leaderboards: leaderboards, clock: clock),
+                leaderboards: leaderboards, history: history, names: names, clock: clock),
             clock: clock,
             share: share, logger: logger)
     }

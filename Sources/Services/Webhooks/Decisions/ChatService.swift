@@ -1,5 +1,6 @@
 import ControlPlane
 import EventHistories
+import Events
 import Formats
 import Leaderboards
 
@@ -19,10 +20,17 @@ enum ChatService {
         }
     }
 
-    /// Without `wait`, Discord reports success for a message that it didn't save.
+    /// Without `wait`, Discord reports success for a message that it didn't save. The URLs that it hands out have no
+    /// version and get version 6, whose `Retry-After` is in milliseconds.
     func url(for address: String) -> String {
-        guard self == .discord, !address.contains("?wait="), !address.contains("&wait=") else { return address }
-        return address + (address.contains("?") ? "&wait=true" : "?wait=true")
+        guard self == .discord else { return address }
+        let halves = address.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
+        var path = halves[0].split(separator: "/", omittingEmptySubsequences: false)
+        if let end = path.lastIndex(of: "webhooks"), let api = path[..<end].suffix(2).lastIndex(of: "api") {
+            path.replaceSubrange(api + 1..<end, with: ["v10"])
+        }
+        let query = halves.dropFirst().flatMap { $0.split(separator: "&") }.filter { !$0.hasPrefix("wait=") }
+        return path.joined(separator: "/") + "?" + (query + ["wait=true"]).joined(separator: "&")
     }
 
     /// A body that shows plain text as it is, and notifies nobody.
@@ -62,9 +70,12 @@ enum ChatService {
         case 400?: answer.isFinal = true
         // Discord blocks the whole IP address of a sender that keeps using a revoked webhook.
         case 401?, 404?: answer.isRevoked = true
+        // Slack's means a revoked token or a forbidden channel. An HTML page comes from a firewall, and may pass.
+        case 403?: answer.isRevoked = response.text.first { !$0.isWhitespace } != "<"
         case 429?:
-            // Discord's older API versions give Retry-After in milliseconds, but the reset is always in seconds.
-            let wanted = response.limitResetsAt ?? response.retryAfter
+            // A channel's limit can outlast the webhook's own, which is the one that the reset describes.
+            let wanted = [response.retryAfter ?? Self.retryTime(in: response.text, at: now), response.limitResetsAt]
+                .compactMap(\.self).max()
             answer.retryAfter = wanted.map { max($0, now.advanced(by: .seconds(1))) }
             answer.isThrottled = true
         default:
@@ -73,5 +84,11 @@ enum ChatService {
             }
         }
         return answer
+    }
+
+    private static func retryTime(in body: String, at now: Timestamp) -> Timestamp? {
+        let document = Array(body.utf8).withUnsafeBytes { try? JSONValue($0) }
+        guard let seconds = document?["retry_after"]?.number, (0...86_400).contains(seconds) else { return nil }
+        return now.advanced(by: .milliseconds(Int(seconds * 1000) + 1))
     }
 }

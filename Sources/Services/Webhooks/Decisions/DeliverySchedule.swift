@@ -44,7 +44,7 @@ extension Delivery {
         next.attemptCount += 1
         next.firstAttempt = firstAttempt ?? time
         next.nextAttempt = nil
-        if answer.isSuccess {
+        if answer.isSuccess || answer.isSkipped {
             next.state = .delivered
         } else if !answer.isFinal, let wait = DeliverySchedule.wait(after: next.attemptCount, jitter: jitter) {
             let soonest = time.advanced(by: wait)
@@ -70,6 +70,14 @@ struct Answer: Hashable, Sendable {
     var isThrottled = false
     /// A chat service no longer knows the webhook.
     var isRevoked = false
+    /// A chat message is out of date. That isn't a failure, and says nothing about the endpoint.
+    var isSkipped = false
+
+    static func skipped(because reason: String) -> Answer {
+        var answer = unsent("Not posted, because \(reason).", isFinal: true)
+        answer.isSkipped = true
+        return answer
+    }
 
     static func unsent(_ problem: String, isFinal: Bool = false) -> Answer {
         Answer(result: .init(status: nil, milliseconds: 0, problem: problem), isFinal: isFinal)

@@ -1,24 +1,48 @@
 package import Formats
 package import Leaderboards
+package import ShardModel
 
 /// An event as plain text for a chat channel: "Mona took the lead with 1:23.456 on Harbour GP."
 package struct Announcement {
     package static let defaultTypes = ["leader.changed", "season.closed"]
     /// The types that have a sentence. Bans have none, since players read these channels.
-    package static let types = defaultTypes + [TopEntry.type, "review.opened"]
+    package static let types = defaultTypes + ["season.settled", TopEntry.type, "review.opened"]
+
+    /// What follows the heading of a season's end.
+    package enum Podium {
+        /// The event's first places.
+        case players
+        /// Nothing yet, because a moderator may change the result.
+        case held
+        case groups(GroupPage)
+        case cohorts(winners: [SeasonResult.Place], names: [[UInt8]: String], isComplete: Bool)
+    }
+
+    private typealias Row = (rank: Int, name: String, score: String)
 
     private static let nameLengthMax = 64
+    /// The room for the names in one line, so that a message is never cut.
+    private static let namesLengthMax = 110
+    private static let cohortCountMax = 3
     private static let places = ["1st", "2nd", "3rd"]
 
+    package var podium = Podium.players
+    /// Whether another player had the same rank first.
+    package var isTied = false
     private let type: String
     private let data: JSONValue
     private let definition: LeaderboardDefinition
 
-    /// - Parameter definition: nil if the leaderboard is gone
-    package init(type: String, data: JSONValue, on definition: LeaderboardDefinition?) {
+    package init(type: String, data: JSONValue, on definition: LeaderboardDefinition) {
         self.type = type
         self.data = data
-        self.definition = definition ?? LeaderboardDefinition(columns: [])
+        self.definition = definition
+    }
+
+    /// Why an event with this data is never posted, if so.
+    package static func reasonToSkip(_ data: JSONValue) -> String? {
+        if data["backfill"] != nil { return "the season is a backfill" }
+        return data.string(at: "settled_by") == Settlement.Cause.closing.name ? "the result wasn't held" : nil
     }
 
     /// Nil for other types than `types`.
@@ -26,27 +50,87 @@ package struct Announcement {
         let title = definition.title ?? Self.inert(data.string(at: "leaderboard") ?? "")
         let season = data.string(at: "season") ?? ""
         let ranking = season.isEmpty ? title : "\(title) (\(season))"
+        func feat(_ words: String) -> String { "\(player(data)) \(words) with \(score(data)) on \(ranking)." }
         switch type {
-        case "leader.changed": return "\(player(data)) took the lead with \(score(data)) on \(ranking)."
+        case "leader.changed": return feat("\(isTied ? "tied for" : "took") the \(scope)lead")
         case TopEntry.type:
             guard case .integer(let rank)? = data["rank"] else { return nil }
-            return "\(player(data)) reached rank \(rank) with \(score(data)) on \(ranking)."
+            if data["previous_rank"] == .integer(1) {
+                return feat(definition.columns.first?.operator == .best ? "set a new record" : "kept the \(scope)lead")
+            }
+            return feat("\(isTied ? "tied for" : "reached") \(scope)rank \(rank)")
         case "season.closed":
-            let heading = data["test"] == nil ? "\(ranking) has ended." : "Test: if \(ranking) ended now."
-            return ([heading] + podium).joined(separator: "\n")
-        case "review.opened": return "A score of \(player(data)) on \(title) is waiting for review."
+            let isSnapshot = definition.windows.contains { $0.name == window && $0.snapshotsKept != nil }
+            let heading = isSnapshot ? "Standings of \(ranking):" : "\(ranking) has ended."
+            return ([data["test"] == nil ? heading : "Test: if \(ranking) ended now."] + lines).joined(separator: "\n")
+        case "season.settled": return (["The results of \(ranking) are final."] + lines).joined(separator: "\n")
+        case "review.opened": return "A score by \(player(data)) on \(title) is waiting for review."
         default: return nil
         }
     }
 
-    private var podium: [String] {
-        guard case .array(let first)? = data["first"] else { return [] }
-        return first.prefix(Self.places.count).compactMap { entry -> String? in
-            guard case .integer(let rank)? = entry["rank"], (1...Self.places.count).contains(Int(rank)) else {
-                return nil
+    private var window: String? { data.string(at: "window") }
+
+    /// Events rank all players together, which needs saying where groups or cohorts compete.
+    private var scope: String {
+        if !definition.contest.groups.isEmpty { return "individual " }
+        return window != nil && window == definition.cohortWindow ? "overall " : ""
+    }
+
+    private var lines: [String] {
+        switch podium {
+        case .held: return ["The results are under review."]
+        case .players:
+            guard case .array(let first)? = data["first"] else { return [] }
+            let rows = first.compactMap { entry -> Row? in
+                guard case .integer(let rank)? = entry["rank"] else { return nil }
+                return (Int(rank), player(entry), score(entry))
             }
-            return "\(Self.places[Int(rank) - 1]): \(player(entry)), \(score(entry))"
+            return Self.lines(of: rows, isComplete: rows.count < FeedEvent.End.firstCountMax)
+        case .groups(let page):
+            let rows = page.groups.map { group -> Row in
+                (group.rank, Self.inert(String(decoding: group.name, as: UTF8.self)), score(group.score))
+            }
+            return Self.lines(of: rows, isComplete: rows.count == page.total)
+        case .cohorts(let winners, let names, let isComplete):
+            var seen: Set<Int?> = []
+            let cohorts = winners.filter { seen.insert($0.cohort).inserted }
+            let lines = cohorts.prefix(Self.cohortCountMax).map { first -> String in
+                let tied = winners.filter { $0.cohort == first.cohort }.map {
+                    Self.inert(names[$0.user] ?? GuestLabel.text(for: EventDocument.text(of: $0.user)))
+                }
+                let league = first.league.map { " (\(Self.inert($0)))" } ?? ""
+                return "1st in cohort \(first.cohort ?? 1)\(league): \(Self.list(tied)), \(score(first.score))"
+            }
+            return lines + (isComplete && lines.count == cohorts.count ? [] : ["See the leaderboard for all cohorts."])
         }
+    }
+
+    /// - Parameter isComplete: false if more rows may share the last rank
+    private static func lines(of rows: [Row], isComplete: Bool) -> [String] {
+        zip(1..., places).compactMap { rank, place -> String? in
+            let tied = rows.filter { $0.rank == rank }
+            guard let score = tied.first?.score else { return nil }
+            return "\(place): \(list(tied.map(\.name), isComplete: isComplete || rows.last?.rank != rank)), \(score)"
+        }
+    }
+
+    /// `ann`, `ann and bob (tied)` or `ann, bob and 7 more (tied)`.
+    private static func list(_ names: [String], isComplete: Bool = true) -> String {
+        if names.count == 1, isComplete { return names[0] }
+        var (shown, length) = ([String](), 0)
+        for name in names {
+            length += name.unicodeScalars.count + 2
+            if length > namesLengthMax, !shown.isEmpty { break }
+            shown.append(name)
+        }
+        let rest = names.count - shown.count
+        let last = !isComplete ? "more" : rest > 0 ? "\(rest) more" : shown.removeLast()
+        return "\(shown.joined(separator: ", ")) and \(last) (tied)"
+    }
+
+    private func score(_ score: Score) -> String {
+        (0..<score.count).map { definition.formatter(column: $0).text(score.value($0)) }.joined(separator: " · ")
     }
 
     private func player(_ entry: JSONValue) -> String {

@@ -1,4 +1,4 @@
-internal import Formats
+package import Formats
 internal import ShardModel
 
 /// A player has come among the first places of a ranking.
@@ -11,12 +11,23 @@ package struct TopEntry: Hashable, Sendable {
     package let id: String
     /// Members in JSON, without braces.
     package let data: String
+    /// The score's outcome in the ranking, as in its event.
+    package let ranking: JSONValue
+
+    package var takesLead: Bool { ranking["rank"] == .integer(1) && ranking["previous_rank"] != .integer(1) }
 
     /// One for each ranking in which a score has brought its player among the first `count`.
-    package static func all(in event: EventDocument, count: Int) -> [TopEntry] {
-        rankings(of: event).enumerated().compactMap { place, ranking in
+    ///
+    /// - Parameter withRecords: also where the submitted score replaced the leader's own
+    package static func all(in event: EventDocument, count: Int, withRecords: Bool = false) -> [TopEntry] {
+        let rankings = rankings(of: event)
+        return rankings.enumerated().compactMap { place, ranking in
             guard case .integer(let rank)? = ranking["rank"], rank <= count else { return nil }
-            if case .integer(let previous)? = ranking["previous_rank"], previous <= count { return nil }
+            if case .integer(let previous)? = ranking["previous_rank"], previous <= count {
+                guard withRecords, rank == 1, previous == 1, ranking["accepted"] == .boolean(true) else { return nil }
+                let submitted = rankings[0]["submitted"] ?? rankings[0]
+                guard ["score", "scores"].allSatisfy({ submitted[$0] == ranking[$0] }) else { return nil }
+            }
             return TopEntry(event, place, ranking)
         }
     }
@@ -31,6 +42,7 @@ package struct TopEntry: Hashable, Sendable {
 
     private init(_ event: EventDocument, _ place: Int, _ ranking: JSONValue) {
         id = "\(event.id)_t\(place)"
+        self.ranking = ranking
         var members = [
             JSONValue.Member("leaderboard", .string(event.leaderboard)), .init("user", .optional(event.user)),
         ]

@@ -1,0 +1,135 @@
+import ControlPlane
+import EventHistories
+import Events
+import Formats
+import Leaderboards
+import NodeCalls
+import ShardModel
+
+/// Checks one event against its leaderboard just before it is posted, because a chat message can't be recalled.
+struct ChatReporter {
+    enum Verdict {
+        case post(Announcement)
+        case skip(reason: String)
+    }
+
+    /// How long a rank must stand to be announced.
+    private static let pause = Duration.seconds(1)
+    /// A ranking that gains this many players in a pause is probably being imported.
+    private static let importedCountMin = 100
+    private static let pauseCountMax = 120
+    private static let rowCountMax = 100
+    private static let historyPageCountMax = 10
+
+    let chat: Message.Chat
+    let data: JSONValue
+    let leaderboards: any LeaderboardService
+    let history: any EventHistory
+    let names: NameDirectory
+    let clock: any NodeClock
+
+    private var delivery: Delivery { chat.delivery }
+    private var key: LeaderboardKey { LeaderboardKey(project: delivery.endpoint.project, id: delivery.leaderboard) }
+    private var board: BoardSelector {
+        let window = data.string(at: "window")
+        if window == WindowDefinition.allTimeName { return BoardSelector() }
+        return BoardSelector(window: window, season: data.string(at: "season"))
+    }
+
+    /// Throws if the leaderboard or the history is unavailable.
+    func verdict() async throws -> Verdict {
+        if let reason = Announcement.reasonToSkip(data) { return .skip(reason: reason) }
+        guard let definition = try await unlessRefused({ try await leaderboards.describe(key) })?.definition else {
+            return .skip(reason: "the leaderboard was deleted")
+        }
+        let announcement = Announcement(type: delivery.type, data: data, on: definition)
+        switch delivery.type {
+        case EventType.leaderChanged.name, TopEntry.type: return try await checkRank(announcement, definition)
+        case EventType.seasonClosed.name, EventType.seasonSettled.name:
+            return try await checkResult(announcement, definition)
+        default: return .post(announcement)
+        }
+    }
+
+    private func checkRank(_ announcement: Announcement, _ definition: LeaderboardDefinition) async throws -> Verdict {
+        let calendar = definition.windows.first { $0.name == board.window }?.calendar
+        let end = board.season.flatMap { calendar?.season(withID: $0)?.end }
+        let over = Verdict.skip(reason: "the season has ended")
+        if let end, end <= definition.time(at: clock.now()) { return over }
+        let rankMax = delivery.type == TopEntry.type ? chat.topCount : 1
+        let request = PageRequest.from(offset: 0, limit: max(rankMax, Self.rowCountMax))
+        var (announcement, lastTotal) = (announcement, Int?.none)
+        for _ in 0..<Self.pauseCountMax {
+            let page = try await unlessRefused {
+                try await leaderboards.page(key, BoardSelector(window: board.window), request, ReadOptions())
+            }
+            guard let page, page.season == board.season else { return over }
+            guard let index = page.entries.firstIndex(where: { EventDocument.text(of: $0.user) == delivery.user }),
+                page.entries[index].rank.number <= rankMax
+            else { return .skip(reason: "the player has lost that rank") }
+            announcement.isTied = index > 0 && page.entries[index - 1].rank == page.entries[index].rank
+            if let lastTotal, page.total - lastTotal < Self.importedCountMin { break }
+            // A backlog has waited long enough.
+            if delivery.queuedAt.advanced(by: Self.pause * Self.pauseCountMax) < clock.now() { break }
+            lastTotal = page.total
+            try await clock.sleep(for: Self.pause)
+        }
+        return try await isRepeatedLater() ? .skip(reason: "a later message replaces it") : .post(announcement)
+    }
+
+    /// Whether the player has a later message of the same type for the same ranking.
+    private func isRepeatedLater() async throws -> Bool {
+        guard let place = delivery.place else { return false }
+        var query = EventQuery(project: key.project)
+        (query.after, query.leaderboard, query.user) = (place, key.id, delivery.user)
+        query.types = EventType.behind(messageTypes: [delivery.type])
+        for _ in 0..<Self.historyPageCountMax {
+            let page = try await history.events(query)
+            let rankings = page.events.flatMap { event -> [JSONValue?] in
+                guard event.type.isScore else { return [event.parsedDetails] }
+                return TopEntry.all(in: event, count: chat.topCount, withRecords: true).map(\.ranking)
+            }
+            if rankings.contains(where: { $0?["window"] == data["window"] && $0?["season"] == data["season"] }) {
+                return true
+            }
+            guard page.hasMore else { break }
+            query.after = page.end
+        }
+        return false
+    }
+
+    private func checkResult(_ announcement: Announcement, _ definition: LeaderboardDefinition) async throws -> Verdict
+    {
+        var announcement = announcement
+        let question = ResultQuestion(key, board, user: nil, offset: 0, limit: Self.rowCountMax)
+        let result = try await unlessRefused { try await leaderboards.answer(question) }
+        if delivery.type == EventType.seasonClosed.name, data["test"] == nil {
+            if let cause = result?.settlement?.cause, cause != .closing {
+                return .skip(reason: "a later message has the final results")
+            }
+            // Without its season, nothing shows that the event's podium was ever confirmed.
+            if result == nil, definition.contest.claimHold != nil { return .skip(reason: "the season was removed") }
+            if result?.state == .held {
+                announcement.podium = .held
+                return .post(announcement)
+            }
+        }
+        if let rule = definition.contest.groups.first {
+            let groups = BoardSelector(window: board.window, season: board.season, dimension: rule.dimension)
+            let question = GroupQuestion(key, groups, offset: 0, limit: Self.rowCountMax)
+            if let page = try await unlessRefused({ try await leaderboards.answer(question) }), page.total > 0 {
+                announcement.podium = .groups(page)
+            }
+        } else if let result, result.places.contains(where: { $0.cohort != nil }) {
+            let winners = result.places.filter { $0.rank == 1 }
+            let found = await names.names(of: winners.map(\.user), in: key.project, within: .seconds(5))
+            announcement.podium = .cohorts(winners: winners, names: found, isComplete: result.next == nil)
+        }
+        return .post(announcement)
+    }
+
+    /// Nil if the leaderboard or ranking doesn't exist.
+    private func unlessRefused<Value>(_ read: () async throws -> Positioned<Value>) async throws -> Value? {
+        do { return try await read().value } catch ServiceError.refused { return nil }
+    }
+}

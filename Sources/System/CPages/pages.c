@@ -14,6 +14,9 @@ static const page_asset assets[] = {
     {"review.js", (const char[]){
 #embed "../../Core/PageParts/Files/review.js" suffix(,)
     0}},
+    {"editor.js", (const char[]){
+#embed "../../Core/PageParts/Files/editor.js" suffix(,)
+    0}},
     {"live.js", (const char[]){
 #embed "../../Core/PageParts/Files/live.js" suffix(,)
     0}},

@@ -8,8 +8,10 @@ extension DefinitionFields {
             field: "windows", title: "Window", countMax: LeaderboardDefinition.windowCountMax, blanks: blankWindows)
         let warning = exists ? " Removing a window hides its past seasons." : ""
         var keys: [String] = []
-        form.section("Seasons", "Each window ranks its own seasons, beside the all-time ranking." + warning) {
+        let introduction = "Each season starts with an empty ranking. Tournaments and rewards need seasons or an event."
+        form.card("Seasons", introduction + warning, isOpen: !exists) {
             keys = form.list(list, &windows) { window(&$0, isStored: exists && $1) }
+            return windows.map(\.name)
         }
         return zip(keys, windows).filter { $1.snapshotsKept == nil && $1.schedule != .allTime }
             .map { ($0, $1.name, $1.name) }
@@ -37,10 +39,9 @@ extension DefinitionFields {
             form.input("name", "Name", &name, .plain)
             form.input("timezone", "Time zone", &zone, .plain, hint: "UTC, or a name like Europe/Oslo.")
         }
-        form.input("grace_seconds", "Grace period", &grace, .span, hint: "For late scores, such as 10m.")
         switch schedule {
         case .allTime: break
-        case .every(let old): schedule = .every(cycle(old, snapshots: &snapshots, isStored: isStored))
+        case .every(let old): schedule = .every(cycle(old, isStored: isStored))
         case .cron(var expression):
             form.locked(if: isStored) {
                 form.input("cron", "Cron expression", &expression, .cron, hint: "Minute, hour, day, month, weekday.")
@@ -48,37 +49,55 @@ extension DefinitionFields {
             schedule = .cron(expression)
         case .fixed(var from, var until):
             let time = FieldFormat.time(in: TimeZoneRules(id: zone) ?? .utc)
-            form.input("from", "Start", &from, time, hint: "Can move until there is a score.")
+            form.input("from", "Start", &from, time, hint: "Can be changed until the first score.")
             form.input("until", "End", &until, time, hint: "Both are in the window’s time zone.")
             schedule = .fixed(from: from, until: until)
+        }
+        form.more("More options") {
+            if case .every(let old) = schedule {
+                schedule = .every(length(of: old, isStored: isStored))
+                let isFixed = isStored && snapshots == nil
+                form.shown(if: !isFixed) {
+                    form.locked(if: isFixed) {
+                        limit(
+                            "snapshots", "Snapshots to keep", &snapshots,
+                            hint: "Copies the all-time ranking instead of starting over.")
+                    }
+                }
+            }
+            form.conditional {
+                form.input("grace_seconds", "Grace period", &grace, .span, hint: "For late scores, such as 10m.")
+                return snapshots == nil || grace != 0
+            }
         }
         window = WindowDefinition(
             name: name, schedule: schedule, timeZone: zone, grace: .seconds(grace), keepingSnapshots: snapshots)
     }
 
-    private func cycle(_ old: CalendarCycle, snapshots: inout Int?, isStored: Bool) -> CalendarCycle {
-        var (period, count, anchor, time) = (old.period, old.count, old.anchor, old.time)
-        var (weekday, day, month) = (old.weekday, old.day, old.month)
+    private func cycle(_ old: CalendarCycle, isStored: Bool) -> CalendarCycle {
+        var (period, time, weekday, day, month) = (old.period, old.time, old.weekday, old.day, old.month)
+        let periods = CalendarCycle.Period.allCases.map { ($0.rawValue, $0, $0.rawValue) }
+        let weekdays = Weekday.allCases.map { ("\($0)", $0, Words.name($0)) }
+        let months = (1...12).map { (String($0), $0, Words.month($0)) }
         form.locked(if: isStored) {
-            let periods = CalendarCycle.Period.allCases.map { ($0.rawValue, $0, $0.rawValue) }
             form.select("every", "Resets every", &period, periods)
+            form.shown(if: period == .week) { form.select("weekday", "Weeks start on", &weekday, weekdays) }
+            form.shown(if: period == .year) { form.select("month", "Years start in", &month, months) }
+            form.shown(if: period == .month || period == .year) { form.input("day", "Day of the month", &day, .count) }
             form.input("at", "Time of day", &time, .timeOfDay)
-            let weekdays = Weekday.allCases.map { ("\($0)", $0, Words.name($0)) }
-            form.select("weekday", "Weeks start on", &weekday, weekdays)
         }
-        form.more("Longer seasons and snapshots") {
-            form.locked(if: isStored) {
-                form.input("count", "Periods per season", &count, .count, hint: "For quarters: 3 months.")
-                form.input("anchor", "Counted from", &anchor, FieldFormat.date.optional)
-                form.input("day", "Months start on day", &day, .count)
-                form.input("month", "Years start in month", &month, .count)
-            }
-            form.locked(if: isStored && snapshots == nil) {
-                limit(
-                    "snapshots", "Snapshots to keep", &snapshots,
-                    hint: "Copies the all-time ranking instead of starting over.")
-            }
+        return CalendarCycle(
+            period, count: old.count, anchor: old.anchor, at: time, weekday: weekday, day: day, month: month)
+    }
+
+    private func length(of old: CalendarCycle, isStored: Bool) -> CalendarCycle {
+        var (count, anchor) = (old.count, old.anchor)
+        form.locked(if: isStored) {
+            form.input("count", "Season length in \(old.period.rawValue)s", &count, .count)
+            form.shown(if: count > 1) { form.input("anchor", "Counted from", &anchor, FieldFormat.date.optional) }
         }
-        return CalendarCycle(period, count: count, anchor: anchor, at: time, weekday: weekday, day: day, month: month)
+        return CalendarCycle(
+            old.period, count: count, anchor: anchor, at: old.time, weekday: old.weekday, day: old.day, month: old.month
+        )
     }
 }

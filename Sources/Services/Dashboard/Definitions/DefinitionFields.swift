@@ -14,16 +14,18 @@ struct DefinitionFields {
     /// The time zone of new windows.
     let timeZone: String
 
-    func bind(_ id: inout String, _ definition: inout LeaderboardDefinition) {
-        form.section("Name", "Your game sends scores to the ID. Players see the title.") {
+    func bind(_ id: inout String, _ definition: inout LeaderboardDefinition, _ safeguards: inout Safeguards) {
+        form.card("Name", "Your game submits scores to the ID. Players see the title.", isOpen: true) {
             form.locked(if: exists) {
                 form.input("id", "ID", &id, .plain, hint: "Letters, digits and _-.: without spaces.")
             }
             if !exists, let problem = NewBoard.problem(withID: id) { form.fail("id", problem) }
             form.input("title", "Title", &definition.title, FieldFormat.plain.optional)
+            return [definition.title ?? id]
         }
         let stored = definition.notations[0]
         scores(&definition)
+        if !exists { safeguards.bind(form, definition) }
         let notation = exists ? stored : definition.notations[0]
         let minimum = FieldFormat.score(of: definition.columns.first ?? Template.points, notation).optional
         let windows = seasons(&definition.windows)
@@ -32,11 +34,39 @@ struct DefinitionFields {
         if !exists, definition.cohortWindow != nil, !definition.dimensions.contains(Tournament.cohortDimension) {
             definition.dimensions.append(Tournament.cohortDimension)
         }
-        form.section("Expiry", "Leave these empty to keep everything. What expires is deleted permanently.") {
+        submissions(&definition)
+        retention(&definition.expiry, hasSeasons: !windows.isEmpty)
+    }
+
+    private func submissions(_ definition: inout LeaderboardDefinition) {
+        form.card("Builds and attachments", "Choose what your game sends with each score.") {
+            form.toggle(
+                "build_required", "Game build", &definition.contest.builds.isRequired, off: "optional", on: "required")
+            limit(
+                "max_attachment_bytes", "Attachment limit in bytes", &definition.attachmentByteCountMax,
+                hint: "For replays and ghosts. The default is 1 MiB. Enter 0 to turn them off.")
+            let size = definition.attachmentByteCountMax ?? 1 << 20
+            return [
+                definition.contest.builds.isRequired ? "Build required" : "",
+                size > 0 ? "Attachments up to \(Words.size(size))" : "No attachments",
+            ]
+        }
+    }
+
+    private func retention(_ expiry: inout Expiry, hasSeasons: Bool) {
+        form.card("Retention", "Leave blank to keep everything. Expired data is permanently deleted.") {
             form.scope = ("expire-", "expire.")
             defer { form.scope = ("", "") }
-            limit("idle_days", "Days until idle players leave", &definition.expiry.idleDays)
-            limit("seasons_kept", "Past seasons to keep", &definition.expiry.seasonsKept)
+            limit("idle_days", "Remove inactive players after", &expiry.idleDays, hint: "Days without a score.")
+            form.conditional {
+                limit("seasons_kept", "Past seasons to keep", &expiry.seasonsKept)
+                return hasSeasons || expiry.seasonsKept != nil
+            }
+            if expiry.isEmpty { return ["Keep everything"] }
+            return [
+                expiry.idleDays.map { "Inactive players for \(Words.count($0, "day"))" } ?? "",
+                expiry.seasonsKept.map { Words.count($0, "past season") } ?? "",
+            ]
         }
     }
 
@@ -51,8 +81,8 @@ struct DefinitionFields {
         ]
     private static let ties: [FormBinder.Choice<TieRule>] = [
         ("first", .first, "the earlier score wins"), ("last", .last, "the later score wins"),
-        ("shared_with_gap", .sharedWithGap, "share a place: 1, 1, 3"),
-        ("shared_dense", .sharedDense, "share a place: 1, 1, 2"), ("member", .member, "sort by player ID"),
+        ("shared_with_gap", .sharedWithGap, "share a rank: 1, 1, 3"),
+        ("shared_dense", .sharedDense, "share a rank: 1, 1, 2"), ("member", .member, "sort by player ID"),
     ]
     private static let formats: [FormBinder.Choice<Notation.Format?>] = [
         ("", nil, "none"), ("number", .number, "number: 83,456"),
@@ -64,15 +94,10 @@ struct DefinitionFields {
         let list = FormBinder.List<(Column, Notation?)>(
             field: "columns", title: "Column", countMax: Score.columnCountMax, isFixed: exists,
             blanks: [("Add a column", (Template.points, nil))])
-        form.section("Scores", "Players are ranked by the first column. Further columns break ties.") {
+        form.card("Scores", "Players are ranked by the first column. Other columns break ties.", isOpen: !exists) {
             form.list(list, &rows) { row, _ in column(&row.0, &row.1) }
             form.locked(if: exists) { form.select("tie", "Ties", &definition.tie, Self.ties) }
-            form.toggle(
-                "build_required", "Game build with each score", &definition.contest.builds.isRequired, off: "optional",
-                on: "required")
-            limit(
-                "max_attachment_bytes", "Largest attachment, in bytes", &definition.attachmentByteCountMax,
-                hint: "For replays and ghosts. Empty allows 1 MiB, and 0 none.")
+            return rows.map { "\($0.0.name), \($0.0.order == .ascending ? "lowest" : "highest") first" }
         }
         (definition.columns, definition.notations) = (rows.map(\.0), [:])
         for (index, row) in rows.enumerated() { definition.notations[index] = row.1 }
@@ -83,25 +108,31 @@ struct DefinitionFields {
             form.input("name", "Name", &column.name, .plain)
             form.select("operator", "What counts", &column.operator, Self.operators)
             form.select(
-                "order", "What is better", &column.order,
-                [("desc", .descending, "high scores"), ("asc", .ascending, "low scores")])
+                "order", "Sort order", &column.order,
+                [("desc", .descending, "highest first"), ("asc", .ascending, "lowest first")])
             form.select(
                 "type", "Values", &column.type,
                 [("integer", .integer, "whole numbers"), ("decimal", .decimal, "decimals")])
         }
         var (format, unit) = (notation?.format, notation?.unit)
         form.select("format", "Format", &format, Self.formats)
-        form.input("unit", "Unit", &unit, FieldFormat.plain.optional, hint: "Optional, such as m or coins.")
+        form.conditional {
+            form.input("unit", "Unit", &unit, FieldFormat.plain.optional, hint: "Optional, such as m or coins.")
+            return format?.unitsPerSecond == nil || unit != nil
+        }
+        form.conditional {
+            form.locked(if: exists) {
+                limit("decimals", "Decimal places", &column.decimals, hint: "Rounds scores so that sums are exact.")
+            }
+            return column.decimals != nil || (column.type == .decimal && !exists)
+        }
         // A new format must not rescale stored bounds, as the game keeps sending the same numbers.
         let stored = notation
         notation = Notation(format: format, unit: unit)
-        form.more("Bounds and rounding") {
+        form.more("Score limits") {
             let score = FieldFormat.score(of: column, exists ? stored : notation).optional
             form.input("min", "Lowest possible score", &column.minimum, score)
             form.input("max", "Highest possible score", &column.maximum, score)
-            form.locked(if: exists) {
-                limit("decimals", "Decimal places", &column.decimals, hint: "Makes sums of decimals exact.")
-            }
         }
     }
 
@@ -115,8 +146,8 @@ struct DefinitionFields {
         let list = FormBinder.List(
             field: "dimensions", title: "Dimension", countMax: LeaderboardDefinition.dimensionCountMax, isFixed: exists,
             blanks: [("Add a dimension", (name: "country", isOfRun: false, values: [String]?.none))])
-        form.section("Dimensions", "Each value of a dimension, such as a country, clan or track, has its own ranking.")
-        {
+        let introduction = "Each value of a dimension, such as a country, clan or track, has its own ranking."
+        form.card("Dimensions", introduction, isOpen: !exists && !rows.isEmpty) {
             keys = form.list(list, &rows) { row, _ in
                 form.locked(if: exists) {
                     form.input("name", "Name", &row.name, .plain)
@@ -126,9 +157,10 @@ struct DefinitionFields {
                 form.wide {
                     form.input(
                         "values", "Allowed values", &row.values, FieldFormat.dimensionValues.optional,
-                        hint: "Separated by commas. If this is empty, any player can add a value.")
+                        hint: "Separate with commas. Leave blank to accept any value.")
                 }
             }
+            return rows.map(\.name)
         }
         definition.dimensions = rows.map(\.name)
         definition.runDimensions = Set(rows.filter(\.isOfRun).map(\.name))

@@ -13,6 +13,8 @@ extension FormBinder {
         var countMax = 1
         /// Whether rows can't be added, removed or moved.
         var isFixed = false
+        /// Whether each row is one line, and their order doesn't matter.
+        var isCompact = false
         /// The rows that can be added, with the labels of their buttons.
         let blanks: [(label: String, row: Row)]
     }
@@ -25,6 +27,7 @@ extension FormBinder {
         let (name, path) = (outer.name + list.field, outer.path + list.field)
         var keys = isFixed ? Array(rows.indices) : submittedKeys(of: list) ?? Array(rows.indices)
         let added = isFixed ? nil : edit(&keys, of: list, originalCount: originals.count)
+        if keys != Array(rows.indices) { attentionCount += 1 }
         append("<span class=\"anchor\" id=\"\(name)\"></span>\(error(at: path, id: name, list.title))")
         rows = keys.enumerated().map { index, key in
             var row = key < originals.count ? originals[key] : list.blanks[key % list.blanks.count].row
@@ -33,8 +36,11 @@ extension FormBinder {
             (scope, focusesNextField) = ((id + "-", rowPath + "."), key == added)
             let error = error(at: rowPath, id: id, title)
             let fields = grid { body(&row, key < originals.count) }
-            let buttons = isFixed ? nil : rowButtons(id, title, in: name, isFirst: index == 0)
-            append("<fieldset id=\"\(id)\"><legend>\(title)</legend>\(error)\(fields)\(buttons)</fieldset>")
+            let buttons = isFixed ? nil : rowButtons(id, title, in: name, canRise: index > 0 && !list.isCompact)
+            let kind: HTML = list.isCompact ? "line" : "row"
+            append(
+                "<fieldset id=\"\(id)\" class=\"\(kind)\"><legend>\(title)</legend>\(error)\(fields)\(buttons)</fieldset>"
+            )
             return row
         }
         scope = outer
@@ -72,11 +78,11 @@ extension FormBinder {
         return key
     }
 
-    private func rowButtons(_ id: String, _ title: String, in list: String, isFirst: Bool) -> HTML {
+    private func rowButtons(_ id: String, _ title: String, in list: String, canRise: Bool) -> HTML {
         func button(_ verb: String, _ label: String) -> HTML {
             "<button class=\"quiet\" name=\"edit\" value=\"\(verb)-\(id)\" formaction=\"#\(list)\">\(label)<span class=\"unseen\"> \(title)</span></button>"
         }
-        return "<p class=\"acts\">\(button("remove", "Remove"))\(isFirst ? nil : button("raise", "Move up"))</p>"
+        return "<p class=\"acts\">\(canRise ? button("raise", "Move up") : nil)\(button("remove", "Remove"))</p>"
     }
 
     private func footer<Row>(of list: List<Row>, _ keys: [Int]) -> HTML {
@@ -84,7 +90,7 @@ extension FormBinder {
         let order: HTML =
             "<input type=\"hidden\" name=\"\(name)\" value=\"\(keys.map(String.init).joined(separator: ","))\">"
         let buttons: [HTML] = list.blanks.enumerated().map {
-            "<button class=\"button\" name=\"edit\" value=\"add-\(name)-\($0)\">\($1.label)</button>"
+            "<button class=\"quiet add\" name=\"edit\" value=\"add-\(name)-\($0)\">\($1.label)</button>"
         }
         return keys.count < list.countMax ? "\(order)<p class=\"acts\">\(buttons)</p>" : order
     }

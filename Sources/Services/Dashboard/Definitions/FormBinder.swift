@@ -21,6 +21,8 @@ final class FormBinder {
     /// Prefixes in the current row: of field names (`rewards-2-`) and of the paths of problems (`rewards[1].`).
     var scope = (name: "", path: "")
     var focusesNextField = false
+    /// Counts the fields and lists that were edited or have a problem. Their folded parents open.
+    var attentionCount = 0
     private var output: [HTML] = []
 
     init(_ typed: Form, showing problems: [DefinitionProblem] = []) {
@@ -31,8 +33,11 @@ final class FormBinder {
     func input<Value>(
         _ field: String, _ label: String, _ value: inout Value, _ format: FieldFormat<Value>, hint: String? = nil
     ) {
-        let text = submitted(field) ?? format.text(value)
-        if text != format.text(value) {
+        let stored = format.text(value)
+        // Trimming must not change a stored value that has spaces at its ends.
+        let text = typed[scope.name + field] == stored ? stored : submitted(field) ?? stored
+        if text != stored {
+            attentionCount += 1
             do { value = try format.parse(text) } catch { fail(field, AdminProblem(explaining: error).detail) }
         }
         control(field, label, hint) { "<input\($0)\(format.attributes) value=\"\(text)\">" }
@@ -46,6 +51,7 @@ final class FormBinder {
             "<option value=\"\($0.0)\"\($0.0 == name ? " selected" : "")>\($0.2)</option>"
         }
         if let choice = choices.first(where: { $0.0 == name }) {
+            if value != choice.1 { attentionCount += 1 }
             value = choice.1
         } else {
             options.insert("<option value=\"?\" selected>Choose…</option>", at: 0)
@@ -70,11 +76,43 @@ final class FormBinder {
         append("<section><h2>\(title)</h2><p class=\"hint\">\(introduction)</p>\(grid(body))</section>")
     }
 
-    /// Folds away rarely used fields, unless one of them has a problem.
+    /// A section that folds to one line.
+    ///
+    /// - Parameter body: binds the fields, and returns a summary of their values
+    func card(_ title: String, _ introduction: String, isOpen: Bool = false, _ body: () -> [String]) {
+        let count = attentionCount
+        var summary: [String] = []
+        let fields = grid { summary = body().filter { !$0.isEmpty } }
+        append(
+            """
+            <details class="card"\(isOpen || attentionCount > count ? " open" : "")><summary><h2>\(title)</h2> \
+            <bdi>\(summary.isEmpty ? "None" : summary.joined(separator: " · "))</bdi></summary>\
+            <p class="hint">\(introduction)</p>\(fields)</details>
+            """)
+    }
+
+    /// Folds away rarely used fields, unless one of them was edited or has a problem.
     func more(_ summary: String, _ body: () -> Void) {
-        let count = problemLinks.count
+        let count = attentionCount
         let fields = grid(body)
-        append("<details\(problemLinks.count > count ? " open" : "")><summary>\(summary)</summary>\(fields)</details>")
+        append("<details\(attentionCount > count ? " open" : "")><summary>\(summary)</summary>\(fields)</details>")
+    }
+
+    /// Hides fields that don't apply, unless one has a problem. They are still submitted, so they keep their values.
+    func shown(if applies: Bool, _ body: () -> Void) {
+        conditional {
+            body()
+            return applies
+        }
+    }
+
+    /// Like `shown(if:_:)`, where `body` returns whether its fields apply.
+    func conditional(_ body: () -> Bool) {
+        let count = problemLinks.count + failures.count
+        var applies = true
+        let fields = capture { applies = body() }
+        let isShown = applies || problemLinks.count + failures.count > count
+        append("<div class=\"conditional\"\(isShown ? "" : " hidden")>\(fields)</div>")
     }
 
     /// Gives fields with long values a line of their own.
@@ -104,6 +142,7 @@ final class FormBinder {
     func error(at path: String, id: String, _ label: String) -> HTML? {
         guard let problem = unplaced.first(where: { $0.field == path }) else { return nil }
         unplaced.removeAll { $0.field == path }
+        attentionCount += 1
         problemLinks.append("<a href=\"#\(id)\">\(label)</a>: \(problem.message)")
         return "<p class=\"error\" id=\"\(id)-note\">\(problem.message)</p>"
     }

@@ -18,6 +18,7 @@ struct DefinitionPage: DashboardPage {
     let source: (name: String, value: String)
     /// Why a new leaderboard can't have the submitted ID, although it is well-formed.
     var idProblem: String?
+    var safeguards = Safeguards()
 
     private var exists: Bool { !id.isEmpty }
     /// Row keys refer to the version that the form was made from, so it can't be applied to another.
@@ -51,7 +52,7 @@ struct DefinitionPage: DashboardPage {
         if !context.service.canRestrictScores { original.attachmentByteCountMax = nil }
         return Self(
             state: context.state, original: original,
-            originalID: template.about.id, source: ("template", name))
+            originalID: template.about.id, source: ("template", name), safeguards: template.safeguards)
     }
 
     /// - Parameter path: `ID`, or `PROJECT/ID` for a leaderboard of another project
@@ -65,7 +66,9 @@ struct DefinitionPage: DashboardPage {
         var copy = try await definition(of: key, context)
         copy.dimensions = copy.dimensions.filter { !copy.isCohort($0) }
         copy.clockOffsetMilliseconds = 0
-        return Self(state: context.state, original: copy, originalID: newID, source: ("copy", path))
+        let safeguards = Safeguards(rules: try await context.actions.reviewQueue.rules(of: key))
+        return Self(
+            state: context.state, original: copy, originalID: newID, source: ("copy", path), safeguards: safeguards)
     }
 
     private static func definition(of key: LeaderboardKey, _ context: RequestContext) async throws
@@ -81,64 +84,75 @@ struct DefinitionPage: DashboardPage {
     private struct Draft {
         let id: String
         let definition: LeaderboardDefinition
+        let rules: [ReviewRule]
         let problems: [DefinitionProblem]
         let fields: HTML
     }
 
     private func draft(_ binder: FormBinder) -> Draft {
-        var (id, definition) = (originalID, original)
+        var (id, definition, safeguards) = (originalID, original, safeguards)
         let fields = DefinitionFields(
             form: binder, exists: exists, now: original.time(at: now), timeZone: project.settings.zone.id)
-        let html = binder.capture { binder.locked(if: !mayChange) { fields.bind(&id, &definition) } }
+        let html = binder.capture { binder.locked(if: !mayChange) { fields.bind(&id, &definition, &safeguards) } }
         if let idProblem { binder.fail("id", idProblem) }
-        return Draft(id: id, definition: definition, problems: binder.failures + definition.problems(), fields: html)
+        return Draft(
+            id: id, definition: definition, rules: safeguards.rules, problems: binder.failures + definition.problems(),
+            fields: html)
     }
 
     // MARK: Rendering
 
     func render() -> HTML {
         let isChecked = state.refusal != nil || form["edit"] == "preview"
-        let binder = FormBinder(form, showing: isChecked ? draft(FormBinder(form)).problems : [])
-        let draft = draft(binder)
-        let buttons: HTML = """
-            <p class="acts"><button class="button first">\(exists ? "Save" : "Create")</button> \
-            <button class="button" name="edit" value="preview">Preview</button></p>
-            """
-        // Enter presses a form's first button, which would otherwise remove a row.
+        let unchecked = draft(FormBinder(form))
+        let binder = FormBinder(form, showing: unchecked.problems)
+        let checked = unchecked.problems.isEmpty ? unchecked : draft(binder)
+        let lines: [HTML] = binder.problemLinks + binder.unplaced.map { "\($0.message)" }
+        let fields: HTML = "\(problems(isChecked ? lines : []))\(isChecked ? checked.fields : unchecked.fields)"
         return frame(
-            exists ? "Definition of \(thisBoardText)" : "New leaderboard", in: "Leaderboards",
+            exists ? "Edit \(thisBoardText)" : "New leaderboard", in: "Leaderboards",
+            scripts: mayChange ? ["editor.js"] : [],
             """
             <header class="field"><div class="wide">\(heading)</div></header>
-            <div class="wide page split">
-              <form class="editor" method="post" action="\(exists ? boardPath + "/definition" : home + "/define")" autocomplete="off">
-                <button hidden></button><input type="hidden" name="\(source.name)" value="\(source.value)">
-                \(problems(binder))\(draft.fields)\(mayChange ? buttons : nil)</form>
-              <div class="beside">\(preview(draft))\(lockedFields)\(copyLinks)</div></div>
+            <div class="wide page split workbench">\(editor(fields))
+              \(preview(unchecked, todo: isChecked || !form.has("edit") ? [] : lines))
+              <div class="stack small">\(lockedFields)\(copyLinks)</div></div>
             \(query["done"] == "save" && !form.has("edit") ? toast("Saved.") : nil)
             """)
+    }
+
+    private func editor(_ fields: HTML) -> HTML {
+        guard mayChange else { return "<div class=\"editor\">\(fields)</div>" }
+        // Enter presses a form's first button, which would otherwise remove a row.
+        return """
+            <form id="editor" class="editor" method="post" action="\(exists ? boardPath + "/definition" : home + "/define")" autocomplete="off">\
+            <button hidden></button><input type="hidden" name="\(source.name)" value="\(source.value)">\(fields)\
+            <p class="acts"><button class="button first">\(exists ? "Save" : "Create")</button> \
+            <button class="button" name="edit" value="preview">Preview</button> \
+            <span class="hint" id="editor-status" role="status">Preview also shows the fields for your choices.</span></p></form>
+            """
     }
 
     private var heading: HTML {
         let parent: HTML = exists ? link(toBoard: id) : "<a href=\"\(home)/new\">New</a>"
         let title: HTML =
-            exists ? "How <strong>\(thisBoard)</strong> is played." : "<strong>New leaderboard</strong>: make it yours."
+            exists ? "Settings for <strong>\(thisBoard)</strong>" : "Set up your <strong>new leaderboard</strong>"
         let advice =
             mayChange
-            ? "Nothing changes until you press \(exists ? "Save" : "Create")." : "Your role can’t change this."
+            ? "Nothing changes until you select \(exists ? "Save" : "Create")." : "Your role has view-only access."
         return """
             <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / \(parent)</p>
             <h1 class="say">\(title)</h1><p class="also">\(advice)</p>
             """
     }
 
-    private func problems(_ binder: FormBinder) -> HTML? {
+    private func problems(_ lines: [HTML]) -> HTML? {
         if isOutdated {
             return """
-                <p class="error" id="\(Mistake.id)" role="alert">Somebody else has changed this leaderboard, so your changes \
+                <p class="error" id="\(Mistake.id)" role="alert">Someone else has changed this leaderboard, so your changes \
                 can’t be saved. <a href="\(boardPath)/definition">Open the current definition</a> and make them again.</p>
                 """
         }
-        let lines: [HTML] = binder.problemLinks + binder.unplaced.map { "\($0.message)" }
         if lines.isEmpty { return mistake().message }
         let items: [HTML] = lines.map { "<li>\($0)</li>" }
         return """
@@ -147,27 +161,25 @@ struct DefinitionPage: DashboardPage {
             """
     }
 
-    private func preview(_ draft: Draft) -> HTML? {
-        guard draft.problems.allSatisfy({ $0.field == "id" }) else { return nil }
-        let definition = draft.definition
-        let warnings: [HTML] = definition.warnings().map { "<p class=\"error\">\($0.message)</p>" }
-        let starts: [HTML] = definition.windows.flatMap { window in
-            window.upcoming(3, after: definition.time(at: now)).map { season -> HTML in
-                "<li><bdi>\(window.name)</bdi> <strong>\(Words.date(season.start)), \(Words.clock(season.start))</strong></li>"
-            }
-        }
-        let seasons = listSection("Next seasons (UTC)", starts)
-        let focus: HTML = form["edit"] == "preview" ? " tabindex=\"-1\" autofocus" : ""
-        return "<section\(focus)><h2>How it counts</h2>\(warnings)<p>\(definition.inSentences)</p></section>\(seasons)"
+    /// - Parameter todo: problems that the form doesn't mark, because the user is still typing
+    private func preview(_ draft: Draft, todo: [HTML]) -> HTML {
+        let preview = DefinitionPreview(id: draft.id, definition: draft.definition, problems: draft.problems, now: now)
+        let isValid = draft.problems.allSatisfy { $0.field == "id" || $0.field == Safeguards.field }
+        let warnings: [HTML] = isValid ? draft.definition.warnings().map { "<p class=\"error\">\($0.message)</p>" } : []
+        let items: [HTML] = todo.map { "<li><span>\($0)</span></li>" }
+        return """
+            <section class="beside" id="preview" aria-label="Preview" tabindex="0"\(form["edit"] == "preview" ? " autofocus" : "")>\
+            \(warnings)\(preview.render())\(listSection("Before you save", items))</section>
+            """
     }
 
     private var lockedFields: HTML {
         let ways: HTML = """
-            <p>To use other rules, <a href="\(boardPath)/replay">rank all scores again</a>, or \
+            <p>To change these, <a href="\(boardPath)/replay">rank all scores again</a>, or \
             <a href="\(home)/define?copy=\(Form.encoded(id))">start a new leaderboard from this one</a>.</p>
             """
         return """
-            <section><h2>What stays fixed</h2><p>Once created, a leaderboard keeps its ID, columns, ties, dimensions, \
+            <section><h2>What you can’t change later</h2><p>Once created, a leaderboard keeps its ID, columns, ties, dimensions, \
             the schedule of each repeating window, and whether it has cohorts.</p>\(exists && mayChange ? ways : nil)</section>
             """
     }
@@ -197,7 +209,7 @@ struct DefinitionPage: DashboardPage {
         }
         let saved = "\(context.home)/leaderboards/\(Form.encoded(draft.id))/definition?done=save"
         guard page.exists else {
-            let next = try await NewLeaderboardPage.create(draft.id, draft.definition, context)
+            let next = try await NewLeaderboardPage.create(draft.id, draft.definition, rules: draft.rules, context)
             return .redirect(to: draft.definition.warnings().isEmpty ? next : saved)
         }
         do {

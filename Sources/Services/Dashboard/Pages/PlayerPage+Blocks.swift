@@ -22,10 +22,10 @@ extension PlayerPage {
         let confirmation = dialog(
             id: "block", [("do", "block"), ("user", name)], to: "\(home)/player",
             "Block <bdi>\(playerLabel(name))</bdi>?",
-            "<p>Their game is told that they are blocked. Their scores stay, unless you also hide them.</p>\(termChoice("block"))",
+            "<p>Their requests will be rejected. Their scores stay visible unless you also hide them.</p>\(termChoice("block"))",
             "Block")
         return """
-            <div class="stack"><a class="button" href="#block">Block…</a><p class="small soft">They can’t submit, read or sign in. You can undo it.</p></div>\(confirmation)
+            <div class="stack"><a class="button" href="#block">Block…</a><p class="small soft">Stops them from signing in, submitting scores or viewing rankings. You can undo this.</p></div>\(confirmation)
             """
     }
 
@@ -46,13 +46,14 @@ extension PlayerPage {
             return dialog(
                 id: "source-\(action.rawValue)", [("do", "source"), ("user", name), ("all", action.rawValue)],
                 to: "\(home)/player", "\(verb) all \(Words.count(guests.count, "guest"))?",
-                "<p>A school or a mobile network can have many players behind one address.</p>\(choice)", "\(verb) all",
+                "<p>A school or a mobile network can have many players behind one IP address.</p>\(choice)",
+                "\(verb) all",
                 kind: "first")
         }
         return landmark(
             "source", "Guests from the same source",
             """
-            <p class="small soft">They signed in from one address in the last \(Words.count(PlayerMark.sourceDays, "day")). The address isn’t stored.</p>
+            <p class="small soft">They signed in from the same IP address in the last \(Words.count(PlayerMark.sourceDays, "day")). The address isn’t stored.</p>
             <p class="acts">\(links)</p>\(dataTable(rows, "Guest", "Signed in", "Status"))\(dialogs)
             """)
     }
@@ -60,7 +61,7 @@ extension PlayerPage {
     private func termChoice(_ id: String) -> HTML {
         let options: [HTML] = Self.terms.map { "<option value=\"\($0.0)\">\($0.1)</option>" }
         return
-            "<div class=\"input\"><label for=\"\(id)-seconds\">How long</label><select id=\"\(id)-seconds\" name=\"seconds\">\(options)</select></div>"
+            "<div class=\"input\"><label for=\"\(id)-seconds\">Duration</label><select id=\"\(id)-seconds\" name=\"seconds\">\(options)</select></div>"
     }
 
     static func blockSeconds(in form: Form) throws -> Int? {
@@ -91,7 +92,7 @@ struct BlockedPage: SimplePage {
             "<tr><th scope=\"row\">\(link(to: text(of: $0.user)))</th><td>\(Words.whenShort($0.since, now))</td><td>\(term(of: $0))</td></tr>"
         }
         var list: HTML =
-            rows.isEmpty ? "<p class=\"soft\">Nobody is blocked.</p>" : dataTable(rows, "Player", "Since", "Blocked")
+            rows.isEmpty ? "<p class=\"soft\">No blocked players.</p>" : dataTable(rows, "Player", "Since", "Blocked")
         if blocks.count > rows.count {
             let last = Form.encoded(text(of: blocks[rows.count - 1].user))
             list = "\(list)<p><a href=\"\(home)/blocked?after=\(last)\">More players</a></p>"

@@ -26,13 +26,13 @@ extension PlayerPage {
         }
         let list: HTML =
             rows.isEmpty
-            ? "<p class=\"soft\">No devices are listed.</p>" : dataTable(rows, "Device", "Signed in", .actions)
+            ? "<p class=\"soft\">No devices.</p>" : dataTable(rows, "Device", "Signed in", .actions)
         let ids: [String] = player.devices.filter { !$0.isSignedOut }.map(\.id.text) + [PlayerDevices.all]
         var dialogs: [HTML] = ids.map { id in
             dialog(
                 id: "sign-out-\(id)", [("do", "sign-out"), ("user", name), ("device", id)], to: "\(home)/player",
                 id == PlayerDevices.all ? "Sign out all devices?" : "Sign out device \(id)?",
-                "<p>The player’s scores stay. To return on a signed-out device, they need a login or a new transfer code.</p>",
+                "<p>Scores aren’t affected. To sign in again, the player needs a login or a new transfer code.</p>",
                 "Sign out")
         }
         var offer: HTML?
@@ -42,8 +42,8 @@ extension PlayerPage {
                 dialog(
                     id: "transfer-code", [("do", "transfer-code"), ("user", name)], to: "\(home)/player",
                     "Issue a transfer code?",
-                    "<p>Anybody who enters it plays as <bdi>\(playerLabel(name))</bdi>, so make sure who is asking. It replaces their previous code.</p>",
-                    "Issue the code", kind: "first"))
+                    "<p>Anyone with the code can play as <bdi>\(playerLabel(name))</bdi>, so verify the player’s identity first. It replaces their previous code.</p>",
+                    "Issue code", kind: "first"))
         }
         return landmark(
             "devices", "Devices",

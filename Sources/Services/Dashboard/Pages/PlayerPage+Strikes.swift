@@ -12,13 +12,16 @@ import UseCases
 /// Lists a player's scores on one leaderboard, and strikes or restores them.
 extension PlayerPage {
     struct ScoreList: Sendable {
-        let board: String
-        let otherBoards: [String]
+        let description: LeaderboardDescription
+        /// All leaderboards that have such a list, including this one.
+        let boards: [String]
         let scores: [PlayerScore]
         let next: EventPlace?
         let unreadableCount: Int
         /// Why the scores can't be listed.
         let failure: String?
+
+        var board: String { description.key.id }
     }
 
     private static let scoreCountMax = 20
@@ -26,7 +29,8 @@ extension PlayerPage {
     /// The scores on the leaderboard that the address names, or else on the first of `boards`.
     static func scoreList(_ context: RequestContext, of user: [UInt8], on boards: [String]) async throws -> ScoreList? {
         guard let local = context.history, let id = context.query["board"] ?? boards.first,
-            LeaderboardDefinition.isID(Array(id.utf8)), let board = try await context.leaderboard(named: id)
+            LeaderboardDefinition.isID(Array(id.utf8)), let board = try await context.leaderboard(named: id),
+            !board.definition.isPlainSet
         else { return nil }
         let place = context.query["before"].flatMap { EventPlace($0) }
         let history = LeaderboardHistory(of: board.key, local: local, service: context.service)
@@ -38,38 +42,22 @@ extension PlayerPage {
             // The rest of the page works without another region's history.
             failure = reason
         }
+        // The first page has all struck scores, because they can be restored after their events have expired.
         if place == nil {
-            // A struck score can be restored after its event has expired.
-            let shown = Set(scores.map(\.score.id))
-            scores += try await context.service.answer(StrikesQuestion(board.key, user: user)).value.filter {
-                !shown.contains($0.score.id)
-            }
+            scores += try await context.service.answer(StrikesQuestion(board.key, user: user)).value
+        } else {
+            scores.removeAll { $0.struckAt != nil }
         }
+        var seen: Set<String> = []
         return ScoreList(
-            board: id, otherBoards: Set(boards).subtracting([id]).sorted(), scores: scores, next: next,
-            unreadableCount: unreadable.count, failure: failure)
+            description: board, boards: Set(boards + [id]).sorted(),
+            scores: scores.filter { seen.insert($0.score.id).inserted }, next: next, unreadableCount: unreadable.count,
+            failure: failure)
     }
 
     func section(_ list: ScoreList) -> HTML {
         let address = "\(home)/player?user=\(Form.encoded(name))&board="
-        let format = ScoreFormat(list.scores.map(\.score.score), of: state.labels.definition(of: list.board))
-        let rows: [HTML] = list.scores.map { subject in
-            let (score, isStruck) = (subject.score, subject.struckAt != nil)
-            let text = format.text(score.score)
-            let shown: HTML = isStruck ? "<s>\(text)</s> <small>struck</small>" : "\(text)"
-            let label: HTML = "\(isStruck ? "Restore" : "Strike")<span class=\"unseen\"> \(text)</span>"
-            let action =
-                mayChange ? strikeButton(label, striking: !isStruck, score.id, on: list.board, kind: "quiet") : nil
-            return """
-                <tr><td><time datetime="\(score.receivedAt.description)">\(Words.whenShort(score.receivedAt, now))</time></td>\
-                <td class="num">\(shown)</td><td class="act">\(action)</td></tr>
-                """
-        }
-        let table: HTML =
-            rows.isEmpty
-            ? "<p class=\"soft\">The history has none of their scores here.</p>"
-            : dataTable(rows, "Sent", .number("Score"), .action)
-        let failure: HTML? = list.failure.map { "<p class=\"reason\">Their scores are unavailable: \($0).</p>" }
+        let failure: HTML? = list.failure.map { "<p class=\"reason\">Scores are unavailable: \($0).</p>" }
         let damage: HTML? =
             list.unreadableCount == 0
             ? nil
@@ -77,15 +65,55 @@ extension PlayerPage {
         let earlier: HTML? = list.next.map {
             "<p><a href=\"\(address)\(Form.encoded(list.board))&amp;before=\($0.description)#strikes\">Earlier scores</a></p>"
         }
-        let links: [HTML] = list.otherBoards.enumerated().map { index, id in
-            let separator: String = index == 0 ? "" : ","
-            return "\(separator) <a href=\"\(address)\(Form.encoded(id))#strikes\">\(boardLabel(id))</a>"
+        let links: [HTML] = list.boards.map { id in
+            let mark: HTML = id == list.board ? " aria-current=\"true\"" : ""
+            return "<li><a href=\"\(address)\(Form.encoded(id))#strikes\"\(mark)>\(boardLabel(id))</a></li>"
         }
-        let others: HTML? = links.isEmpty ? nil : "<p class=\"small soft\">Other boards:\(links)</p>"
+        let tabs: HTML? =
+            links.count > 1
+            ? "<nav class=\"seasons\" aria-label=\"Scores by leaderboard\"><ul>\(links)</ul></nav>" : nil
         return """
-            <section aria-labelledby="strikes"><h2 id="strikes">Scores on \(boardLabel(list.board))</h2>\(confirmation(on: list.board))\(failure ?? table)\(damage)\(earlier)\
-            <p class="small soft">When you <a href="/docs/run/strikes">strike a score</a>, their remaining scores count instead. You can undo it.</p>\(others)</section>
+            <section class="scores" aria-labelledby="strikes"><h2 id="strikes">Scores on \(boardLabel(list.board))</h2>\
+            \(tabs)\(confirmation(on: list.board))\(failure ?? table(list))\(damage)\(earlier)\
+            <p class="small soft"><a href="/docs/run/strikes">Striking a score</a> removes it from all rankings. You can restore it later.</p></section>
             """
+    }
+
+    private func table(_ list: ScoreList) -> HTML {
+        if list.scores.isEmpty { return "<p class=\"soft\">No scores to show.</p>" }
+        let definition = list.description.definition
+        let format = ScoreFormat(list.scores.map(\.score.score), of: definition)
+        let dimensions = definition.dimensions.filter(definition.runDimensions.contains)
+        let rows: [HTML] = list.scores.map { subject in
+            let (score, isStruck) = (subject.score, subject.struckAt != nil)
+            let text = format.text(score.score)
+            let shown: HTML = isStruck ? "<s>\(text)</s> <small>struck</small>" : "<strong>\(text)</strong>"
+            let values = dimensions.map { name in score.runDimensions?.first { $0.name == name }?.value ?? "–" }
+            let track: HTML? = values.isEmpty ? nil : "<td><bdi>\(values.joined(separator: " · "))</bdi></td>"
+            let label: HTML = "\(isStruck ? "Restore" : "Strike")<span class=\"unseen\"> \(text)</span>"
+            let action =
+                mayChange ? strikeButton(label, striking: !isStruck, score.id, on: list.board, kind: "quiet") : nil
+            return """
+                <tr><td><time datetime="\(score.receivedAt.description)">\(Words.whenShort(score.receivedAt, now))</time></td>\
+                \(track)<td class="num score">\(shown)</td><td class="extra soft">\(isStruck ? nil : result(of: score, definition, format))</td>\
+                <td class="act">\(action)</td></tr>
+                """
+        }
+        let names = dimensions.map { $0.prefix(1).uppercased() + String($0.dropFirst()) }.joined(separator: " · ")
+        return dataTable(
+            rows, "Submitted", names.isEmpty ? nil : .plain(names), .number("Score"), .extra("Result"), .action,
+            kind: "list tight")
+    }
+
+    /// What a score did to the player's all-time entry.
+    private func result(of score: RecordedScore, _ definition: LeaderboardDefinition, _ format: ScoreFormat) -> HTML? {
+        guard score.result.count > 0, score.result != score.previous else { return nil }
+        if score.previous == nil { return "First score" }
+        switch definition.columns[0].operator {
+        case .sum, .count: return "Total: \(format.text(score.result))"
+        case .best: return score.override == nil ? "<span class=\"badge\">New best</span>" : nil
+        case .latest, .min, .max: return nil
+        }
     }
 
     /// Offers to force a change that was refused for lack of history.
@@ -127,7 +155,7 @@ extension PlayerPage {
         guard mayChange, let board = query["board"], let score = query["score"] else { return nil }
         let warnings = StrikeWarning.allCases.filter { query.has($0.code) }.map { " " + $0.message }.joined()
         return toast(
-            "\(isStruck ? "The score is struck." : "The score counts again.")\(warnings)",
+            "\(isStruck ? "Score struck." : "Score restored.")\(warnings)",
             undo: strikeButton("Undo", striking: !isStruck, score, on: board))
     }
 }

@@ -12,7 +12,7 @@ import ShardModel
 import Tenancy
 import UseCases
 
-/// Shows a player's ranks and events, and bans or erases the player.
+/// Shows a player's ranks, scores and activity, and bans or erases the player.
 struct PlayerPage: DashboardPage {
     let state: PageState
     let name: String
@@ -20,6 +20,8 @@ struct PlayerPage: DashboardPage {
     let boards: AdminPage<LeaderboardDescription>
     let isPartial: Bool
     let standings: [Standing]
+    /// Their ranks on the tracks, or other run dimensions, of the listed scores.
+    let trackStandings: [Standing]
     let isBanned: Bool
     let hiddenOn: [LeaderboardDescription]
     let scoreList: ScoreList?
@@ -34,6 +36,7 @@ struct PlayerPage: DashboardPage {
         var season: String?
         var page: Page
         var entry: Entry
+        var track: FeedEvent.Dimension?
     }
 
     private static let standingBoardCountMax = 200
@@ -82,41 +85,41 @@ struct PlayerPage: DashboardPage {
         }
         let isBanned = try await context.service.isBanned(bytes, in: context.project.id.text)
         let hiddenOn = try await leaderboards(context, hiding: bytes, among: standings)
+        let tracks = await trackStandings(context, of: bytes, in: scoreList)
         return Self(
             state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
-            standings: standings, isBanned: isBanned, hiddenOn: hiddenOn, scoreList: scoreList, linkedIDs: linkedIDs,
-            devices: devices, block: block, guests: guests)
+            standings: standings, trackStandings: tracks, isBanned: isBanned, hiddenOn: hiddenOn,
+            scoreList: scoreList, linkedIDs: linkedIDs, devices: devices, block: block, guests: guests)
     }
 
     func render() -> HTML {
         let further = boards.link(
-            "Look at further leaderboards", to: "\(home)/player?user=\(Form.encoded(name))&after=")
+            "More leaderboards", to: "\(home)/player?user=\(Form.encoded(name))&after=")
         let partial: HTML? =
             isPartial
-            ? "<p class=\"small soft\">This covers \(Words.count(boards.items.count, "leaderboard")) in the order of their names, and those of the player’s latest events.</p>\(further)"
+            ? "<p class=\"small soft\">Showing \(Words.count(boards.items.count, "leaderboard")) in ID order, plus those with recent activity from this player.</p>\(further)"
             : nil
         let best = standings.min { ($0.entry.rank, $1.page.total) < ($1.entry.rank, $0.page.total) }
         let title: HTML =
             best.map { best in
                 "<strong><bdi>\(playerLabel(name))</bdi></strong> is <strong>\(Words.ordinal(best.entry.rank.number))</strong> of \(Words.number(best.page.total)) on \(link(toBoard: best.board.key.id))."
             }
-            ?? "<strong><bdi>\(playerLabel(name))</bdi></strong> is on \(isPartial ? "none of these boards" : "no board now")."
-        let places: [HTML] = isBanned ? ["all boards"] : boardLabels(hiddenOn.map(\.key.id))
+            ?? "<strong><bdi>\(playerLabel(name))</bdi></strong> isn’t ranked on \(isPartial ? "these leaderboards" : "any leaderboard")."
+        let places: [HTML] = isBanned ? ["all leaderboards"] : boardLabels(hiddenOn.map(\.key.id))
         let also: HTML? =
-            places.isEmpty ? nil : "<p class=\"also\">Hidden on \(places): only they can still see themselves.</p>"
+            places.isEmpty ? nil : "<p class=\"also\">Hidden on \(places): only this player can see their scores.</p>"
         let links: [HTML] = linkedIDs.map { "<p class=\"also\">Linked to \(link(to: text(of: $0))).</p>" }
         let reviews: HTML? =
             state.hasMoreReviews || openReviews.contains { $0.finding.user == name }
-            ? "<p><a href=\"\(home)/review?user=\(Form.encoded(name))\">Their open reviews</a></p>" : nil
+            ? "<p><a href=\"\(home)/review?user=\(Form.encoded(name))\">View open reviews</a></p>" : nil
         return frame(
             playerLabel(name), in: nil,
             """
-            <header class="field"><div class="wide"><p class="when"><code>\(name)</code></p><h1 class="say">\(title)</h1>\(also)\(blockNotice)\(links)</div></header>
+            <header class="field"><div class="wide"><p class="when"><a href="\(home)/players">Players</a> / <code>\(name)</code></p><h1 class="say">\(title)</h1>\(overview)\(also)\(blockNotice)\(links)</div></header>
             <div class="wide page split">
-              <section aria-labelledby="places"><h2 id="places">Where they stand</h2>\(table(standings))\(partial)</section>
-              <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))\(events.count < Self.eventCountMax ? nil : earlierEvents)\(reviews)</section>
+              <section aria-labelledby="places"><h2 id="places">Rankings</h2>\(rankings)\(partial)\(reviews)</section>
               \(scoreList.map(section))\(devices.map(deviceSection))\(sourceSection)
-              <div class="beside">\(mayChange ? actions(name, isBanned, hiddenOn) : nil)</div>
+              <div class="beside">\(mayChange ? actions(name, isBanned, hiddenOn) : nil)\(activity)</div>
             </div>
             \(done(name))
             """)
@@ -171,74 +174,43 @@ struct PlayerPage: DashboardPage {
         return zip(boards, answers).filter { $0.1 }.map { $0.0 }
     }
 
-    private func table(_ standings: [Standing]) -> HTML {
-        if standings.isEmpty { return "<p class=\"soft\">They have no entry here.</p>" }
-        // All time says nothing new as long as the first season lasts.
-        let telling = standings.filter { own in
-            own.season != nil
-                || !standings.contains {
-                    $0.board.key == own.board.key && $0.season != nil && $0.entry.score == own.entry.score
-                }
+    /// Events other than the scores that have a list of their own.
+    private var activity: HTML? {
+        let listed = scoreList.map { list in list.boards.filter { list.failure == nil || $0 != list.board } } ?? []
+        var leads: Set<String> = []
+        let shown = events.filter { event in
+            // One score can take the lead in several rankings.
+            if event.type == .leaderChanged { return leads.insert(event.leaderboard).inserted }
+            return !(event.type.isScore && listed.contains(event.leaderboard))
         }
-        let rows: [HTML] = telling.map { standing in
-            let format = ScoreFormat(
-                telling.filter { $0.board.key == standing.board.key }.map(\.entry.score), of: standing.board.definition)
-            let definition = standing.board.definition
-            let season = standing.season ?? (definition.isPlainSet ? "sorted set" : "all time")
-            let total = standing.page.total
-            let better = total > 1 ? 100 * (total - standing.page.offset - 1) / (total - 1) : 100
-            let changed = standing.entry.updatedAt.map { Words.ago($0, now) } ?? ""
-            return """
-                <tr><th scope="row">\(link(toBoard: standing.board.key.id)) <small>\(season)</small>\(attachmentLink(standing))</th>\
-                <td class="num">\(Words.number(standing.entry.rank.number)) <small>of \(Words.number(total))</small></td><td class="num extra">\(better)%</td>\
-                <td class="num">\(format.text(standing.entry.score))</td><td class="num extra soft">\(changed)</td></tr>
-                """
-        }
-        return dataTable(
-            rows, "Board", .number("Place"), .extraNumber("Better than"), .number("Score"), .extraNumber("Last change"))
-    }
-
-    private func table(_ events: [EventDocument]) -> HTML {
-        if events.isEmpty { return "<p class=\"soft\">No events are kept about them.</p>" }
-        let decimals = Dictionary(grouping: events, by: \.leaderboard).mapValues { events in
-            Numerals.decimals(toTellApart: events.compactMap { Details($0).score })
-        }
-        let rows: [HTML] = events.map { event in
+        let decimals = Numerals.decimals(toTellApart: shown.compactMap { Details($0).score })
+        let items: [HTML] = shown.map { event in
             let details = Details(event)
-            let score =
-                details.text("score", decimals: decimals[event.leaderboard] ?? 0, formatter(ofBoard: event.leaderboard))
-                ?? ""
-            let rank =
-                details.text("rank").map {
-                    Words.ordinal(ClientNumber.opaque($0.filter(\.isNumber), as: Int.self) ?? 0)
-                } ?? ""
+            let score = details.text("score", decimals: decimals, formatter(ofBoard: event.leaderboard))
+            let value: String = event.type.isScore ? " \(score ?? "")" : ""
+            let board: HTML? = event.leaderboard.isEmpty ? nil : " on \(boardLabel(event.leaderboard))"
             return """
-                <tr><td><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time></td><td>\(boardLabel(event.leaderboard))</td>\
-                <td>\(event.type.inWords)\(details.of("season"))</td><td class="num">\(score)</td><td class="num extra">\(rank)</td></tr>
+                <li><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time>\
+                <span>\(event.type.inWords)\(value)\(board)\(details.of("season"))</span></li>
                 """
         }
-        return dataTable(rows, "When", "Board", "What", .number("Score"), .extraNumber("Place"), kind: "list tight")
+        let more: HTML? = events.count < Self.eventCountMax ? nil : earlierEvents
+        if items.isEmpty, more == nil { return nil }
+        let list: HTML = items.isEmpty ? "<p>All recent events are scores.</p>" : "<ol class=\"happened\">\(items)</ol>"
+        return landmark("activity", "Recent activity", "\(list)\(more)")
     }
 
-    private func attachmentLink(_ standing: Standing) -> HTML? {
-        guard let size = standing.entry.attachmentByteCount else { return nil }
-        let address =
-            "\(home)/leaderboards/\(Form.encoded(standing.board.key.id))"
-            + AttachmentDownload.path(user: name, window: standing.window, season: standing.season)
-        return " <small><a href=\"\(address)\" download>Attachment, \(Words.size(size))</a></small>"
-    }
-
-    // MARK: What can be done
+    // MARK: Actions
 
     private var nameReset: HTML? {
         guard let user = playerName(name), state.labels.name(of: user) != nil else { return nil }
         let confirmation = dialog(
             "reset-name", on: (name: "of", id: "player"), to: "\(home)/player",
             "Reset the name <bdi>\(playerLabel(name))</bdi>?",
-            "<input type=\"hidden\" name=\"user\" value=\"\(name)\"><p>Rankings show their id until they choose another name. They can’t choose this one again.</p>",
+            "<input type=\"hidden\" name=\"user\" value=\"\(name)\"><p>Rankings show their ID until they choose another name. They can’t choose this one again.</p>",
             "Reset name")
         return """
-            <div class="stack"><a class="button" href="#reset-name-player">Reset name…</a><p class="small soft">For an offensive name. Their scores stay.</p></div>\(confirmation)
+            <div class="stack"><a class="button" href="#reset-name-player">Reset name…</a><p class="small soft">Removes an offensive name. Scores aren’t affected.</p></div>\(confirmation)
             """
     }
 
@@ -253,17 +225,17 @@ struct PlayerPage: DashboardPage {
         }
         let hiding: HTML =
             isBanned
-            ? "\(button("Show on all boards", to: address, [("user", name), ("do", "show")]))"
-            : "\(button("Hide on all boards", to: address, [("user", name), ("do", "hide")]))<p class=\"small soft\">Everybody else stops seeing them at once. You can undo it.</p>"
+            ? "\(button("Show on all leaderboards", to: address, [("user", name), ("do", "show")]))"
+            : "\(button("Hide on all leaderboards", to: address, [("user", name), ("do", "hide")]))<p class=\"small soft\">Other players won’t see their scores. You can undo this.</p>"
         let forgetting = dialog(
             id: "forget", [("do", "forget"), ("user", name)], to: "\(address)#forget",
-            "Forget <bdi>\(playerLabel(name))</bdi> for good?",
-            "<p>This erases their places, scores and every mention in past seasons. Nobody can bring them back.</p>\(mistake.confirmation("Type their name or id to be sure"))",
-            "Forget them", cancel: "Keep them")
+            "Permanently erase <bdi>\(playerLabel(name))</bdi>?",
+            "<p>This erases their ranks and scores, including those in past seasons. This can’t be undone.</p>\(mistake.confirmation("Type their name or ID to confirm"))",
+            "Erase player", cancel: "Cancel")
         return """
-            <section><h2>If something is wrong</h2><div class="stack">\(showing)\(hiding)</div>\(blocking)\(nameReset)
-            <div class="stack"><a class="button" href="\(address)/export?user=\(Form.encoded(name))" download>Export their data</a><p class="small soft">Everything that is stored about them, as JSON.</p></div>
-            <div class="stack"><a class="button danger" href="#forget">Forget this player…</a><p class="small soft">For when they ask you to. You can’t undo it.</p></div></section>
+            <section><h2>Manage player</h2><div class="stack">\(showing)\(hiding)</div>\(blocking)\(nameReset)
+            <div class="stack"><a class="button" href="\(address)/export?user=\(Form.encoded(name))" download>Export data</a><p class="small soft">Downloads all of this player’s data as JSON.</p></div>
+            <div class="stack"><a class="button danger" href="#forget">Erase player…</a><p class="small soft">For data deletion requests. This can’t be undone.</p></div></section>
             \(forgetting)
             """
     }
@@ -295,7 +267,7 @@ struct PlayerPage: DashboardPage {
         case "forget":
             let shown = await context.actions.names.names(of: [name], in: context.project.id.text)[name]
             guard let typed = context.form["sure"], typed == text || typed == shown else {
-                throw AdminProblem(.invalidFields, "The name that you typed isn’t theirs, so nothing was erased.")
+                throw AdminProblem(.invalidFields, "That doesn’t match the player’s name or ID, so nothing was erased.")
             }
             var last: String?
             repeat {
@@ -312,15 +284,15 @@ struct PlayerPage: DashboardPage {
         switch query["done"] {
         case "hide":
             return toast(
-                "<bdi>\(playerLabel(name))</bdi> is hidden on all boards. Only they can still see themselves.",
+                "<bdi>\(playerLabel(name))</bdi> is hidden on all leaderboards. They can still see their own scores.",
                 undo: button("Undo", to: address, [("user", name), ("do", "show")]))
         case "strike", "restore": return strikeToast(isStruck: query["done"] == "strike")
         case "block": return toast("Blocked.", undo: button("Undo", to: address, [("user", name), ("do", "unblock")]))
         case "unblock": return toast("Unblocked.")
         case "source": return toast("Applied to all guests from this source.")
         case "sign-out": return toast("Signed out.")
-        case "reset-name": return toast("Their name is reset.")
-        case "show": return toast("<bdi>\(playerLabel(name))</bdi> is shown again on all boards.")
+        case "reset-name": return toast("Name reset.")
+        case "show": return toast("<bdi>\(playerLabel(name))</bdi> is visible again on all leaderboards.")
         default: return nil
         }
     }
@@ -329,18 +301,19 @@ struct PlayerPage: DashboardPage {
 extension EventType {
     fileprivate var inWords: String {
         switch self {
-        case .scoreChanged: "a new score"
-        case .scoreKept: "a score that changed nothing"
-        case .scoreStruck: "a score was struck"
-        case .scoreRestored: "a score was restored"
-        case .leaderChanged: "took the lead"
-        case .entryRemoved: "removed"
-        case .reviewOpened: "flagged for review"
-        case .entryExpired: "left after a long time"
-        case .entryHidden, .userHidden: "hidden"
-        case .entryShown, .userShown: "shown again"
-        case .rewardClaimed: "claimed a reward"
-        case .groupChanged: "changed their group"
+        case .scoreChanged: "Scored"
+        case .scoreKept: "Stayed at"
+        case .scoreStruck: "Score struck"
+        case .scoreRestored: "Score restored"
+        case .leaderChanged: "Took the lead"
+        case .entryRemoved: "Entry removed"
+        case .reviewOpened: "Flagged for review"
+        case .entryExpired: "Entry expired"
+        case .entryHidden, .userHidden: "Hidden"
+        case .entryShown, .userShown: "Made visible"
+        case .rewardClaimed: "Claimed a reward"
+        case .rewardUpgraded: "Reward upgraded"
+        case .groupChanged: "Changed groups"
         default: name
         }
     }

@@ -3,7 +3,7 @@ import Leaderboards
 import PageParts
 import UseCases
 
-/// What can be changed of a leaderboard that has scores.
+/// The rules that can still change once a leaderboard has scores.
 struct BoardRules: Equatable, Sendable {
     private let formatter: ValueFormatter
     /// Of a score, as it is sent.
@@ -110,17 +110,17 @@ struct BoardRules: Equatable, Sendable {
         func compare<Value: Equatable>(_ rule: KeyPath<Self, Value?>, lifted: String, set: (Value) -> String) {
             if self[keyPath: rule] != new[keyPath: rule] { changes.append(new[keyPath: rule].map(set) ?? lifted) }
         }
-        compare(\.lowest, lifted: "Scores have no lower limit any more.") {
-            "Scores below \(formatter.exact($0)) are refused from now on."
+        compare(\.lowest, lifted: "Scores will have no lower limit.") {
+            "Scores below \(formatter.exact($0)) will be rejected."
         }
-        compare(\.highest, lifted: "Scores have no upper limit any more.") {
-            "Scores above \(formatter.exact($0)) are refused from now on."
+        compare(\.highest, lifted: "Scores will have no upper limit.") {
+            "Scores above \(formatter.exact($0)) will be rejected."
         }
-        compare(\.idleDays, lifted: "Everybody stays on the board, however long they are away.") {
-            "Who sends no score for \(Words.count($0, "day")) leaves the board."
+        compare(\.idleDays, lifted: "Inactive players will stay on the leaderboard.") {
+            "Players will be removed after \(Words.count($0, "day")) without a score."
         }
-        compare(\.seasonsKept, lifted: "All seasons are kept from now on.") {
-            "Only the last \(Words.count($0, "season")) \($0 == 1 ? "is" : "are") kept. Older ones are removed for good."
+        compare(\.seasonsKept, lifted: "All seasons will be kept.") {
+            "Only the last \(Words.count($0, "season")) will be kept. Older seasons will be permanently deleted."
         }
         if claimHold != new.claimHold, let choice = Self.claimHolds.first(where: { $0.hold == new.claimHold }) {
             changes.append("Rewards can be claimed \(choice.words).")

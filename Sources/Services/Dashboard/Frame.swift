@@ -22,7 +22,8 @@ extension View {
             let mark: HTML = name == current ? " aria-current=\"page\"" : ""
             return "<li><a href=\"\(path)\"\(mark)>\(name)\(count)</a></li>"
         }
-        let sections = ["Today", "Leaderboards", "Review", "Players", "Protection", "Connections", "Plan"].map { name in
+        let names = ["Today", "Leaderboards", "Review", "Players", "Protection", "Connections", "Plan", "Settings"]
+        let sections = names.map { name in
             item(name, name == "Today" ? home : "\(home)/\(name.lowercased())", name == "Review" ? reviews : nil)
         }
         let search: HTML = """

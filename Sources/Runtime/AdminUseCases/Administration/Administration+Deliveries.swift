@@ -120,8 +120,11 @@ extension Administration {
     ) async throws -> Int {
         var query = EventQuery(project: key.project)
         query.since = replay.from
-        query.types = EventType.behind(messageTypes: endpoint.types)
-        if !replay.types.isEmpty { query.types.formIntersection(EventType.behind(messageTypes: replay.types)) }
+        let isChat = endpoint.format != .standard
+        query.types = EventType.behind(messageTypes: endpoint.types, forChat: isChat)
+        if !replay.types.isEmpty {
+            query.types.formIntersection(EventType.behind(messageTypes: replay.types, forChat: isChat))
+        }
         if query.types.isEmpty { return 0 }
         query.limit = 1000
         var count = 0

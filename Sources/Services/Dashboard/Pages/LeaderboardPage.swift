@@ -103,7 +103,8 @@ struct LeaderboardPage: DashboardPage {
 
     private var importLink: HTML? {
         mayChange && !summary.definition.isPlainSet
-            ? "<p class=\"links\"><a href=\"\(boardPath)/import\">Import a file</a></p>" : nil
+            ? "<p class=\"links\"><a href=\"\(boardPath)/import\">Import a file</a></p><p class=\"links\"><a href=\"\(home)/start?leaderboard=\(Form.encoded(id))\">Code for your game</a></p>"
+            : nil
     }
 
     /// Until the running season has scores, it leads to the latest one that has.
@@ -210,7 +211,7 @@ struct LeaderboardPage: DashboardPage {
             let isNow = start + index == 0 && !season.isClosed
             return tab(
                 selection(window: window.name, season: season.season.id),
-                isNow ? "Current: \(season.season.id)" : season.season.id,
+                isNow ? "\(Self.title(of: window)): \(season.season.id)" : season.season.id,
                 isCurrent: isCurrent, isExtra: index == 2 && all.count == 3)
         }
         func step(_ words: String, to index: Int) -> HTML {
@@ -221,7 +222,7 @@ struct LeaderboardPage: DashboardPage {
         if start > 0 { tabs.insert(step("Later", to: start - 1), at: 0) }
         if start + 3 < all.count { tabs.append(step("Earlier", to: start + 3)) }
         for other in definition.windows where other.name != window.name {
-            tabs.append(tab(selection(window: other.name), other.name, isCurrent: false))
+            tabs.append(tab(selection(window: other.name), Self.title(of: other), isCurrent: false))
         }
         tabs.append(tab(selection(window: nil), "All time", isCurrent: board.window == nil))
         let rest: HTML? = page.nextReset.map(definition.realTime).flatMap { end in
@@ -230,6 +231,10 @@ struct LeaderboardPage: DashboardPage {
                 : "<p><time data-left datetime=\"\(end.description)\">\(Words.shortSpan(Words.seconds(from: now, to: end)))</time> left</p>"
         }
         return "<nav class=\"seasons\" aria-label=\"Seasons\"><ul>\(tabs)</ul>\(rest)</nav>"
+    }
+
+    private static func title(of window: WindowDefinition) -> String {
+        window.name.prefix(1).uppercased() + String(window.name.dropFirst())
     }
 
     // MARK: The ranking
@@ -244,7 +249,7 @@ struct LeaderboardPage: DashboardPage {
             let when = entry.updatedAt.map { Words.ago($0, now) } ?? ""
             return """
                 <tr class="\(name == wanted ? "own" : "")"><td class="place">\(place)</td><th scope="row">\(link(to: name))</th>\
-                <td class="num score">\(attachmentLink(entry))\(format.text(entry.score))</td><td class="num extra soft gap">\(gap ?? (rank == 1 ? "leads" : ""))</td>\
+                <td class="num score">\(format.text(entry.score))\(attachmentLink(entry))</td><td class="num extra soft gap">\(gap ?? (rank == 1 ? "leads" : ""))</td>\
                 <td class="num extra soft">\(when)</td>\
                 <td class="act">\(mayChange ? hiding(name) : nil)</td></tr>
                 """
@@ -265,7 +270,7 @@ struct LeaderboardPage: DashboardPage {
         let address =
             boardPath + AttachmentDownload.path(user: user, window: board.window, season: page.season) + filter
         let label = "Download the attachment of \(playerLabel(user)), \(Words.size(size))"
-        return "<a class=\"attachment\" href=\"\(address)\" title=\"\(label)\" aria-label=\"\(label)\" download>↓</a>"
+        return "<a class=\"attachment\" href=\"\(address)\" title=\"\(label)\" aria-label=\"\(label)\" download>Attachment</a>"
     }
 
     private func hiding(_ name: String) -> HTML {

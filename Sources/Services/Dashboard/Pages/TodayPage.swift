@@ -184,7 +184,7 @@ struct TodayPage: DashboardPage {
             return "\(board)\(details.of("season")) has ended. \(link(to: winner)) won."
         case .seasonSettled: return "The result of \(board)\(details.of("season")) is settled."
         case .rewardUpgraded: return "\(user) had their reward upgraded on \(board)."
-        case .seasonOpened: return "A new season of \(board) has started."
+        case .seasonOpened: return "A new \(details.text("window") ?? "") season of \(board) has started."
         case .seasonRemoved: return "An old season of \(board) was removed."
         case .scoreStruck: return "A score by \(user) was struck from \(board)."
         case .scoreRestored: return "A score by \(user) was restored on \(board)."

@@ -81,7 +81,7 @@ class Formats(DisplayTest):
         self.do("POST", "/v1/leaderboards", {"id": "two", "columns": [{"name": "laps", "unit": "laps"}, LAP | {"name": "time"}]})
         self.do("POST", "/v1/scores/update", {"leaderboard": "two", "user": "bob", "scores": [7, 83456]})
         self.assertEqual(self.do("GET", "/v1/leaderboards/two/rank/bob")["display"], "7 laps · 1:23.456")
-        eventually(lambda: "a new score7 laps" in self.words(f"{HOME}/player?user=bob"))
+        eventually(lambda: "7 laps · 1:23.456First score" in self.words(f"{HOME}/player?user=bob"))
         bad: list[dict[str, object]] = [{"title": text} for text in ("", " ", "x" * 101, "a\nb", "a\u202eb", 5)]
         bad += [{"columns": [{"format": "time"}]}, {"columns": [{"unit": "m" * 17}]}]
         for fields in bad:

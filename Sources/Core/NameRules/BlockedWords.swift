@@ -7,7 +7,7 @@ package struct BlockedWords: Sendable {
 
     package init(_ words: [String]) {
         patterns = words.filter { Self.problem(with: $0) == nil }.map { entry in
-            let phrase = Self.phrase(Self.words(in: ICU.normalize(entry, to: .nfkc)))
+            let phrase = Self.phrase(Self.words(in: Nickname.plainForm(of: entry)))
             return Array(phrase.dropFirst(entry.first == "*" ? 1 : 0).dropLast(entry.last == "*" ? 1 : 0))
         }
     }
@@ -21,7 +21,8 @@ package struct BlockedWords: Sendable {
 
     package func blocks(_ name: Nickname) -> Bool {
         guard !patterns.isEmpty else { return false }
-        let readings = Set([name.text, name.text.withoutAccents].flatMap(Self.readings)).map(Self.phrase)
+        let plain = Nickname.plainForm(of: name.text)
+        let readings = Set([name.text, plain, plain.withoutAccents].flatMap(Self.readings)).map(Self.phrase)
         return readings.contains { reading in
             patterns.contains { pattern in reading.indices.contains { reading[$0...].starts(with: pattern) } }
         }
@@ -33,7 +34,33 @@ package struct BlockedWords: Sendable {
         let decoded = plain.map { word -> String in
             word.contains(where: \.isLetter) ? String(word.map { leetspeak[$0] ?? $0 }) : word
         }
-        return [plain, plain.flatMap(parts), decoded, decoded.flatMap(parts), joiningLetters(plain)]
+        let splits = [plain, decoded].map { $0.flatMap { joiningDigits(parts(of: $0)) } }
+        let shouted = splits.flatMap { words in
+            [0, 1].map { kept in words.flatMap { splitCapitals($0, keeping: kept) } }
+        }
+        return [plain, decoded, joiningLetters(plain)] + splits + shouted
+    }
+
+    /// A digit near the end of a word usually stands for a letter, as in "Tit4n" or "Hell0", and so doesn't end it.
+    private static func joiningDigits(_ parts: [String]) -> [String] {
+        var (joined, rest) = ([String](), parts[...])
+        while let part = rest.popFirst() {
+            let isLetter = part.count == 1 && part.allSatisfy { $0.isNumber && leetspeak[$0] != nil }
+            let hasEnding = rest.first.map { $0.count <= 2 && $0.allSatisfy(\.isLetter) } ?? false
+            if isLetter, hasEnding || part == "0", joined.last?.last?.isLetter == true {
+                joined[joined.count - 1] += part + (hasEnding ? rest.removeFirst() : "")
+            } else {
+                joined.append(part)
+            }
+        }
+        return joined
+    }
+
+    /// Splits "BADboy" after its capitals, or "BADBoy" if the second word keeps one.
+    private static func splitCapitals(_ word: String, keeping kept: Int) -> [String] {
+        let count = word.prefix(while: \.isUppercase).count - kept
+        guard count >= 3, word.count > count + kept else { return [word] }
+        return [String(word.prefix(count)), String(word.dropFirst(count))]
     }
 
     private static let leetspeak: [Character: Character] = [

@@ -26,27 +26,14 @@ enum ICU {
         }
     }
 
-    enum Script { case greek, hebrew, japanese, other }
-
-    static func script(of scalar: Unicode.Scalar) -> Script {
-        switch Int(swift_u_getIntPropertyValue(Int32(scalar.value), UCHAR_SCRIPT)) {
-        case Int(USCRIPT_GREEK.rawValue): .greek
-        case Int(USCRIPT_HEBREW.rawValue): .hebrew
-        case Int(USCRIPT_HIRAGANA.rawValue), Int(USCRIPT_KATAKANA.rawValue), Int(USCRIPT_HAN.rawValue): .japanese
-        default: .other
-        }
+    /// Whether it is an emoji, a similar symbol, or reserved for a future emoji.
+    static func isPictograph(_ scalar: Unicode.Scalar) -> Bool {
+        swift_u_getIntPropertyValue(Int32(scalar.value), UCHAR_EXTENDED_PICTOGRAPHIC) != 0
     }
 
-    enum JoiningType { case left, right, dual, transparent, other }
-
-    static func joiningType(of scalar: Unicode.Scalar) -> JoiningType {
-        switch Int(swift_u_getIntPropertyValue(Int32(scalar.value), UCHAR_JOINING_TYPE)) {
-        case Int(U_JT_LEFT_JOINING.rawValue): .left
-        case Int(U_JT_RIGHT_JOINING.rawValue): .right
-        case Int(U_JT_DUAL_JOINING.rawValue): .dual
-        case Int(U_JT_TRANSPARENT.rawValue): .transparent
-        default: .other
-        }
+    /// Whether the letter joins its neighbours, as in Arabic.
+    static func isCursive(_ letter: Unicode.Scalar) -> Bool {
+        swift_u_getIntPropertyValue(Int32(letter.value), UCHAR_JOINING_TYPE) != U_JT_NON_JOINING.rawValue
     }
 
     /// Threads may share a checker as long as none changes its options.

@@ -1,4 +1,4 @@
-/// A player's name that conforms to RFC 8266, with the keys by which it is found and compared.
+/// A player's name as they typed it (NFC), with the keys by which it is found and compared.
 ///
 /// The keys depend on the Unicode version. Compute them before the shard and log them, so that replay doesn't.
 package struct Nickname: Hashable, Sendable {
@@ -14,28 +14,45 @@ package struct Nickname: Hashable, Sendable {
     package let text: String
     /// UTF-8 without case or accents, of 1 to `keyByteCountMax` bytes.
     package let searchKey: [UInt8]
-    /// Equal for names that look alike or differ only in case.
+    /// Equal for all names that resemble each other, and for a few that don't.
     package let skeleton: [UInt8]
 
     package init(_ input: String) throws(NicknameProblem) {
         guard input.utf8.count <= Self.inputByteCountMax else { throw .tooLong }
-        // The RFC disallows presentation selectors, but phone keyboards append them to many emoji.
-        let plain = String(scalars: input.unicodeScalars.filter { $0 != "\u{FE0E}" && $0 != "\u{FE0F}" })
-        let text = Self.collapsingSpaces(ICU.normalize(plain, to: .nfkc))
-        guard text.utf8.count <= Self.byteCountMax, text.count <= Self.characterCountMax else { throw .tooLong }
+        let typed = Self.collapsingSpaces(ICU.normalize(NameCharacters.withoutStrays(input), to: .nfc))
+        let plain = Self.plainForm(of: typed)
+        let problem = Self.problem(with: typed)
+        // Emoji selectors and half-width kana take extra bytes, which mustn't make a name too long.
+        if let problem, Self.problem(with: plain) != nil { throw problem }
+        text = problem == nil ? typed : plain
+        searchKey = Self.searchKey(ofPrefix: plain)
+        skeleton = Lookalikes.skeleton(of: plain)
+        guard !searchKey.isEmpty else { throw .empty }
+    }
+
+    /// Whether the names differ only in case or in characters that look alike.
+    package func resembles(_ other: Nickname) -> Bool {
+        skeleton == other.skeleton && !Lookalikes.areDistinct(Self.plainForm(of: text), Self.plainForm(of: other.text))
+    }
+
+    /// For comparing: NFKC, without emoji selectors and the Arabic tatweel, which only stretches a word.
+    static func plainForm(of text: String) -> String {
+        let scalars = text.unicodeScalars.filter { !$0.isEmojiSelector && $0 != "\u{640}" }
+        return collapsingSpaces(ICU.normalize(String(scalars: scalars), to: .nfkc))
+    }
+
+    private static func problem(with text: String) -> NicknameProblem? {
+        guard text.utf8.count <= byteCountMax, text.count <= characterCountMax else { return .tooLong }
         let scalars = Array(text.unicodeScalars)
-        if let scalar = FreeformClass.firstDisallowed(in: scalars) { throw .disallowed(scalar) }
-        guard scalars.contains(where: \.takesSpace) else { throw .empty }
-        let stacks = scalars.split { $0.takesSpace || $0 == " " }
-        guard stacks.allSatisfy({ $0.count <= Self.markCountMax }) else { throw .stackedMarks }
-        self.text = text
-        searchKey = Self.searchKey(ofPrefix: text)
-        skeleton = Lookalikes.skeleton(of: text)
+        if let scalar = NameCharacters.firstDisallowed(in: scalars) { return .disallowed(scalar) }
+        guard scalars.contains(where: \.takesSpace) else { return .empty }
+        let stacks = scalars.filter { !$0.properties.isDefaultIgnorableCodePoint }.split { $0.takesSpace || $0 == " " }
+        return stacks.allSatisfy { $0.count <= markCountMax } ? nil : .stackedMarks
     }
 
     /// The bytes that the search keys of all names with this prefix start with.
     package static func searchKey(ofPrefix prefix: String) -> [UInt8] {
-        let bounded = String(scalars: prefix.unicodeScalars.prefix(inputByteCountMax))
+        let bounded = String(scalars: prefix.unicodeScalars.prefix(inputByteCountMax).filter { $0 != "\u{640}" })
         let folded = collapsingSpaces(ICU.normalize(bounded, to: .nfkcCasefold).withoutAccents)
         let key = !folded.isEmpty && prefix.last == " " ? folded + " " : folded
         return Array(key.utf8.prefix(keyByteCountMax))
@@ -62,16 +79,6 @@ package enum NicknameProblem: Error, Hashable, Sendable {
             let digits = String(scalar.value, radix: 16, uppercase: true)
             return "A name can't contain U+\(String(repeating: "0", count: max(0, 4 - digits.count)))\(digits) here."
         case .stackedMarks: return "A character of a name has at most \(Nickname.markCountMax) combining marks."
-        }
-    }
-}
-
-extension Unicode.Scalar {
-    /// Whether it is visible by itself.
-    fileprivate var takesSpace: Bool {
-        switch properties.generalCategory {
-        case .nonspacingMark, .enclosingMark, .format, .spaceSeparator: false
-        default: true
         }
     }
 }

@@ -1,6 +1,7 @@
 import Formats
 import Foundation
 import HostProcess
+import Leaderboards
 import Synchronization
 
 /// Writes to standard output and standard error.
@@ -46,8 +47,7 @@ enum Output {
 
     /// The text without control characters, which could move a terminal's cursor or change its colours.
     static func printable(_ text: String) -> String {
-        let hidden: [Unicode.GeneralCategory] = [.control, .format]
-        let scalars = text.unicodeScalars.map { hidden.contains($0.properties.generalCategory) ? "\u{FFFD}" : $0 }
+        let scalars = text.unicodeScalars.map { $0.isUnprintable ? "\u{FFFD}" : $0 }
         return String(String.UnicodeScalarView(scalars))
     }
 }

@@ -91,11 +91,7 @@ extension ObjectReader {
     /// A name for people: with a visible character, and without control characters.
     package func name(_ name: String, required: Bool = false) -> String? {
         guard let text = text(name, byteCount: 1...200, required: required) else { return nil }
-        let isVisible = text.unicodeScalars.contains { $0.properties.generalCategory != .spaceSeparator }
-        let isClean = text.unicodeScalars.allSatisfy {
-            $0.properties.generalCategory != .control && $0.properties.generalCategory != .format
-        }
-        if isVisible, isClean { return text }
+        if text.isLabel { return text }
         return refuse(name, as: .value, "A name needs a visible character, and has no control characters.")
     }
 

@@ -44,11 +44,16 @@ extension Profiles {
             if !isHidden, seen.insert(user).inserted { found.append(Profile(user: user, name: name.text)) }
             return found.count < limit
         }
-        let start = [ProfileKey.searchTag] + Nickname.searchKey(ofPrefix: prefix)
-        notes.forEach(from: start) { key, _ in
-            guard start.count > 1, key.starts(with: start), let end = key.firstIndex(of: 0) else { return false }
-            guard let profile = notes.profile(at: Array(key[(end + 1)...])) else { return true }
-            return add(profile.key.user, profile.name)
+        let tag = [ProfileKey.searchTag]
+        let spellings = SearchVariants.of(Nickname.searchKey(ofPrefix: prefix)) {
+            notes.firstKey(from: tag + $0)?.starts(with: tag + $0) == true
+        }
+        for start in spellings.map({ tag + $0 }) where found.count < limit {
+            notes.forEach(from: start) { key, _ in
+                guard start.count > 1, key.starts(with: start), let end = key.firstIndex(of: 0) else { return false }
+                guard let profile = notes.profile(at: Array(key[(end + 1)...])) else { return true }
+                return add(profile.key.user, profile.name)
+            }
         }
         // Players could otherwise guess ids letter by letter.
         if viewer?.isEmpty == false { return found }

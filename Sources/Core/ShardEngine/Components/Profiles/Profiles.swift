@@ -95,7 +95,7 @@ extension Notes {
         if holders.count == Self.comparedNameCountMax { return true }
         return holders.contains { note in
             guard let holder = profile(at: Array(note.key.dropFirst(prefix.count))) else { return false }
-            return holder.key.bytes != key.bytes && holder.name.nickname?.skeleton == name.skeleton
+            return holder.key.bytes != key.bytes && holder.name.nickname?.resembles(name) == true
         }
     }
 

@@ -1,12 +1,12 @@
 """Sign-up policies, new games with their snippets, and the operator's customer pages."""
 
-import html
 import re
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
 from described.values import ODD_TEXTS
 from mailboxes import MailServer
+from pasting import snippets
 from stage import Document, run
 from sweep.clients import Response
 from test_account_pages import OWNER, VIEWER, AccountPagesTest, find, shown
@@ -14,14 +14,13 @@ from test_account_pages import OWNER, VIEWER, AccountPagesTest, find, shown
 STUDIO = 'Fish & <b>"Games"'
 RUNNERS = {"curl": ["sh", "-c"], "JavaScript": ["node", "--input-type=module", "-e"], "Python": [sys.executable, "-c"]}
 PICKY: Document = {"columns": [{"name": "lap", "type": "integer", "min": 500}, {"name": "luck", "type": "decimal", "max": 0.5}],
-                   "builds": {"required": True}}
+                   "builds": {"required": True}, "dimensions": ["clan", {"name": "car", "of": "run", "values": ['#1 "Jo\'s" \\ <é>']}]}
 KEY = "<mark>(.*?)</mark>"
 
 
 def paste_all(page: Response) -> None:
     for language, command in RUNNERS.items():
-        code = re.findall(rf'aria-label="{language}"><code>(.*?)</code>', page.text, re.DOTALL)[0]
-        output = run(*command, html.unescape(re.sub("</?mark>", "", code)))
+        output = run(*command, snippets(page.text)[language])
         assert "rank" in output or output == "1\n", (language, output)
 
 
@@ -100,13 +99,9 @@ class Customer(AccountPagesTest):
         self.operator.submit(f"/new-game?tenant={self.tenant}", name="Second")
         self.assertEqual(len(self.projects()), 3)
 
-    def test_snippets_fit_the_definition(self) -> None:
+    def test_server_snippets_fit_the_definition(self) -> None:
         self.ask("POST", "/v1/leaderboards", {"id": "race", **PICKY})
         paste_all(self.operator.get("/p/default"))
-        home = self.create_game(PICKY | {"windows": [{"name": "weekly", "every": "week"}], "tournament": {"join_required": True},
-                                         "dimensions": ["clan", {"name": "car", "of": "run"}], "groups": [{"dimension": "clan"}]})
-        paste_all(self.owner.get(home))
-        self.assertEqual(len(self.ask("GET", "/v1/leaderboards/race/top")["entries"]), len(RUNNERS))
 
     def test_the_snippet_shows_a_key_only_while_it_works(self) -> None:
         home = self.create_game({})

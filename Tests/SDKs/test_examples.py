@@ -370,7 +370,7 @@ class Browser(Reader):
         (download,) = re.findall(r"`(new Float32Array.*)`", (REPOSITORY / guide).read_text())
         ghost = rival.evaluate(f"""async entry => {{
             const {{ Laurel }} = await import('{self.proxy.url}/sdk/game.js')
-            const harbour = new Laurel({{ url: '{self.proxy.url}', project: 'default', publishableKey: '{key}' }}).leaderboard('harbour')
+            const board = new Laurel({{ url: '{self.proxy.url}', project: 'default', publishableKey: '{key}' }}).leaderboard('harbour')
             return [...new Uint8Array({download}.buffer)]
         }}""", lap)
         self.assertEqual((len(ghost), bytes(ghost)), (8000, base64.b64decode(lap["attachment"])))

@@ -3,6 +3,7 @@
 import re
 from datetime import UTC, datetime
 
+from pasting import paste
 from playwright.sync_api import Page
 from stage import eventually
 from test_account_pages import totp
@@ -55,34 +56,26 @@ class Day:
 
     def create_game(self) -> None:
         self.user.read("Lighthouse Games")
-        self.user.fill("Name of the game", "Harbour GP")
+        self.user.fill("Game name", "Harbour GP")
         self.user.see("first-game", "The game gets a test twin, and each gets a key.")
-        self.user.press("Create the game")
+        self.user.press("Create game")
         self.user.read("use its test twin")
         self.user.see("first-leaderboard", "We want a weekly league, and there is a template for that.")
 
     def create_league(self) -> None:
         self.user.follow("Weekly league")
+        self.page.get_by_label("Best believable score").fill("1000000")
         self.page.get_by_label("Weeks start on").select_option(self.weekday.lower(), force=True)
-        prize = self.page.locator("#rewards-0-prize")
+        prize = self.page.locator("#rewards-0-items-0-value")
         self.user.click(prize)
-        prize.fill('{"coins":750}')
+        prize.fill("750")
+        self.page.locator("#preview").get_by_text("750 coins").wait_for()
         self.user.see("template", "Cohorts of 30 and three leagues. Each cohort's champion wins 750 coins.")
         self.user.press("Create")
 
     def paste_snippet(self) -> None:
         self.user.see("snippet", "This code has our publishable key in it. We paste it into the game.")
-        code = self.page.get_by_role("group", name="JavaScript").inner_text()
-        # Another node learns of a new key within a second.
-        key, api = re.findall("'(.*?)'", code)[:2]
-        eventually(lambda: self.other.request.get(f"{api}/leaderboards/league", headers={"X-Api-Key": key}).ok)
-        # The game is a page on another origin, so the browser applies CORS.
-        game = self.url.replace("127.0.0.1", "localhost") + "/game"
-        self.other.goto(game)
-        with self.other.expect_console_message(lambda message: message.type == "log") as printed:
-            self.other.add_script_tag(content=code, type="module")
-        response = printed.value.args[0].json_value()
-        assert response.get("rank") == 1, response
+        assert paste(self.page, self.other)["rank"] == 1
         self.page.locator(".waits").wait_for(state="detached")
         self.page.wait_for_load_state()
         self.user.see("first-score", "The page has noticed the first score.")
@@ -122,7 +115,7 @@ class Day:
         # The history is a moment behind.
         eventually(lambda: self.page.reload() and self.page.get_by_role("button", name="Strike").count())
         self.user.press("Strike")
-        self.user.read("The score is struck.")
+        self.user.read("Score struck.")
         self.user.see("struck", "One click strikes that score, and nobody is banned.")
 
     def end_season(self) -> None:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Does on an empty node what somebody does who has read nothing: answers the four questions, and pastes what the page shows.
+"""Does on an empty node what somebody does who has read nothing: creates a leaderboard, and pastes what the page shows.
 
 newcomer.py SIGN_IN_LINK
 """
@@ -15,14 +15,14 @@ def example_without_scripts(visitor: Visitor) -> None:
     with visitor.page(java_script_enabled=False) as page:
         visitor.open(page, "/")
         page.get_by_label("low scores").check()
-        page.get_by_role("button", name="Try it on examples").click()
+        page.get_by_role("button", name="Preview").click()
         page.locator("#example tbody tr:first-child", has_text="cid").wait_for()
 
 
 def begin(visitor: Visitor) -> None:
     with visitor.page() as page:
         visitor.open(page, "/")
-        page.get_by_label("Name, as your game will send it").fill("race")
+        page.get_by_label("Leaderboard ID").fill("race")
         page.get_by_label("low scores").check()
         page.get_by_label("every Monday").check()
         # The example follows the fields.

@@ -1,0 +1,125 @@
+"""The dashboard's templates as they come: their code, and guests who try to spoil them."""
+
+import re
+import textwrap
+from functools import partial
+
+from languages import examples
+from pages import launch
+from pasting import paste, snippets
+from playwright.sync_api import sync_playwright
+from stage import PATIENCE, REPOSITORY, Document, eventually, run
+from test_account_pages import OWNER, AccountPagesTest, find, shown
+from test_sign_up import KEY, PICKY
+
+TEMPLATES = {"time-trial": "time-trial", "weekly-league": "league", "clan-war": "clan-war"}
+FENCES = {"JavaScript": "javascript", "Godot": "gdscript", "Unity": "csharp", "Swift": "swift", "Python": "python"}
+
+
+class Templates(AccountPagesTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.start()
+        self.owner = self.join(shown(self.operator.submit("/customers", email=OWNER, studio="Lighthouse")))
+        self.home = self.owner.submit("/new-game", name="Race").headers["location"]
+        self.project = self.home.removeprefix("/p/")
+        self.key = self.ask("POST", f"/admin/v1/projects/{self.project}/keys", {"name": "test", "scopes": ["read", "admin"]})["key"]
+
+    def define(self, template: str, **fields: str) -> None:
+        response = self.owner.submit(f"{self.home}/define?template={template}", **fields)
+        self.assertEqual(response.status, 303, re.findall('class="error".*?</p>', response.text))
+
+    def read(self, path: str) -> Document:
+        return dict(self.ask("GET", f"/v1/leaderboards/{path}"))
+
+    def guest(self) -> Document:
+        return dict(self.ask("POST", "/v1/sessions", {}, {"X-Api-Key": find(KEY, self.owner.get(f"{self.home}/start"))}))
+
+    def score(self, guest: Document, board: str, score: int, **dimensions: str) -> str | None:
+        """Returns the error code, after waiting out the rate limit."""
+        body = {"leaderboard": board, "user": guest["user"], "score": score, "dimensions": dimensions}
+        send = partial(self.ask, "POST", "/v1/scores/update", body, {"Authorization": f"Bearer {guest['token']}"})
+        response: Document = {}
+
+        def is_admitted() -> bool:
+            nonlocal response
+            response = send()
+            return response.get("status") != 429
+
+        eventually(is_admitted)
+        return response.get("code")
+
+    def visible(self, board: str, query: str = "") -> list[int]:
+        return [entry["score"] for entry in self.read(f"{board}/top?window=weekly&{query}")["entries"]]
+
+    def test_the_best_believable_score_is_read_in_the_leaderboards_format(self) -> None:
+        for template, field, texts in (("time-trial", "believable", ("", "45", "fast", "0:99")),
+                                       ("clan-war", "believable", ("0", "-5", "1:00")), ("clan-war", "hourly", ("0", "10001"))):
+            for text in texts:
+                page = self.owner.submit(f"{self.home}/define?template={template}", **{field: text})
+                self.assertEqual((page.status, find(r'name="(\w+)"[^>]*aria-invalid', page)), (422, field), text)
+        self.define("time-trial", believable="1:05.25")
+        self.owner.submit(f"{self.home}/define?copy=time-trial", id="copy")
+        self.assert_refused(self.owner.post(f"{self.home}/leaderboards", id="sum", believable="x"), 422, "believable")
+        self.owner.post(f"{self.home}/leaderboards", id="sum", operator="sum", believable="65250")
+        for board in ("time-trial", "copy", "sum"):
+            self.assertEqual(self.read(f"{board}/rules")["rules"], [{"rule": "beyond", "score": 65250, "then": "hide"}])
+        self.assertEqual(self.read("sum")["columns"][0]["min"], 0)
+
+    def test_a_guest_cant_win_a_time_trial_with_an_impossible_lap(self) -> None:
+        self.define("time-trial")
+        honest, cheat = self.guest(), self.guest()
+        self.assertTrue(all(self.score(cheat, "time-trial", lap, track="oval") for lap in (0, -1)))
+        self.assertIsNone(self.score(cheat, "time-trial", 1, track="oval"))
+        self.assertIsNone(self.score(honest, "time-trial", 60_000, track="oval"))
+        self.assertEqual([self.visible("time-trial", query) for query in ("", "dimension=track:oval")], [[60_000]] * 2)
+
+    def test_a_guest_cant_subtract_inflate_or_loop_a_sum(self) -> None:
+        self.define("weekly-league")
+        self.assertIn({"rule": "pace", "scores": 120, "seconds": 3600, "then": "hide"}, self.read("league/rules")["rules"])
+        self.define("clan-war", hourly="3")
+        for board, clan in (("league", {}), ("clan-war", {"clan": "owls"})):
+            self.assertIsNone(self.score(self.guest(), board, 900, **clan))
+            self.assertIsNotNone(self.score(self.guest(), board, -10**9, **clan))
+            self.assertIsNone(self.score(self.guest(), board, 2**63 - 1, **clan))
+            self.assertEqual(self.visible(board), [900])
+        looper = self.guest()
+        for _ in range(4):
+            self.score(looper, "clan-war", 10_000, clan="bees")
+        self.assertEqual([(each["group"], each["score"]) for each in self.read("clan-war/groups?window=weekly")["groups"]], [("owls", 900)])
+        season = self.ask("POST", "/v1/leaderboards/league/seasons/end?window=weekly")["season"]
+        eventually(lambda: self.read(f"league/result?window=weekly&season={season}")["state"] == "held")
+
+    def test_the_pasted_code_fits_each_template_and_keeps_its_player(self) -> None:
+        context = self.enterContext(launch(self.enterContext(sync_playwright()))).new_context()
+        context.set_default_timeout(PATIENCE * 1000)
+        url = f"http://127.0.0.1:{self.owner.port}"
+        context.add_cookies([{"name": name, "value": value, "url": url} for name, value in self.owner.cookies.items()])
+        dashboard, game = context.new_page(), context.new_page()
+        for (template, board), best in zip(TEMPLATES.items(), ("4:00", "10000", "50"), strict=True):
+            self.define(template, believable=best)
+            dashboard.goto(f"{url}{self.home}/start?leaderboard={board}")
+            self.assertEqual([paste(dashboard, game)["rank"] for _ in range(2)], [1, 1])
+        self.assertEqual(self.visible("time-trial", "dimension=track:example"), [360_000])
+        self.assertEqual(self.visible("league", "dimension=cohort:1"), [240])
+        self.assertEqual(self.read("clan-war/groups/example")["score"], 50)
+
+    def test_the_code_for_unity_and_python_fits_a_demanding_definition(self) -> None:
+        self.ask("POST", "/v1/leaderboards", PICKY | {"id": "race", "windows": [{"name": "weekly", "every": "week"}],
+                                                      "tournament": {"join_required": True}})
+        code = snippets(self.owner.get(self.home).text)
+        # Plain .NET has the same client.
+        csharp = code["Unity"].replace("UnityEngine", "System").replace("Debug.Log", "Console.WriteLine").replace("PlayerPrefs", "Directory")
+        for command in [examples("csharp", csharp, []), examples("python", code["Python"], [])] * 2:
+            run(*command, cwd=self.folder)
+        self.assertEqual(self.read("race/top")["total"], 2)
+
+    def test_the_quickstart_has_the_same_code(self) -> None:
+        self.ask("POST", "/v1/leaderboards", {"id": "harbour", "columns": [{"type": "integer", "order": "asc", "format": "duration_ms"}]})
+        page, guide = self.owner.get(self.home), (REPOSITORY / "docs/start/quickstart.md").read_text()
+        code = snippets(page.text.replace(find(KEY, page), "YOUR_KEY").replace(self.project, "default")
+                        .replace(f":{self.ports['http']}", ":8080"))
+        blocks = dict(re.findall(r"(?s)```(\w+)\n(.*?)\n```", guide))
+        self.assertEqual(code, {engine: blocks[fence] for engine, fence in FENCES.items()})
+        setup = re.sub("(?m)^//.*\n", "", code["JavaScript"].rpartition("\n\n")[0])
+        self.assertIn(textwrap.indent(setup, "  "), blocks["html"])

@@ -6,6 +6,7 @@ import http.server
 import json
 import re
 import threading
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import test_display
@@ -17,7 +18,7 @@ PATHS = {"discord": "/api/webhooks/123/t0ken", "slack": "/services/T1/B1/t0ken"}
 
 
 def shown_by_discord(path: str, body: Any) -> str:
-    assert path.endswith("?wait=true")
+    assert path == "/api/v10/webhooks/123/t0ken?wait=true"
     assert (body["allowed_mentions"], body["flags"]) == ({"parse": []}, 4)
     assert 0 < len(body["content"]) <= 2000
     assert not re.search(r"(?m)[*_~`|<\[]|^\s*([>#-]|\d+\. )", re.sub(r"\\\W|\\_", "x", body["content"])), body
@@ -45,11 +46,11 @@ class Channel(http.server.BaseHTTPRequestHandler):
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         service = "discord" if self.path.startswith("/api/") else "slack"
         refusals = self.server.refusals[service]
-        status = refusals.pop(0) if refusals else "200 OK"
+        status, _, text = (refusals.pop(0) if refusals else "200 OK").partition("\r\n\r\n")
         if status == "200 OK":
             self.server.posts[service].append((self.path, body))
         with contextlib.suppress(ConnectionError):
-            self.wfile.write(f"HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n".encode())
+            self.wfile.write(f"HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {len(text)}\r\n\r\n{text}".encode())
 
 
 class Chat(test_display.DisplayTest):
@@ -68,8 +69,66 @@ class Chat(test_display.DisplayTest):
         """What people read, which is the same in both channels."""
         eventually(lambda: all(len(posts) >= count for posts in self.server.posts.values()))
         texts = [shown_by_discord(*post) for post in self.server.posts["discord"]]
-        self.assertEqual(texts, [shown_by_slack(*post) for post in self.server.posts["slack"]])
+        self.assertCountEqual(texts, [shown_by_slack(*post) for post in self.server.posts["slack"]])
         return texts
+
+    def play_season(self, board: str, definition: dict[str, Any], scores: dict[str, int]) -> str:
+        """A player's clan is their initial."""
+        self.do("POST", "/v1/leaderboards", {"id": board, "windows": HARBOUR["windows"], "dimensions": ["clan"]} | definition)
+        for user, score in scores.items():
+            self.submit(user, score, board, dimensions={"clan": user[0]})
+        return str(self.do("POST", f"/v1/leaderboards/{board}/seasons/end?window=weekly")["season"])
+
+    def test_a_held_podium_is_posted_when_it_settles(self) -> None:
+        season = self.play_season("harbour", {"hold_claims": "confirmation"}, {"ann": 50, "eve": 9999})
+        held = f"harbour ({season}) has ended.\nThe results are under review."
+        eventually(lambda: held in [shown_by_slack(*post) for post in self.server.posts["slack"]])
+        self.do("PUT", f"{BOARD}/hidden/eve")
+        self.do("POST", f"{BOARD}/result/confirm?window=weekly&season={season}")
+        self.assertEqual(self.podiums(1), [f"The results of harbour ({season}) are final.\n1st: ann, 50"])
+
+    def podiums(self, count: int) -> list[str]:
+        def posted() -> list[str]:
+            return [text for post in self.server.posts["discord"] if "\n1st" in (text := shown_by_discord(*post))]
+
+        eventually(lambda: len(posted()) >= count)
+        return posted()
+
+    def test_podiums_show_clans_cohorts_and_ties_once(self) -> None:
+        scores = {"ann": 5, "bob": 8, "abe": 5, "cid": 1}
+        self.play_season("clans", {"groups": [{"dimension": "clan"}], "hold_claims": "reviews"}, scores)
+        self.play_season("league", {"tournament": {"cohort_size": 2, "leagues": {"names": ["tin", "gold"]}}}, scores)
+        self.play_season("ties", {"tie": "shared_with_gap"}, scores)
+        self.play_season("crowd", {"tie": "shared_with_gap"}, {letter * 60: 1 for letter in "abcde"})
+        self.assertCountEqual([text.partition("has ended.\n")[2] for text in self.podiums(4)], [
+            "1st: a, 10\n2nd: b, 8\n3rd: c, 1", "1st in cohort 1 (tin): bob, 8\n1st in cohort 2 (tin): abe, 5",
+            "1st: bob, 8\n2nd: ann and abe (tied), 5", f"1st: {'a' * 60} and 4 more (tied), 1"])
+        self.assertNotIn("season.settled", str(self.do("GET", f"{self.endpoints[0]}/deliveries")))
+
+    def test_an_import_of_past_seasons_announces_one_leader(self) -> None:
+        self.do("POST", "/v1/leaderboards", {"id": "harbour", "windows": HARBOUR["windows"]})
+        self.do("POST", "/v1/scores/update", {"updates": [
+            {"leaderboard": "harbour", "user": f"p{n % 5}", "score": n, "at": (datetime.now(UTC) - timedelta(weeks=2 + n // 5)).isoformat()}
+            for n in range(30)]})
+        self.assertEqual(self.messages(1), ["p4 took the lead with 29 on harbour."])
+        self.submit("ann", 1)
+        self.assertRegex(self.messages(2)[1], "^ann took the lead")
+        self.assertIn("Not posted, because the season has ended.", str(self.do("GET", f"{self.endpoints[0]}/deliveries")))
+
+    def test_ties_and_records_are_announced_once(self) -> None:
+        for endpoint in self.endpoints:
+            self.do("PATCH", endpoint, {"types": ["leader.changed", "top.entered"]})
+        self.do("POST", "/v1/leaderboards", {"id": "harbour", "tie": "shared_with_gap"})
+        steps = [("ann", 5, "took the lead"), ("bob", 5, "tied for the lead"), ("bob", 6, "set a new record")]
+        for index, (user, score, words) in enumerate(steps):
+            self.submit(user, score)
+            self.assertEqual(self.messages(index + 1)[index:], [f"{user} {words} with {score} on harbour."])
+
+    def test_a_forbidden_webhook_is_paused(self) -> None:
+        self.server.refusals = {"slack": ["403 Forbidden\r\n\r\ninvalid_token"], "discord": ['403 Forbidden\r\n\r\n{"code":50013}']}
+        self.do("POST", "/v1/leaderboards", {"id": "harbour"})
+        self.submit("ann", 1)
+        eventually(lambda: all(self.do("GET", endpoint)["pause_reason"] == "gone" for endpoint in self.endpoints))
 
     def test_leaders_and_winners_are_announced_and_the_url_stays_secret(self) -> None:
         for endpoint in self.endpoints:
@@ -99,13 +158,14 @@ class Chat(test_display.DisplayTest):
         for index, name in enumerate(names):
             self.do("POST", "/v1/leaderboards", {"id": f"b{index}"})
             self.submit(name, 1, f"b{index}")
-            text = self.messages(index + 1)[index]
+        for index, (name, text) in enumerate(zip(names, sorted(self.messages(len(names)), key=lambda text: text[-2]), strict=True)):
             self.assertNotRegex(text, r"@\w|://|\w\.\w")
             self.assertEqual(text.replace("\u200b", ""), f"{names[name]} took the lead with 1 on b{index}.")
 
     def test_rate_limits_cost_no_attempts_and_a_revoked_webhook_is_paused(self) -> None:
         # The standard schedule would wait five minutes after the second refusal.
-        self.server.refusals["discord"] = ["429 Slow\r\nRetry-After: 900\r\nX-RateLimit-Remaining: 0\r\nX-RateLimit-Reset-After: 0.9"] * 2
+        self.server.refusals["discord"] = ["429 Slow\r\nRetry-After: 1\r\nX-RateLimit-Remaining: 0\r\nX-RateLimit-Reset-After: 0.9",
+                                           '429 Slow\r\nX-RateLimit-Remaining: 4\r\n\r\n{"retry_after":0.9,"global":false}']
         self.server.refusals["slack"] = ["429 Slow\r\nRetry-After: 1"] * 2
         self.do("POST", "/v1/leaderboards", {"id": "harbour"})
         self.submit("ann", 1)

@@ -283,6 +283,32 @@ paths:
                   leaderboards: {type: array, items: {$ref: "#/components/schemas/DeletedLeaderboard"}}
                   next: {type: [string, "null"]}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/clear:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    post:
+      operationId: clearLeaderboard
+      summary: Remove all scores and seasons of a leaderboard. You can undo this for seven days.
+      description: Requires the `admin` scope. The definition, review rules, bans and public page stay.
+      parameters:
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200": {description: The leaderboard was cleared., content: {application/json: {schema: {$ref: "#/components/schemas/ClearResult"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/undo-clear:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    post:
+      operationId: undoClear
+      summary: Bring back the scores that a clear removed.
+      description: Requires the `admin` scope. Returns `version_conflict` if there are new scores, players or rules since the clear, and `unknown_leaderboard` if there is nothing to undo.
+      parameters:
+        - {$ref: "#/components/parameters/query_deleted_at", description: "Selects the copy to bring back. Defaults to that of the last clear."}
+        - {$ref: "#/components/parameters/query_force", description: "If true, newer scores and rules become a deleted leaderboard, which another undo can bring back."}
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200": {description: The clear was undone., content: {application/json: {schema: {$ref: "#/components/schemas/ClearResult"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/undelete:
     parameters:
       - $ref: "#/components/parameters/id"
@@ -2188,6 +2214,22 @@ components:
         field: {type: string}
         code: {type: string}
         message: {type: string}
+    ClearResult:
+      type: object
+      required: [id, entry_count, removed, already_paid, position]
+      properties:
+        id: {type: string}
+        entry_count: {type: integer, description: The visible all-time entries afterwards.}
+        removed:
+          type: [object, "null"]
+          description: The deleted leaderboard that has the removed scores. Null if none was kept.
+          required: [entry_count, deleted_at, expires_at]
+          properties:
+            entry_count: {type: integer}
+            deleted_at: {type: string, format: date-time}
+            expires_at: {type: string, format: date-time}
+        already_paid: {type: array, items: {type: string}, description: "The windows whose running season has already paid its rewards, and won't pay them again."}
+        position: {$ref: "#/components/schemas/Position"}
     DeletedLeaderboard:
       type: object
       required: [id, entry_count, deleted_at, expires_at]

@@ -51,6 +51,9 @@ class Guides(NodeTest):
     def test_strikes(self) -> None:
         self.follow("strikes", 4, "run")
 
+    def test_clear(self) -> None:
+        self.follow("clear", 2, "run")
+
     def test_undelete(self) -> None:
         self.follow("undelete", 3, "run")
 

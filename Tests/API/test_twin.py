@@ -29,7 +29,7 @@ OUTCOMES = [
     "flagged by beyond", "flagged by jump", "flagged by pace", "review.keep", "review.hide", "review.reopen",
     "score.struck", "score.restored", "claims_held", "settled by reviews", "settled by moderator", "reward by min_score",
     "replay changed nothing", "replay changed a ranking", "leaderboard.undo-replay", "exchange interrupted",
-    "score during an exchange", "leaderboard.undelete", "leaderboard.restore",
+    "score during an exchange", "leaderboard.undelete", "leaderboard.undo-clear", "leaderboard.restore",
     "claimed with a session", "self-erasure", "hold outlasted an erasure", "place freed", "place given back", "erasure interrupted",
     "linked", "linked again", "unlinked", "named by a linked ID", "moderated by a linked ID", "ban followed a link",
     "player.transfer-code", "player.sign-out", "device-key.retire", "secret replaced", "player_blocked",

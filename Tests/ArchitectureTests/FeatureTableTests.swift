@@ -25,6 +25,7 @@ struct FeatureTableTests {
         "build/names": ["ProfileTests", "test_profiles", "test_name_rules"],
         "build/testing": ["test_contests"],
         "run/moderation": ["HidingTests", "ReviewTests", "test_reviews"],
+        "run/clear": ["ClearingTests", "test_clearing"],
         "run/undelete": ["TrashTests", "test_undeletion"],
         "run/strikes": ["StrikeTests", "test_strikes"],
         "run/re-ranking": ["ReplayTests", "test_replays", "test_contests"],

@@ -70,6 +70,8 @@ extension Route: CustomTestStringConvertible {
         Row(method: .delete, path: "/v1/leaderboards/race", needs: .admin, success: 204),
         Row(method: .get, path: "/v1/deleted-leaderboards", needs: .admin, foreign: ""),
         Row(method: .post, path: "/v1/leaderboards/race/undelete", needs: .admin, success: 404),
+        Row(method: .post, path: "/v1/leaderboards/race/clear", needs: .admin, success: 404),
+        Row(method: .post, path: "/v1/leaderboards/race/undo-clear", needs: .admin, success: 404),
         Row(method: .post, path: "/v1/leaderboards/race/purge", needs: .admin, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/top", needs: .read),
         Row(method: .get, path: "/v1/leaderboards/race/rank/ann", needs: .read),

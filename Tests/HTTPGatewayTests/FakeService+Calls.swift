@@ -109,7 +109,7 @@ extension FakeService {
             return try applyToShard(change)
         case is TrashErasureRequest, is RestoreStepRequest: return try applyToShard(change)
         case is FenceRequest, is ErasureProgressRequest: return try applyToShard(change)
-        case is UndeletionRequest, is TrashPurgeRequest: throw .refused(.unknownLeaderboard)
+        case is UndeletionRequest, is TrashPurgeRequest, is ClearRequest: throw .refused(.unknownLeaderboard)
         case let change as ReportedHidingRequest:
             answer = Positioned(true, at: try setHidden(change.request))
         case is NamingRequest: answer = Positioned([NamingOutcome.done], at: .start)

@@ -277,6 +277,8 @@ Player data:
 Deleting data:
   removeEntry:
   eraseUser:
+  clearLeaderboard:
+  undoClear:
   deleteLeaderboard:
   listDeletedLeaderboards:
   undeleteLeaderboard:

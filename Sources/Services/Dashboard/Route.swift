@@ -52,6 +52,7 @@ struct Route: Sendable {
         Route(get: "/leaderboards/*/import", page: ImportPage.self, post: "/leaderboards/*/import"),
         Route(get: "/leaderboards/*/public", page: PublicationPage.self, post: "/leaderboards/*/public"),
         Route(get: "/leaderboards/*/attachment", page: AttachmentDownload.self),
+        Route(get: "/leaderboards/*/clear", page: ClearPage.self, post: "/leaderboards/*/clear"),
         Route(get: "/leaderboards/*/display", page: DisplayPage.self, post: "/leaderboards/*/display"),
         Route(
             get: "/leaderboards/*/result", page: SeasonResultPage.self, post: "/leaderboards/*",

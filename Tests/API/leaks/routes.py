@@ -31,6 +31,7 @@ BEFORE = {name: steps.split() for names, steps in {
     "deleteLeaderboard": "createLeaderboard submitScores",
     "purgeLeaderboard": "createLeaderboard submitScores deleteLeaderboard",
     "undeleteLeaderboard": "deleteLeaderboard",
+    "clearLeaderboard": "submitScores", "undoClear": "clearLeaderboard",
     "removeEntry eraseUser endSeason strikeScore decideReview": "submitScores",
     "restoreScore": "submitScores strikeScore",
     "claimReward confirmResult": "submitScores endSeason",

@@ -202,6 +202,8 @@ class DashboardPages:
             contest = self.boards[0]
             contest.restore()
             fields |= {"user": PLAYER, "board": contest.id, "score": contest.score_id()}
+        if fields.get("do") == "clear":
+            fields["sure"] = form.path.split("/")[-2]
         if fields.get("do") == "undelete":
             self.project.require("POST", "/v1/leaderboards", {"id": name})
             self.project.require("DELETE", f"/v1/leaderboards/{name}")

@@ -139,6 +139,8 @@ class PublicRoutes:
                 known["id"] = unique_name
             case "undeleteLeaderboard" | "purgeLeaderboard":
                 board.delete()
+            case "undoClear":
+                self.project.ask("POST", f"{board.path}/clear")
             case "adoptSets" | "releaseSets":
                 known["pattern"] = "swept:*"
                 self.project.require("PUT", "/v1/adoptions/swept:*", {"order": "asc"})

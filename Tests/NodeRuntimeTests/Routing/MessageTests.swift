@@ -221,7 +221,7 @@ struct MessageTests {
                 "session-account-change",
                 "set-names", "remove-name", "profile", "search-profiles", "names", "export-page",
                 "create", "update", "delete", "delete-version", "trash-list", "undelete", "trash-purge", "trash-erase",
-                "absences", "restore-step", "list-self-erasure", "erased-places",
+                "clear", "cleared-copies", "absences", "restore-step", "list-self-erasure", "erased-places",
                 "attachment", "player-attachment", "export-attachment",
                 "remove-entry", "review-rules", "review-set-rules",
                 "review-list", "review-decide", "review-import", "review-boards", "review-keep", "inherit-attachment",

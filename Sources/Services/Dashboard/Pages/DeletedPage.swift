@@ -48,6 +48,13 @@ struct DeletedPage: DashboardPage {
         do {
             try await context.actions.undelete(id, deletedAt: time, by: context.principal)
         } catch ServiceError.refused(.leaderboardExists) {
+            if context.service.supportsClearing,
+                let cleared = try? await context.service.answer(ClearedCopiesQuestion(context.key(id))).value,
+                cleared.contains(where: { $0.deletedAt == time })
+            {
+                let page = "\(context.home)/leaderboards/\(Form.encoded(id))/clear"
+                return .redirect(to: "\(page)#restore-\(time.milliseconds)")
+            }
             throw AdminProblem(.notPossible, "Another leaderboard or a Redis key has taken this name. Delete it first.")
         }
         return .redirect(to: "\(context.home)/leaderboards/\(Form.encoded(id))")

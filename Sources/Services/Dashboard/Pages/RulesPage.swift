@@ -27,6 +27,10 @@ struct RulesPage: DashboardPage {
         return page
     }
 
+    private var clearing: HTML {
+        "<section><h2>Clear leaderboard</h2><p><a href=\"\(boardPath)/clear\">Clear all scores, or restore cleared ones</a></p></section>"
+    }
+
     private var moreRules: HTML {
         "<section><h2>More rules</h2><p><a href=\"\(boardPath)/definition\">Edit seasons, the tournament and rewards</a></p></section>"
     }
@@ -76,7 +80,7 @@ struct RulesPage: DashboardPage {
                   \(minimums)\(closing)\(hold)
                   <p class="acts"><button class="button\(changes.isEmpty ? " first" : "")">Preview changes</button></p></form></section>
               <div class="beside">\(proposal(changes, wanted, definition.version))
-                \(definition.isPlainSet ? nil : moreRules)
+                \(definition.isPlainSet ? nil : moreRules)\(definition.isPlainSet ? nil : clearing)
                 <section><h2>Delete leaderboard</h2><p><a class="button danger" href="#delete">Delete \(id)…</a></p></section></div>
             """, overlays: deletion(id))
     }

@@ -182,7 +182,7 @@ class Studios(MailTest):
         self.administer("PATCH", "/plans/free", quota={"history_bytes": 10})
         self.visitor.post("/p/game/leaderboards", id="first")
         for address in (OWNER, ADMIN):
-            self.assertIn("oldest history is dropped", self.box.take(address, "plan limit").text)
+            self.assertIn("oldest history is deleted", self.box.take(address, "plan limit").text)
         self.sql("UPDATE account_attempts SET attempts = 50 WHERE id LIKE 'mail %'")
         self.administer("PATCH", "/plans/free", quota={"history_bytes": 11})
         self.visitor.post("/p/game/leaderboards", id="second")
@@ -250,7 +250,7 @@ class Warnings(MailTest):
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
         self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "a", "score": 1})
         self.check_budgets()
-        self.assertRegex(self.box.take(OWNER, "100% of a plan limit").text, "1 of 1 entries.*are refused")
+        self.assertRegex(self.box.take(OWNER, "100% of a plan limit").text, "1 of 1 entries.*are rejected")
 
     def test_they_hear_where_devices_stop_and_what_to_do(self) -> None:
         self.administer("POST", "/plans", id="tiny", name="Tiny", quota={"entries": 10})
@@ -261,7 +261,7 @@ class Warnings(MailTest):
         visitor = Visitor(self.ports["admin"])
         visitor.post("/sign-in", token=(self.folder / "laurel-data/operator.key").read_text().strip())
         self.assertRegex(visitor.get("/p/default/plan").text, "(?s)devices stop at 90%.*To make room.*ask the operator")
-        self.assertRegex(self.box.take(OWNER, "90% of a plan limit").text, "new entries are refused.*Delete some data")
+        self.assertRegex(self.box.take(OWNER, "90% of a plan limit").text, "new entries are rejected.*Delete some data")
 
     def test_they_hear_of_a_paused_webhook(self) -> None:
         class Gone(http.server.BaseHTTPRequestHandler):

@@ -70,9 +70,9 @@ def fill(server: Server, page: Page, dashboard: str) -> None:
         page.wait_for_load_state("networkidle")
     for email in ["producer@example.com", "community-and-support@example.com"]:
         page.goto(dashboard + "/p/default/members")
-        page.get_by_label("E-mail address").fill(email)
+        page.get_by_label("Email address").fill(email)
         page.get_by_role("button", name="Add with a token").click()
-        page.get_by_text("shown only this once").wait_for()
+        page.get_by_text("able to see it again").wait_for()
     # The node itself stands in for the game's server.
     page.goto(dashboard + "/p/default/connections")
     page.locator("input[name=url]").fill(server.http + "/hooks")

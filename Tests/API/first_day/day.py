@@ -45,14 +45,14 @@ class Day:
         self.user.see("sign-in", "A studio's first day with Laurel. All we need is a browser and a mailbox.")
         self.user.follow("Create an account")
         self.user.fill("Studio name", "Lighthouse Games")
-        self.user.fill("E-mail address", OWNER)
+        self.user.fill("Email address", OWNER)
         self.user.see("sign-up")
         self.user.press("Sign up")
         self.user.see("sign-up-sent", "The link in the mail verifies our address.")
         self.page.goto(self.mail.take(OWNER, "verify").link)
         self.user.fill("New password", PASSWORD)
         self.user.see("join")
-        self.user.press("Create the account")
+        self.user.press("Create account")
 
     def create_game(self) -> None:
         self.user.read("Lighthouse Games")
@@ -82,14 +82,14 @@ class Day:
 
     def invite_colleague(self) -> None:
         self.user.choose_from_menu("Members")
-        self.user.fill("E-mail address", COLLEAGUE)
+        self.user.fill("Email address", COLLEAGUE)
         self.user.click(self.page.get_by_role("radio", name="developer"))
         self.user.press("Invite")
         self.user.see("invited", "Our developer gets an invitation, which works once.")
         colleague = User(self.other)
         self.other.goto(self.mail.take(COLLEAGUE, "invitation").link)
         colleague.fill("New password", "copper thistle window")
-        colleague.press("Create the account")
+        colleague.press("Create account")
         colleague.read("Harbour GP")
         self.other.close()
 
@@ -149,19 +149,19 @@ class Day:
     def reset_password(self) -> None:
         self.user.press("Sign out")
         self.user.follow("Forgot your password?")
-        self.user.fill("E-mail address", OWNER)
+        self.user.fill("Email address", OWNER)
         self.user.see("forgot", "By the evening, we have forgotten the password.")
-        self.user.press("Send the link")
+        self.user.press("Send reset link")
         self.page.goto(self.mail.take(OWNER, "reset").link)
         self.user.fill("New password", NEW_PASSWORD)
         self.user.see("reset")
-        self.user.press("Set the password")
+        self.user.press("Reset password")
         self.sign_in()
         self.user.read("Harbour GP")
         self.user.see("today", "That was the first day, and nobody opened a terminal.")
 
     def sign_in(self) -> None:
-        self.user.fill("E-mail address", OWNER)
+        self.user.fill("Email address", OWNER)
         self.user.fill("Password", NEW_PASSWORD)
         self.user.press("Sign in")
 
@@ -176,6 +176,10 @@ class Day:
         self.user.see("member")
         self.user.choose_from_menu("Your account")
         self.user.see("account")
+        for link in ("Change email", "Delete account"):
+            self.user.follow(link)
+            self.user.see(link.lower().replace(" ", "-"))
+            self.page.go_back()
         # Only its form checks the code.
         self.page.goto(f"{self.url}/verify?code=unused")
         self.user.read(f"Confirm that {OWNER} is yours")
@@ -185,7 +189,7 @@ class Day:
         self.user.see("two-factor")
         self.user.fill("Password", NEW_PASSWORD)
         self.user.fill("Code", totp(self.page.locator("#secret").inner_text()))
-        self.user.press("Turn it on")
+        self.user.press("Turn on")
         self.user.see("recovery-codes")
         self.user.press("Sign out")
         self.sign_in()

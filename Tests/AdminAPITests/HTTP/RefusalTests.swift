@@ -60,7 +60,7 @@ import Testing
         Case("no body", .post, "tenants", 422, .invalidFields),
         Case("an array", .post, "tenants", 422, .invalidFields, body: "[]"),
         Case("an unknown field", .post, "tenants", 422, .invalidFields, body: #"{"name":"A","colour":1}"#),
-        Case("a field where none is taken", .post, "tenants/acme/suspend", 422, .invalidFields, body: #"{"why":"x"}"#),
+        Case("a field where none is taken", .delete, "tenants/acme", 422, .invalidFields, body: #"{"why":"x"}"#),
         Case("a field twice", .post, "tenants", 422, .invalidFields, body: #"{"name":"A","name":"A"}"#),
         Case(
             "a field twice within another", .post, "plans", 422, .invalidFields,

@@ -60,9 +60,9 @@ extension RealProcess.DashboardTests {
             let referrer = ("Referer", "https://laurel.example/p/default/leaderboards/race?from=20")
             let answer = try visitor.ask("POST", "/p/default/leaderboards/race", "do=publish", headers: [referrer])
             let page = try visitor.ask("GET", try #require(answer.headers["location"])).text
-            #expect(page.contains("the form changed nothing"))
+            #expect(page.contains("changes weren’t saved"))
             #expect(page.contains(#"name="next" value="/p/default/leaderboards/race?from=20""#))
-            #expect(try !visitor.ask("GET", "/sign-in").text.contains("the form changed nothing"))
+            #expect(try !visitor.ask("GET", "/sign-in").text.contains("changes weren’t saved"))
         }
     }
 

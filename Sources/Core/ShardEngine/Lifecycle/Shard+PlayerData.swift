@@ -62,7 +62,7 @@ extension Shard {
 
 extension Leaderboard {
 
-    fileprivate func add(_ member: UInt32, in wanted: BoardSelector, to data: inout PlayerData) {
+    func add(_ member: UInt32, in wanted: BoardSelector, to data: inout PlayerData) {
         if let window = wanted.window {
             let index = wanted.season.flatMap { self.index(ofSeason: $0, window: window) }
             if let index, let row = row(of: member, in: seasons[index]) { data.rows = [row] }

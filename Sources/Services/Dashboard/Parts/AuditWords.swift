@@ -81,6 +81,7 @@ enum AuditWords {
         "project.create": "created the project",
         "project.delete": "deleted the project",
         "project.demo": "set up the demonstration in",
+        "project.export": "downloaded the data of the project",
         "project.purge": "purged the project",
         "project.rename": "renamed the project",
         "project.restore": "ran a partial restore in the project",

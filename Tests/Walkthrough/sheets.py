@@ -44,7 +44,7 @@ BOARDS: list[dict[str, Any]] = [
 ]
 NAMES = ["Mira", "فهد", "Łukasz", "北风", "NightOwl", "xX_TheLongestNameInTheWholeValley_Xx", "Ines", "Kofi", "Tuva", "Ravi", "Bo"]
 # In a path, what follows one of these is a name.
-COLLECTIONS = {"leaderboards", "connections", "rules", "members", "customers"}
+COLLECTIONS = {"keys", "leaderboards", "connections", "rules", "members", "customers"}
 
 
 def fill(server: Server, page: Page, dashboard: str) -> None:

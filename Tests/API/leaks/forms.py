@@ -29,6 +29,8 @@ def address(route: str, tenant: Tenant) -> Form:
         case "connections":
             tenant.board("plain")
             name = tenant.once("endpoint", tenant.make_endpoint)
+        case "keys":
+            name = tenant.once("edited key", lambda: tenant.make_key("read")["id"])
         case "plan":
             name = "current"
         case _:
@@ -60,6 +62,8 @@ def filled(form: Form, tenant: Tenant) -> Form:
              "login_issuer": name, "login_audiences": name, "login_key_set_url": tenant.node.webhook_url + name}
     if form.path.endswith("/import"):
         return form.having({"content": base64.urlsafe_b64encode(f"user,score\n{name},1".encode()).decode().rstrip("=")})
+    if form.path.endswith("/login"):
+        return Form("POST", form.path, {"do": "save", "key_id": name, "algorithm": "HS256", "material": "A" * 44})
     if form.path == "/new-game":
         return Form("POST", form.path, {"tenant": tenant.id, "name": name})
     if "member" in form.fields:

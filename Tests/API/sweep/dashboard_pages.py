@@ -135,7 +135,7 @@ class DashboardPages:
         """Whether it belongs to the sweep, and differs from those so far in more than its values."""
         if "/members/mem_" in form.path and form.path != self.colleague:
             return False  # Its forms would revoke the sweep's own tokens.
-        route = route_of(form.path, PAGES) if form.method == "POST" or "/new-" in form.path else form.path
+        route = route_of(form.path, PAGES) if form.method == "POST" or "/new-" in form.path or "/keys/key_" in form.path else form.path
         shape = (form.method, route, self.board_of(form), form.fields.get("do"), *sorted(form.fields))
         is_new = shape not in self.seen and (form.path.startswith(self.home) or form.path in ("/service", "/p"))
         self.seen.add(shape)
@@ -165,7 +165,9 @@ class DashboardPages:
             if following.fields.get("do") != "delete" and self.is_new(following):
                 self.submit(following)
         with self.checks.case(name, self.project, board):
-            self.try_edges(form, [name for name in form.fields if name != "do"])
+            # A signing secret would reject the sweep's scores. Checksums and checkboxes are never parsed.
+            self.try_edges(form, [name for name in form.fields
+                                  if name not in ("do", "submit_secret") and not name.startswith(("was-", "disabled_rules-", "types-"))])
 
     def forms_after(self, response: Response) -> list[Form]:
         """The page after a form may have further forms, such as one that undoes it."""
@@ -213,6 +215,11 @@ class DashboardPages:
         if fields.get("do") == "add-login":
             fields |= {"provider": "other", "login_name": name, "login_issuer": name, "login_audiences": name,
                        "login_key_set_url": "https://keys.invalid/"}
+        if "login" in fields and form.method == "POST":
+            fields["login"] = "swept" if fields["do"] == "remove-login" else "~new"
+            fields |= {"name": "swept", "issuer": name, "audiences": name, "material": base64.b64encode(bytes(32)).decode()}
+        if "/keys/" in form.path and form.method == "POST":
+            return Form("POST", f"{self.home}/keys/{self.project.make_key('read')['id']}", fields | {"can": "game"})
         if "role" in fields:
             fields["role"] = "developer"
         return form.having(fields)

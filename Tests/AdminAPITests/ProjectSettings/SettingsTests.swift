@@ -190,6 +190,14 @@ import Testing
         #expect((problem == nil) == isAllowed)
     }
 
+    @Test("A login provider on a private address is refused", arguments: ["localhost", "id.localhost", "127.0.0.1"])
+    func privateProvider(host: String) async throws {
+        let office = try await office()
+        let issuer: JSONValue = ["preset": "auth0", "domain": .string(host), "audiences": ["game"]]
+        let problem = try await refusal { _ = try await office.configure(["issuers": .array([issuer])]) }
+        #expect(problem?.detail.hasPrefix("issuers[0].domain: \(host) isn't a public address") == true)
+    }
+
     @Test("A public page has an address of its own, on the whole installation")
     func publicBoards() async throws {
         let office = try await office()

@@ -230,7 +230,7 @@ extension RealProcess {
                     "/player?user=cheat", "/player", "/review", "/review/rules", "/review/rules/race", "/hidden",
                     "/connections", "/connections?login=steam", "/connections/\(endpoint.id)?event=\(endpoint.event)",
                     "/players", "/plan", "/plan/\(month)", "/new", "/name", "/members", "/history", "/deleted",
-                    "/adoptions", "/protection", "/device-keys", "/blocked",
+                    "/adoptions", "/protection", "/device-keys", "/settings", "/login", "/blocked",
                     "/player?user=_guest%3A5d0c7a52-93be-4f0e-8c41-7be2a61f03d9",
                 ].map { "/p/default" + $0 }
                 let names = Self.names.map {
@@ -467,7 +467,7 @@ extension RealProcess {
                 let race = try visitor.ask("GET", "/p/default/leaderboards/race")
                 #expect(race.status == 200 && !race.text.contains(">Hide"))
                 #expect(race.text.contains("Sign out (mira@example.com)"))
-                #expect(try !visitor.ask("GET", "/p/default/connections").text.contains("Make a key"))
+                #expect(try !visitor.ask("GET", "/p/default/connections").text.contains("Create key"))
                 #expect(try visitor.ask("POST", "/p/default/leaderboards/race", "do=hide&user=cheat").status == 403)
                 #expect(try visitor.ask("GET", "/service").status == 403)
                 #expect(!race.text.contains("Rename"))

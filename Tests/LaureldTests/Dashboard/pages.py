@@ -335,8 +335,8 @@ def key(visitor: Visitor) -> None:
     """A new key is seen once."""
     with visitor.page() as page:
         visitor.open(page, "/p/default/connections")
-        page.get_by_label("Who will use it?").fill("website")
-        page.get_by_role("button", name="Make a key").click()
+        page.get_by_label("Key name").fill("website")
+        page.get_by_role("button", name="Create key").click()
         page.get_by_text("lrl_live_").filter(visible=True).first.wait_for()
         page.wait_for_load_state()
         text = page.locator(".code pre").inner_text()
@@ -349,7 +349,7 @@ def endpoint(visitor: Visitor) -> None:
     """An address that can't be one is explained, and a good one gets a secret, which is seen once."""
     with visitor.page() as page:
         visitor.open(page, "/p/default/connections")
-        address = page.get_by_label("Address", exact=True)
+        address = page.get_by_label("Endpoint URL")
         address.fill("https://10.0.0.7/laurel")
         with page.expect_response(lambda answer: answer.request.method == "POST") as answer:
             page.get_by_role("button", name="Add").click()

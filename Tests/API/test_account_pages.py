@@ -121,7 +121,8 @@ class WithoutMail(AccountPagesTest):
 
     def test_other_sites_can_link_but_not_submit(self) -> None:
         for self.owner.headers in ({"Sec-Fetch-Site": "cross-site"}, {"Sec-Fetch-Site": "same-site"}, {"Origin": "https://other.example"}):
-            for path in ("/sign-in", "/sign-in/code", "/sign-out", "/join", "/forgot", "/reset", "/verify", "/account", FACTOR):
+            for path in ("/sign-in", "/sign-in/code", "/sign-out", "/join", "/forgot", "/reset", "/verify", "/account", FACTOR,
+                         "/account/email", "/account/delete"):
                 self.assertIn("from another site", self.owner.post(path).text)
             self.assertTrue(self.owner.is_signed_in)
 
@@ -209,7 +210,7 @@ class WithoutMail(AccountPagesTest):
         self.assertEqual([self.owner.get(f"/p/{name}").status for name in ("default", "puzzle")], [409, 200])
         self.owner.submit("/account", do="switch")
         self.assertEqual([self.owner.get(f"/p/{name}").status for name in ("default", "puzzle")], [200, 409])
-        self.assertIn("changed nothing", self.owner.post("/p/puzzle/members", do="invite", email=VIEWER, role="viewer").text)
+        self.assertIn("weren’t saved", self.owner.post("/p/puzzle/members", do="invite", email=VIEWER, role="viewer").text)
         address = "/p/puzzle/members?after=a"
         offer = self.owner.get(address)
         self.assertIn("&lt;b&gt;Second", offer.text)
@@ -242,7 +243,7 @@ class WithMail(AccountPagesTest):
         link = self.box.take(OWNER, "reset").link
         self.assertTrue(link.startswith(f"http://127.0.0.1:{self.ports['admin']}/reset?"), link)
         self.assert_refused(visitor.submit(link, password="short"), 422, "password")
-        self.assertIn("Your password is changed", visitor.get(visitor.submit(link, password=OTHER).headers["location"]).text)
+        self.assertIn("Your password has been reset", visitor.get(visitor.submit(link, password=OTHER).headers["location"]).text)
         self.assertEqual((visitor.get(link).status, visitor.is_signed_in, owner.is_signed_in), (404, False, False))
         self.assertEqual([self.sign_in(email=OWNER, password=each).is_signed_in for each in (PASSWORD, OTHER)], [False, True])
 

@@ -57,16 +57,21 @@ struct AccountFixture: Sendable {
         world.now.withLock { $0 = $0.advanced(by: .seconds(minutes * 60 + days * 86_400)) }
     }
 
-    func code(in text: String?) throws -> String { String(try #require(text?.firstMatch(of: /code=(\w+)/)).1) }
+    func code(in text: String?) throws -> String { String(try #require(text?.firstMatch(of: /code=(\S+)/)).1) }
     func mailedCode() throws -> String { try code(in: world.mails.withLock { $0.popLast()?.text }) }
 
     func session(_ other: String? = nil) async throws -> AccountSession {
         try #require(try await accounts.session(other ?? cookie))
     }
 
+    func member(_ other: String? = nil) async throws -> Member {
+        let session = try await session(other)
+        return try #require(session.member)
+    }
+
     /// Returns the code of a link that the inviter passes on.
     func invite(_ email: String, as role: Member.Role, by cookie: String? = nil) async throws -> String {
-        let member = try await session(cookie).member
+        let member = try await member(cookie)
         let link = try await node(sendsMail: false).invite(
             email, as: role, to: member.tenant, AdminCall(member.administrator))
         return try code(in: link.url)

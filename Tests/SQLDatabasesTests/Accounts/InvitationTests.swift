@@ -2,6 +2,7 @@ import ControlDatabase
 import ControlPlane
 import Leaderboards
 import SQLDatabases
+import Synchronization
 import Testing
 
 @testable import AdminUseCases
@@ -35,7 +36,7 @@ struct InvitationTests {
             let admin = try await acme.accept(acme.invite("admin@example.com", as: .admin))
             await acme.expect(.forbidden) { try await acme.invite(guest, as: .owner, by: admin) }
             let code = try await acme.invite(guest, as: .admin, by: admin)
-            _ = try await acme.admin.setRole(of: acme.session(admin).member.id, to: .viewer, AdminCall(.operator))
+            _ = try await acme.admin.setRole(of: acme.member(admin).id, to: .viewer, AdminCall(.operator))
             await acme.expect(.forbidden) { try await acme.accept(code) }
         }
     }
@@ -49,10 +50,10 @@ struct InvitationTests {
             }
             let call = AdminCall(.operator)
             let namesake = try await acme.admin.addMember(
-                acme.email, as: .viewer, to: acme.session(rival).member.tenant, call)
+                acme.email, as: .viewer, to: acme.member(rival).tenant, call)
             await acme.expect(.notPossible) { try await acme.accounts.recover(namesake.id, call) }
             #expect(try await acme.accounts.sessions(of: namesake.id, call).isEmpty)
-            let tenant = try await acme.session().member.tenant
+            let tenant = try await acme.member().tenant
             _ = try await acme.admin.addMember(guest, as: .owner, to: tenant, call)
             let squatter = try await acme.session(acme.accept(acme.invite(guest, as: .viewer, by: rival)))
             #expect(!squatter.account.isVerified)
@@ -64,9 +65,9 @@ struct InvitationTests {
     func `A member who is added again needs a new invitation and a new session`(_ engine: Engine) async throws {
         try await AccountFixture.with(engine) { acme in
             let cookie = try await acme.accept(acme.invite(guest, as: .viewer))
-            let member = try await acme.admin.removeMember(acme.session(cookie).member.id, AdminCall(.operator))
+            let member = try await acme.admin.removeMember(acme.member(cookie).id, AdminCall(.operator))
             _ = try await acme.admin.addMember(guest, as: .admin, to: member.tenant, AdminCall(.operator))
-            await acme.expect(.forbidden) { try await acme.signIn(guest) }
+            #expect(try await acme.session(acme.signIn(guest)).member == nil)
             try await acme.accept(acme.invite(guest, as: .admin))
             #expect(try await acme.accounts.session(cookie) == nil)
         }
@@ -77,12 +78,27 @@ struct InvitationTests {
         try await AccountFixture.with(engine) { acme in
             try await acme.accept(acme.invite(guest, as: .viewer, by: acme.rival()))
             try await acme.accept(acme.invite(guest, as: .viewer))
-            let tenant = try await acme.admin.deleteTenant(acme.session().member.tenant, AdminCall(.operator))
+            let tenant = try await acme.admin.deleteTenant(acme.member().tenant, AdminCall(.operator))
             let note = AuditNote(actor: "test", action: "tenant.purge", target: tenant.id.text, tenant: tenant.id)
             try await acme.store.purge(tenant, note, at: acme.accounts.now)
             let dump = String(decoding: try await acme.store.dump(), as: UTF8.self)
             #expect(!dump.contains(acme.email))
-            #expect(try await acme.session(acme.signIn(guest)).member.tenant != tenant.id)
+            #expect(try await acme.member(acme.signIn(guest)).tenant != tenant.id)
+        }
+    }
+
+    @Test(arguments: Engine.allCases)
+    func `An account that changed its address and was deleted leaves neither address`(_ engine: Engine) async throws {
+        try await AccountFixture.with(engine) { acme in
+            let cookie = try await acme.accept(acme.invite(guest, as: .viewer))
+            try await acme.accounts.requestEmailChange(
+                to: "new@example.com", password: acme.password, acme.session(cookie), from: acme.visitor)
+            let link = acme.world.mails.withLock { mails in mails.last { $0.isLink } }
+            try await acme.accounts.changeEmail(acme.code(in: link?.text), acme.session(cookie))
+            #expect(try await acme.member(cookie).email == "new@example.com")
+            try await acme.accounts.deleteAccount(password: acme.password, acme.session(cookie))
+            let dump = String(decoding: try await acme.store.dump(), as: UTF8.self)
+            #expect(!dump.contains(guest) && !dump.contains("new@example.com"))
         }
     }
 

@@ -42,6 +42,28 @@ struct ConformanceRun {
         }
     }
 
+    /// The same for a clear, one operation, and the undo.
+    static func violations(of sample: any StateSample, clearedDuring operation: LifecycleOperation, isCarried: Bool)
+        -> [String]
+    {
+        do {
+            var run = try ConformanceRun(sample)
+            try run.fill()
+            try run.project.clear(ClearCommand())
+            run.model.clear(isCarried: isCarried)
+            try run.perform(operation)
+            try run.checkState()
+            try run.project.clear(ClearCommand(undo: .init()))
+            run.model.apply(.undeletion)
+            try run.checkState()
+            try run.checkShards()
+            try run.checkForgottenIDs()
+            return run.violations
+        } catch {
+            return ["throws \(error)"]
+        }
+    }
+
     private init(_ sample: any StateSample) throws {
         self.sample = sample
         (project, neighbor) = try (TestProject(Self.name, in: cluster), TestProject("neighbor", in: cluster))

@@ -67,6 +67,13 @@ extension TestProject {
         try cluster[key].loading { $0.trash.missing(toDelete: key, at: now) }.commit { try $0.delete(key, into: &$1) }
     }
 
+    func clear(_ command: ClearCommand) throws {
+        cluster.advance(by: .seconds(2))
+        try abortTransactions(in: board)
+        try cluster[board].loading { $0.clearing.missing(for: command, of: board, at: now) }
+            .commit { try $0.clearing.perform(command, on: board, seed: 9, into: &$1) }
+    }
+
     /// A deletion waits for them.
     private func abortTransactions(in key: LeaderboardKey) throws {
         let harness = try cluster[key].loading { $0.missing(for: key, withParts: false) }

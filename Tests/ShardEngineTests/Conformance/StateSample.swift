@@ -107,6 +107,11 @@ struct ContractModel {
         }
     }
 
+    mutating func clear(isCarried: Bool) {
+        serve(.recreated)
+        if isCarried { holders[.recreated] = holders[.original] }
+    }
+
     private mutating func end(by operation: LifecycleOperation) {
         if contract.endedBy.contains(operation), served != nil, let current { holders[current] = [] }
     }

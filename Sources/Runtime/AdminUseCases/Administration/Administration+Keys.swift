@@ -36,7 +36,11 @@ extension Administration {
         let old = try await reading { try await existingKey(id, call) }
         let material = newMaterial(old.1.environment, old.0.grant)
         let record = try await changeKey(id, call) { key, project, now in
-            try key.rotated(to: material, overlapSeconds: overlapSeconds, in: project, at: now)
+            let change = try key.rotated(to: material, overlapSeconds: overlapSeconds, in: project, at: now)
+            if overlapSeconds > 0 {
+                try KeyRecord.checkOverlap(among: await allKeys(of: project.id), at: now, or: .tooManyKeys)
+            }
+            return change
         }
         return FreshKey(record: record, key: material.key)
     }
@@ -88,13 +92,13 @@ extension Administration {
     }
 
     private func changeKey(
-        _ id: KeyID, _ call: AdminCall, _ decide: (KeyRecord, Project, Timestamp) throws -> Change<KeyRecord>
+        _ id: KeyID, _ call: AdminCall, _ decide: (KeyRecord, Project, Timestamp) async throws -> Change<KeyRecord>
     ) async throws -> KeyRecord {
         try await carryOut(call) { now in
             let (key, project) = try await existingKey(id, call)
             try call.administrator.check(.manage, in: project.tenant)
             try key.check(call.version)
-            return try decide(key, project, now)
+            return try await decide(key, project, now)
         }
     }
 

@@ -29,8 +29,11 @@ extension Administration {
         let record = try await carryOut(call) { now in
             let (token, member) = try await existingToken(id, call)
             try token.check(call.version)
-            return try token.rotated(
-                to: material, overlapSeconds: overlapSeconds, of: member, call, at: now)
+            let change = try token.rotated(to: material, overlapSeconds: overlapSeconds, of: member, call, at: now)
+            if overlapSeconds > 0 {
+                try TokenRecord.checkOverlap(among: await allTokens(of: member.id), at: now, or: .tooManyTokens)
+            }
+            return change
         }
         return FreshToken(record: record, token: material.token)
     }
@@ -75,21 +78,31 @@ extension Administration {
     }
 
     /// The caller who sent a token, by the current state of the database; nil if it isn't valid.
-    package func authenticate(_ sent: String, operator token: OperatorToken) async throws -> AdminCall? {
+    ///
+    /// - Parameter admitsDeleted: whether the owners of a deleted tenant count, so that they can undelete it
+    package func authenticate(_ sent: String, operator token: OperatorToken, admitsDeleted: Bool = false) async throws
+        -> AdminCall?
+    {
         if token.matches(sent) { return AdminCall(.operator) }
         // A text that doesn't have the form of a token needs no look-up.
         guard let token = MemberToken(sent) else { return nil }
-        return try await authenticate(token)
+        return try await authenticate(token, admitsDeleted: admitsDeleted)
     }
 
-    func authenticate(_ token: MemberToken) async throws -> AdminCall? {
+    func authenticate(_ token: MemberToken, admitsDeleted: Bool = false) async throws -> AdminCall? {
+        let record = try await reading { try await store.token(with: pepper.digest(of: token.text)) }
+        return try await caller(holding: record, admitsDeleted: admitsDeleted)
+    }
+
+    func caller(holding record: TokenRecord?, admitsDeleted: Bool = false) async throws -> AdminCall? {
         try await reading { () async throws -> AdminCall? in
-            guard let record = try await store.token(with: pepper.digest(of: token.text)), record.isValid(at: clock()),
+            guard let record, record.isValid(at: clock()),
                 let member = try await store.member(record.member), !member.isRemoved,
                 try await checkingSponsors(of: record, heldBy: member) == record,
-                let tenant = try await store.tenant(member.tenant), tenant.status != .deleted
+                let tenant = try await store.tenant(member.tenant),
+                tenant.status != .deleted || (admitsDeleted && member.role == .owner)
             else { return nil }
-            guard tenant.status == .active else {
+            guard tenant.status != .suspended else {
                 throw AdminProblem(.tenantSuspended, "The service's operator can tell you why.")
             }
             var call = AdminCall(member.administrator)

@@ -1,5 +1,7 @@
 import ControlPlane
+import Formats
 package import Leaderboards
+import UseCases
 
 /// An API key or a member's token: a secret that may expire, be revoked, or be replaced by a new one.
 package protocol Credential {
@@ -22,6 +24,18 @@ extension Credential {
         if revokedAt != nil { return "revoked" }
         if !isValid(at: now) { return "expired" }
         return replacedBy == nil ? "active" : "replaced"
+    }
+
+    /// Limits the replaced credentials that still work to ten, or to one for each current credential.
+    ///
+    /// Simultaneous rotations can exceed that by one for each current credential. A rotation without an overlap needs
+    /// no room, so a leaked secret can always be replaced.
+    static func checkOverlap(among all: [Self], at now: Timestamp, or code: AdminCode) throws(AdminProblem) {
+        let valid = all.filter { $0.isValid(at: now) }
+        let count = valid.count { $0.replacedBy != nil }
+        if count < max(10, valid.count - count) { return }
+        let noun = code == .tooManyKeys ? "keys" : "tokens"
+        throw AdminProblem(code, "\(count) replaced \(noun) still work. Revoke one, or let this one expire now.")
     }
 
     /// When a successor expires that is made now and has the same lifetime; nil if this one never expires.

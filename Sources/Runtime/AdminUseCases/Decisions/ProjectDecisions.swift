@@ -37,6 +37,7 @@ extension Project {
         let reader = ProjectSettingsReader(quota: quota, findings: findings, loginRanges: loginRanges)
         var settings = reader.settings(merged, patch: patch)
         settings.steam?.checkChange(from: self.settings.steam, by: patch, findings)
+        settings.checkLoginAddresses(addedTo: self.settings, allowing: loginRanges, findings)
         // They have requests of their own.
         settings.endpoints = self.settings.endpoints
         settings.historyChangedAt =

@@ -33,6 +33,17 @@ package struct KeySetURL: Hashable, Sendable {
         (isStandard && resolved.isPublic) || privateRanges.contains { $0.contains(resolved) }
     }
 
+    /// Whether the host is unacceptable whatever DNS returns.
+    package var isKnownToBeRefused: Bool {
+        if let literal = IPAddress(host) { return !mayConnect(to: literal) }
+        let last = host.split(separator: ".").last ?? ""
+        if last == "localhost" {
+            return !["127.0.0.1", "::1"].compactMap { IPAddress($0) }.contains(where: mayConnect)
+        }
+        // Resolvers read `127.1` and `0x7f000001` as addresses.
+        return last.allSatisfy(\.isNumber) || last.hasPrefix("0x")
+    }
+
     private var isStandard: Bool { address.isSecure && Self.ports.contains(address.port) }
 }
 

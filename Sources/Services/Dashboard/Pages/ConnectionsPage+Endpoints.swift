@@ -10,10 +10,10 @@ import UseCases
 extension ConnectionsPage {
     private static let choices = [
         (types: "season.closed", words: "Ended seasons"), (types: "leader.changed", words: "New leaders"),
-        (types: "", words: "Everything"),
+        (types: "", words: "All events"),
     ]
 
-    private static let formats = [
+    static let formats = [
         ("standard", "Signed JSON"), ("discord", "Discord message"), ("slack", "Slack message"),
     ]
 
@@ -22,15 +22,15 @@ extension ConnectionsPage {
         let troubled = endpoints.filter { $0.standing.pause != nil || $0.standing.failingSince != nil }
         guard let first = troubled.first else { return nil }
         return troubled.count == 1
-            ? "<strong>\(first.place)</strong> gets no events. Everything else works."
-            : "<strong>\(Words.first(troubled.count)) addresses</strong> get no events."
+            ? "<strong>\(first.place)</strong> isn’t receiving events."
+            : "<strong>\(Words.first(troubled.count)) endpoints</strong> aren’t receiving events."
     }
 
     func waiting(_ endpoints: [EndpointSummary]) -> HTML? {
         let count = endpoints.reduce(0) { $0 + ($1.counts[.waiting] ?? 0) }
         guard count > 0, trouble(among: endpoints) != nil else { return nil }
         return
-            "<p class=\"also\">Nothing is lost: <strong>\(Words.count(count, "event"))</strong> \(count == 1 ? "is" : "are") waiting, and will be sent in order.</p>"
+            "<p class=\"also\"><strong>\(Words.count(count, "event"))</strong> \(count == 1 ? "is" : "are") queued and will be sent in order.</p>"
     }
 
     func section(_ endpoints: [EndpointSummary]) -> HTML {
@@ -46,13 +46,14 @@ extension ConnectionsPage {
         }
         let table =
             rows.isEmpty
-            ? nil : dataTable(rows, "Address", .extra("Gets"), .number("Last 7 days"), .extraNumber("Typically"))
+            ? nil
+            : dataTable(rows, "Endpoint", .extra("Events"), .number("Delivered (7 days)"), .extraNumber("Latency"))
         let empty: HTML? =
             endpoints.isEmpty
-            ? "<p>Nowhere yet. Your server can hear when a season ends, and <a href=\"/docs/build/rewards\">hand out the rewards</a>.</p>"
+            ? "<p>No endpoints yet. Add one to notify your server when a season ends, so it can <a href=\"/docs/build/rewards\">grant rewards</a>.</p>"
             : nil
         return """
-            <section aria-labelledby="told"><h2 id="told">Where events go</h2>\(cases)\(table)\(empty)</section>
+            <section aria-labelledby="told"><h2 id="told">Webhooks</h2>\(cases)\(table)\(empty)</section>
             \(mayChange ? newEndpoint() : nil)
             """
     }
@@ -62,11 +63,11 @@ extension ConnectionsPage {
         let waiting = endpoint.counts[.waiting] ?? 0
         let resume: HTML =
             endpoint.standing.pause == nil
-            ? "Send all now" : waiting == 0 ? "Resume" : "Resume, and send \(waiting == 1 ? "one" : "all \(waiting)")"
+            ? "Retry now" : waiting == 0 ? "Resume" : "Resume and send \(Words.count(waiting, "event"))"
         let acts: HTML = """
             <form class="acts" method="post" action="\(home)/connections/\(endpoint.endpoint.id.text)">
               <button class="button first" name="do" value="resume">\(resume)</button>
-              <button class="button" name="do" value="test">Send a test</button></form>
+              <button class="button" name="do" value="test">Send test event</button></form>
             """
         return """
             <article class="case"><header><h3><a href="\(home)/connections/\(endpoint.endpoint.id.text)">\(endpoint.place)</a></h3><p><span class="badge bad">\(state)</span></p></header>
@@ -82,18 +83,18 @@ extension ConnectionsPage {
             "<option value=\"\($0.types)\"\($0.types == chosen ? " selected" : "")>\($0.words)</option>"
         }
         return """
-            <section aria-labelledby="endpoint"><h2 id="endpoint">Send events to another address</h2>
+            <section aria-labelledby="endpoint"><h2 id="endpoint">New webhook endpoint</h2>
               <form class="inline" method="post" action="\(home)/connections">
-                \(mistake.input("url", "Address", mistake.typed["url"], "type=\"url\" placeholder=\"https://hooks.example.com/laurel\" required maxlength=\"2000\" autocomplete=\"off\""))
-                <div class="input"><label for="of">Send</label><select id="of" name="types">\(options)</select></div>
-                \(select("format", "As", Self.formats, chosen: mistake.typed["format"] ?? ""))
-                <button class="button">Add</button></form></section>
+                \(mistake.input("url", "Endpoint URL", mistake.typed["url"], "type=\"url\" placeholder=\"https://hooks.example.com/laurel\" required maxlength=\"2000\" autocomplete=\"off\""))
+                <div class="input"><label for="of">Events</label><select id="of" name="types">\(options)</select></div>
+                \(select("format", "Format", Self.formats, chosen: mistake.typed["format"] ?? ""))
+                <button class="button">Add endpoint</button></form></section>
             """
     }
 
     static func makeEndpoint(_ context: RequestContext) async throws -> Response {
         guard let url = context.form.trimmed("url") else {
-            throw AdminProblem(.invalidFields, "Give the address of your server.")
+            throw AdminProblem(.invalidFields, "Enter the endpoint’s URL.")
         }
         let choice = context.form["types"] ?? ""
         guard choices.contains(where: { $0.types == choice }) else { throw AdminProblem.notFound }

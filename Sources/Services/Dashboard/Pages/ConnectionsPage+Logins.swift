@@ -12,11 +12,9 @@ extension ConnectionsPage {
             let title = LoginProvider.named(issuer.preset?.rawValue)?.title ?? issuer.name
             return loginRow(issuer.name, title, issuer.domain ?? issuer.audiences.joined(separator: ", "))
         }
-        if let steam = project.settings.steam { rows.append(loginRow("steam", "Steam", "app \(steam.appID)")) }
+        if let steam = project.settings.steam { rows.append(loginRow("steam", "Steam", "App \(steam.appID)")) }
         if project.settings.playerTokens != nil {
-            rows.append(
-                "<tr><th scope=\"row\"><strong>Your own tokens</strong></th><td class=\"extra\">the token’s subject</td><td></td></tr>"
-            )
+            rows.append(loginRow(LoginPage.ownTokens, "Your own tokens", "Signed by your server"))
         }
         let list: HTML =
             rows.isEmpty
@@ -26,24 +24,38 @@ extension ConnectionsPage {
     }
 
     private func loginRow(_ name: String, _ title: String, _ detail: String) -> HTML {
-        let remove: HTML =
-            "<a class=\"quiet\" href=\"#remove-login-\(name)\">Remove<span class=\"unseen\"> \(name)</span></a>"
+        let isOwn = name == LoginPage.ownTokens
+        let subject: HTML = "<span class=\"unseen\"> \(isOwn ? title : name)</span>"
+        let actions: HTML = """
+            <a class="quiet" href="\(home)/login?login=\(name)">Edit\(subject)</a> \
+            <a class="quiet" href="#\(dialogID(name))">Remove\(subject)</a>
+            """
+        let ids: HTML = isOwn ? "The token’s subject" : "<code>\(LoginNamespace(name).prefix)…</code>"
         return """
             <tr><th scope="row"><strong>\(title)</strong> <small>\(detail)</small></th>\
-            <td class="extra"><code>\(LoginNamespace(name).prefix)…</code></td><td class="act">\(mayChange ? remove : nil)</td></tr>
+            <td class="extra">\(ids)</td><td class="act">\(mayChange ? actions : nil)</td></tr>
             """
     }
 
+    /// A CSS selector would misread a name's dots and tildes.
+    private func dialogID(_ name: String) -> String {
+        "remove-login-" + name.utf8.map { String($0, radix: 16) }.joined()
+    }
+
     private func loginControls() -> HTML {
-        let links: [HTML] = LoginProvider.all.map {
+        var links: [HTML] = LoginProvider.all.map {
             " <a href=\"\(home)/connections?login=\($0.id)#logins\">\($0.title)</a>"
         }
+        links.append(" <a href=\"\(home)/login?login=\(LoginPage.newIssuer)\">Custom issuer</a>")
+        links.append(" <a href=\"\(home)/login\">Your own tokens</a>")
         var names = (project.settings.issuers ?? []).map(\.name)
         if project.settings.steam != nil { names.append("steam") }
+        if project.settings.playerTokens != nil { names.append(LoginPage.ownTokens) }
         let dialogs: [HTML] = names.map { name in
             dialog(
-                "remove-login", on: ("login", name), to: "\(home)/connections", "Remove the login “\(name)”?",
-                "<p>Its players can’t sign in until you add it again. Their scores stay.</p>", "Remove it",
+                id: dialogID(name), [("do", "remove-login"), ("login", name)], to: "\(home)/connections",
+                name == LoginPage.ownTokens ? "Stop accepting your own tokens?" : "Remove the login “\(name)”?",
+                "<p>Players can’t use this login until you add it again. Their scores are kept.</p>", "Remove login",
                 kind: "danger first")
         }
         let chosen: HTML? = LoginProvider.named(form["provider"] ?? query["login"]).map(loginForm)
@@ -80,13 +92,17 @@ extension ConnectionsPage {
     static func removeLogin(_ context: RequestContext) async throws -> Response {
         guard let name = context.form["login"] else { throw AdminProblem.notFound }
         let others = issuers(context).filter { $0["name"] != JSONValue.string(name) }
-        let patch: JSONValue = name == "steam" ? ["steam": .null] : ["issuers": .array(others)]
+        let patch: JSONValue =
+            switch name {
+            case "steam": ["steam": .null]
+            case LoginPage.ownTokens: ["player_tokens": .null]
+            default: ["issuers": .array(others)]
+            }
         return try await configure(context, patch, showing: "logins")
     }
 
     /// Without secrets, which the use case puts back.
     private static func issuers(_ context: RequestContext) -> [JSONValue] {
-        guard case .array(let elements)? = context.project.settings.shown["issuers"] else { return [] }
-        return elements
+        context.project.settings.shown["issuers"]?.asArray ?? []
     }
 }

@@ -18,9 +18,9 @@ extension ConnectionsPage {
         guard !rows.isEmpty else { return nil }
         let gap: HTML = refusals.isComplete ? "" : " A node didn’t respond, so some may be missing."
         return """
-            <section aria-labelledby="refused"><h2 id="refused">Recently refused</h2>
-            \(dataTable(rows, "Reason", .extraNumber("Times"), .extra("Last"), .actions))
-            <p class="small soft">Anyone can send such requests, so allow only what you recognise.\(gap)</p></section>
+            <section aria-labelledby="refused"><h2 id="refused">Recently rejected</h2>
+            \(dataTable(rows, "Reason", .extraNumber("Count"), .extra("Last seen"), .actions))
+            <p class="small soft">Anyone can send these requests, so only allow origins that you recognise.\(gap)</p></section>
             """
     }
 
@@ -85,14 +85,11 @@ extension ConnectionsPage {
         return try await configure(context, ["cors_origins": .strings(origins)], showing: "origins")
     }
 
-    /// A patch replaces whole lists, so it only applies to the version that they were read from.
     static func configure(
         _ context: RequestContext, _ patch: JSONValue, showing section: String, labels: [String: String] = [:]
     ) async throws -> Response {
-        var call = context.call
-        call.version = context.project.version
         do {
-            _ = try await context.admin.configureProject(context.project.id, by: patch, call)
+            try await context.configure(by: patch)
         } catch let problem as AdminProblem where !problem.fields.isEmpty {
             let first = problem.fields[0]
             let name = first.field.split(separator: ".").last?.prefix { $0 != "[" } ?? ""

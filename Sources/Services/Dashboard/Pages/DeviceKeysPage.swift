@@ -18,9 +18,9 @@ struct DeviceKeysPage: SimplePage {
         frame(
             "Device keys", in: "Connections", heading: "A <strong>device key</strong> signs your players’ secrets.",
             remark:
-                "Every backup contains it. If one has leaked, <a href=\"/docs/run/devices#rotate-the-key\">rotate the key</a>.",
+                "Backups include this key. If a backup has leaked, <a href=\"/docs/run/devices#rotate-the-key\">rotate the key</a>.",
             mayChange ? controls : "<p>Your role doesn’t let you change this.</p>",
-            overlays: toast(for: ["rotate": "The new key is in use.", "retire": "The earlier keys are retired."]))
+            overlays: toast(for: ["rotate": "Device key rotated.", "retire": "Previous keys retired."]))
     }
 
     private var controls: HTML {
@@ -32,18 +32,18 @@ struct DeviceKeysPage: SimplePage {
         }
         let rotation = dialog(
             id: "rotate", [("do", "rotate")], to: address, "Rotate the device key?",
-            "<p>Nobody is signed out. Each device gets a new secret when it next renews its token.</p>", "Rotate",
+            "<p>Players stay signed in. Each device gets a new secret when it next renews its token.</p>", "Rotate",
             kind: "first")
         let retirement = dialog(
-            id: "retire", [("do", "retire")], to: address, "Retire the earlier keys?",
-            "<p>This signs out every device that hasn’t played since the last rotation, or whose game doesn’t store the new secret, as with version 0.2 of the JavaScript SDK. You can’t undo it.</p>",
-            "Retire them")
+            id: "retire", [("do", "retire")], to: address, "Retire previous keys?",
+            "<p>This signs out every device that hasn’t played since the last rotation, or whose game doesn’t store the new secret, as with version 0.2 of the JavaScript SDK. You can’t undo this.</p>",
+            "Retire keys")
         let link: HTML? =
-            times.count > 1 ? " <a class=\"button danger\" href=\"#retire\">Retire earlier keys…</a>" : nil
+            times.count > 1 ? " <a class=\"button danger\" href=\"#retire\">Retire previous keys…</a>" : nil
         return landmark(
             "keys", "Keys",
             """
-            \(dataTable(rows, "Created", "Use"))<p class="acts"><a class="button" href="#rotate">Rotate the key…</a>\(link)</p>
+            \(dataTable(rows, "Created", "Status"))<p class="acts"><a class="button" href="#rotate">Rotate key…</a>\(link)</p>
             \(rotation)\(times.count > 1 ? retirement : nil)
             """)
     }

@@ -46,7 +46,7 @@ struct EndpointPage: DashboardPage {
             \(attemptTable())
               <section aria-labelledby="got"><h2 id="got">Recent deliveries</h2>\
             \(deliveries(endpoint.latest, of: endpoint, resends: mayChange) ?? "<p>Nothing yet. It gets \(endpoint.gets).</p>")\(earlier)</section>
-              \(mayChange ? actions(on: endpoint, address, failed) : nil)
+              \(mayChange ? actions(on: endpoint, address, failed) : nil)\(settings)
             """, overlays: "\(mayChange ? deletion(address) : nil)\(toast(for: Self.results))")
     }
 
@@ -85,7 +85,7 @@ struct EndpointPage: DashboardPage {
         return """
             <section aria-labelledby="acts"><h2 id="acts">Actions</h2>
               <form class="acts" method="post" action="\(address)">
-                <button class="button first" name="do" value="test">Send a test</button>\(again)
+                <button class="button" name="do" value="test">Send test event</button>\(again)
                 <button class="button" name="do" value="\(isPaused ? "resume" : "pause")">\(isPaused ? "Resume" : "Pause")</button>\(skip)
                 \(endpoint.endpoint.format == .standard ? secret : nil)
                 <a class="button danger" href="#delete">Delete…</a></form>
@@ -100,7 +100,7 @@ struct EndpointPage: DashboardPage {
     }
 
     private static let results: [String: HTML] = [
-        "test": "Test event queued.", "retry": "Retry queued.",
+        "save": "Endpoint updated.", "test": "Test event queued.", "retry": "Retry queued.",
         "retry-failed": "Retries queued.", "pause": "Deliveries paused.",
         "resume": "Deliveries resumed.", "skip": "Deliveries resumed for new events.",
     ]
@@ -117,6 +117,7 @@ struct EndpointPage: DashboardPage {
         case "delete":
             try await admin.deleteEndpoint(id, of: project, call)
             return .redirect(to: "\(context.home)/connections")
+        case "save": try await save(summary.endpoint, context)
         case "test": _ = try await admin.testEndpoint(id, of: project, leaderboard: nil, call)
         case "pause": _ = try await admin.pauseEndpoint(id, of: project, call)
         case "resume", "skip": _ = try await admin.resumeEndpoint(id, of: project, skipsWaiting: action == "skip", call)

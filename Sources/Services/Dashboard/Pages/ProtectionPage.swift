@@ -22,10 +22,10 @@ struct ProtectionPage: SimplePage {
         let count = traffic.refusals.reduce(0) { $0 + $1.count }
         let heading: HTML =
             count == 0
-            ? "<strong>Nothing</strong> was refused recently."
-            : "<strong>\(Words.count(count, "request or score", "requests or scores"))</strong> \(count == 1 ? "was" : "were") refused recently."
+            ? "<strong>No requests</strong> were rejected recently."
+            : "<strong>\(Words.count(count, "request or score", "requests or scores"))</strong> \(count == 1 ? "was" : "were") rejected recently."
         let gap: HTML = traffic.isComplete ? "" : " A node didn’t respond, so some traffic is missing."
-        let saved: HTML = "Saved. It applies within a second."
+        let saved: HTML = "Settings saved."
         return frame(
             "Protection", in: "Protection", heading: heading,
             remark:
@@ -40,7 +40,7 @@ struct ProtectionPage: SimplePage {
             mayChange ? button("Turn on fair shares", to: address, [("do", "share")], kind: "button first") : nil
         return landmark(
             "suggestion", "One player can use up your plan",
-            "<div class=\"stack\"><p>Fair shares are off. With them, a player who floods the game is refused before anybody else is.</p>\(action)</div>"
+            "<div class=\"stack\"><p>Fair shares are off. Turn them on to limit a player who floods the game before others are affected.</p>\(action)</div>"
         )
     }
 
@@ -52,14 +52,15 @@ struct ProtectionPage: SimplePage {
             """
         }
         return rows.isEmpty
-            ? nil : landmark("refused", "What was refused", dataTable(rows, "Reason", .number("Times"), .extra("Last")))
+            ? nil
+            : landmark("refused", "Rejected requests", dataTable(rows, "Reason", .number("Count"), .extra("Last seen")))
     }
 
     private var players: HTML {
         let rows: [HTML] = traffic.players.map { row(link(to: text(of: $0.name)), $0) }
         let hint: HTML =
             "<p class=\"small soft\">Open a player to block them. <a href=\"\(home)/blocked\">Blocked players</a></p>"
-        return landmark("players", "Players who use the most", "\(table(rows, of: "Player"))\(hint)")
+        return landmark("players", "Top players by usage", "\(table(rows, of: "Player"))\(hint)")
     }
 
     private var addresses: HTML? {
@@ -70,32 +71,33 @@ struct ProtectionPage: SimplePage {
             return row("<code>\(name)</code>", heavy, "<td class=\"act\">\(action)</td>")
         }
         let hint: HTML =
-            "<p class=\"small soft\">A school or a mobile network has many players behind one address. Requests with secret keys aren’t listed.</p>"
-        return landmark("addresses", "Addresses that use the most", "\(table(rows, of: "Address", .action))\(hint)")
+            "<p class=\"small soft\">Many players can share one address, such as at a school or on a mobile network. Requests with secret keys aren’t listed.</p>"
+        return landmark("addresses", "Top IP addresses by usage", "\(table(rows, of: "Address", .action))\(hint)")
     }
 
     private var deniedAddresses: HTML {
         let rows: [HTML] = project.settings.deniedAddresses.map { name in
             "<tr><th scope=\"row\"><code>\(name)</code></th><td class=\"act\">\(mayChange ? control("Allow", name) : nil)</td></tr>"
         }
-        let list: HTML = rows.isEmpty ? "<p>None.</p>" : "<table class=\"list\"><tbody>\(rows)</tbody></table>"
+        let list: HTML =
+            rows.isEmpty ? "<p>No addresses are denied.</p>" : "<table class=\"list\"><tbody>\(rows)</tbody></table>"
         let mistake = mistake(if: form["do"] == "deny")
         let field = mistake.input(
-            "address", "Address or range", mistake.typed["address"],
+            "address", "IP address or range", mistake.typed["address"],
             "required maxlength=\"50\" placeholder=\"203.0.113.0/24\" autocomplete=\"off\"",
-            hint: "It can’t reach the game or its public pages, even with a secret key.")
+            hint: "Blocks access to the API and public pages, even with a secret key.")
         let adding: HTML = """
             <form class="inline" method="post" action="\(address)">\(hiddenInputs([("do", "deny")]))\(field)
               <button class="button">Deny address</button></form>
             """
-        return landmark("denied", "Denied addresses", "\(list)\(mayChange ? adding : nil)")
+        return landmark("denied", "Denied IP addresses", "\(list)\(mayChange ? adding : nil)")
     }
 
     private func table(_ rows: [HTML], of subject: String, _ action: ColumnHeading? = nil) -> HTML {
-        if rows.isEmpty { return "<p>None recently.</p>" }
+        if rows.isEmpty { return "<p>No recent traffic.</p>" }
         return dataTable(
             rows, .plain(subject), .number("Requests"), .extraNumber("Scores"), .extraNumber("Uploaded"),
-            .number("Refused"), .extra("Last"),
+            .number("Rejected"), .extra("Last seen"),
             action)
     }
 

@@ -17,7 +17,7 @@ extension AdminRoute {
         },
         AdminRoute(.post, "projects/{project}/endpoints") { exchange in
             let project: ProjectID = try exchange.id("project")
-            let new = try exchange.read { $0.endpoint(isNew: true) }
+            let new = try exchange.read { $0.endpointEdit(isNew: true) }
             let (report, secret) = try await exchange.administration.createEndpoint(new, in: project, exchange.call)
             return AdminAnswer.created(
                 report.json.revealing("secret", secret), version: report.project.version,
@@ -28,7 +28,7 @@ extension AdminRoute {
                 exchange.id("endpoint"), of: exchange.id("project"), exchange.call)
         },
         AdminRoute(.patch, endpoint) { exchange in
-            let edit = try exchange.read { $0.endpoint(isNew: false) }
+            let edit = try exchange.read { $0.endpointEdit(isNew: false) }
             return try await exchange.administration.editEndpoint(
                 exchange.id("endpoint"), of: exchange.id("project"), edit, exchange.call)
         },
@@ -104,35 +104,10 @@ extension Exchange {
 }
 
 extension ObjectReader {
-    private static let typeNames =
-        EventType.listed.filter { !$0.isScore }.map(\.name) + [TopEntry.type] + Notice.Kind.allCases.map(\.rawValue)
-
-    private var types: [String]? {
-        let names = Self.typeNames
-        return texts("types", countMax: names.count) { text in
-            if names.contains(text) { return nil }
-            if EventType(name: text)?.isScore == true {
-                return "Scores aren't sent, since there are so many. Programs read them from GET /v1/events."
-            }
-            return "One of \(names.joined(separator: ", ")) is allowed."
-        }
-    }
-
-    fileprivate func endpoint(isNew: Bool) -> EndpointEdit {
-        var edit = EndpointEdit()
-        if isNew || has("url") { edit.url = text("url", byteCount: 1...2000, required: true) ?? "" }
-        edit.format = choice("format", of: WebhookEndpoint.Format.self)
-        edit.types = types
-        if has("leaderboards") { edit.leaderboards = .some(patterns("leaderboards")) }
-        edit.isOrdered = has("ordered") ? flag("ordered") : nil
-        edit.topCount = integer("top", in: 1...1000).map { Int($0) }
-        return edit
-    }
-
     fileprivate var replay: Administration.EndpointReplay {
         var replay = Administration.EndpointReplay()
         (replay.from, replay.to) = (time("from"), time("to"))
-        replay.types = types ?? []
+        replay.types = eventTypes ?? []
         replay.onlyFailed = flag("only_failed")
         replay.isTried = flag("dry_run")
         return replay

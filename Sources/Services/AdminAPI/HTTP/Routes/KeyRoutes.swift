@@ -32,7 +32,7 @@ extension AdminRoute {
         AdminRoute(.patch, "keys/{key}") { exchange in
             let id: KeyID = try exchange.id("key")
             let old = try await exchange.administration.key(id, exchange.call)
-            let edit = try exchange.read { $0.keyEdit(of: old.record) }
+            let edit = try exchange.read { $0.keyEdit(from: old.record.grant) }
             let key = try await exchange.administration.editKey(id, edit, exchange.call)
             return AdminAnswer(key, lastUsedAt: old.lastUsedAt, exchange)
         },
@@ -68,40 +68,5 @@ extension AdminAnswer {
         let json = fresh.record.json(lastUsedAt: nil, at: exchange.administration.clock()).revealing(
             "key", fresh.key.text)
         return .created(json, version: fresh.record.version, at: "keys/\(fresh.record.id)")
-    }
-}
-
-extension ObjectReader {
-    fileprivate func scopes(_ name: String) -> Scopes? {
-        guard has(name) else { return nil }
-        let names = texts(name, countMax: 3, required: true) {
-            Scopes(names: [$0]) == nil ? "One of \(Scopes.all.names.joined(separator: ", ")) is allowed." : nil
-        }
-        guard let names, let scopes = Scopes(names: names) else { return nil }
-        if scopes.isEmpty { findings.add(field(name), .value, "A key needs at least one scope.") }
-        if scopes.contains(.publishable), scopes != .publishable {
-            findings.add(field(name), .value, "A publishable key can't have other scopes.")
-        }
-        return scopes
-    }
-
-    /// Ids of leaderboards, whose last character may be `*`.
-    func patterns(_ name: String) -> [String]? {
-        texts(name, countMax: KeyGrant.leaderboardCountMax, LeaderboardPattern.problem)
-    }
-
-    /// A missing field changes nothing. Null removes the rate, the expiry or the restriction to some leaderboards.
-    fileprivate func keyEdit(of old: KeyRecord) -> KeyEdit {
-        var edit = KeyEdit()
-        edit.name = has("name") ? name("name", required: true) : nil
-        if has("scopes") || has("leaderboards") {
-            var grant = old.grant
-            if let scopes = scopes("scopes") { grant.scopes = scopes }
-            if has("leaderboards") { grant.leaderboards = patterns("leaderboards") }
-            edit.grant = grant
-        }
-        if has("rate") { edit.rate = .some(Rate.read(self, "rate")) }
-        if has("expires_at") { edit.expiresAt = .some(time("expires_at")) }
-        return edit
     }
 }

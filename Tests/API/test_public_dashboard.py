@@ -1,10 +1,11 @@
 """The listener `dashboard` serves customers, and nothing of the operator's."""
 
+import os
 import subprocess
 
 from ports import free_port
 from secure import SecureTest
-from stage import PATIENCE, REPOSITORY, Child, eventually
+from stage import PATIENCE, PROGRAMS, REPOSITORY, Child, eventually
 from visitors import Visitor
 
 
@@ -99,3 +100,10 @@ class PublicDashboard(SecureTest):
         self.assertRegex(self.fetch(public, "/sign-in", "-d", f"token={self.token}"), r"(?s)__Host-laurel=[^\n]*Secure.*HTTP/2 200.*race")
         self.assertIn("HTTP/2 404", self.fetch(public, "/admin/v1/tenants", "-H", f"Authorization: Bearer {self.operator}"))
         self.assertIn('"GET /reset"', (self.folder / "laurel-dashboard.log").read_text())
+        (home := self.folder / "home").mkdir()
+        environment = os.environ | {"XDG_CONFIG_HOME": str(home), "LAUREL_ADMIN": f"https://127.0.0.1:{public}"}
+        for words, expected in ((f"login 127.0.0.1:{public} --ca-file ../certificate.pem", "Logged in"),
+                                ("projects rename default Renamed", "Renamed"), ("boards export --project default", "race")):
+            result = subprocess.run([PROGRAMS / "laurel", *words.split()], input=self.token, cwd=home, env=environment,
+                                    capture_output=True, text=True, check=False, timeout=PATIENCE)
+            self.assertIn(expected, result.stdout, result.stderr)

@@ -25,7 +25,7 @@ import Sockets
 import Tenancy
 import UseCases
 
-/// The admin listener, with the admin API and the dashboard, and the public one, with only the customers' dashboard.
+/// The admin listener, with the admin API and the dashboard, and the public one, with the members' part of both.
 extension OpenNode {
     /// The base of links to the dashboard. It never comes from a request, whose Host header is untrusted.
     var dashboardURL: @Sendable () -> String {
@@ -35,6 +35,11 @@ extension OpenNode {
     /// Each is nil if the settings turn it off. Prints the operator's token if it is new.
     func adminServers(_ anomalies: AnomalyWatch) throws -> (admin: (any Service)?, dashboard: (any Service)?) {
         let (settings, directory, console) = (context.settings, context.directory, context.console)
+        // Every node accepts access tokens, even one that issues none.
+        let members = Administration(
+            store: control.store, billing: control.store, pepper: try directory.pepper(settings),
+            hooks: Administration.Hooks(), clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
+        control.gatekeeper.admitMembers { try await members.scopes(of: $0) }
         guard settings.admin != nil || settings.dashboard != nil else { return (nil, nil) }
         let (token, isNew) = try directory.operatorToken()
         if isNew {
@@ -52,7 +57,7 @@ extension OpenNode {
             var pages = shared
             pages.isSecure = isPublic ? settings.isDashboardHTTPS : isSecure
             if isPublic {
-                configuration.servesAPI = false
+                configuration.isPublic = true
                 configuration.listener.connectionCountMax = settings.dashboardConnectionsMax
                 pages.admitsOperator = false
             } else {
@@ -122,6 +127,10 @@ extension OpenNode {
         hooks.accounts = AccountHooks(
             store: control.store, hasher: Argon2Hasher(), signUp: context.settings.signUp, dashboardURL: dashboardURL,
             mailer: mailer)
+        hooks.publicURL = { [servedAddress] in servedAddress.text }
+        hooks.accounts?.mailStatus = { [warnings] in
+            try await warnings?.send(id: $0, on: "status", to: $1, subject: $2, text: $3)
+        }
         hooks.payments = paymentHooks
         hooks.backup = BackupHooks(engine.origin(context, checkpoints, control.store, node))
         if let origin = history.map({ HistoryOrigin($0.store, logs: engine.logs, node: node) }) {
@@ -132,6 +141,7 @@ extension OpenNode {
         hooks.cluster = inspector
         hooks.backupStatus = { [shipper] in shipper?.status }
         hooks.isCopy = context.settings.isCopy
+        hooks.leaderboards = actions
         hooks.partialRestore = PartialRestoreHooks(service, history: history?.store)
         hooks.diagnostics = diagnostics
         hooks.regions = peers?.regions

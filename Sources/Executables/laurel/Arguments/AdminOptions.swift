@@ -5,7 +5,7 @@ import HostProcess
 
 /// The options of all commands.
 struct AdminOptions: ParsableArguments, OutputOptions {
-    @Option(help: "The node's admin API. Default LAUREL_ADMIN, or http://127.0.0.1:8081.")
+    @Option(help: "The node's admin API. Default LAUREL_ADMIN, that of laurel login, or http://127.0.0.1:8081.")
     var admin: String?
     @Option(
         help: ArgumentHelp(
@@ -14,7 +14,7 @@ struct AdminOptions: ParsableArguments, OutputOptions {
     var caFile: String?
     @Option(
         help: ArgumentHelp(
-            "File with the token of the operator or a member, as @FILE. Default LAUREL_TOKEN or LAUREL_OPERATOR_TOKEN (the token, or @FILE), or operator.key in ./laurel-data or /var/lib/laurel.",
+            "File with the token of the operator or a member, as @FILE. Default LAUREL_TOKEN or LAUREL_OPERATOR_TOKEN (the token, or @FILE), operator.key in ./laurel-data or /var/lib/laurel, or that of laurel login.",
             valueName: "@file"))
     var token: String?
     @Flag(help: "Print JSON instead of tables.")
@@ -27,21 +27,42 @@ struct AdminOptions: ParsableArguments, OutputOptions {
             ?? usual.first(where: FileManager.default.fileExists(atPath:)) ?? usual[0]
     }
 
-    func client() throws -> AdminClient {
+    private static let tokenVariables = ["LAUREL_TOKEN", "LAUREL_OPERATOR_TOKEN"]
+
+    /// The stored login, unless the command has its own token or is meant for another node.
+    ///
+    /// - Parameter asMember: whether to disregard a local node's `operator.key`
+    func login(asMember: Bool = false) throws -> StoredLogin? {
+        let environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
+        guard token == nil, Self.tokenVariables.allSatisfy({ environment[$0] == nil }) else { return nil }
+        if admin ?? environment["LAUREL_ADMIN"] != nil {
+            // A damaged file must not stop a command that names its node.
+            guard let login = try? StoredLogin.load() else { return nil }
+            return try login.address == address(isSecure: authorities() != nil) ? login : nil
+        }
+        let isLocal = environment["LAUREL_DATA_DIR"] != nil || access(Self.dataDirectory + "/operator.key", R_OK) == 0
+        return isLocal && !asMember ? nil : try StoredLogin.load()
+    }
+
+    func client(asMember: Bool = false) throws -> AdminClient {
         let authorities = try authorities()
+        if let login = try login(asMember: asMember) {
+            return AdminClient(
+                address: login.address, authorities: authorities ?? login.authorities, token: login.token)
+        }
         let address = try address(isSecure: authorities != nil)
         return try AdminClient(address: address, authorities: authorities, token: bearerToken())
     }
 
     /// The file of the trusted authorities. Nil for those that this machine trusts.
-    private func authorities() throws -> String? {
+    func authorities() throws -> String? {
         guard let path = caFile ?? ProcessInfo.processInfo.environment["LAUREL_CA_FILE"] else { return nil }
         _ = try PEMFile(path).certificates()
         return path
     }
 
     /// - Parameter isSecure: whether the address must use TLS
-    private func address(isSecure: Bool) throws -> String {
+    func address(isSecure: Bool) throws -> String {
         let environment = ProcessInfo.processInfo.environment
         let text = (admin ?? environment["LAUREL_ADMIN"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
         // `off` turns the admin API of a node off, so it can't be the address of the node meant here.
@@ -58,8 +79,8 @@ struct AdminOptions: ParsableArguments, OutputOptions {
     }
 
     func bearerToken() throws -> String {
-        let variables = ["LAUREL_TOKEN", "LAUREL_OPERATOR_TOKEN"]
-        return try Self.credential("token", token, variables: variables, file: "operator.key", Self.advice)
+        if let login = try login() { return login.token }
+        return try Self.credential("token", token, variables: Self.tokenVariables, file: "operator.key", Self.advice)
     }
 
     /// Reads a token or key from where its option says, or else from a variable, or else from the data directory.
@@ -81,7 +102,7 @@ struct AdminOptions: ParsableArguments, OutputOptions {
     }
 
     private static let advice =
-        "a node started with --admin 127.0.0.1:8081 creates it in its data directory: use --token @FILE, or set LAUREL_TOKEN"
+        "a node started with --admin 127.0.0.1:8081 creates it in its data directory: use --token @FILE, or set LAUREL_TOKEN. For a hosted studio, run laurel login"
 
     /// - Parameter advice: what to do if there is no such file
     private static func token(inFile path: String, _ advice: String) throws -> String {
@@ -94,7 +115,7 @@ struct AdminOptions: ParsableArguments, OutputOptions {
         return try token(text, from: path)
     }
 
-    private static func token(_ text: String, from source: String) throws -> String {
+    static func token(_ text: String, from source: String) throws -> String {
         let token = text.trimmingCharacters(in: .whitespacesAndNewlines)
         guard !token.isEmpty, token.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else {
             throw Failure(.usage, "\(source) has no token.")

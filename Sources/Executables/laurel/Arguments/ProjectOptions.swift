@@ -7,9 +7,29 @@ struct ProjectOptions: ParsableArguments {
     @Option(help: "The node's HTTP API. Default LAUREL_HTTP, or http://127.0.0.1:8080.")
     var http: String?
     @OptionGroup var key: KeyOption
+    @Option(
+        name: .customLong("project"),
+        help: ArgumentHelp("Use your laurel login in this project, not a key. Default LAUREL_PROJECT.", valueName: "id")
+    )
+    var projectID: String?
+
+    func validate() throws {
+        if projectID != nil, key.key != nil { throw ValidationError("Use either --project or --key.") }
+    }
 
     func client() throws -> AdminClient {
-        try AdminClient(
+        let environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
+        let hasKey = key.key ?? environment["LAUREL_KEY"] != nil
+        if let project = projectID ?? (hasKey ? nil : environment["LAUREL_PROJECT"]) {
+            // LAUREL_HTTP may be left over from another service, which must not get the access token.
+            let admin = try AdminOptions.parse([]).client(asMember: true)
+            let address = try http.map { try Self.address($0).url(isSecure: admin.address.hasPrefix("https:")) }
+            return admin.entering(project, at: address)
+        }
+        if !hasKey, http ?? environment["LAUREL_HTTP"] == nil, (try? key.text()) == nil, try StoredLogin.load() != nil {
+            throw Failure(.usage, "Choose a project with --project or LAUREL_PROJECT. See laurel projects list.")
+        }
+        return try AdminClient(
             address: Self.address(http).url(isSecure: false),
             authorities: ProcessInfo.processInfo.environment["LAUREL_CA_FILE"], root: "/v1/", token: key.text())
     }

@@ -7,7 +7,11 @@ import Leaderboards
 /// A client of a node's admin API, or of its HTTP API.
 struct AdminClient {
     /// Such as `http://127.0.0.1:8081`.
-    let address: String
+    var address: String { login?.address ?? givenAddress }
+    private let givenAddress: String
+    private let authorities: String?
+    /// Supplies the address and the token of each request, in place of the given ones.
+    private var login: ProjectLogin?
     /// What all paths begin with.
     let root: String
     /// Or a project's key. Empty for probes.
@@ -16,7 +20,8 @@ struct AdminClient {
 
     /// - Parameter authorities: PEM file of the only trusted authorities. Nil: those that the machine trusts.
     init(address: String, authorities: String?, root: String = "/admin/v1/", token: String) {
-        self.address = address
+        givenAddress = address
+        self.authorities = authorities
         self.root = root
         self.token = token
         let trust = authorities.map { OutboundTrust(only: $0) } ?? .system
@@ -24,10 +29,25 @@ struct AdminClient {
         http = CurlHTTPClient(.init(trust: token.isEmpty ? nil : trust))
     }
 
+    /// A client of a project's HTTP API that acts as this client's member.
+    func entering(_ project: String, at address: String?) -> AdminClient {
+        var client = AdminClient(address: givenAddress, authorities: authorities, root: "/v1/", token: token)
+        client.login = ProjectLogin(self, project: project, address: address)
+        return client
+    }
+
+    /// - Parameter path: the part after `root`
+    func request(_ method: Method, path: String, within seconds: Int64) async throws -> OutgoingRequest {
+        try await request(method, root + path, within: seconds, with: login?.access())
+    }
+
     /// - Parameters:
     ///   - target: the part after `address`
     ///   - seconds: how long to wait for the response to begin
-    func request(_ method: Method, _ target: String, within seconds: Int64) -> OutgoingRequest {
+    func request(_ method: Method, _ target: String, within seconds: Int64, with access: ProjectLogin.Access? = nil)
+        -> OutgoingRequest
+    {
+        let (address, token) = access ?? (givenAddress, token)
         // A slow backup takes hours or days.
         var request = OutgoingRequest(
             method.rawValue, address + target, policy: .unrestricted, timeout: .seconds(30 * 86_400))
@@ -48,7 +68,7 @@ struct AdminClient {
         version: Int64? = nil, requestKey: String? = nil, within seconds: Int64 = 30, expecting fields: String...,
         as type: Content.Type = JSONValue.self
     ) async throws -> Content {
-        var request = request(method, root + path + Self.text(of: query), within: seconds)
+        var request = try await request(method, path: path + Self.text(of: query), within: seconds)
         if let version { request.headers.append(("If-Match", "\"\(version)\"")) }
         if let requestKey {
             guard (1...128).contains(requestKey.utf8.count), requestKey.utf8.allSatisfy({ 0x21...0x7E ~= $0 }) else {
@@ -77,14 +97,14 @@ struct AdminClient {
 
     /// The bytes of a document of any type.
     func whole(_ path: String, query: [(String, String?)], headers: [(String, String)] = []) async throws -> [UInt8] {
-        var request = request(.get, root + path + Self.text(of: query), within: 60)
+        var request = try await request(.get, path: path + Self.text(of: query), within: 60)
         for header in headers { request.headers.append(header) }
         return Array(try await answer(to: request).1)
     }
 
     /// Posts JSON as it is, and returns the bytes of the response.
     func post(_ body: [UInt8], to path: String, headers: [(String, String)] = []) async throws -> [UInt8] {
-        var request = request(.post, root + path, within: 120)
+        var request = try await request(.post, path: path, within: 120)
         request.headers.append(("Content-Type", "application/json"))
         for header in headers { request.headers.append(header) }
         request.body = body

@@ -3,8 +3,10 @@ import ArgumentParser
 struct Boards: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Leaderboards and their definitions: export, diff, apply, deleted, undelete, purge.",
-        discussion: "These commands use a key of the project, and the HTTP API instead of the admin API.",
-        subcommands: [Export.self, Diff.self, Apply.self, Deleted.self, Undelete.self, Purge.self])
+        discussion: "These commands use the HTTP API, with a key of the project or with --project after laurel login.",
+        subcommands: [
+            Export.self, Diff.self, Apply.self, Clear.self, UndoClear.self, Deleted.self, Undelete.self, Purge.self,
+        ])
 
     struct Export: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Print the definitions of all leaderboards as JSON.")

@@ -56,7 +56,7 @@ extension AdminClient {
     /// Passes on a response of any length as it arrives.
     func download(_ path: String, to write: ([UInt8]) -> Void) async throws {
         do {
-            let download = try await http.download(request(.get, root + path, within: 3600))
+            let download = try await http.download(request(.get, path: path, within: 3600))
             guard download.head.status == 200, download.head.header("Content-Disposition") != nil else {
                 let bytes = Data(try await download.collect(upTo: 1 << 20))
                 throw failure(status: download.head.status, bytes)

@@ -25,6 +25,8 @@ package final class Administration: Sendable {
     package struct Hooks: Sendable {
         /// Called after each change, so that it takes effect at once.
         package var didChange: @Sendable () async -> Void = {}
+        /// The public address of the HTTP API.
+        package var publicURL: @Sendable () -> String = { "" }
         /// The current usage of a project by metric, such as `leaderboards`.
         package var use: @Sendable (ProjectID) async throws -> [String: Int64] = { _ in [:] }
         /// The size of a project's history. Nil if there is none, or it is down.
@@ -66,7 +68,12 @@ package final class Administration: Sendable {
         /// Whether the installation was restored as a copy of another.
         package var isCopy = false
         package var partialRestore: PartialRestoreHooks?
+        package var leaderboards: LeaderboardActions?
         package var payments = PaymentHooks()
+        /// Prepares the parts of a project's export.
+        package var export: @Sendable (Administration, Project, AdminCall) async throws -> [ExportWriter.Section] = {
+            _, _, _ in []
+        }
         /// The faults of all live nodes.
         package var diagnostics: @Sendable () async -> [NodeDiagnosis] = { [] }
         /// The node and its cluster.

@@ -40,8 +40,10 @@ package final class Caller: Sendable {
 
     package var tenant: TenantID { rights.tenant }
     package var project: ProjectID { rights.project }
-    /// The key; nil for a player with a token.
+    /// The key; nil for a player or a member.
     package var key: KeyID? { rights.key }
+    /// The holder of an `AccessToken`, which otherwise acts like a secret key.
+    package var member: MemberID? { rights.member }
     /// A copy of `userName`.
     package var user: String? { userName.map { String(decoding: $0, as: UTF8.self) } }
     /// How far back a player may date a score; nil for a key.

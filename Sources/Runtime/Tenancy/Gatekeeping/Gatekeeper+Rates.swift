@@ -8,12 +8,13 @@ struct Subjects {
     /// Set for a player, if the project limits users.
     var user: RateIdentity?
     var address: IPAddress?
+    var isMember = false
 
     var isLimited: Bool { project.isLimited || key?.limit != nil }
     /// Whether a limit applies besides the project's.
     var hasOwnLimits: Bool { user != nil || project.addressLimit != nil || key?.limit != nil }
     /// Whether the request gets a share of the project's limits, rather than all of them.
-    var isSharing: Bool { project.sharesRequests && key?.caller.hasShares != false }
+    var isSharing: Bool { project.sharesRequests && (key?.caller.hasShares ?? !isMember) }
 
     /// Counts admitted requests.
     func serve(_ count: Int) {

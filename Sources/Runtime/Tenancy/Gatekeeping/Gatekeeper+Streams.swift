@@ -28,6 +28,7 @@ extension Gatekeeper {
         let now = clock.now()
         let found = credential.withBytes { text -> Result<(Caller, ProjectAccess), Denial> in
             if SessionPass.Kind.token.marks(text) { return session(text, at: now) }
+            if let token = accessToken(text, at: now) { return member(token, at: now) }
             let digest = pepper.digest(of: text)
             guard PlayerToken.looksLikeOne(text) else { return key(digest, at: now).map { ($0.caller, $0.project) } }
             let key = PlayerCache.Key(digest: digest, project: request.project)

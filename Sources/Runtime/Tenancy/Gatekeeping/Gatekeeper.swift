@@ -20,6 +20,8 @@ package final class Gatekeeper: Service {
     package let cluster: ClusterLimits?
     package var logger: Logger { directory.logger }
     let sessionSigner: SessionSigner
+    let accessSeal: TokenSeal
+    let memberCheck = Mutex(MemberCheck())
     let accounts = Mutex(AccountCache())
     /// Nil until `followRevocations` runs.
     let revocationFeed = Mutex<RevocationFeed?>(nil)
@@ -48,6 +50,9 @@ package final class Gatekeeper: Service {
         self.directory = directory
         self.pepper = pepper
         sessionSigner = SessionSigner(key: pepper.digest(of: "player sessions").bytes)
+        accessSeal = TokenSeal(secret: pepper.digest(of: "access tokens").bytes) { count in
+            (0..<count).map { _ in UInt8.random(in: .min ... .max) }
+        }
         clock = directory.clock
         start = clock.now().byMachineClock
         rates = RateTable(capacity: configuration.rateCapacity)
@@ -65,7 +70,7 @@ package final class Gatekeeper: Service {
         case denied(Denial)
         /// Nothing was counted yet: call `verify`, and unless that denies it, judge the request again.
         case unverified(PlayerToken)
-        /// Nothing was counted yet, because the coordinator of a limit must be asked. `admit` does that.
+        /// Nothing was counted yet, because a limit's coordinator or the database must be asked. `admit` does that.
         case deferred(@Sendable () async -> Verdict)
     }
 
@@ -94,7 +99,7 @@ package final class Gatekeeper: Service {
 
     private func judgeKey(_ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp) -> Verdict {
         let text = bytes.credential
-        guard text.count == APIKey.byteCount else { return .denied(.invalidCredential) }
+        guard text.count == APIKey.byteCount else { return judgeMember(bytes, request, now) }
         let found =
             if let known = request.known { known.key(text, at: self) } else { directory.key(pepper.digest(of: text)) }
         switch validate(found, at: now) {

@@ -5,6 +5,7 @@ final class Rights: Sendable {
     let tenant: TenantID
     let project: ProjectID
     let key: KeyID?
+    let member: MemberID?
     let keyTraffic: TrafficCounter?
     let scopes: Scopes
     let offlineSecondsMax: Int?
@@ -19,6 +20,7 @@ final class Rights: Sendable {
 
     enum Holder {
         case key(KeyRecord, TrafficCounter, allowsScripts: Bool)
+        case member(MemberID, Scopes)
         /// With nil for the default.
         case players(offlineSecondsMax: Int?)
     }
@@ -31,7 +33,7 @@ final class Rights: Sendable {
         mustSign = project.settings.submitSecret != nil
         switch holder {
         case .key(let record, let traffic, let allowsScripts):
-            key = record.id
+            (key, member) = (record.id, nil)
             keyTraffic = traffic
             scopes = record.grant.scopes
             hasShares = project.settings.hasFairShares && record.grant.scopes.contains(.publishable)
@@ -39,8 +41,17 @@ final class Rights: Sendable {
             isForTests = project.environment == .test
             self.allowsScripts = allowsScripts
             authoritative = LeaderboardFilter([])
+        case .member(let id, let granted):
+            (key, member) = (nil, id)
+            keyTraffic = nil
+            scopes = granted
+            hasShares = false
+            offlineSecondsMax = nil
+            isForTests = project.environment == .test
+            allowsScripts = false
+            authoritative = LeaderboardFilter([])
         case .players(let seconds):
-            key = nil
+            (key, member) = (nil, nil)
             keyTraffic = nil
             scopes = [.read, .write]
             hasShares = project.settings.hasFairShares

@@ -17,7 +17,7 @@ package struct Principal: Sendable {
 
     package init(_ caller: Caller, requestID: String) {
         (tenant, project, isTestProject) = (caller.tenant, caller.project, caller.isForTests)
-        (self.requestID, name) = (requestID, caller.key?.text ?? "")
+        (self.requestID, name) = (requestID, caller.key?.text ?? caller.member.map { "member \($0)" } ?? "")
         (self.caller, administrator) = (caller, nil)
     }
 
@@ -35,7 +35,7 @@ package struct Principal: Sendable {
     }
 
     /// As the audit log stores it.
-    var actor: String { caller == nil ? name : caller?.user == nil ? "key \(name)" : "player" }
+    var actor: String { caller == nil || caller?.member != nil ? name : caller?.user == nil ? "key \(name)" : "player" }
 
     /// Throws unless the key's scope or the member's role allows changes.
     func authorize() throws {

@@ -12,8 +12,8 @@ package struct AdminConfiguration: Sendable {
     /// The public address of the node's HTTP API, with which links to the documentation begin. Nil for links without a
     /// host, which work too, since the admin API also serves the pages.
     package var publicURL: String?
-    /// False for the public dashboard, which serves only pages and the manual.
-    package var servesAPI = true
+    /// True for the public dashboard, which has neither the operator's routes nor the operator's token.
+    package var isPublic = false
     /// Returns the client's address, which differs from the peer's behind a trusted proxy.
     package var client: @Sendable (_ peer: IPAddress?, HTTPFields) -> IPAddress? = { peer, _ in peer }
 

@@ -91,6 +91,13 @@ final class AdminResponder: Sendable {
             response = refusal(AdminProblem(.storeFailed, "The server's log has the details."), context)
         }
         response.headers[.requestID] = context.requestID
+        if configuration.isPublic {
+            // The API shares its origin with the session cookie, and returns text that players wrote.
+            response.headers[.xContentTypeOptions] = "nosniff"
+            if configuration.listener.certificate != nil {
+                response.headers[.strictTransportSecurity] = "max-age=31536000"
+            }
+        }
         // No cache may keep an answer: some contain keys. Only files of pages say that it may.
         if response.headers[.cacheControl] == nil { response.headers[.cacheControl] = "no-store" }
         return response
@@ -109,14 +116,15 @@ final class AdminResponder: Sendable {
 
     private func callAPI(_ request: Request, at segments: [String], _ context: AdminContext) async throws -> Response {
         guard Self.methods.contains(request.method) else { throw Self.notFound }
-        guard configuration.servesAPI else {
-            throw AdminProblem(.notFound, "This address serves only the dashboard, not the admin API.")
-        }
         guard let (routes, path) = AdminRoute.table.first(segments: segments) else { throw Self.notFound }
         guard let route = routes.first(where: { $0.method == request.method }) else {
             var problem = AdminProblem(.methodNotAllowed, "The header Allow lists the methods of this path.")
             problem.headers[.allow] = routes.map(\.method.rawValue).sorted().joined(separator: ", ")
             throw problem
+        }
+        guard route.audience == .members || !configuration.isPublic else {
+            throw AdminProblem(
+                .notFound, "This route is for the operator. This address serves only the dashboard and member routes.")
         }
         let inFlight = RequestInFlight.current
         inFlight?.set(route: "\(route.method.rawValue) \(route.template)")
@@ -124,19 +132,24 @@ final class AdminResponder: Sendable {
         inFlight?.set("administrator", id: call.administrator.text)
         // Somebody may have pasted a key in the project's place.
         if let id = path["project"], ProjectID(id) != nil, !id.hasPrefix("lrl_") { inFlight?.set(project: id) }
-        let exchange = try await Exchange(
-            request, route: route, path: path, call: call, administration: administration,
-            bodyByteCountMax: configuration.bodyByteCountMax)
-        try await context.meter.begin(route.method == .get ? .call : .change, by: call.administrator)
+        // A slow body must not hold one of the tenant's turns, and an invalid one must not be free.
+        let work: RequestMeter.Work = route.method == .get ? .call : .change
+        let exchange: Exchange
+        do {
+            exchange = try await Exchange(
+                request, route: route, path: path, call: call, administration: administration,
+                bodyByteCountMax: configuration.bodyByteCountMax)
+        } catch let problem as AdminProblem {
+            try await context.meter.begin(work, by: call.administrator)
+            throw problem
+        }
+        try await context.meter.begin(work, by: call.administrator)
         return try await route.answer(exchange).answer.response
     }
 
     private func page(for request: Request, _ context: AdminContext) async throws -> Response {
         guard let pages, request.method == .get || request.method == .post else { throw Self.notFound }
-        var response = try await pages(request, context.client, context.meter)
-        if !configuration.servesAPI, configuration.listener.certificate != nil {
-            response.headers[.strictTransportSecurity] = "max-age=31536000"
-        }
+        let response = try await pages(request, context.client, context.meter)
         let isSignIn = ["/sign-in", "/enter"].contains(request.uri.path)
         if isSignIn, [401, 403].contains(response.status.code) { try authenticator.noteFailure(context) }
         return response

@@ -1,4 +1,5 @@
 import AdminUseCases
+import Admission
 import ControlPlane
 import Formats
 import HTTPTypes
@@ -12,6 +13,7 @@ import UseCases
 final class Authenticator: Sendable {
     private let token: OperatorToken
     private let administration: Administration
+    private let isPublic: Bool
     private let logger: Logger
     private let failures: Mutex<FailureLimit>
 
@@ -19,6 +21,7 @@ final class Authenticator: Sendable {
         self.token = token
         self.administration = administration
         self.logger = logger
+        isPublic = configuration.isPublic
         failures = Mutex(FailureLimit(perMinute: configuration.failuresPerMinute))
     }
 
@@ -30,10 +33,17 @@ final class Authenticator: Sendable {
         guard let sent = bearerToken(in: header) else {
             throw AdminProblem(.missingToken, "Authorization must have the form Bearer <token>.")
         }
-        guard var call = try await administration.authenticate(sent, operator: token) else {
+        let path = request.uri.path.split(separator: "/")
+        let undeletesTenant = path.count == 5 && path[2] == "tenants" && path[4] == "undelete"
+        guard var call = try await administration.authenticate(sent, operator: token, admitsDeleted: undeletesTenant),
+            call.administrator != .operator || !isPublic
+        else {
             try noteFailure(context)
             throw AdminProblem(
-                .invalidToken, "It is neither this node's operator token nor a valid token of a member.")
+                .invalidToken,
+                isPublic
+                    ? "This address accepts only valid member tokens. Create one on the dashboard's Members page."
+                    : "It is neither this node's operator token nor a valid token of a member.")
         }
         call.requestID = context.requestID
         call.version = try version(request)
@@ -43,7 +53,8 @@ final class Authenticator: Sendable {
     /// Throws if the address has sent too many wrong tokens.
     func noteFailure(_ context: AdminContext) throws {
         let now = administration.clock()
-        if let seconds = failures.withLock({ $0.failure(from: context.address, at: now) }) {
+        let network = context.client?.limited.description ?? context.address
+        if let seconds = failures.withLock({ $0.failure(from: network, at: now) }) {
             throw AdminProblem(.tooManyAttempts, "Wait, and check your token.", retryAfter: seconds)
         }
         logger.notice(

@@ -432,6 +432,22 @@ paths:
       responses:
         "200": {description: "The counts of all nodes, largest first.", content: {application/json: {schema: {$ref: "#/components/schemas/Traffic"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/me:
+    get:
+      operationId: showCaller
+      summary: Get the holder of the request's token.
+      responses:
+        "200": {description: The caller., content: {application/json: {schema: {$ref: "#/components/schemas/Caller"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/access:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showAccess
+      summary: Get the address of the HTTP API, and a member's access token for the project.
+      responses:
+        "200": {description: The address and a new token., content: {application/json: {schema: {$ref: "#/components/schemas/ProjectAccess"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/unprotected-projects:
     get:
       operationId: listUnprotectedProjects
@@ -1636,6 +1652,21 @@ components:
         audiences: {type: array, minItems: 1, maxItems: 10, items: {type: string, maxLength: 255}}
         keys: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/TokenKey"}}
         key_set_url: {type: string, format: uri, maxLength: 2000}
+    Caller:
+      type: object
+      required: [role, member, email, tenant]
+      properties:
+        role: {type: string, enum: [operator, owner, admin, developer, viewer]}
+        member: {type: [string, "null"]}
+        email: {type: [string, "null"]}
+        tenant: {type: [string, "null"]}
+    ProjectAccess:
+      type: object
+      required: [url, token, expires_at]
+      properties:
+        url: {type: string}
+        token: {type: [string, "null"], description: Null for the operator.}
+        expires_at: {type: [string, "null"], format: date-time}
     Refusals:
       type: object
       required: [refusals, unattributed, complete]

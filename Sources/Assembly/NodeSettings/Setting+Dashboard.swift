@@ -6,7 +6,7 @@ extension Setting {
     static let dashboard: [Setting] = [
         address(
             "dashboard", \.dashboard, freePort: true, values: "off, or host:port", .node,
-            "Listen address of the public dashboard, which has no admin API and doesn't accept the operator's token."),
+            "Listen address of the public dashboard, which also serves the admin API to members, but not the operator."),
         toggle(
             "dashboard-tls", \.isDashboardSecure, .node, "Requires TLS for the public dashboard, using tls-certificate."
         ),

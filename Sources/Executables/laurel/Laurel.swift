@@ -9,7 +9,8 @@ struct Laurel: AsyncParsableCommand {
         commandName: "laurel", abstract: "Administer a Laurel node: its tenants, its cluster, and backups.",
         discussion: """
             It uses the node's admin API (laureld --admin). The token of the operator or a member comes from --token @FILE, \
-            from LAUREL_TOKEN or LAUREL_OPERATOR_TOKEN, or from operator.key in ./laurel-data or /var/lib/laurel.
+            from LAUREL_TOKEN or LAUREL_OPERATOR_TOKEN, or from operator.key in ./laurel-data or /var/lib/laurel. \
+            For a hosted studio, start with laurel login.
 
             Exit codes: 0 done, 1 refused, 2 wrong usage, 3 not found, 4 conflict, 5 unreachable or unavailable, \
             6 problems found, 7 done, but the result could not be written.
@@ -26,7 +27,7 @@ struct Laurel: AsyncParsableCommand {
     }
 
     private static let commands: [any ParsableCommand.Type] = [
-        Tenants.self, Projects.self, Members.self, Invitations.self,
+        Login.self, Logout.self, Tenants.self, Projects.self, Members.self, Invitations.self,
         Keys.self, Plans.self, Limits.self, Settings.self, Filter.self,
         Refusals.self, Protection.self, Offers.self, Subscriptions.self,
         Analytics.self, Usage.self, Prices.self, Statements.self, Budgets.self, Audit.self, Anomalies.self,

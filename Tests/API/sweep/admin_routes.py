@@ -38,7 +38,7 @@ LEAST_ROLES = {
     "listSessions": "admin", "recoverAccount": "operator", "setScripts": "operator", "showPool": "operator", "moveTenant": "operator",
     "listTokens": "admin", "showToken": "admin", "renameTenant": "owner", "deleteTenant": "owner",
     "restorePart": "operator", "setPlan": "operator", "suspendTenant": "operator", "resumeTenant": "operator", "undeleteTenant": "operator",
-    "listUnprotectedProjects": "viewer",
+    "listUnprotectedProjects": "viewer", "showCaller": "viewer",
     "listDeletedProjects": "viewer", "listOffers": "viewer", "changeSubscription": "owner", "openPortal": "owner"}
 # These lock the sweep out, so they come last and succeed once.
 FINAL = ["deleteProject", "undeleteProject", "deleteProject", "purgeProject", "deleteTenant"]

@@ -51,6 +51,7 @@ import Testing
 
     static let cases: [Case] = [
         Case(.get, "tenants", .operate), Case(.post, "tenants", .operate, #"{"name":"New"}"#),
+        Case(.get, "me", .own), Case(.get, "projects/{project}/access", .right(.look)),
         Case(.get, "tenants/{tenant}", .right(.look)),
         Case(.patch, "tenants/{tenant}", .right(.own), #"{"name":"Other"}"#),
         Case(.put, "tenants/{tenant}/scripts", .right(.operate), #"{"allowed":true}"#),
@@ -175,6 +176,13 @@ import Testing
     func complete() {
         let tried = Set(Self.cases.map { "\($0.method.rawValue) /admin/v1/\($0.template)" })
         #expect(tried == Set(AdminRoute.all.map { "\($0.method.rawValue) \($0.template)" }))
+    }
+
+    @Test("A route is public exactly if some member may use it")
+    func audience() {
+        let open = Self.cases.filter { $0.demand != .operate && $0.demand != .right(.operate) }
+        let served = AdminRoute.all.filter { $0.audience == .members }.map { "\($0.method.rawValue) \($0.template)" }
+        #expect(Set(served) == Set(open.map { "\($0.method.rawValue) /admin/v1/\($0.template)" }))
     }
 
     @Test("Each route is open to callers with its right, and to no others", arguments: cases)

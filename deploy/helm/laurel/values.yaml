@@ -95,7 +95,7 @@ ingress:
   host: ""
   tlsSecret: ""
 
-# The dashboard for customers, at port 8082 and without the admin API. It needs config.trusted-proxies.
+# The dashboard and admin API for customers, at port 8082. It needs config.trusted-proxies.
 dashboard:
   # Its public name, which the Ingress serves. Empty: no public dashboard.
   host: ""

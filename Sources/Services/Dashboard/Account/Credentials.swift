@@ -113,10 +113,10 @@ extension View {
         }
     }
 
-    func shownOnce(_ secret: String, _ title: HTML, _ advice: HTML) -> HTML {
+    func shownOnce(_ secret: String, _ title: HTML, _ advice: HTML, usage: HTML? = nil) -> HTML {
         """
         <section class="case" role="status" aria-labelledby="fresh"><h2 id="fresh">\(title)</h2>
-        <p class="reason">\(advice) You won’t be able to see it again.</p><div class="code"><pre class="shown" tabindex="0"><code>\(secret)</code></pre></div></section>
+        <p class="reason">\(advice) You won’t be able to see it again.</p><div class="code"><pre class="shown" tabindex="0"><code>\(secret)</code></pre></div>\(usage)</section>
         """
     }
 

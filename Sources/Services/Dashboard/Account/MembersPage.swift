@@ -193,7 +193,11 @@ struct MembersPage: SimplePage {
         let expiry = fresh.record.expiresAt.map { " It expires on \(Words.date($0))." } ?? ""
         var page = try await Self(context)
         page.fresh = page.shownOnce(
-            fresh.token.text, "Token for <bdi>\(member.email)</bdi>", "Copy it now.\(expiry)")
+            fresh.token.text, "Token for <bdi>\(member.email)</bdi>", "Copy it now.\(expiry)",
+            usage: """
+                <p class="reason">To use the <a href="/docs/reference/cli#log-in">CLI</a>, run this command and paste the token:</p>
+                <div class="code"><pre class="shown" tabindex="0"><code>laurel login \(context.dashboard.settings.dashboardURL())</code></pre></div>
+                """)
         return .page(page.render(), status: 201)
     }
 

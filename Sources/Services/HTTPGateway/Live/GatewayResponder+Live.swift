@@ -62,6 +62,8 @@ extension GatewayResponder {
     /// Uses up the request's ticket.
     func visitor(_ inquiry: Inquiry, _ query: Query, of ids: [String]) async throws -> LiveBoards.Visitor {
         let caller = inquiry.caller
+        // A stream would outlast the member's removal.
+        guard caller.member == nil else { throw Problem(invalidCredential: "Streams need a key or a player's token.") }
         let headers = inquiry.request.headers
         if let ticket = query[.ticket], try credential(headers) == nil {
             guard await gatekeeper.isFirstUse(ofTicket: ticket, in: inquiry.project, lifetime: LiveTickets.lifetime)

@@ -59,6 +59,8 @@ def players() -> Iterator[Step]:
                 save={"publishable": "json.key"}, loose=True)  # fmt: skip
     yield from guest()
     yield from adopted_set()
+    yield admin("GET /me", loose=True)
+    yield admin("GET /projects/kart/access", loose=True)
     for request in ("GET /projects/kart/refusals", "GET /projects/kart/feed", "GET /projects/kart/protection", "GET /unprotected-projects"):
         yield admin(request, loose=True)
 

@@ -50,21 +50,4 @@ extension SQLControlStore: RetentionStore {
             """
         return try await select(statement, [.text(project.tenant.text), .integer(revision), .text("\(project.id)/")])
     }
-
-    package func purge(_ tenant: Tenant, _ note: AuditNote, at now: Timestamp) async throws(ControlError) {
-        let id = SQLValue.text(tenant.id.text)
-        try await commit(note, at: now) { (connection, revision) throws(SQLError) in
-            let changed = try connection.run(
-                "UPDATE tenants SET revision = $1 WHERE id = $2 AND revision = $3 RETURNING id", .integer(revision), id,
-                .integer(tenant.version))
-            if changed.isEmpty { throw .refused(.conflict("tenant \(tenant.id)")) }
-            try connection.purgeAccounts(of: tenant.id, revision)
-            try connection.run(
-                "UPDATE members SET email = '', email_key = '', removed = 1, revision = $1 WHERE tenant = $2",
-                .integer(revision), id)
-            try connection.run(
-                "UPDATE audit_log SET detail = '' WHERE tenant = $1"
-                    + " AND (action LIKE 'member.%' OR action LIKE 'token.%')", id)
-        }
-    }
 }

@@ -115,6 +115,7 @@ extension SQLControlStore {
             "DELETE FROM audit_log WHERE tenant IS NULL AND actor LIKE 'account %' AND at < $1"
                 + " AND revision < (SELECT value FROM revision_counter)", [time])
         try await eraseOrphanedAccounts(at: now)
+        try await finishPurges(at: now)
     }
 
     /// Erased first and removed later, so that a restored backup never has an address twice.

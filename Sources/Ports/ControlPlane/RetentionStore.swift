@@ -27,6 +27,16 @@ package protocol RetentionStore: ControlStore {
         in project: Project, where isErased: (_ player: String, Timestamp) -> Bool
     ) async throws(ControlError)
 
-    /// Rewrites a deleted tenant as `commit` does, and removes its members' email addresses, also from the audit log.
+    /// Rewrites a deleted tenant as `commit` does, and removes all names and addresses that no invoice needs.
     func purge(_ tenant: Tenant, _ note: AuditNote, at now: Timestamp) async throws(ControlError)
+}
+
+extension ControlStore {
+    /// The audit entry of a deleted tenant's purge, or else of its deletion. The end of its subscription can have
+    /// rewritten the record since.
+    package func lastRemoval(of tenant: Tenant) async throws(ControlError) -> AuditEntry? {
+        try await audit(of: tenant.id, before: tenant.version + 1, limit: 1000).first {
+            $0.note.action == "tenant.delete" || $0.note.action == "tenant.purge"
+        }
+    }
 }

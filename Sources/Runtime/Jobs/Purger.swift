@@ -45,10 +45,12 @@ package struct Purger: Sendable {
         }
         for (id, change) in try await store.deletedTenants()
         where share.includes(tenant: id.text) && change.note.action != "tenant.purge"
-            && change.at.advanced(by: delay) <= now
+            && (change.note.action != "tenant.delete" || change.at.advanced(by: delay) <= now)
         {
             await bulkhead.run(for: "tenant \(id)") {
                 guard let tenant = try await store.tenant(id), tenant.version == change.revision else { return }
+                let removal = try await store.lastRemoval(of: tenant) ?? change
+                guard removal.note.action == "tenant.purge" || removal.at.advanced(by: delay) <= now else { return }
                 let note = AuditNote(actor: "laureld", action: "tenant.purge", target: id.text, tenant: id)
                 try await store.purge(tenant, note, at: clock.now())
             }
@@ -65,6 +67,7 @@ package struct Purger: Sendable {
         }
         try await removeData(of: id.text)
         try await store.redactPlayers(in: project) { _, _ in true }
+        project.name = id.text
         _ = try await commit(project, .finished)
     }
 

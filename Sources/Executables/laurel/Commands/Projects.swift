@@ -4,9 +4,10 @@ import Formats
 struct Projects: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract:
-            "Projects, the environments of a tenant: list, create, show, rename, delete, deleted, undelete, purge.",
+            "Projects, the environments of a tenant: list, create, show, rename, export, delete, deleted, undelete, purge.",
         subcommands: [
-            List.self, Create.self, Show.self, Rename.self, Delete.self, Deleted.self, Undelete.self, Purge.self,
+            List.self, Create.self, Show.self, Rename.self, Export.self, Delete.self, Deleted.self, Undelete.self,
+            Purge.self,
         ])
 
     static let columns: [Column] = ["id", "tenant", "name", "environment", "status", "created_at"]

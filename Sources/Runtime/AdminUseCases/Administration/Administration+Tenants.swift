@@ -1,4 +1,5 @@
 package import ControlPlane
+import Formats
 import Tenancy
 package import UseCases
 
@@ -49,9 +50,16 @@ extension Administration {
     }
 
     package func deleteTenant(_ id: TenantID, _ call: AdminCall) async throws -> Tenant {
-        try await changeTenant(id, .own, call) { tenant in
-            tenant.deleted(with: try await allProjects(of: id))
+        try call.administrator.check(.own, in: id)
+        let isByOwner = call.administrator != .operator
+        if isByOwner { try await requireNoDebt(of: id) }
+        let tenant = try await changeTenant(id, .own, call) { tenant in
+            // Undoing the deletion would end the suspension.
+            if isByOwner, tenant.status == .suspended { throw AdminProblem(.tenantSuspended, "Contact support first.") }
+            return tenant.deleted(with: try await allProjects(of: id))
         }
+        if isByOwner { await announceDeletion(of: tenant) }
+        return tenant
     }
 
     private func changeTenant(

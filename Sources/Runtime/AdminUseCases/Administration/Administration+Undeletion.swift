@@ -40,16 +40,25 @@ extension Administration {
             let tenant = try await existingTenant(project.tenant, call)
             try tenant.checkNotDeleted()
             let all = try await allProjects(of: nil)
+            // A game's two projects were deleted together if they have the same version.
+            var twin = all.first {
+                $0.version == project.version && ($0.isTwin(of: project) || project.isTwin(of: $0))
+            }
             if let allowed = try await existingPlan(tenant.plan).quota.projects {
                 let count = all.count { $0.tenant == tenant.id && !$0.isDeleted }
                 try checkRoom(count, below: allowed, "projects", plan: tenant.plan)
+                if count + 2 > allowed { twin = nil }
             }
             var restored = project
             unpublished = restored.undelete(among: all)
             // Replacing the tenant conflicts with its deletion, and with another project that takes the last place.
+            var writes: [ControlWrite] = [.replace(.project(restored)), .replace(.tenant(tenant))]
+            if var twin {
+                unpublished += twin.undelete(among: all)
+                writes.append(.replace(.project(twin)))
+            }
             return Change(
-                "project.undelete", restored, of: tenant.id,
-                writes: [.replace(.project(restored)), .replace(.tenant(tenant))],
+                "project.undelete", restored, of: tenant.id, writes: writes,
                 detail: unpublished.isEmpty ? "" : "unpublished \(unpublished.joined(separator: ", "))")
         }
         return (project, unpublished)
@@ -59,18 +68,19 @@ extension Administration {
     package func undeleteTenant(_ id: TenantID, _ call: AdminCall) async throws
         -> (tenant: Tenant, unpublished: [String])
     {
-        try call.administrator.check(.operate, in: id)
+        try call.administrator.check(.own, in: id)
         var unpublished: [String] = []
         let tenant = try await carryOut(call) { _ -> Change<Tenant> in
             var tenant = try await existingTenant(id, call)
             try tenant.check(call.version)
             guard tenant.status == .deleted else { return .none(tenant) }
-            guard try await undoableDeletion(of: tenant.version) != nil else {
+            guard let deletion = try await undoableDeletion(of: tenant) else {
                 throw AdminProblem(.tenantDeleted, "Tenant \(id) was purged, and can't be brought back.")
             }
+            if !deletion.isByMember { try call.administrator.check(.operate, in: id) }
             tenant.status = .active
             let all = try await allProjects(of: nil)
-            let own = all.filter { $0.tenant == id && $0.version == tenant.version }
+            let own = all.filter { $0.tenant == id && $0.version == deletion.revision }
             var writes: [ControlWrite] = [.replace(.tenant(tenant))]
             unpublished = []
             for var project in own {
@@ -95,6 +105,11 @@ extension Administration {
         }
     }
 
+    func undoableDeletion(of tenant: Tenant) async throws -> AuditEntry? {
+        guard tenant.status == .deleted, let entry = try await store.lastRemoval(of: tenant) else { return nil }
+        return try await undoableDeletion(of: entry.revision) == nil ? nil : entry
+    }
+
     /// The time of a revision, if it is a deletion that hasn't expired.
     private func undoableDeletion(of revision: Int64) async throws -> Timestamp? {
         guard let entry = try await auditEntry(of: revision),
@@ -106,6 +121,10 @@ extension Administration {
     func auditEntry(of revision: Int64) async throws -> AuditEntry? {
         try await store.audit(of: nil, before: revision + 1, limit: 1).first { $0.revision == revision }
     }
+}
+
+extension AuditEntry {
+    var isByMember: Bool { note.actor.hasPrefix("member ") }
 }
 
 extension Project {

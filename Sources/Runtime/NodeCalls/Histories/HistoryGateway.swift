@@ -18,6 +18,8 @@ package struct HistoryGateway: PeerHandler {
         case PlayerEventsQuestion.operation:
             await read(request) { (question: PlayerEventsQuestion, history) in try await question.answer(from: history)
             }
+        case ProjectEventsQuestion.operation:
+            await read(request) { (page: ProjectEventsQuestion, history) in try await page.answer(from: history) }
         default: nil
         }
     }

@@ -51,6 +51,25 @@ package struct PlayerEventsQuestion: HistoryQuestion, FieldCoded {
         .then(.value(\.after))
 }
 
+/// A page of a project's events, for an export.
+package struct ProjectEventsQuestion: HistoryQuestion, FieldCoded {
+    package typealias Answer = EventPage
+    package static let operation: PeerOperation = "history-project-events"
+
+    private let project: String
+    package var after = EventPlace.start
+
+    package init(project: String) { self.project = project }
+
+    package func answer(from history: any EventHistory) async throws(FeedError) -> EventPage {
+        var query = EventQuery(project: project)
+        (query.after, query.limit) = (after, 1000)
+        return try await history.events(query)
+    }
+
+    package static let layout = Layout(Self.init, .text(\.project)).then(.value(\.after))
+}
+
 package protocol ScoreHistoryQuestion: HistoryQuestion {
     func answer(from history: any PlayerScoreStore) async throws(FeedError) -> Answer
 }

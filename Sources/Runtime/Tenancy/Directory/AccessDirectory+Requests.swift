@@ -14,6 +14,7 @@ extension AccessDirectory {
         let day: Int
         let mark: Int64?
         var count = 0
+        var total: Int64 = 0
     }
 
     /// Differs after a change of any project's quota, or of whether its monthly requests are used up.
@@ -44,13 +45,41 @@ extension AccessDirectory {
                 let total = try await monthlyRequests(id, now.month)
                 project.state.month.note(total, in: now.month)
                 if total >= project.requestsPerMonth ?? .max { noteUsedUpMonth() }
-                read.count += 1
+                (read.count, read.total) = (read.count + 1, total)
                 monthReads.withLock { [read] in $0[id] = read }
             } catch {
                 // `keepFresh` reports an outage once for all projects.
                 if case ControlError.unavailable = error { continue }
                 logger.warning("can't read the monthly requests of project \(id.text); trying again: \(error)")
             }
+        }
+        let tenants = Set(limited.filter(\.project.isDeleted).map(\.project.tenant))
+        let affected = limited.filter { tenants.contains($0.project.tenant) }
+        for own in Dictionary(grouping: affected, by: \.project.tenant).values { chargeDeleted(among: own, at: now) }
+    }
+
+    /// Keeps a tenant from renewing its monthly requests by replacing a project.
+    ///
+    /// The requests of deleted projects use up the plan's free slots first, and then what the newest projects have left.
+    private func chargeDeleted(among projects: [ProjectAccess], at now: Timestamp) {
+        let live = projects.filter { !$0.project.isDeleted }.sorted {
+            ($0.project.createdAt, $0.project.id) > ($1.project.createdAt, $1.project.id)
+        }
+        guard let quota = live.first?.quota, quota.isSoft != true, let limit = quota.requestsPerMonth,
+            let slots = quota.projects
+        else { return }
+        func used(_ access: ProjectAccess) -> Int64 {
+            let read = monthReads.withLock { $0[access.project.id] }
+            return read.map { $0.day == now.day ? min($0.total, limit) : 0 } ?? 0
+        }
+        let room = max(0, slots - Int64(live.count)).multipliedReportingOverflow(by: limit)
+        if room.overflow { return }
+        var debt = projects.filter(\.project.isDeleted).reduce(0) { $0 + used($1) } - room.partialValue
+        for heir in live where debt > 0 {
+            let total = min(used(heir) + debt, limit)
+            heir.state.month.note(total, in: now.month)
+            if total == limit { noteUsedUpMonth() }
+            debt -= total - used(heir)
         }
     }
 

@@ -1,10 +1,10 @@
 import ControlPlane
 package import EventHistories
 import Events
-import Formats
+package import Formats
 import Leaderboards
 import NodeCalls
-import ShardModel
+package import ShardModel
 import Tenancy
 
 /// Everything that a project stores about a player, as one JSON document.
@@ -159,11 +159,8 @@ extension LeaderboardActions {
         return try await collectExport(of: user, isForPlayer: false, history, principal)
     }
 
-    /// Precondition: the principal is authorized.
-    func collectExport(of user: [UInt8], isForPlayer: Bool, _ history: (any EventHistory)?, _ principal: Principal)
-        async throws -> PlayerExport
-    {
-        let project = principal.project.text
+    /// Returns the other regions that have events of the project.
+    package func waitForDeferredScores(of project: String, in history: (any EventHistory)?) async throws -> [String] {
         let askedAt = clock.now()
         try await waitForHistory(toReach: "this project's scores") {
             try await history?.defersScores(of: project, upTo: askedAt) != true
@@ -176,9 +173,18 @@ extension LeaderboardActions {
                 return found?.deferredSince.map { $0 > askedAt } ?? true
             }
         }
+        return regions
+    }
+
+    /// Precondition: the principal is authorized.
+    func collectExport(of user: [UInt8], isForPlayer: Bool, _ history: (any EventHistory)?, _ principal: Principal)
+        async throws -> PlayerExport
+    {
+        let project = principal.project.text
+        let regions = try await waitForDeferredScores(of: project, in: history)
         var export = PlayerExport(
             project: project, user: EventDocument.text(of: user), time: clock.now(), history: history)
-        export.otherRegions = others
+        export.otherRegions = service.otherRegions
         export.isBanned = try await service.isBanned(user, in: project)
         export.profile = try await service.profile(of: user, in: project)
         export.leaderboards = try await service.data(of: user, in: project)
@@ -216,9 +222,13 @@ extension LeaderboardActions {
 extension JSONWriter {
     fileprivate mutating func leaderboard(_ id: String, _ data: PlayerData) {
         member("id", id)
+        members(of: data, withEntries: true)
+    }
+
+    package mutating func members(of data: PlayerData, withEntries: Bool) {
         member("hidden", data.isHidden)
         dimensions(data.dimensions)
-        objects("entries", data.rows) { $0.row($1) }
+        if withEntries { objects("entries", data.rows) { $0.row($1) } }
         name("seat")
         if let seat = data.seat { object { $0.seat(seat) } } else { null() }
         objects("strikes", data.strikes) { $0.members(of: $1) }
@@ -234,7 +244,7 @@ extension JSONWriter {
         }
     }
 
-    private mutating func row(_ row: PlayerData.Row) {
+    package mutating func row(_ row: PlayerData.Row) {
         member("window", row.board.window)
         member("season", row.board.season)
         member("closed", row.isClosed)

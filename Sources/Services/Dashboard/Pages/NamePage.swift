@@ -5,7 +5,7 @@ import HummingbirdCore
 import PageParts
 import UseCases
 
-/// Renames a project.
+/// Renames a game.
 struct NamePage: DashboardPage {
     let state: PageState
 
@@ -19,20 +19,20 @@ struct NamePage: DashboardPage {
             may(.manage)
             ? """
             <form class="stack" method="post" action="\(address)">
-              \(mistake.input("name", "Name", mistake.typed["name"] ?? project.name, "required maxlength=\"\(Self.nameByteCountMax)\" autocomplete=\"off\"", hint: "Keys and addresses stay as they are."))
+              \(mistake.input("name", "Name", mistake.typed["name"] ?? project.name, "required maxlength=\"\(Self.nameByteCountMax)\" autocomplete=\"off\"", hint: "Keys and URLs don’t change."))
               <p class="acts"><button class="button first">Rename</button></p></form>
             """
-            : "<p>Your role doesn’t let you rename it.</p>"
+            : "<p>Only owners and admins can rename this game.</p>"
         let done: HTML? = query["was"].map {
-            toast("The project has its new name.", undo: button("Undo", to: address, [("name", $0)]))
+            toast("Game renamed.", undo: button("Undo", to: address, [("name", $0)]))
         }
         return frame(
-            "Name", in: nil, heading: "This project is called <strong><bdi>\(project.name)</bdi></strong>.",
+            "Name", in: "Settings", heading: "This game is called <strong><bdi>\(project.name)</bdi></strong>.",
             remark: "Players see the name at the top of its public pages.", isSplit: true, field, overlays: done)
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        _ = try await context.admin.renameProject(context.project.id, to: name(in: context.form), context.call)
+        try await context.admin.renameGame(context.project.id, to: name(in: context.form), context.call)
         return .redirect(to: "\(context.home)/name?was=\(Form.encoded(context.project.name))")
     }
 
@@ -43,7 +43,7 @@ struct NamePage: DashboardPage {
             !name.unicodeScalars.contains(where: { [.control, .format].contains($0.properties.generalCategory) })
         else {
             throw AdminProblem(
-                .invalidFields, "A name has 1 to \(Self.nameByteCountMax) bytes, and no invisible characters.")
+                .invalidFields, "Enter a name of 1 to \(Self.nameByteCountMax) bytes, without invisible characters.")
         }
         return name
     }

@@ -81,7 +81,7 @@ extension GatewayResponder {
 }
 
 extension JSONWriter {
-    fileprivate mutating func summary(of result: SeasonResult, window: String?) {
+    mutating func summary(of result: SeasonResult, window: String?) {
         member("window", window)
         member("season", result.season)
         member("state", result.state == .open ? "open" : result.state == .held ? "held" : "settled")
@@ -98,7 +98,7 @@ extension JSONWriter {
         member("rules", json: rules)
     }
 
-    fileprivate mutating func members(of place: SeasonResult.Place, _ displayName: String?) {
+    mutating func members(of place: SeasonResult.Place, _ displayName: String?) {
         member("rank", place.rank)
         player(place.user, named: displayName)
         score(place.score)

@@ -51,7 +51,7 @@ extension ObjectReader {
 }
 
 extension SetAdoption {
-    fileprivate var json: JSONValue {
+    var json: JSONValue {
         ["pattern": .string(pattern), "order": word(order, DefinitionWords.orders), "rules": .array(rules.map(\.json))]
     }
 }

@@ -1,4 +1,4 @@
-internal import Leaderboards
+package import Leaderboards
 
 // Redis keys are arbitrary bytes, while the id of a leaderboard is text. A key in UTF-8 is its own id. In any other
 // key, each stray byte (one that isn't part of a character) becomes a character from U+10FE80 to U+10FEFF, a private
@@ -28,7 +28,7 @@ extension LeaderboardKey {
     }
 
     /// The key as clients write it.
-    var name: [UInt8] {
+    package var name: [UInt8] {
         guard id.utf8.contains(Self.firstByteOfStray) else { return Array(id.utf8) }
         var bytes: [UInt8] = []
         for scalar in id.unicodeScalars {

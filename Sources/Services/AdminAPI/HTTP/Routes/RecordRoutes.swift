@@ -32,7 +32,7 @@ extension AdminRoute {
 
     /// Sums up the days. A running metric counts on from day to day, so its last day has the total. Precondition: the
     /// rows are in the order of their days.
-    private static func totals(_ rows: [UsageRow]) -> [String: Int64] {
+    static func totals(_ rows: [UsageRow]) -> [String: Int64] {
         rows.reduce(into: [:]) { totals, row in
             let isRunning = UsageRow.RunningMetric(rawValue: row.metric) != nil
             totals[row.metric] = isRunning ? row.value : totals[row.metric, default: 0] &+ row.value

@@ -25,7 +25,7 @@ struct SettingsPage: DashboardPage {
         return frame(
             "Settings", in: "Settings", heading: "Settings for <strong><bdi>\(project.name)</bdi></strong>",
             remark: mayChange ? nil : "Your role can view these settings, but can’t change them.",
-            "\(editor(of: Self.fields(of: project.settings), to: "\(home)/settings"))\(others)",
+            "\(editor(of: Self.fields(of: project.settings), to: "\(home)/settings"))\(others)\(gameActions)",
             overlays: toast(for: ["save": "Settings saved."]))
     }
 

@@ -260,7 +260,7 @@ class Warnings(MailTest):
         self.check_budgets()
         visitor = Visitor(self.ports["admin"])
         visitor.post("/sign-in", token=(self.folder / "laurel-data/operator.key").read_text().strip())
-        self.assertRegex(visitor.get("/p/default/plan").text, "(?s)devices stop at 90%.*To make room.*ask the operator")
+        self.assertRegex(visitor.get("/p/default/plan").text, "(?s)reserved for secret keys.*To make room.*ask the operator")
         self.assertRegex(self.box.take(OWNER, "90% of a plan limit").text, "new entries are rejected.*Delete some data")
 
     def test_they_hear_of_a_paused_webhook(self) -> None:

@@ -191,6 +191,14 @@ groups:
           summary: "Webhooks are failing for most tenants, or for the operator's own."
           runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelwebhooksfailing"
 
+      - alert: LaurelPaymentsFailing
+        expr: max by (cluster) (laurel_faults{kind="payments"}) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A plan can't be bought, or usage isn't reaching Stripe."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelpaymentsfailing"
+
       - alert: LaurelCertificateEnds
         expr: laurel_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         for: 15m

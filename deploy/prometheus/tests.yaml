@@ -531,6 +531,16 @@ tests:
       - expr: *firing
         eval_time: 150m
         exp_samples: []
+  - name: Stripe rejects the key
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_faults{job="laurel", kind="payments"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelPaymentsFailing"}', value: 1}
   - name: No webhook gets out
     interval: 1m
     input_series:

@@ -365,6 +365,17 @@ paths:
       responses:
         "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Project"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/export:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: exportProject
+      summary: Download all of a project's data. An error during the download closes the connection.
+      responses:
+        "200":
+          description: One record on each line, as described in docs/run/leaving.md. The last has the type `end`.
+          content: {application/json: {schema: {type: array, items: {type: object, additionalProperties: true}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/purge:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}

@@ -144,6 +144,7 @@ extension OpenNode {
         hooks.leaderboards = actions
         hooks.partialRestore = PartialRestoreHooks(service, history: history?.store)
         hooks.diagnostics = diagnostics
+        addExport(to: &hooks)
         hooks.regions = peers?.regions
         hooks.purgeDelay = .seconds(context.settings.purgeAfterSeconds)
         hooks.history = history.map { HistoryHooks($0.store) { await node.feedStatus() } }

@@ -109,6 +109,7 @@ extension View {
             add("Recently deleted", "\(home)/deleted")
             add("Rename this project", "\(home)/name", if: mayManage)
         }
+        if case .member(_, _, .owner) = state.administrator { add("Studio settings", StudioPage.path) }
         add("Customers", "/customers", if: isOperator)
         add("Your account", AccountPage.path, if: !isOperator)
         return """

@@ -22,6 +22,7 @@ struct OpenRoute: Sendable {
         OpenRoute(path: "/forgot", get: ForgotPasswordPage.show, post: ForgotPasswordPage.submit),
         OpenRoute(path: "/reset", get: ResetPasswordPage.show, post: ResetPasswordPage.submit),
         OpenRoute(path: "/join", get: JoinPage.show, post: JoinPage.submit),
+        OpenRoute(path: "/deleted-studios", get: DeletedStudiosPage.show, post: DeletedStudiosPage.submit),
         OpenRoute(path: "/sso", get: SingleSignOn.start),
         OpenRoute(path: SingleSignOn.callbackPath, get: SingleSignOn.finish),
         OpenRoute(path: "/enter", get: SignInLink.follow),

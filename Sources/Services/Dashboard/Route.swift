@@ -32,6 +32,7 @@ struct Route: Sendable {
         Route(get: "/customers/*", page: CustomerPage.self, post: "/customers/*"),
         Route(get: "/service", page: ServicePage.self, post: "/service"),
         Route(get: "/deleted-projects", page: DeletedProjectsPage.self, post: "/deleted-projects"),
+        Route(get: "/studio", page: StudioPage.self, post: "/studio"),
     ]
 
     /// The pages below `/p/{project}`. The first match wins.
@@ -40,6 +41,8 @@ struct Route: Sendable {
         Route(get: "/start", page: FirstScorePage.self),
         Route(get: "/pulse", page: Pulse.self),
         Route(get: "/name", page: NamePage.self, post: "/name"),
+        Route(get: "/export", page: GameDownload.self),
+        Route(get: "/delete", page: DeleteGamePage.self, post: "/delete"),
         Route(get: "/names", page: PlayerNamesPage.self, post: "/names"),
         Route(get: "/members", page: MembersPage.self, post: "/members"),
         Route(get: "/members/*", page: MemberPage.self, post: "/members/*"),

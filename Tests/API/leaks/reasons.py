@@ -29,7 +29,7 @@ EXPIRING = {
 UNTRIED = {
     r"upgradeClaim|do=(upgrade-claim|free-place|keep-place)": "Changes a claim or a place, at most once for each prize.",
     r"admin (\w+Statement|openPortal)|do=portal|POST /(p/\*/plan/change|stripe/webhook)": "Needs a paid plan.",
-    r"admin deleteTenant": "Succeeds once.",
+    r"admin deleteTenant|POST /deleted-studios": "Succeeds once.",
     r"redis object\|freq.*": "Always fails.",
     r"POST /(customers.*|service)|do=(drain|recover)": "Only the operator may.",
     r"admin endSession|POST /(sign-out|p/\*/members/\*)|do=end-sessions?": "Ends sessions or tokens, as `admin revokeToken` does.",
@@ -48,6 +48,7 @@ SAME_AS = {
     "do=transfer-code": "createTransferCode", "do=retire": "retireDeviceKeys", "do=revoke": "admin revokeKey",
     "do=(add-login|remove-login|remove-origin|unpublish|share|allow)": "admin changeSettings", "do=withdraw": "admin revokeInvitation",
     "do=(resume|skip)": "admin resumeEndpoint", "do=retry": "admin retryDelivery", "do=retry-failed": "admin replayEvents",
+    r"POST /p/\*/delete": "admin deleteProject", "do=purge": "admin purgeProject",
     "POST /deleted-projects": "admin undeleteProject", r"POST /p/\*/plan": "admin setBudgets",
 }
 # All jobs run before each measurement. These trials give them work.

@@ -37,7 +37,8 @@ LEAST_ROLES = {
     "listProjects": "viewer", "listAudit": "viewer", "listAnomalies": "viewer", "verifyStatement": "viewer", "changeSettings": "developer",
     "listSessions": "admin", "recoverAccount": "operator", "setScripts": "operator", "showPool": "operator", "moveTenant": "operator",
     "listTokens": "admin", "showToken": "admin", "renameTenant": "owner", "deleteTenant": "owner",
-    "restorePart": "operator", "setPlan": "operator", "suspendTenant": "operator", "resumeTenant": "operator", "undeleteTenant": "operator",
+    "restorePart": "operator", "setPlan": "operator", "suspendTenant": "operator", "resumeTenant": "operator", "undeleteTenant": "owner",
+    "exportProject": "admin",
     "listUnprotectedProjects": "viewer", "showCaller": "viewer",
     "listDeletedProjects": "viewer", "listOffers": "viewer", "changeSubscription": "owner", "openPortal": "owner"}
 # These lock the sweep out, so they come last and succeed once.

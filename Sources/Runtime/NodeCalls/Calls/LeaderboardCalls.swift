@@ -18,6 +18,7 @@ package enum LeaderboardCalls {
         ReviewDecisionRequest.self, ReviewImportRequest.self, ReviewedBoardsQuestion.self,
         ConditionalDecisionRequest.self, AttachmentInheritanceRequest.self,
         StrikesQuestion.self, ScoreWatchRequest.self, StrikeRequest.self, PurgeRequest.self, PlayerDataRequest.self,
+        ScanRequest.self, SetBansQuestion.self,
         AccountQuestion.self, AccountRequest.self, SigningKeyQuestion.self, SigningKeyRequest.self,
         DevicesQuestion.self, DeviceRequest.self, DeviceKeyRequest.self,
         MarksQuestion.self, BlockRequest.self, SourceRequest.self, RevocationsQuestion.self,

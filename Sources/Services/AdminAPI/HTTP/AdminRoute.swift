@@ -53,7 +53,7 @@ struct AdminRoute: Sendable {
         tenants, projects, members, invitations, accounts, tokens, keys, plans, records, anomalies, nodes, shards, logs,
         consumers, databases, jobs, regions, pools,
         backup, partialRestore, feed, webhooks, analytics, meters, prices, statements, budgets, undeletions,
-        subscriptions, protection, slowLog, diagnostics, access,
+        subscriptions, protection, slowLog, diagnostics, exports, access,
     ].flatMap(\.self)
 
     /// The routes of each path. A brace sorts after letters, so `shards/divide` wins over `shards/{shard}`.
@@ -110,11 +110,7 @@ struct AdminAnswer: AdminResult, Sendable {
     /// An answer of any length, sent in parts.
     init(stream: @escaping @Sendable (_ send: ([UInt8]) async throws -> Void) async throws -> Void) {
         json = [:]
-        self.stream = ResponseBody { writer in
-            let body = StreamedBody(writer)
-            try await stream { try await body.write($0) }
-            try await body.finish()
-        }
+        self.stream = .parts { try await stream($0) }
     }
 
     /// A document of another type.
@@ -152,15 +148,4 @@ struct AdminAnswer: AdminResult, Sendable {
         writer.value(json)
         return Response(status: status, headers: headers, body: ResponseBody(byteBuffer: writer.buffer))
     }
-}
-
-/// A body that one task writes, part by part.
-private final class StreamedBody: @unchecked Sendable {
-    // Sendable because that task waits for each part before it continues.
-    private var writer: any ResponseBodyWriter
-
-    init(_ writer: any ResponseBodyWriter) { self.writer = writer }
-
-    @concurrent func write(_ bytes: [UInt8]) async throws { try await writer.write(ByteBuffer(bytes: bytes)) }
-    @concurrent func finish() async throws { try await writer.finish(nil) }
 }

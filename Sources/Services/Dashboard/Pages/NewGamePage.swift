@@ -65,10 +65,3 @@ struct NewGamePage: DashboardPage {
         return .redirect(to: "/p/\(game.id.text)")
     }
 }
-
-extension Project {
-    /// Whether the two are a pair as `createGame` makes them.
-    func isTwin(of live: Project) -> Bool {
-        environment == .test && live.environment == .live && id.text == "\(live.id)-test"
-    }
-}

@@ -53,6 +53,7 @@ def control() -> Iterator[Step]:
     yield admin("POST /tenants/gone/projects", "its project", json={"id": "gone", "name": "Gone"})
     yield admin("POST /tenants/gone/suspend")
     yield admin("POST /tenants/gone/resume")
+    yield admin("GET /projects/none/export")
     yield admin("DELETE /projects/gone")
     yield admin("GET /deleted-projects")
     yield admin("POST /projects/gone/undelete")

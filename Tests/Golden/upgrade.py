@@ -153,6 +153,7 @@ class Upgrade:
             for part in (boards, scores, submissions, uploads, commands):
                 steps = [step for step in part() if "game-key" not in str(step) and step.get("on") != "c"]
                 list(player.play(steps))
+            self.clear(is_mixed=index < 2)
             self.write(everybody)
             self.read(everybody)
             self.compare_copies()
@@ -160,6 +161,15 @@ class Upgrade:
                 self.leave_to_old()
         self.read(everybody)
         self.say("all are new")
+
+    def clear(self, *, is_mixed: bool) -> None:
+        """A clear is refused until the last old node has left."""
+        def responds(action: str) -> bool:
+            answer = self.ask(0, f"POST /v1/leaderboards/{BOARDS[0]}/{action}")
+            return bool("upgraded" in str(answer) if is_mixed else answer["status"] == 200)
+
+        for action in ("clear", "undo-clear"):
+            self.expect(f"{action} is {'refused' if is_mixed else 'accepted'}", responds, action)
 
     def leave_to_old(self) -> None:
         """Both new nodes crash. The one with the admin API is among them."""

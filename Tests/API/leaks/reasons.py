@@ -30,6 +30,7 @@ UNTRIED = {
     r"upgradeClaim|do=(upgrade-claim|free-place|keep-place)": "Changes a claim or a place, at most once for each prize.",
     r"admin (\w+Statement|openPortal)|do=portal|POST /(p/\*/plan/change|stripe/webhook)": "Needs a paid plan.",
     r"admin deleteTenant|POST /deleted-studios": "Succeeds once.",
+    r"admin (clear|undoClear)Scores": "The use case of `clearLeaderboard` and `undoClear`.",
     r"redis object\|freq.*": "Always fails.",
     r"POST /(customers.*|service)|do=(drain|recover)": "Only the operator may.",
     r"admin endSession|POST /(sign-out|p/\*/members/\*)|do=end-sessions?": "Ends sessions or tokens, as `admin revokeToken` does.",

@@ -59,6 +59,10 @@ def players() -> Iterator[Step]:
                 save={"publishable": "json.key"}, loose=True)  # fmt: skip
     yield from guest()
     yield from adopted_set()
+    for action in ("clear", "undo-clear"):
+        yield http(f"POST {GHOSTS}/{action}", key=key, loose=True)
+    for action in ("clear", "undo-clear"):
+        yield admin(f"POST /projects/kart/{action}-leaderboard", json={"leaderboard": "ghosts"}, loose=True)
     yield admin("GET /me", loose=True)
     yield admin("GET /projects/kart/access", loose=True)
     for request in ("GET /projects/kart/refusals", "GET /projects/kart/feed", "GET /projects/kart/protection", "GET /unprotected-projects"):

@@ -13,6 +13,13 @@ extension Results {
         for deleted in shard.numbers.trash.copies(of: whole.key) where !displaced.contains(deleted) {
             guard let other = shard.numbers[deleted.trashKey].map(shard.residentLeaderboard) else { continue }
             var notes = seasons(among: paid, closableBy: other).map { ($0.note.paidElsewhere, [UInt8]()) }
+            // A season that was dropped meanwhile may have been paid too.
+            for slot in other.seasons where !slot.isClosed {
+                guard let dropped = whole[Note.lastDropped(of: slot.window)],
+                    dropped.at > max(slot.season.start, other.time(at: deleted.deletedAt))
+                else { continue }
+                notes.append((slot.note.paidElsewhere, []))
+            }
             let closed = Set(other.seasons.filter(\.isClosed).map(\.name))
             for slot in seasons(among: played, closableBy: other) where !closed.contains(slot.name) {
                 notes.append((slot.note.identity, Array(whole.identity(of: slot).utf8)))

@@ -45,7 +45,8 @@ STEPS = [
     ("add-tournament-0-leagues-0", "tournament-0-leagues-0-", {
         "names": "wood, iron", "promote": "2", "demote": "1", "idle_seasons": "3", "min_score": "1:30"}),
     ("add-rewards-0", "rewards-0-", {
-        "name": "top", "percent": "2.5", "league": "iron", "min_score": "1:05.25", "prize": '{"hat": "<é&>"}'})]
+        "name": "top", "share": "yes", "percent": "2.5", "league": "iron", "min_score": "1:05.25",
+        "items-0-name": "hat", "items-0-value": "<é&>"})]
 LEAGUE = "define?template=weekly-league"
 
 
@@ -109,6 +110,23 @@ class DefinitionForms(Stage):
         self.save({"id": "copy"})
         self.assertEqual([self.stored("cup"), self.stored("copy")], [before, before])
 
+    def test_any_prize_and_hidden_field_survives_a_save(self) -> None:
+        odd = {"a": "500", "b": " x\n", "c": "", "d": None, "e": [1, {"f": True}], "g": 1e30, "h": "1,000", "i": "true", "j": 2**63 - 1}
+        prizes: list[Document] = [odd, {}, {"": 1, " k\r": 2}, {f"n{n}": n for n in range(40)}]
+        self.create("cup", {"title": " Cup ", "windows": [{"name": "daily", "every": "day", "weekday": "friday", "day": 9, "month": 3}],
+                            "rewards": [{"name": f"r{n}", "rank": n + 1, "prize": prize} for n, prize in enumerate(prizes)]})
+        wanted = self.stored("cup")
+        self.open("define?copy=cup")
+        self.save({"id": "copy"})
+        self.assertEqual(self.stored("copy"), wanted)
+        self.open("leaderboards/cup/definition")
+        self.press("add-rewards-0-items-0")
+        for name, value in (("a", "1"), ("", "1"), ("gems", ""), ("gems", "1,000"), ("gems", "9" * 30), ("gems", "x" * 512)):
+            self.save({"rewards-0-items-9-name": name, "rewards-0-items-9-value": value}, 422)
+        self.save({"rewards-0-items-9-value": "5"})
+        wanted["rewards"][0]["prize"]["gems"] = 5
+        self.assertEqual(self.stored("cup"), wanted)
+
     def test_the_values_of_an_existing_dimension_can_be_changed(self) -> None:
         self.create("cup", EVERYTHING)
         self.open("leaderboards/cup/definition")
@@ -141,7 +159,7 @@ class DefinitionForms(Stage):
         self.configure(time_zone="Asia/Tokyo")
         for template, board in (("time-trial", "time-trial"), ("weekly-league", "league"), ("clan-war", "clan-war")):
             self.open(f"define?template={template}")
-            self.save({})
+            self.save({"believable": "0:00.010" if board == "time-trial" else "1000"})
             self.submit(board, "ann", 70)
             self.submit(board, "ann", 40)
             self.assertEqual(self.scores(board), {"ann": 40 if board == "time-trial" else 110})
@@ -151,6 +169,7 @@ class DefinitionForms(Stage):
 
     def test_rewards_follow_a_renamed_window_and_can_be_moved_and_removed(self) -> None:
         self.open(LEAGUE)
+        self.type({"believable": "1000"})
         self.press("raise-rewards-1")
         self.save({"windows-0-name": "round"})
         self.assertIn(self.ask("PATCH", "/v1/leaderboards/league", {"title": "League"})["warnings"][0]["message"], self.text)
@@ -165,9 +184,10 @@ class DefinitionForms(Stage):
 
     def test_a_refused_form_marks_each_mistake_and_keeps_its_values(self) -> None:
         self.open(LEAGUE)
+        self.type({"believable": "1000"})
         self.press("remove-rewards-0")
         wrong = {"id": "a b", "windows-0-timezone": "Oslo", "windows-0-grace_seconds": "5", "rewards-1-rank": "0",
-                 "rewards-1-prize": '"><b>', "tournament-0-leagues-0-names": "one", "expire-idle_days": "1.5"}
+                 "rewards-1-items-0-value": '"><b>', "tournament-0-leagues-0-names": "one", "expire-idle_days": "1.5"}
         typed = self.form.fields | wrong
         self.save(wrong, 422)
         self.assertEqual(self.form.fields, typed)
@@ -177,6 +197,7 @@ class DefinitionForms(Stage):
     def test_a_taken_id_is_marked_in_the_preview_and_when_saving(self) -> None:
         self.create("league")
         self.open(LEAGUE)
+        self.type({"believable": "1000"})
         self.press("preview")
         self.assertRegex(self.text, '(?s)Another leaderboard has this ID.*name="id"[^>]*aria-invalid')
         self.save({}, 409)
@@ -211,7 +232,7 @@ class DefinitionForms(Stage):
         self.open("leaderboards/cup/definition")
         self.save({"windows-0-from": "2090-01-06T10:00"}, 422)
         self.assertIn("start is fixed", self.text)
-        for time, message in (("2089-01-01T00:00", "go back once"), ("2100-01-01T00:00", "1970 to 2099"), ("noon", "a time such as")):
+        for time, message in (("2089-01-01T00:00", "go back once"), ("2100-01-01T00:00", "1970 and 2099"), ("noon", "a time such as")):
             self.assertRegex(self.send(clock.having({"to": time})).text, f'role="alert">[^<]*{message}')
         self.open("leaderboards/cup/contest")
         self.assertEqual(self.send(next(form for form in self.page.forms.values() if form.fields.get("to"))).status, 303)

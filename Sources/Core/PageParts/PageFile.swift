@@ -15,21 +15,9 @@ package enum PageFile {
 
     /// Without indentation and comments, which no browser reads.
     private static func sent(_ text: String, isStyle: Bool) -> String {
-        let text = isStyle ? minified(style: text) : text
+        let text = isStyle ? text.replacing(/\/\*(?s:.*?)\*\//, with: "") : text
         return text.split(separator: "\n").map { $0.drop { $0 == " " } }
             .filter { !$0.isEmpty && !$0.hasPrefix("//") }.joined(separator: "\n") + "\n"
-    }
-
-    /// Drops comments and the spaces around punctuation, even inside a quoted string.
-    private static func minified(style: String) -> String {
-        var bytes: [UInt8] = []
-        let space = UInt8(ascii: " ")
-        for byte in style.replacing(/\/\*(?s:.*?)\*\//, with: "").utf8 {
-            if byte == space, let last = bytes.last, " :;,{>".utf8.contains(last) { continue }
-            if "{}>".utf8.contains(byte), bytes.last == space || bytes.last == UInt8(ascii: ";") { bytes.removeLast() }
-            bytes.append(byte)
-        }
-        return String(decoding: bytes, as: UTF8.self)
     }
 
     package static func text(of name: String) -> String? { texts[name] }

@@ -67,7 +67,7 @@ package final class DashboardResponder: Sendable {
         guard isChange || request.method == .get || request.method == .head else {
             throw AdminProblem(.methodNotAllowed, "This page doesn’t support that HTTP method.")
         }
-        if path.first == "assets" { return try asset(path) }
+        if path.first == "assets" { return try Assets.response(to: request, path: path) }
         if let route = OpenRoute.match(path, isChange: isChange) { return try await route.respond(to: visit) }
         var visit = visit
         if isChange { try await visit.readForm() }
@@ -81,17 +81,6 @@ package final class DashboardResponder: Sendable {
             publicURL: settings.address(), session: session)
         var context = RequestContext(visit: visit, call: call, state: state)
         return try await context.respond(to: path, isChange: isChange)
-    }
-
-    private func asset(_ path: [String]) throws -> Response {
-        guard path.count == 3, let text = PageFile.text(of: path[2]) else { throw AdminProblem.notFound }
-        let isCurrent = "/assets/\(path[1])" == PageFile.path
-        return Response(
-            status: .ok,
-            headers: [
-                .contentType: PageFile.contentType(of: path[2]), .xContentTypeOptions: "nosniff",
-                .cacheControl: isCurrent ? "public, max-age=31536000, immutable" : "no-store",
-            ], body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
     }
 
     func log(_ problem: AdminProblem, of error: any Error) {

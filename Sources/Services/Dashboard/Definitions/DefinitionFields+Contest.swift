@@ -101,7 +101,7 @@ extension DefinitionFields {
         let blank = Reward(name: "", window: contest.tournament?.window ?? windows.first?.1 ?? "")
         let list = FormBinder.List(
             field: "rewards", title: "Reward", countMax: Reward.countMax, blanks: [("Add a reward", blank)])
-        form.card("Rewards", "Players get the first reward they qualify for, so list the best first.", isOpen: true) {
+        form.card("Rewards", "Players get the first reward they qualify for, so list the best first.") {
             form.list(list, &contest.rewards) { reward, _ in
                 form.input("name", "Name", &reward.name, .plain)
                 winners(&reward)

@@ -9,7 +9,7 @@ extension DefinitionFields {
         let warning = exists ? " Removing a window hides its past seasons." : ""
         var keys: [String] = []
         let introduction = "Each season starts with an empty ranking. Tournaments and rewards need seasons or an event."
-        form.card("Seasons", introduction + warning, isOpen: !exists) {
+        form.card("Seasons", introduction + warning, isOpen: !exists && windows.isEmpty) {
             keys = form.list(list, &windows) { window(&$0, isStored: exists && $1) }
             return windows.map(\.name)
         }
@@ -37,7 +37,7 @@ extension DefinitionFields {
         var grace = Int(window.grace.components.seconds)
         form.locked(if: isStored) {
             form.input("name", "Name", &name, .plain)
-            form.input("timezone", "Time zone", &zone, .plain, hint: "UTC, or a name like Europe/Oslo.")
+            form.input("timezone", "Time zone", &zone, .plain, hint: "Such as Europe/Oslo.")
         }
         switch schedule {
         case .allTime: break

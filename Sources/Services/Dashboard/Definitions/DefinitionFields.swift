@@ -15,6 +15,7 @@ struct DefinitionFields {
     let timeZone: String
 
     func bind(_ id: inout String, _ definition: inout LeaderboardDefinition, _ safeguards: inout Safeguards) {
+        let isFromScratch = id.isEmpty
         form.card("Name", "Your game submits scores to the ID. Players see the title.", isOpen: true) {
             form.locked(if: exists) {
                 form.input("id", "ID", &id, .plain, hint: "Letters, digits and _-.: without spaces.")
@@ -24,7 +25,7 @@ struct DefinitionFields {
             return [definition.title ?? id]
         }
         let stored = definition.notations[0]
-        scores(&definition)
+        scores(&definition, isOpen: isFromScratch)
         if !exists { safeguards.bind(form, definition) }
         let notation = exists ? stored : definition.notations[0]
         let minimum = FieldFormat.score(of: definition.columns.first ?? Template.points, notation).optional
@@ -89,12 +90,12 @@ struct DefinitionFields {
         ("duration_ms", .milliseconds, "time, in milliseconds"), ("duration_s", .seconds, "time, in seconds"),
     ]
 
-    private func scores(_ definition: inout LeaderboardDefinition) {
+    private func scores(_ definition: inout LeaderboardDefinition, isOpen: Bool) {
         var rows = definition.columns.enumerated().map { ($1, definition.notations[$0]) }
         let list = FormBinder.List<(Column, Notation?)>(
             field: "columns", title: "Column", countMax: Score.columnCountMax, isFixed: exists,
             blanks: [("Add a column", (Template.points, nil))])
-        form.card("Scores", "Players are ranked by the first column. Other columns break ties.", isOpen: !exists) {
+        form.card("Scores", "Players are ranked by the first column. Other columns break ties.", isOpen: isOpen) {
             form.list(list, &rows) { row, _ in column(&row.0, &row.1) }
             form.locked(if: exists) { form.select("tie", "Ties", &definition.tie, Self.ties) }
             return rows.map { "\($0.0.name), \($0.0.order == .ascending ? "lowest" : "highest") first" }

@@ -16,7 +16,8 @@ from typing_extensions import is_typeddict
 OPERATIONS = [
     "v1.prices.retrieve", "v1.customers.create", "v1.checkout.sessions.create", "v1.checkout.sessions.retrieve",
     "v1.checkout.sessions.expire", "v1.billing_portal.sessions.create", "v1.subscriptions.list", "v1.subscriptions.update",
-    "v1.billing.meters.retrieve", "v1.billing.meters.event_summaries.list", "v2.billing.meter_events.create", "v1.customers.list"]
+    "v1.billing.meters.retrieve", "v1.billing.meters.event_summaries.list", "v2.billing.meter_events.create", "v1.customers.list",
+    "v1.customers.retrieve", "v1.invoices.list", "v1.billing_portal.configurations.list", "v1.billing_portal.configurations.create"]
 
 
 @functools.cache
@@ -56,7 +57,7 @@ def fits(value: Any, kind: Any) -> bool:
 def wrong_fields(resource: Any) -> Iterator[str]:
     declared = {name: str(kind) for parent in type(resource).__mro__[::-1] for name, kind in inspect.get_annotations(parent).items()}
     for name in resource.to_dict().keys() - {"object", "metadata", "payload"}:
-        value, kind = resource[name], declared.get(name, "")
+        value, kind = resource[name], declared.get(name, "").replace("NoneType", "Optional")
         if kind and isinstance(value, list | stripe.StripeObject):
             for part in value if isinstance(value, list) else [value]:
                 yield from wrong_fields(part)

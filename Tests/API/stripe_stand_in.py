@@ -56,7 +56,9 @@ class StripeStandIn:
     def __init__(self, now: Callable[[], float] = time.time) -> None:
         self.now, self.numbers = now, itertools.count(1)
         self.webhook_url = ""  # While empty, events are only collected.
+        self.secret_key = SECRET_KEY
         self.is_down = False
+        self.declines = False
         self.summaries_lag = False
         self.duplicate_count = 0
         self.objects: dict[str, Document] = {}
@@ -79,9 +81,28 @@ class StripeStandIn:
         self.server.server_close()
 
     def price(self, cents: int, meter: str = "", currency: str = "eur", interval: str = "month", formula: str = "sum") -> str:
-        meter_id = self.add("billing.meter", event_name=meter, default_aggregation={"formula": formula})["id"] if meter else None
-        recurring = {"interval": interval, "interval_count": 1, "meter": meter_id}
-        return str(self.add("price", active=True, currency=currency, unit_amount=cents, recurring=recurring)["id"])
+        meter_id = self.add(
+            "billing.meter", event_name=meter, default_aggregation={"formula": formula}, status="active", event_time_window=None,
+            customer_mapping={"event_payload_key": "stripe_customer_id"}, value_settings={"event_payload_key": "value"},
+        )["id"] if meter else None
+        recurring = {"interval": interval, "interval_count": 1, "meter": meter_id, "usage_type": "metered" if meter else "licensed"}
+        return str(self.add("price", active=True, currency=currency, unit_amount=cents, unit_amount_decimal=str(cents), tiers_mode=None,
+                            transform_quantity=None, recurring=recurring)["id"])
+
+    def bill(self, customer: str, status: str = "open") -> Document:
+        """An invoice whose payment has failed."""
+        return self.add("invoice", customer=customer, status=status, attempted=True, amount_remaining=100,
+                        hosted_invoice_url=f"{self.url}/invoice")
+
+    def delete_customer(self, name: str) -> None:
+        for subscription in self.select("subscription", customer=name):
+            subscription["status"] = "canceled"
+        self.objects[name] = {"id": name, "object": "customer", "deleted": True}
+        self.emit("customer.deleted", {"id": name, "object": "customer"})
+
+    def portal(self, cancel: str = "at_period_end", switches: bool = False, **fields: object) -> Document:
+        features = {"subscription_cancel": {"enabled": True, "mode": cancel}, "subscription_update": {"enabled": switches}}
+        return self.add("billing_portal.configuration", features=features, **fields)
 
     def pay(self, checkout_url: str, status: str = "active") -> Document:
         """Completes a checkout, and returns the subscription."""
@@ -100,7 +121,8 @@ class StripeStandIn:
         self.emit(f"customer.subscription.{'deleted' if subscription['status'] == 'canceled' else 'updated'}", subscription)
 
     def emit(self, kind: str, subject: Document) -> None:
-        body = json.dumps(self.add("event", type=kind, created=int(self.now()), data={"object": subject}), indent=2).encode()
+        event = self.add("event", type=kind, created=int(self.now()), livemode="_live_" in self.secret_key, data={"object": subject})
+        body = json.dumps(event, indent=2).encode()
         self.events.append(body)
         if self.webhook_url:
             status = self.deliver(body, self.webhook_url)
@@ -124,6 +146,16 @@ class StripeStandIn:
         require(name in self.objects, "resource_missing", 404)
         return self.objects[name]
 
+    def select(self, kind: str, **fields: object) -> list[Document]:
+        """Newest first."""
+        return [each for each in list(self.objects.values())[::-1]
+                if each["object"] == kind and all(each.get(name) == value for name, value in fields.items())]
+
+    def customer(self, given: Document) -> str:
+        name: str = given["customer"]
+        require(name in self.objects and "deleted" not in self.objects[name], "resource_missing")
+        return name
+
     def item(self, price: str) -> Document:
         return self.add("subscription_item", price=self.find(price), current_period_end=self.period_end())
 
@@ -131,17 +163,34 @@ class StripeStandIn:
         today = datetime.fromtimestamp(self.now(), UTC)
         return int(datetime(today.year + today.month // 12, today.month % 12 + 1, 1, tzinfo=UTC).timestamp())
 
+    def read(self, path: list[str], given: Document) -> Document:
+        match path:
+            case "prices", name:
+                return {key: value for key, value in self.find(name).items() if key != "tiers" or key in given.get("expand", {}).values()}
+            case ("customers", name) | ("billing", "meters", name) | ("checkout", "sessions", name):
+                return self.find(name)
+            case ["customers"]:
+                return self.customers(given)
+            case ["subscriptions" | "invoices" as kind]:
+                found = self.select(kind[:-1], customer=self.customer(given))
+                return listing([each for each in found if each["status"] == given.get("status", each["status"]) != "canceled"])
+            case "billing_portal", "configurations":
+                return listing(self.select("billing_portal.configuration"))
+            case "billing", "meters", name, "event_summaries":
+                return self.summarise(self.find(name), given)
+        raise RefusalError(404, "resource_missing")
+
     def respond(self, method: str, path: str, given: Document) -> Document:
         match method, *path.split("/")[2:]:
-            case ("GET", "prices", name) | ("GET", "billing", "meters", name) | ("GET", "checkout", "sessions", name):
-                return self.find(name)
+            case "GET", *rest:
+                return self.read(rest, given)
             case "POST", "customers":
                 return self.add("customer", created=int(self.now()), **given)
-            case "GET", "customers":
-                return self.customers(given)
             case "POST", "checkout", "sessions":
                 for line in given["line_items"].values():
-                    require(("quantity" in line) != bool(self.find(line["price"])["recurring"]["meter"]), "parameter_invalid")
+                    price = self.find(line["price"])
+                    require(price["active"] and ("quantity" in line) != bool(price["recurring"]["meter"]), "parameter_invalid")
+                    require(given.get("currency") in (None, price["currency"]), "parameter_invalid")
                 return self.host("checkout.session", given, status="open")
             case "POST", "checkout", "sessions", name, "expire":
                 require(self.find(name)["status"] == "open", "checkout_not_open")
@@ -149,31 +198,38 @@ class StripeStandIn:
                 return self.objects[name]
             case "POST", "billing_portal", "sessions":
                 return self.host("billing_portal.session", given)
-            case "GET", "subscriptions":
-                return listing([each for each in list(self.objects.values())[::-1] if each["object"] == "subscription"
-                                and each["customer"] == given["customer"] and each["status"] != "canceled"])
+            case "POST", "billing_portal", "configurations":
+                cancel, switches = given["features"]["subscription_cancel"]["mode"], "subscription_update" in given["features"]
+                return self.portal(cancel, switches, is_default=False, metadata=given["metadata"])
             case "POST", "subscriptions", name:
                 return self.update(self.find(name), given)
             case "POST", "billing", "meter_events":
+                require(self.select("billing.meter", event_name=given["event_name"], status="active"), "archived_meter")
+                self.customer({"customer": given["payload"]["stripe_customer_id"]})
                 return self.record(given)
-            case "GET", "billing", "meters", name, "event_summaries":
-                return self.summarise(self.find(name), given)
         raise RefusalError(404, "resource_missing")
 
     def customers(self, given: Document) -> Document:
-        found = [each for each in list(self.objects.values())[::-1]
-                 if each["object"] == "customer" and each["created"] < int(given["created"]["lt"])]
+        found = [each for each in self.select("customer", deleted=None) if each["created"] < int(given["created"]["lt"])]
         start = found.index(self.find(given["starting_after"])) + 1 if "starting_after" in given else 0
         end = start + int(given["limit"])
         return listing(found[start:end]) | {"has_more": end < len(found)}
 
     def host(self, kind: str, given: Document, **fields: object) -> Document:
-        session = self.add(kind, customer=self.find(given["customer"])["id"], **fields)
+        session = self.add(kind, customer=self.customer(given), **fields)
         session["url"], self.orders[session["id"]] = f"{self.url}/hosted/{session['id']}", given
         return session
 
     def update(self, subscription: Document, given: Document) -> Document:
         require(subscription["status"] != "canceled", "subscription_canceled")
+        require(subscription["status"] != "incomplete" or set(given) == {"metadata"}, "subscription_incomplete")
+        month = datetime.fromtimestamp(self.now(), UTC).replace(day=1, hour=0, minute=0, second=0, microsecond=0)
+        require(month.timestamp() <= int(given.get("proration_date", self.now())) < self.period_end(), "parameter_invalid")
+        for price in (self.find(item["price"]) for item in given.get("items", {}).values() if "price" in item):
+            require(price["active"] and price["currency"] == subscription["items"]["data"][0]["price"]["currency"], "parameter_invalid")
+        if self.declines and given.get("proration_behavior") == "always_invoice":
+            subscription["status"] = "past_due"
+            self.bill(subscription["customer"])
         for item in given.get("items", {}).values():
             if "deleted" in item:
                 subscription["items"]["data"].remove(self.find(item["id"]))
@@ -182,7 +238,8 @@ class StripeStandIn:
         if ("cancel_at" if subscription["cancel_at"] and not subscription["cancel_at_period_end"] else "cancel_at_period_end") in given:
             ends = given.get("cancel_at_period_end") == "true"
             subscription.update(cancel_at_period_end=ends, cancel_at=self.period_end() if ends else None)
-        self.change(subscription, metadata=subscription["metadata"] | given.get("metadata", {}))
+        metadata = subscription["metadata"] | given.get("metadata", {})
+        self.change(subscription, metadata={key: value for key, value in metadata.items() if value})
         return subscription
 
     def record(self, event: Document) -> Document:
@@ -224,7 +281,7 @@ class Handler(BaseHTTPRequestHandler):
 
     def api(self, path: str, text: str) -> None:
         require(not self.stripe.is_down, "unavailable", 503)
-        require(self.headers["Authorization"] == f"Bearer {SECRET_KEY}", "api_key_invalid", 401)
+        require(self.headers["Authorization"] == f"Bearer {self.stripe.secret_key}", "api_key_invalid", 401)
         given = json.loads(text) if path.startswith("/v2/") else nested(text)
         response = json.dumps(self.stripe.respond(self.command, path, given))
         self.stripe.exchanges.append(Exchange(self.command, path, self.headers["Stripe-Version"], given, json.loads(response)))

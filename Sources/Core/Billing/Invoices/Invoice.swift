@@ -62,11 +62,11 @@ package struct Invoice: Sendable {
                 "<th scope=\"row\">\(row.name)\(notes)</th><td class=\"num\">\(row.quantity)</td><td class=\"num\">\(row.amount)</td>"
         }
         let lines: [HTML] = statement.prices.issuer.map { "<bdi>\($0)</bdi><br>" }
-        let issuer: HTML? = lines.isEmpty ? nil : "<dt>From</dt><dd>\(lines)</dd>"
-        let facts: [HTML] = facts.map { "<dt>\($0.name)</dt><dd>\($0.value)</dd>" }
+        let issuer: HTML? = lines.isEmpty ? nil : "<div><dt>From</dt><dd>\(lines)</dd></div>"
+        let facts: [HTML] = facts.map { "<div><dt>\($0.name)</dt><dd>\($0.value)</dd></div>" }
         let rows: [HTML] = rows.map { "<tr>\(cells($0))</tr>" }
         return """
-            <dl class="facts">\(issuer)<dt>To</dt><dd><bdi>\(statement.name)</bdi></dd>\(facts)</dl>
+            <dl class="facts">\(issuer)<div><dt>To</dt><dd><bdi>\(statement.name)</bdi></dd></div>\(facts)</dl>
             <table class="list"><thead><tr><th scope="col">Item</th><th scope="col" class="num">Quantity</th><th scope="col" class="num">\(statement.currency.rawValue)</th></tr></thead>
             <tbody>\(rows)</tbody><tfoot><tr class="total">\(cells(total))</tr></tfoot></table>
             <p class="small soft">\(remarks.joined(separator: " "))</p>
@@ -82,6 +82,7 @@ package struct Invoice: Sendable {
         <style>
         body { font: 11pt/1.5 system-ui, sans-serif; color: #111; background: #fff; max-width: 42em; margin: 3em auto; padding: 0 1em; }
         dl { display: grid; grid-template-columns: 6em 1fr; gap: .3em; margin: 2em 0; }
+        dl div { display: contents; }
         dd { margin: 0; overflow-wrap: anywhere; }
         table { width: 100%; border-collapse: collapse; }
         th, td { padding: .5em 0; border-bottom: 1px solid #ccc; text-align: start; vertical-align: top; font-weight: 400; }

@@ -65,6 +65,8 @@ class Day:
     def create_league(self) -> None:
         self.user.follow("Weekly league")
         self.page.get_by_label("Best believable score").fill("1000000")
+        for section in ("Seasons", "Rewards"):
+            self.user.click(self.page.get_by_role("heading", name=section, exact=True))
         self.page.get_by_label("Weeks start on").select_option(self.weekday.lower(), force=True)
         prize = self.page.locator("#rewards-0-items-0-value")
         self.user.click(prize)

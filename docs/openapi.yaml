@@ -123,6 +123,10 @@ paths:
         - $ref: "#/components/parameters/query_at_column"
         - $ref: "#/components/parameters/query_ignore"
         - $ref: "#/components/parameters/query_literal_users"
+        - $ref: "#/components/parameters/query_leaderboard_column"
+        - $ref: "#/components/parameters/query_header"
+        - $ref: "#/components/parameters/query_clock"
+        - $ref: "#/components/parameters/query_login"
       requestBody:
         required: true
         content:
@@ -1535,6 +1539,10 @@ components:
     query_at_column: {name: at_column, in: query, description: "For CSV uploads, the column with the time.", schema: {type: string}}
     query_ignore: {name: ignore, in: query, description: "For CSV uploads, a comma-separated list of columns to leave out.", schema: {type: string}}
     query_literal_users: {name: literal_users, in: query, description: "For CSV uploads, accepts rows that look like totals.", schema: {type: boolean, default: false}}
+    query_leaderboard_column: {name: leaderboard_column, in: query, description: "For CSV uploads, the column with the leaderboard.", schema: {type: string}}
+    query_header: {name: header, in: query, description: "For CSV uploads, whether there is a header row. Without one, columns are numbered from 1.", schema: {type: boolean}}
+    query_clock: {name: clock, in: query, description: "For CSV uploads, how to read durations with colons.", schema: {enum: ["h:mm:ss", "h:mm", "m:ss:cc", "m:ss:00"]}}
+    query_login: {name: login, in: query, description: "For CSV uploads, the login that issued the user IDs, such as `steam`. They get its prefix.", schema: {type: string}}
     query_score: {name: score, in: query, required: true, description: "A number, or a comma-separated list with one number per column.", schema: {type: string}}
     query_min_score: {name: min_score, in: query, description: The minimum score in the first column., schema: {type: number}}
     query_max_score: {name: max_score, in: query, description: The maximum score in the first column., schema: {type: number}}

@@ -21,7 +21,21 @@ DECIMAL = Option("--decimal=comma", "decimal=comma", "decimal=comma", "Choose th
 DATES = Option("--dates=day-first", "dates=day-first", "dates=day-first", "Choose the date order")
 UNIT = Option("--unit=seconds", "unit=seconds", "unit=seconds", "Choose the unit")
 SCORE = Option("--score=time", "score_column=time", "score-0=time", "Choose the score column")
+NO_HEADER = Option("--no-header", "header=false", "header=false", "Choose what the first row")
+NO_RANKS = Option("--ignore=pos", "ignore=pos", "ignore=pos", "set Ignored column")
 LITERAL = Option("--literal-users", "literal_users=true", "users=literal", "set Player IDs")
+
+
+def clock(pattern: str) -> Option:
+    return Option(f"--clock={pattern}", f"clock={pattern}", f"clock={pattern}", "Choose the duration format")
+
+
+def score(column: str) -> Option:
+    return Option(f"--score={column}", urlencode({"score_column": column}), f"score-0={column}", "Choose the score column")
+
+
+def user(column: str) -> Option:
+    return Option(f"--user={column}", urlencode({"user_column": column}), f"player={column}", "Choose the player column")
 
 
 @dataclass
@@ -34,14 +48,34 @@ class Case:
     option: Option | None = None
     ignore: str = ""
     query: str = ""
+    message: str = ""
 
 
-LAPS = ["1:23.456", "0:01:23,456", "1'23.456", "1'23\"456", "1M 23.456S", "83.456s", "83456 ms", "PT1M23.456S"]
+LAPS = ["1:23.456", "0:01:23,456", "1'23.456", "1'23\"456", "1M 23.456S", "83.456s", "83456 ms", "PT1M23.456S", "1:23:456",
+        "1m 23s 456ms", "1m23.456", "1m23s456", "1:23.456s", "0h 01' 23\"456", "1 minute, 23.456 seconds", "1分23秒456", "0:01:23:456"]
 CASES = [
     Case("user;score / " + " / ".join(f"u{n};{lap}" for n, lap in enumerate(LAPS)), {f"u{n}": 83456 for n in range(len(LAPS))}, [LAP]),
     Case("user,score / a,1:23.5 / b,59.9", {"a": 83.5, "b": 59.9}, [{"name": "seconds"}]),
     Case("user,score / a,1:23.5 / b,1.001", {"a": 83500, "b": 1001}, [LAP], UNIT),
     Case("user,score,error / a,59.9,row 3", {"a": 59900}, [LAP], UNIT),
+    Case("user,time_seconds / a,83 / b,1.001", {"a": 83000, "b": 1001}, [LAP], score("time_seconds")),
+    Case("user,Best (min) / a,1.1", {"a": 66000}, [LAP], score("Best (min)")),
+    Case("user,lapMs / a,83456", {"a": 83.456}, [{"format": "duration_s"}], score("lapMs")),
+    Case("user,best_min / a,83456", {"a": 83456}, [LAP], score("best_min")),
+    Case("user,Best (hh:mm) / a,1:01", {"a": 3_660_000}, [LAP], score("Best (hh:mm)")),
+    Case("user,minutes,seconds / a,1,23.5 / b,,7", {"a": 83.5, "b": 7}, [{"name": "seconds"}], score("minutes+seconds")),
+    Case("first,last,score / Ann,Lee,1", {"Ann Lee": 1}, option=user("first+last")),
+    Case("user,guest,score / a,,1 / ,b,2", {"a": 1, "b": 2}, option=user("user|guest"), message="ignore"),
+    Case("pos,user,score / 1,a,19:45 / 2,b,24:01:00 / 3,c,1:02:03", {"a": 1185000, "b": 1441000, "c": 3723000}, [LAP], clock("m:ss:00")),
+    Case("user,score / a,1:23:45 / b,1:23:78", {"a": 83450, "b": 83780}, [LAP], clock("m:ss:cc")),
+    Case("user,score / a,24:01:00 / b,24:01:07", {"a": 86_460_000, "b": 86_467_000}, [LAP]),
+    Case("pos,user,score / 1st,a,0:05 / 2nd,b,0:09 / DNF,c,0:07", {"a": 5000, "b": 9000, "c": 7000}, [LAP], NO_RANKS),
+    Case("pos,user,score / ,c,0:01 / 1.,a,0:05", {"a": 5000, "c": 1000}, [LAP], NO_RANKS),
+    Case("pos,user,score / 1,a,0:05 / 2,b,0:09 / 3,c,0:07", {"a": 5000, "b": 9000, "c": 7000}, [LAP], NO_RANKS),
+    Case("pos,user,score / 1,a,0:05 / 2,b,0:06 / 1,c,0:08 / 2,a,0:09", {"a": 5000, "b": 6000, "c": 8000}, [LAP]),
+    Case("pos,user,score / 1,a,25 / 2,b,18 / DNF,c,0", {"a": 25, "b": 18, "c": 0}),
+    Case("ann,76 / bob,36", {"ann": 76, "bob": 36}, option=NO_HEADER),
+    Case("7,5;ann / 3;bob", {"ann": 7.5, "bob": 3}, option=NO_HEADER),
     Case("user,score / a,1h 1s", {"a": 3601}, option=UNIT),
     Case("user;score / a;1.234 / b;1'000,5", {"a": 1234, "b": 1000.5}),
     Case("user;score / a;1.234", {"a": 1234}, option=DECIMAL),
@@ -95,9 +129,11 @@ class Columns(UploadTest):
     def by_upload(self, case: Case) -> None:
         query = f"leaderboard={self.board}"
         if case.option:
-            self.assertIn(case.option.parameter.split("=")[0], self.upload(case.rows, query)["errors"][0]["message"])
+            self.assertIn(case.message or case.option.parameter.split("=")[0], self.upload(case.rows, query)["errors"][0]["message"])
             query += f"&{case.option.parameter}"
-        self.assertEqual(self.upload(case.rows, f"{query}&{urlencode({'ignore': case.ignore})}")["errors"], [])
+        if case.ignore:
+            query += "&" + urlencode({"ignore": case.ignore})
+        self.assertEqual(self.upload(case.rows, query)["errors"], [])
 
     def test_every_route_reads_the_same_scores_and_asks_the_same_questions(self) -> None:
         for number, case in enumerate(CASES):
@@ -125,6 +161,47 @@ class Columns(UploadTest):
         for rows, warning in (("name,score / Alex,1 / Alex,2", "in several rows"), ("rank,user,score / 1,a,68 / 2,b,70", "lowest score")):
             self.assertIn(warning, self.command(rows))
             self.assertIn(warning, self.send({"file": table(rows)}))
+
+    def test_written_ranks_decide_a_new_leaderboards_order(self) -> None:
+        self.board = "golf"
+        self.assertIn("--ignore 'pos'", self.command("pos,user,score / 1,a,68 / 2,b,75 / 3,c,70", succeeds=False))
+        self.command("pos,user,score / T1,a,68 / T1,b,68 / 3rd,c,70")
+        self.assertEqual(list(self.ranking()), ["a", "b", "c"])
+
+    def test_a_first_score_is_never_taken_for_a_header(self) -> None:
+        self.create()
+        self.assertIn("--no-header", self.command("ann,76 / bob,36", "--user=ann", "--score=76", succeeds=False))
+        self.command("1,2 / 7,3", "--no-header", "--user=1", "--score=2")
+        self.command("Team,2026 / red,4", "--header", "--user=Team", "--score=2026")
+        self.command("Player,2026 / bob,5", "--score=2026")
+        self.assertEqual(self.ranking(), {"1": 2, "7": 3, "red": 4, "bob": 5})
+
+    def test_ids_go_into_a_logins_namespace(self) -> None:
+        self.create()
+        self.node.administer("PATCH", "/projects/default/settings", {"steam": {"app_id": 480, "web_api_key": "0" * 32}})
+        rows = "steamID,score / 7656119000000000{},1".format
+        self.assertIn("--login steam", self.command(rows(0), "--dry-run"))
+        self.assertIn("SteamID64", self.command("user,score / a,1", "--login=steam", succeeds=False))
+        self.assertIn("--user", self.command("name,score / a,1", "--login=google", succeeds=False))
+        self.assertEqual(self.command(rows(0), "--login=steam"), "")
+        self.upload(rows(1), "leaderboard=race&login=steam")
+        self.assertIn("under Login", self.send({"file": table(rows(2))}))
+        self.adjust({"namespace": "steam"})
+        self.confirm()
+        self.assertEqual(self.ranking(), {f"_steam:7656119000000000{number}": 1 for number in range(3)})
+
+    def test_nested_players_and_other_leaderboard_columns(self) -> None:
+        self.create(columns=[LAP])
+        runs = [{"place": place, "run": {"players": [{"rel": "any"} | player], "times": {"primary": f"PT{place}M"}}}
+                for place, player in ((1, {"id": "x7"}), (2, {"name": "Guest"}))]
+        text, either = json.dumps({"data": {"game": "g", "runs": runs}}), "run.players.1.id|run.players.1.name"
+        self.assertIn(either, self.command(text, succeeds=False))
+        self.command(text, f"--user={either}")
+        self.command(json.dumps([{"team": [{"id": "a", "age": 1}, {"id": "b"}], "score": 5}]), "--user=team.2.id")
+        text = table("user,score,leaderboard.id,leaderboard.internalName / c,6,7,race")
+        self.assertIn("--leaderboard-column", self.laurel("import", "-", text=text).stderr)
+        self.laurel("import", "-", "--leaderboard-column=leaderboard.internalName", text=text)
+        self.assertEqual(self.ranking(), {"x7": 60000, "Guest": 120000, "b": 5, "c": 6})
 
     def test_options_follow_the_leaderboards_names(self) -> None:
         self.create(columns=[{"name": "waves"}, {"name": "kills"}], dimensions=["country"])
@@ -171,7 +248,7 @@ class Columns(UploadTest):
             for highest, entered, refused in ((100, 70, 70), (100, 0, 70), (99_999, 70, 0), (99_999, 0, 0)):
                 self.do("PATCH", f"/v1/leaderboards/{board}", {"columns": [{"operator": "sum", "max": highest}]})
                 if board == "form":
-                    self.assertRegex(self.load(table(rows)), rf"(?<!\d){entered} scores entered")
+                    self.assertRegex(self.load(table(rows)), rf"(?<!\d){entered} scores imported")
                 else:
                     result = self.upload(rows, "leaderboard=bulk", key="file")
                     self.assertEqual((result["accepted"], result["rejected"]), (entered, refused))

@@ -65,7 +65,7 @@ class Uploads(UploadTest):
             self.create(f"race{number}")
             self.assertRegex(self.send({"file": file}), "(?s)3 scores can be imported.*Zoë & Co2024-02-01 19:30")
             self.assertEqual(self.top(), [])
-            self.assertIn("3 scores entered", self.confirm())
+            self.assertIn("3 scores imported", self.confirm())
             self.assertEqual(self.top(), [(user, score) for user, score, _ in ROWS])
         self.assertEqual(json.dumps(self.do("GET", "/admin/v1/audit")).count("leaderboard.import"), 5)
 
@@ -109,7 +109,7 @@ class Uploads(UploadTest):
     def test_a_file_counts_once_where_scores_add_up(self) -> None:
         self.create(columns=[{"operator": "sum"}])
         file = "user,score\n" + "ann,1\n" * 5001
-        self.assertIn("5,001 scores entered", self.load(file))
+        self.assertIn("5,001 scores imported", self.load(file))
         self.assertIn("are added to the players", self.send({"file": file}))
         self.assertIn("sent before 5,001", self.confirm())
         self.assertEqual(self.top(), [("ann", 5001)])

@@ -110,4 +110,4 @@ class TenantLimits(UploadTest):
         self.assertEqual((summary["accepted"], summary.get("names_failed")), (1, 1))
         eventually(lambda: self.do("POST", "/v1/scores/update", line).get("name_error") == "plan_limit")
         self.path = "/p/race/leaderboards/race/import"
-        self.assertRegex(self.load("user,score,name\nann,3,Ann"), "(?s)1 score entered.*Up to 1 name")
+        self.assertRegex(self.load("user,score,name\nann,3,Ann"), "(?s)1 score imported.*Up to 1 name")

@@ -108,7 +108,7 @@ class Day:
         self.user.press("Preview")
         self.user.see("import-preview", "We see how it is read before anything changes.")
         self.user.press(f"Import {len(SCORES)} scores")
-        self.user.read(f"{len(SCORES)} scores entered")
+        self.user.read(f"{len(SCORES)} scores imported")
         self.user.follow("See the ranking")
 
     def strike_score(self) -> None:

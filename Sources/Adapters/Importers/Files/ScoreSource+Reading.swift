@@ -1,4 +1,4 @@
-import Formats
+package import Formats
 import Leaderboards
 
 extension RowReader {
@@ -24,8 +24,8 @@ extension RowReader {
 
 extension ScoreSource {
     /// The leaderboards that the rows name, sorted.
-    package func leaderboards() throws -> [String] {
-        guard let column = ColumnMap.leaderboard(in: names) else { return [] }
+    package func leaderboards(_ options: ImportOptions) throws -> [String] {
+        guard let column = ColumnMap.leaderboard(in: names, options) else { return [] }
         var ids: Set<String> = []
         try forEachRow { _, row in
             if LeaderboardDefinition.isID(row[cell: column].text.utf8) { ids.insert(row[cell: column].text) }

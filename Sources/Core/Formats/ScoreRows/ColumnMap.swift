@@ -15,6 +15,13 @@ package final class ColumnMap: Sendable {
     let hasOnlyPlainScores: Bool
     /// The unit of each of the leaderboard's columns; nil if the leaderboard isn't known.
     let units: [DurationUnit?]?
+    /// What each score's heading says about its plain numbers.
+    let writtenUnits: [TimeUnit?]
+    /// For each score, from the options or its heading.
+    let clocks: [ClockFormat?]
+    let splits: [SplitColumn]
+    /// Whether `prepared` changes rows.
+    private let rewritesRows: Bool
     /// Which value of a score is a number of runs, if the rows are a ranking's entries.
     let countIndex: Int?
     let leaderboard: Int?
@@ -32,37 +39,40 @@ package final class ColumnMap: Sendable {
     let dimensions: [(name: String, index: Int)]
 
     // The first that is there counts. Ids come before names, which players can change.
-    private static let displayNames = ["username", "displayname", "playername", "nickname", "name"]
-    private static let users =
+    static let displayNames = ["username", "displayname", "playername", "nickname", "name"]
+    static let users =
         ["userid", "ownerid", "memberid", "playfabid", "entityid", "playerid", "user", "member", "player"]
-        + displayNames + ["steamid"]
-    private static let scores = ["score", "scores1", "statvalue", "highscore", "points"]
+        + displayNames + ["steamid", "runplayers1id"]
+    private static let scores = ["score", "scores1", "statvalue", "highscore", "points", "runtimesprimary"]
     private static let times = [
         "at", "updatedat", "updatetime", "updatedtime", "lastupdated", "timestamp", "datetime", "date", "submittedat",
         "createdat", "createtime",
     ]
-    private static let leaderboards = ["leaderboard", "leaderboardid"]
+    static let leaderboards = ["leaderboard", "leaderboardid"]
     /// Beside `score`, these keep the meaning that they have in the API, whatever the leaderboard calls its columns.
     private static let reserved: Set = ["rank", "user", "at", "updatedat", "metadata", "name", "leaderboard"]
 
     /// What a person has to name before a table can be read.
     package static func missing(in names: [String], _ options: ImportOptions) -> Role? {
         let headings = Headings(names, ignoring: options.ignored)
-        guard (options.user.map { [$0] } ?? users).contains(where: headings.has) else { return .user }
-        if !options.scores.isEmpty { return options.scores.contains(where: headings.has) ? nil : .score }
+        guard (options.user.map { [$0] } ?? users).contains(where: headings.resolves) else { return .user }
+        if !options.scores.isEmpty { return options.scores.contains(where: headings.resolves) ? nil : .score }
         let own = options.boards.values.flatMap { $0.columns.map(\.name) }
         return (scores + own).contains(where: headings.has) || headings.downloadedScores != nil ? nil : .score
     }
 
     /// The column that names each row's leaderboard.
-    package static func leaderboard(in names: [String], ignoring ignored: [String] = []) -> Int? {
-        leaderboards.flatMap(Headings(names, ignoring: ignored).matches).first
+    package static func leaderboard(in names: [String], _ options: ImportOptions) -> Int? {
+        let headings = Headings(names, ignoring: options.ignored)
+        return (options.leaderboardColumn.map { [$0] } ?? leaderboards).flatMap(headings.matches).first
     }
 
     init(_ headings: Headings, _ options: ImportOptions, for board: BoardShape?) throws(ImportProblem) {
         self.headings = headings
+        try Self.checkHeader(headings, options)
+        let usual = (options.login == "steam" ? ["steamid"] : []) + Self.users
         let user: Int? =
-            if let chosen = options.user { try headings.column(chosen) } else { try headings.first(of: Self.users) }
+            if let chosen = options.user { try headings.start(of: chosen) } else { try headings.first(of: usual) }
         guard let user else {
             throw .chooseColumn(.user, then: " " + headings.list)
         }
@@ -73,18 +83,23 @@ package final class ColumnMap: Sendable {
         }
         hasOnlyPlainScores = scores == headings.matches("score")
         units = board?.columns.map(\.unit)
+        splits = options.splittable.compactMap { SplitColumn($0, in: headings) }
+        // An export has the leaderboard's own numbers, whatever its columns are called.
+        writtenUnits = scores.map { headings.hasEntries ? nil : TimeUnit(heading: headings.names[$0]) }
+        clocks = scores.map { options.clock ?? ClockFormat(heading: headings.names[$0]) }
+        rewritesRows = !splits.isEmpty || clocks.contains { $0 != nil }
         countIndex = headings.hasEntries ? board?.columns.firstIndex(where: \.isCount) : nil
         dimensions = try Self.dimensions(in: headings, options, own: board?.dimensions ?? [], except: [user] + scores)
         extras = try options.metadata.map { name throws(ImportProblem) in (name, try headings.column(name)) }
-        let taken = [user] + scores
+        let taken = [user] + scores + splits.filter(\.isJoined).flatMap(\.columns)
         if let chosen = options.time {
-            time = chosen == "none" ? nil : try headings.column(chosen)
+            time = chosen == "none" ? nil : try headings.start(of: chosen)
         } else if let downloaded = headings.downloadedScores {
             time = downloaded.upperBound
         } else {
             time = try headings.first(of: Self.times, except: taken)
         }
-        leaderboard = try headings.first(of: Self.leaderboards)
+        leaderboard = try Self.leaderboardColumn(in: headings, options)
         metadata = try headings.first(of: ["metadata"], except: taken)
         name = Self.displayNames.flatMap(headings.matches).first.flatMap { taken.contains($0) ? nil : $0 }
         self.operator = try headings.first(of: ["operator"], except: taken + (dimensions + extras).map(\.index))
@@ -92,11 +107,26 @@ package final class ColumnMap: Sendable {
         hasNamesAsUsers =
             options.user == nil && (Self.displayNames + ["player"]).flatMap(headings.matches).contains(user)
         possibleID = ["steamid", "accountid", "uuid", "uid", "id"].flatMap(headings.matches).first
+        try checkSplits()
+        try checkLogin(options)
+    }
+
+    /// The row with its split values combined, and its durations in the standard format.
+    func prepared(_ row: [Cell]) -> [Cell] {
+        guard rewritesRows else { return row }
+        var cells = (0..<max(row.count, headings.names.count)).map { row[cell: $0] }
+        for split in splits { cells[split.columns[0]] = split.cell(in: row) }
+        for case (let index, let clock?) in zip(scores, clocks) where cells[index].kind == .text {
+            cells[index] = .text(clock.standardized(cells[index].text))
+        }
+        return cells
     }
 
     private var roles: [(name: String, columns: [Int?])] {
-        [
-            ("leaderboard", [leaderboard]), ("user", [user]), ("score", scores), ("at", [time]),
+        func parts(_ index: Int?) -> [Int?] { splits.first { $0.columns[0] == index }.map { $0.columns } ?? [index] }
+        return [
+            ("leaderboard", [leaderboard]), ("user", parts(user)), ("score", scores.flatMap(parts)),
+            ("at", parts(time)),
             ("metadata", [metadata] + extras.map(\.index) + [name]), ("dimensions", dimensions.map(\.index)),
             ("operator", [self.operator]),
         ]
@@ -129,7 +159,7 @@ extension ColumnMap {
         if !options.scores.isEmpty {
             // The dashboard has a field for each of the leaderboard's columns.
             return try (options.channel == .dashboard ? options.scores : arranged(options.scores, as: own)).map(
-                headings.column)
+                headings.start)
         }
         let plain = headings.matches("score")
         if plain.count > 1, plain.count == own.count || options.channel == .upload { return plain }

@@ -27,7 +27,27 @@ struct Headings {
     var all: [Int] { indices.values.joined().sorted() }
 
     var list: String {
-        "The columns are \(names.filter { !$0.isEmpty }.prefix(30).map(quoted).joined(separator: ", "))."
+        let choices = names.filter { !$0.isEmpty }.prefix(30) + SplitColumn.usual(in: names)
+        return "The columns are \(choices.map(quoted).joined(separator: ", "))."
+    }
+
+    /// Columns such as `minutes` and `seconds`, largest unit first, if there are several.
+    var durationParts: [Int] {
+        let units = all.compactMap { index in
+            TimeUnit(word: Self.key(names[index])[...]).map { (index: index, unit: $0) }
+        }
+        let parts = TimeUnit.allCases.dropFirst().compactMap { unit in units.first { $0.unit == unit }?.index }
+        let isTime = units.contains { $0.unit == .seconds } || has("hours") && has("minutes")
+        return isTime && parts.count > 1 ? parts : []
+    }
+
+    /// Whether an option's value names a column, or several.
+    func resolves(_ name: String) -> Bool { has(name) || SplitColumn(name, in: self) != nil }
+
+    /// The column, or the first part of a split one.
+    func start(of name: String) throws(ImportProblem) -> Int {
+        if let split = SplitColumn(name, in: self) { return split.columns[0] }
+        return try column(name)
     }
 
     func matches(_ name: String) -> [Int] { indices[Self.key(name)] ?? [] }

@@ -8,7 +8,12 @@ package struct ImportOptions: Sendable {
     }
 
     package var leaderboard: String?
+    package var leaderboardColumn: String?
     package var user: String?
+    /// The login whose namespace the users belong to, or `none`.
+    package var login: String?
+    package var hasHeader: Bool?
+    package var clock: ClockFormat?
     package var scores: [String] = []
     package var time: String?
     package var dimensions: [String] = []
@@ -31,6 +36,15 @@ package struct ImportOptions: Sendable {
     package var channel = Channel.command
 
     package init() {}
+
+    /// The options that may combine columns.
+    var splittable: [String] { [user, time].compactMap { $0 } + scores }
+
+    /// Whether an option names an element of this JSON array, as `players.1.id` does.
+    package func namesElement(of array: String) -> Bool {
+        let names = (splittable + dimensions + metadata).flatMap { $0.split(whereSeparator: "+|".contains) }
+        return names.contains { $0.hasPrefix(array + ".") && $0.dropFirst(array.count + 1).first?.isNumber == true }
+    }
 }
 
 package enum DurationUnit: String, Sendable, CaseIterable {

@@ -29,6 +29,25 @@ extension ImportProblem {
         "If it is a player, add --literal-users.", inDashboard: "If it is a player, set Player IDs to As written.",
         inUpload: "If it is a player, add literal_users=true to the query.")
 
+    static let chooseHeader = Self(
+        "Add --no-header, which numbers the columns from 1, or --header.",
+        inDashboard: "Choose what the first row has.",
+        inUpload: "Add header=false, which numbers the columns from 1, or header=true to the query.",
+        code: .missingField)
+    static let chooseLeaderboards = Self(
+        "Choose one with --leaderboard-column.", inUpload: "Choose one with leaderboard_column in the query.")
+
+    static func chooseClock(_ other: ClockFormat) -> Self {
+        choose("clock", other.rawValue, ClockFormat.standard.rawValue, label: "duration format")
+    }
+
+    static func ignoreRanks(_ column: String) -> Self {
+        Self(
+            "If that is right, add --ignore \(quoted(column)).",
+            inDashboard: "If that is right, set Ignored column to \(quoted(column)).",
+            inUpload: "If that is right, list \(quoted(column)) in the query's ignore parameter.")
+    }
+
     static func chooseColumn(_ role: ColumnMap.Role, then rest: String = "") -> Self {
         let label = role == .user ? "player" : role == .at ? "time" : "score"
         return Self(

@@ -8,6 +8,11 @@ extension RowReader {
         let cell = row[cell: map.user]
         let name = cell.text
         if name.isEmpty {
+            let own = headings.names[map.user] + "|"
+            if map.splits.isEmpty, let fallback = usualSplits.first(where: { $0.hasPrefix(own) }) {
+                throw ImportProblem.chooseColumn(.user, then: " \(quoted(fallback)) takes the first with a value.")
+                    .prefixed("The row has no user. ")
+            }
             throw ImportProblem("The row has no user.", inUpload: "user: The field is required.", code: .missingField)
         }
         let isValid = name.scanned {
@@ -26,6 +31,23 @@ extension RowReader {
                 "The user \(quoted(name)) looks like a spreadsheet's \(damage). Export the column again as text. ")
         }
         return name
+    }
+
+    static func isSteamID(_ user: String) -> Bool {
+        user.utf8.count == 17 && user.hasPrefix("7656") && user.utf8.allSatisfy(\.isDigit)
+    }
+
+    /// The ID with which the user signs in.
+    func namespaced(_ user: String) throws(ImportProblem) -> String {
+        guard let login = options.login, login != "none", !user.hasPrefix("_\(login):") else { return user }
+        guard login != "steam" || Self.isSteamID(user) else {
+            throw ImportProblem("The user \(quoted(user)) isn't a SteamID64.", code: .invalidName)
+        }
+        let id = "_\(login):\(user)"
+        guard id.utf8.count <= LeaderboardDefinition.userByteCountMax else {
+            throw ImportProblem("The user \(quoted(id)) has more than 255 bytes.", code: .invalidName)
+        }
+        return id
     }
 
     private func damage(to user: Cell) -> String? {

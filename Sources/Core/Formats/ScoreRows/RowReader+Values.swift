@@ -10,9 +10,14 @@ extension RowReader {
     func readScores(_ row: [Cell], _ map: ColumnMap, _ first: ParsedValues.Numbers?, into score: inout ScoreRow)
         throws(ImportProblem)
     {
-        for index in map.scores {
+        for (position, index) in map.scores.enumerated() {
             // One upload can serve leaderboards with different numbers of columns.
             if options.channel == .upload, row.text(at: index) == nil, map.hasOnlyPlainScores { continue }
+            if !findings.clocks.isEmpty, map.clocks[position] == nil,
+                let other = ClockShape(row[cell: index].text)?.alternative(among: findings.clocks)
+            {
+                throw ImportProblem.chooseClock(other).prefixed("\(place(row, index)) can mean two things. ")
+            }
             let column = score.scores.count
             var isTimed =
                 !findings.timedColumns.isEmpty && findings.timedColumns[score.leaderboard]?.contains(index) == true
@@ -21,8 +26,10 @@ extension RowReader {
             if let units = map.units { unit = column < units.count ? units[column] : nil }
             // Refused rows have lost the neighbours that put their unit in doubt.
             if unit != nil, headings.names.last == "error" { isTimed = true }
-            if isTimed || unit != nil && options.unit != nil {
-                score.scores.append(try duration(row, index, in: unit ?? options.unit, isTimed: isTimed))
+            // If the leaderboard has a unit, the option is about the file, and overrides the heading.
+            let written = unit != nil && options.unit != nil ? nil : map.writtenUnits[position]
+            if isTimed || unit != nil && (options.unit != nil || written != nil) {
+                score.scores.append(try duration(row, index, in: unit ?? options.unit, written, isTimed: isTimed))
                 score.durations |= 1 << column
             } else {
                 score.scores.append(try number(row, index, index == map.scores[0] ? first : nil))
@@ -50,7 +57,8 @@ extension RowReader {
         return time
     }
 
-    private func duration(_ row: [Cell], _ index: Int, in unit: DurationUnit?, isTimed: Bool) throws(ImportProblem)
+    private func duration(_ row: [Cell], _ index: Int, in unit: DurationUnit?, _ heading: TimeUnit?, isTimed: Bool)
+        throws(ImportProblem)
         -> Column.Value
     {
         let cell = row[cell: index]
@@ -64,6 +72,7 @@ extension RowReader {
         }
         let value = try number(row, index)
         guard let unit else { return value }
+        if let heading { return unit.value(value, countedIn: heading) }
         if let written = options.unit { return unit.value(value, from: written) }
         // Among lap times, 59.870 reads as seconds, which the leaderboard may not take.
         if unit == .seconds { return value }

@@ -10,8 +10,9 @@ package final class RowReader {
     let times: WrittenTime
     let headings: Headings
     let findings = Survey()
+    private(set) lazy var usualSplits: [String] = SplitColumn.usual(in: headings.names)
     private let usualBoard: String
-    private let boardColumn: Int?
+    package let boardColumn: Int?
     /// For leaderboards that aren't known.
     private let usualMap: Result<ColumnMap, ImportProblem>
     private var maps: [String: Result<ColumnMap, ImportProblem>] = [:]
@@ -30,7 +31,7 @@ package final class RowReader {
         (self.options, self.usualBoard, self.prefersPoints) = (options, usualBoard, prefersPoints)
         times = WrittenTime(zone: options.timeZone)
         headings = Headings(names, ignoring: options.ignored)
-        boardColumn = ColumnMap.leaderboard(in: names, ignoring: options.ignored)
+        boardColumn = ColumnMap.leaderboard(in: names, options)
         usualMap = Self.map(headings, options, for: nil)
         for (id, board) in options.boards { learn(board, of: id) }
     }
@@ -49,7 +50,8 @@ package final class RowReader {
 
     /// The row's leaderboard, if its definition is needed to read the row.
     package func neededBoard(for row: [Cell]) -> String? {
-        if case .success(let map) = usualMap, options.unit == nil, !isExport, map.hasOnlyPlainScores,
+        if case .success(let map) = usualMap, options.unit == nil, options.clock == nil, !isExport,
+            map.hasOnlyPlainScores,
             map.scores.allSatisfy({ row[cell: $0].duration(in: .seconds) == nil })
         {
             return nil
@@ -66,7 +68,7 @@ package final class RowReader {
         let id = options.leaderboard ?? namedBoard(row)
         // `read` reports a row without a map.
         guard !isFiller(row), let map = try? map(of: id) else { return nil }
-        return try findings.add(row, of: id, map, times)
+        return try findings.add(map.prepared(row), of: id, map, times)
     }
 
     /// While it stays the same, `survey` has found nothing that changes the results of `read`.
@@ -75,13 +77,15 @@ package final class RowReader {
     /// Returns nil for an empty row, and for the header again on a later page.
     ///
     /// - Parameter parsed: what `survey` has just returned for the row
-    package func read(_ row: [Cell], _ parsed: ParsedValues? = nil) throws(ImportProblem) -> ScoreRow? {
-        if parsed == nil, isFiller(row) { return nil }
-        let id = try board(of: row)
+    package func read(_ cells: [Cell], _ parsed: ParsedValues? = nil) throws(ImportProblem) -> ScoreRow? {
+        if parsed == nil, isFiller(cells) { return nil }
+        let id = try board(of: cells)
         let map = try map(of: id)
-        try checkCells(row, map)
-        var score = ScoreRow(leaderboard: id, user: try user(row, map))
+        try checkCells(cells, map)
+        let row = map.prepared(cells)
+        var score = ScoreRow(leaderboard: id, user: try namespaced(user(row, map)))
         try readScores(row, map, parsed?.firstScore, into: &score)
+        try checkRank(of: row, map, on: id)
         score.at = try time(row, map, parsed?.time)
         score.name = row.text(at: map.name)
         if map.metadata != nil || map.name != nil || !map.extras.isEmpty { score.metadata = try metadata(row, map) }
@@ -105,7 +109,7 @@ package final class RowReader {
 
     private func isFiller(_ row: [Cell]) -> Bool {
         row.indices.allSatisfy { row[$0].text.isEmpty }
-            || row.count > 1
+            || row.count > 1 && options.hasHeader != false
                 && (0..<min(row.count, headings.names.count)).allSatisfy { row[$0].text == headings.names[$0] }
     }
 
@@ -167,7 +171,7 @@ extension RowReader {
         return firstBoard ?? maps.filter { (try? $1.get()) != nil }.keys.min() ?? ""
     }
 
-    private var mainMap: Result<ColumnMap, ImportProblem> { maps[mainBoard] ?? usualMap }
+    var mainMap: Result<ColumnMap, ImportProblem> { maps[mainBoard] ?? usualMap }
 
     /// The number of values in a score, and the dimensions, of the first leaderboard.
     package var columnCount: Int { (try? mainMap.get())?.scores.count ?? 0 }
@@ -190,14 +194,14 @@ extension RowReader {
     /// The command restores an export's names as display names.
     var keepsNamesInMetadata: Bool { !isExport || options.channel != .command }
 
-    /// The order that the file's rank column shows; nil if it shows none.
-    package var lowestLeads: Bool? { findings.lowestLeads }
-
     package var report: [(String, String)] {
         guard let map = try? mainMap.get() else { return [] }
         var lines = map.report(hasOperators: findings.hasOperators)
         if map.name != nil, keepsNamesInMetadata {
             lines.append(("names", "kept as metadata; 'laurel players adopt-names' shows them in rankings"))
+        }
+        if options.unit == nil, map.units?.first ?? nil != nil, let unit = map.writtenUnits[0], map.splits.isEmpty {
+            lines.append(("unit", "\(unit), from the heading"))
         }
         if let decimalMark { lines.append(("numbers", "with a decimal \(decimalMark.rawValue)")) }
         if map.time != nil {
@@ -213,6 +217,15 @@ extension RowReader {
         if let name = findings.repeatedName {
             lines.append(
                 "Names such as \(quoted(name)) are in several rows, which count for one player. Namesakes need a user_id column."
+            )
+        }
+        if let rankContradiction { lines.append(rankContradiction) }
+        if let zero = findings.zeroDuration, options.boards[mainBoard]?.columns.first?.isAscending != false {
+            lines.append("Nobody can beat the time \(quoted(zero)). It may stand for an unfinished run.")
+        }
+        if options.login == nil, options.channel == .command, let user = findings.firstUser, Self.isSteamID(user) {
+            lines.append(
+                "Players who sign in with Steam have IDs such as _steam:\(user). --login steam gives them these scores, and --login none keeps the IDs."
             )
         }
         if let lowestLeads, options.boards[mainBoard]?.columns.first?.isAscending == !lowestLeads {

@@ -14,6 +14,12 @@ struct Import: AsyncParsableCommand {
     @Argument(help: "A file, - for standard input, or redis://HOST:PORT/DATABASE.", completion: .file()) var source:
         String
     @Option(help: "Where the scores go. Default: what the rows say, or the file's name.") var leaderboard: String?
+    @Option(help: ArgumentHelp("The column with each row's leaderboard.", valueName: "column"))
+    var leaderboardColumn: String?
+    @Option(help: "The login that issued the user IDs, such as steam or google, or none.") var login: String?
+    @Flag(inversion: .prefixedNo, help: "Whether the file has a header row. Without one, columns are numbered from 1.")
+    var header: Bool?
+    @Option(help: "How to read durations with colons.") var clock: ClockFormat?
     @Flag(help: "Only say what was understood. It also works without a server.") var dryRun = false
     @Option(help: ArgumentHelp("The column with the user.", valueName: "column")) var user: String?
     @Option(help: ArgumentHelp("The column with the score. Repeat it for several.", valueName: "column")) var score:
@@ -22,12 +28,12 @@ struct Import: AsyncParsableCommand {
     @Option(help: ArgumentHelp("A column that is a dimension.", valueName: "column")) var dimension: [String] = []
     @Option(help: ArgumentHelp("A column to keep in the metadata.", valueName: "column")) var metadata: [String] = []
     @Option(help: ArgumentHelp("A column to leave out.", valueName: "column")) var ignore: [String] = []
-    @Option(help: "Of a text that isn't Unicode, such as windows-1252.") var encoding: String?
+    @Option(help: "The encoding of a file that isn't Unicode, such as windows-1252.") var encoding: String?
     @Option(help: "The workbook's sheet, or the JSON member, that has the rows.") var sheet: String?
-    @Option(help: "What stands before a fraction: point or comma.") var decimal: DecimalMark?
+    @Option(help: "The decimal mark: point or comma.") var decimal: DecimalMark?
     @Option(help: "How to read 01/02/2026.") var dates: DateOrder?
-    @Option(help: "Of times that name none.") var timeZone = "UTC"
-    @Option(help: "Of durations that are plain numbers.") var unit: DurationUnit?
+    @Option(help: "The time zone of times without an offset.") var timeZone = "UTC"
+    @Option(help: "The unit of durations that are plain numbers.") var unit: DurationUnit?
     @Flag(help: "Accept users that look like a total or a spreadsheet's mistake.") var literalUsers = false
     @Option(name: .customLong("operator"), help: "Overrides the leaderboard's operators. set corrects entries.")
     var override: SubmissionTerms.Override?
@@ -36,7 +42,7 @@ struct Import: AsyncParsableCommand {
             "Write unreadable and refused rows to this CSV file, and import the others.", valueName: "file"),
         completion: .file()) var refused: String?
     @Flag(help: "Also send the rows that were imported in the last 24 hours.") var again = false
-    @Option(help: "Of Redis: the pattern of the keys.") var match = "*"
+    @Option(help: "The pattern of the Redis keys to import.") var match = "*"
     @Flag(help: "Import the other rows if some can't be read.") var skipBadRows = false
     @Flag(help: "Also import into a leaderboard that adds scores up, and has some already.") var add = false
     @OptionGroup var project: ProjectOptions
@@ -99,8 +105,8 @@ struct Import: AsyncParsableCommand {
         let password = ProcessInfo.processInfo.environment["REDISCLI_AUTH"]
         let rows =
             try isRedis ? RedisSets(source, password: password, matching: match) : scoreSource(atPath: source, options)
-        if leaderboard == nil, ColumnMap.leaderboard(in: rows.names, ignoring: ignore) != nil {
-            targets = try await existingBoards(rows.leaderboards().sorted())
+        if leaderboard == nil, ColumnMap.leaderboard(in: rows.names, options) != nil {
+            targets = try await existingBoards(rows.leaderboards(options).sorted())
         } else if usual == nil {
             targets = try await existingBoards([usualBoard])
         }
@@ -133,6 +139,8 @@ struct Import: AsyncParsableCommand {
         (options.dimensions, options.metadata, options.encoding, options.sheet) = (dimension, metadata, encoding, sheet)
         (options.decimalMark, options.dateOrder, options.timeZone) = (decimal, dates, zone)
         (options.unit, options.ignored, options.hasLiteralUsers) = (unit, ignore, literalUsers)
+        (options.leaderboardColumn, options.login) = (leaderboardColumn, login)
+        (options.hasHeader, options.clock) = (header, clock)
         options.operator = self.override
         return options
     }
@@ -141,4 +149,5 @@ struct Import: AsyncParsableCommand {
 extension DurationUnit: ExpressibleByArgument {}
 extension SubmissionTerms.Override: ExpressibleByArgument {}
 extension DecimalMark: ExpressibleByArgument {}
+extension ClockFormat: ExpressibleByArgument {}
 extension DateOrder: ExpressibleByArgument {}

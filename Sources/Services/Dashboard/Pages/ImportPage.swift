@@ -98,6 +98,9 @@ extension ScoreFile {
 extension ImportOptions {
     fileprivate init(_ form: Form, zone: TimeZoneRules) {
         self.init()
+        (login, ignored) = (form.trimmed("namespace"), form.trimmed("ignore").map { [$0] } ?? [])
+        hasHeader = form.trimmed("header").map { $0 == "true" }
+        clock = form["clock"].flatMap(ClockFormat.init(rawValue:))
         (user, time, timeZone) = (form["player"], form["time"], zone)
         scores = (0..<Score.columnCountMax).compactMap { form["score-\($0)"] }
         encoding = ImportPreview.encodings.first { $0.0 == form["encoding"] }?.0

@@ -1,3 +1,4 @@
+import ControlPlane
 import Cryptography
 import Formats
 import HummingbirdCore
@@ -65,7 +66,7 @@ struct ImportPreview: View {
                 <td>\(time)</td><td class="num">\(board.definition.text(of: score))</td></tr>
                 """
         }
-        let doubts: [HTML] = file.warnings.map { "<p><strong><bdi>\($0)</bdi></strong></p>" }
+        let doubts: [HTML] = (file.warnings + loginWarning).map { "<p><strong><bdi>\($0)</bdi></strong></p>" }
         let warning: HTML? =
             addsUp && board.entryCount > 0 ? "<strong>These scores are added to the players’ totals.</strong> " : nil
         return """
@@ -73,6 +74,15 @@ struct ImportPreview: View {
             \(dataTable(rows, .extra("Row"), "Player", "Time (UTC)", .number("Score")))\(doubts)
             <p class="acts"><button class="button first" name="confirm" value="\(fingerprint)">Import \(Words.count(file.scoreCount, "score"))</button> <span>\(warning)An import can’t be undone.</span></p></section>
             """
+    }
+
+    private var logins: [String] {
+        (project.settings.issuers ?? []).map(\.name) + (project.settings.steam == nil ? [] : ["steam"])
+    }
+
+    private var loginWarning: [String] {
+        guard !logins.isEmpty, upload.form.trimmed("namespace") == nil else { return [] }
+        return ["If these are the IDs of a login, choose it under Login. Otherwise its players won’t own these scores."]
     }
 
     private var report: HTML? {
@@ -97,10 +107,17 @@ struct ImportPreview: View {
             choice("dates", "Date order", [("day-first", "Day first"), ("month-first", "Month first")]),
             input("zone", "Time zone", usual: "UTC"),
             choice("unit", "Unit of plain numbers", [("seconds", "Seconds"), ("milliseconds", "Milliseconds")]),
+            choice("clock", "Duration format", ClockFormat.allCases.map { ($0.rawValue, $0.rawValue) }),
+            choice("header", "First row", [("true", "Headings"), ("false", "Scores")]),
+            select("ignore", "Ignored column", [("", "None")] + names, chosen: upload.form["ignore"] ?? ""),
             choice("operator", "Existing scores", [("set", "Replace them, even if better")]),
             choice("users", "Player IDs", [("literal", "As written, even “Total”")]),
             input("sheet", "Sheet or JSON member", usual: ""),
         ]
+        if !logins.isEmpty {
+            fields.insert(
+                choice("namespace", "Login", [("none", "None: keep the IDs")] + logins.map { ($0, $0) }), at: 1)
+        }
         if !upload.bytes.starts(with: "PK\u{3}".utf8) {
             fields.append(select("encoding", "Encoding", Self.encodings, chosen: upload.form["encoding"] ?? ""))
         }

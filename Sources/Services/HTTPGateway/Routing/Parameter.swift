@@ -30,6 +30,8 @@ enum Parameter: String, CaseIterable {
     case scoreColumn = "score_column"
     case atColumn = "at_column"
     case literalUsers = "literal_users"
+    case leaderboardColumn = "leaderboard_column"
+    case header, clock, login
 
     /// Compares the cases. The default would compare their names.
     @inline(__always)

@@ -5,6 +5,7 @@ import Leaderboards
 extension ImportOptions {
     static let parameters: [Parameter] = [
         .leaderboard, .decimal, .dates, .timeZone, .unit, .userColumn, .scoreColumn, .atColumn, .ignore, .literalUsers,
+        .leaderboardColumn, .header, .clock, .login,
     ]
 
     init(_ query: Query) throws(Problem) {
@@ -15,6 +16,9 @@ extension ImportOptions {
         decimalMark = try query.option(.decimal)
         dateOrder = try query.option(.dates)
         unit = try query.option(.unit)
+        clock = try query.option(.clock)
+        (leaderboardColumn, login) = (query[.leaderboardColumn], query[.login])
+        if query[.header] != nil { hasHeader = try query.flag(.header) }
         hasLiteralUsers = try query.flag(.literalUsers)
         guard let zone = TimeZoneRules(id: query[.timeZone] ?? "UTC") else {
             throw Problem(invalid: .timeZone, "It must be a time zone such as Europe/Oslo.")

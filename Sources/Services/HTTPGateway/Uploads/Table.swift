@@ -32,7 +32,7 @@ struct Table {
     private static let describedCountMax = 1000
     private static let missingNames = JSONError(
         .missingField,
-        "No row has the names of the columns. Call them user and score, or add user_column and score_column to the query."
+        "No row has the names of the columns. Call them user and score, or add user_column and score_column to the query. If there is no header, add header=false."
     )
 
     init(_ options: ImportOptions, describe: @escaping @Sendable (String) async throws(Problem) -> BoardShape?) {
@@ -80,9 +80,10 @@ struct Table {
         do throws(ImportProblem) {
             if !hadHeader { try reader?.checkColumns() }
             for row in rows { try reader?.survey(row.cells) }
+            try reader?.checkRanks()
         } catch {
             fault = JSONError(error)
-            if !hadHeader { part.refuse(headerLine, JSONError(error)) }
+            if !hadHeader, headerLine > 0 { part.refuse(headerLine, JSONError(error)) }
         }
         if isLast, reader == nil, fault == nil { part.refuse(part.lastLine + 1, Self.missingNames) }
         return rows
@@ -98,7 +99,7 @@ struct Table {
         for (line, bytes) in part.rows {
             if reader == nil, fault == nil {
                 findHeader(in: bytes, line: line)
-                if fault == nil { continue }
+                if fault == nil, reader == nil || headerLine == line { continue }
             }
             if let error = fault ?? Self.encodingError(bytes) {
                 part.refuse(line, error)
@@ -114,15 +115,18 @@ struct Table {
 
     private mutating func findHeader(in bytes: [UInt8], line: UInt64) {
         for separator in Cells.separators {
-            let names = Self.texts(bytes, separator)
+            let texts = Self.texts(bytes, separator)
+            let isData = MissingHeader.applies(to: texts, options)
+            guard let names = isData ? MissingHeader.names(startingWith: texts, options) : texts else { continue }
             let missing = ColumnMap.missing(in: Array(names.prefix(Self.columnCountMax)), options)
             // The scores may be named after the columns of leaderboards that only the rows name.
-            guard missing == nil || missing == .score && ColumnMap.leaderboard(in: names) != nil else { continue }
+            guard isData || missing == nil || missing == .score && ColumnMap.leaderboard(in: names, options) != nil
+            else { continue }
             if names.count > Self.columnCountMax {
                 fault = JSONError(.tooMany, "A table can have \(Self.columnCountMax) columns.")
                 return
             }
-            (self.names, self.separator, headerLine) = (names, separator, line)
+            (self.names, self.separator, headerLine) = (names, separator, isData ? 0 : line)
             reader = RowReader(
                 names: names, options, usualBoard: usualBoard, prefersPoints: separator == UInt8(ascii: ","))
             return

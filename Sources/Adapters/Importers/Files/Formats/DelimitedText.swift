@@ -10,7 +10,7 @@ struct DelimitedText: ScoreSource {
     var prefersPoints: Bool { separator == UInt8(ascii: ",") }
     var names: [String] { header.names }
     var kind: String {
-        "text with \(separator == 9 ? "tabs" : "'\(UnicodeScalar(separator))'") between cells, names in row \(header.number)"
+        "text with \(separator == 9 ? "tabs" : "'\(UnicodeScalar(separator))'") between cells, \(header.summary)"
     }
 
     init(_ open: @escaping () throws -> ByteStream, _ options: ImportOptions) throws {

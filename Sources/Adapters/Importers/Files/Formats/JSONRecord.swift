@@ -10,8 +10,10 @@ struct JSONRecord {
 
     private(set) var fields: [(name: String, cell: Cell)] = []
     private var nameByteCount = 0
+    private let options: ImportOptions
 
-    init(_ scanner: inout JSONScanner, key: String?, _ budget: ReadBudget) throws {
+    init(_ scanner: inout JSONScanner, key: String?, _ options: ImportOptions, _ budget: ReadBudget) throws {
+        self.options = options
         guard try scanner.kind() == .object else { throw scanner.wrongKind("an object") }
         try flatten(&scanner, as: "", budget)
         if let key, !fields.contains(where: { $0.name == Self.keyName }) { fields.append((Self.keyName, .text(key))) }
@@ -30,11 +32,13 @@ struct JSONRecord {
             while let member = try scanner.nextName(&isFirst)?.string {
                 try flatten(&scanner, as: name.isEmpty ? member : "\(name).\(member)", budget)
             }
-        case .array where name.lowercased() == "scores":
+        // speedrun.com lists the players of a run.
+        case .array where name.lowercased() == "scores" || name == "run.players" || options.namesElement(of: name):
             try scanner.beginArray()
-            let start = fields.count
+            var count = 0
             while try scanner.nextElement(&isFirst) {
-                try flatten(&scanner, as: "\(name).\(fields.count - start + 1)", budget)
+                count += 1
+                try flatten(&scanner, as: "\(name).\(count)", budget)
             }
         case .string: fields.append((name, .text(try scanner.wholeString())))
         case let kind:

@@ -5,6 +5,7 @@ struct JSONRecords: ScoreSource {
     let prefersPoints = true
     let hasTexts = true
     private let open: () throws -> ByteStream
+    private let options: ImportOptions
     private let budget: ReadBudget
     private let table: JSONTable
 
@@ -13,7 +14,7 @@ struct JSONRecords: ScoreSource {
 
     init(_ open: @escaping () throws -> ByteStream, _ options: ImportOptions, _ budget: ReadBudget) throws {
         self.open = open
-        self.budget = budget
+        (self.options, self.budget) = (options, budget)
         table = try JSONSurvey(JSONStream(open()), options, budget).findRows()
     }
 
@@ -29,7 +30,9 @@ struct JSONRecords: ScoreSource {
     }
 
     private func read(_ json: JSONStream, at path: ArraySlice<String>, _ body: ([Cell]) throws -> Void) throws {
-        func row(key: String?) throws { try body(table.cells(of: json.take { try JSONRecord(&$0, key: key, budget) })) }
+        func row(key: String?) throws {
+            try body(table.cells(of: json.take { try JSONRecord(&$0, key: key, options, budget) }))
+        }
         switch (try json.kind(), path.first) {
         case (.array, _): try json.forEachElement { try read(json, at: path, body) }
         case (.null, _): try json.skipValue()

@@ -102,7 +102,7 @@ final class JSONSurvey {
         try budget.spend(0)
         let table = try table(at: place)
         do {
-            let (record, byteCount) = try json.peek { try JSONRecord(&$0, key: key, budget) }
+            let (record, byteCount) = try json.peek { try JSONRecord(&$0, key: key, options, budget) }
             nameByteCount -= table.nameByteCount
             table.add(record, key: key, options)
             nameByteCount += table.nameByteCount

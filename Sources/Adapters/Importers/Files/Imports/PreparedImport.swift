@@ -62,6 +62,7 @@ package final class PreparedImport {
                 if reader.revision == revision { try prepared.add(cells, parsed, number) }
             }
             lastSurveyed = .max
+            try reader.checkRanks()
             guard reader.revision == revision else { continue }
             try prepared.finish()
             return prepared

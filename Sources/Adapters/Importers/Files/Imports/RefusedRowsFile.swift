@@ -27,7 +27,9 @@ package final class RefusedRowsFile {
         let hasCommas = prepared.reader.decimalMark == .comma
         // Between commas, 1.234 would be read with a decimal point, whatever the source's other rows showed.
         let separator = source.prefersPoints && !hasCommas ? "," : ";"
-        let board = ColumnMap.leaderboard(in: names) == nil ? [TableCell.text(leaderboard)] : []
+        let board =
+            (prepared.reader.boardColumn ?? ColumnMap.leaderboard(in: names, ImportOptions())) == nil
+            ? [TableCell.text(leaderboard)] : []
         // A file of refused rows gets new reasons.
         let width = board.isEmpty && names.last == "error" ? names.count - 1 : names.count
         let header: [String] = names.prefix(width).map(TableCell.text) + board.map { _ in "leaderboard" } + ["error"]

@@ -12,6 +12,7 @@ extension ScoreFile {
     mutating func read(_ source: any ScoreSource, _ options: ImportOptions, for board: LeaderboardDescription) throws {
         let reader = try RowReader(source, options, usualBoard: board.key.id)
         try reader.survey(source)
+        try reader.checkRanks()
         try reader.check(against: board.definition)
         var hash = SHA256()
         try source.forEachRow { number, cells in

@@ -40,7 +40,7 @@ package final class UploadedFileReader: ScoreFileReader {
         do {
             let budget = ReadBudget.upload
             let source = try BoundedSource(scoreSource(.memory(bytes), options, budget), budget)
-            file.names = source.names.filter { !$0.isEmpty }
+            file.names = source.names.filter { !$0.isEmpty } + SplitColumn.usual(in: source.names)
             try file.read(source, options, for: board)
         } catch {
             file.problem = (error as? ImportProblem ?? damaged).inDashboard

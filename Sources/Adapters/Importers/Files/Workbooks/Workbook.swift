@@ -12,7 +12,7 @@ struct Workbook: ScoreSource {
 
     var hasTexts: Bool { true }
     var names: [String] { header.names }
-    var kind: String { "sheet \(quoted(title)) of a workbook, names in row \(header.number)" }
+    var kind: String { "sheet \(quoted(title)) of a workbook, \(header.summary)" }
 
     init(_ archive: ZipArchive, _ options: ImportOptions) throws {
         let parts = try WorkbookParts(archive)

@@ -30,37 +30,49 @@ final class Survey {
     /// The decimal mark isn't known yet, so there are sums for both.
     private var totals = (point: Totals(), comma: Totals())
     private var idsByName: [String: String] = [:]
-    private var previous: (rank: Int, score: Double)?
-    private var (rises, falls) = (false, false)
+    private(set) var ranks = (point: RankOrder(), comma: RankOrder())
+    private(set) var (hasRankedDuration, hasRankedNumber, hasUnranked) = (false, false, false)
+    private(set) var clocks: Set<ClockShape> = []
+    private(set) var zeroDuration: String?
+    /// The first row's user.
+    private(set) var firstUser: String?
 
     private static let nameCountMax = 50_000
 
-    /// The order that the rank column shows; nil if it shows none.
-    var lowestLeads: Bool? { rises == falls ? nil : rises }
+    /// Whether ranked scores can't be compared before their units are known.
+    var mixesUnits: Bool { hasRankedDuration && hasRankedNumber }
 
     func add(_ row: [Cell], of board: String, _ map: ColumnMap, _ times: WrittenTime) throws(ImportProblem)
         -> ParsedValues
     {
         var parsed = ParsedValues()
         let user = row[cell: map.user].text
+        if firstUser == nil { firstUser = user }
         for index in map.scores {
+            if let shape = ClockShape(row[cell: index].text), clocks.insert(shape).inserted { revision += 1 }
             let seconds = row[cell: index].duration(in: .seconds)
             if seconds != nil, timedColumns[board, default: []].insert(index).inserted { revision += 1 }
             let numbers = seconds == nil ? addNumber(row[cell: index]) : nil
             guard index == map.scores[0] else { continue }
             parsed.firstScore = numbers
             let (point, comma) = ((seconds ?? numbers?.point)?.double, (seconds ?? numbers?.comma)?.double)
-            let rank = ClientNumber.opaque(row.text(at: map.rank), as: Int.self)
+            if seconds?.double == 0 { zeroDuration = row[index].text }
+            let rank = RankOrder.rank(row.text(at: map.rank))
+            if map.rank != nil, rank == nil { hasUnranked = true }
             let label = rank == nil ? Totals.Label(of: user) : nil
             if label != nil { hasLabel = true }
-            // Each further score changes what the total would be.
-            if hasLabel { revision += 1 }
+            // Each further score changes what the total would be, and which unranked rows lead.
+            if hasLabel || hasUnranked { revision += 1 }
             if let score = point ?? comma { totals.point.add(score, label) }
             if let score = comma ?? point { totals.comma.add(score, label) }
             guard let rank else { continue }
             // A gap to the winner's time says nothing about the order.
             if row[cell: index].text.hasPrefix("+"), timedColumns[board]?.contains(index) == true { continue }
-            if let score = marks == [.comma] ? comma : point { addRank(rank, score) }
+            guard let point = point ?? comma else { continue }
+            if seconds == nil { hasRankedNumber = true } else { hasRankedDuration = true }
+            let group = [board] + map.dimensions.map { row[cell: $0.index].text }
+            ranks.point.add(.init(rank: rank, score: point, text: row[index].text, group: group))
+            ranks.comma.add(.init(rank: rank, score: comma ?? point, text: row[index].text, group: group))
         }
         if let index = map.time, row.text(at: index) != nil {
             let readings = times.readings(of: row[index])
@@ -86,7 +98,7 @@ final class Survey {
     /// The label of a row that sums up others. A row with a rank is a player's.
     func summary(_ row: [Cell], _ map: ColumnMap) -> Totals.Label? {
         guard hasLabel, let label = Totals.Label(of: row[cell: map.user].text),
-            ClientNumber.opaque(row.text(at: map.rank), as: Int.self) == nil
+            RankOrder.rank(row.text(at: map.rank)) == nil
         else { return nil }
         let cell = row[cell: map.scores[0]]
         let isSummary = [(DecimalMark.point, totals.point), (.comma, totals.comma)].contains { mark, totals in
@@ -107,13 +119,6 @@ final class Survey {
             if cell.text.utf8.contains(UInt8(ascii: ".")) { groupsWithPoints = true }
         }
         return (point, comma)
-    }
-
-    private func addRank(_ rank: Int, _ score: Double) {
-        if let previous, rank != previous.rank, score != previous.score {
-            if (rank > previous.rank) == (score > previous.score) { rises = true } else { falls = true }
-        }
-        previous = (rank, score)
     }
 
     private func addName(_ name: String, id: String?, of board: String, _ map: ColumnMap) throws(ImportProblem) {

@@ -1,60 +1,64 @@
 import Leaderboards
 
 extension Cell {
-    /// Reads `1:23.456`, `1:02:03`, `1'23.456`, `1'23"456`, `2m 12.99s`, `450 ms` and `PT1M23S`.
+    /// Reads `1:23.456`, `1:23:456`, `1:02:03`, `1'23"456`, `1h 02' 03"`, `1m 23s 456ms`, `1m23.456` and `PT1M23S`.
     ///
-    /// `2M` and `5'11` aren't durations, because they may be millions, metres or feet.
+    /// `2M`, `1m80` and `5'11` aren't durations, because they may be millions, metres or feet.
     func duration(in unit: DurationUnit) -> Column.Value? {
         guard case .text = kind, text.utf8.count <= 64,
             text.scanned({ $0.contains { $0 > UInt8(ascii: "9") || $0 == UInt8(ascii: "'") } })
         else { return nil }
         let compact = text.lowercased().filter { !$0.isWhitespace }
-        if compact.hasSuffix("ms") {
-            return ClientNumber.opaque(compact.dropLast(2), as: Int64.self).map {
-                unit.value(.integer($0), from: .milliseconds)
-            }
+        guard let clock = Self.clock(ofColons: compact) ?? Self.clock(ofPrimes: compact) else {
+            return Self.milliseconds(ofUnits: compact).map(unit.value(ofMilliseconds:))
         }
-        let clock = compact.contains(":") ? compact : Self.clock(ofPrimes: compact) ?? Self.clock(ofUnits: compact)
-        return clock.flatMap((unit == .seconds ? Notation.Format.seconds : .milliseconds).value)
+        return (unit == .seconds ? Notation.Format.seconds : .milliseconds).value(ofDuration: clock)
+    }
+
+    private static func clock(ofColons text: String) -> String? {
+        guard let colon = text.lastIndex(of: ":") else { return nil }
+        let (head, last) = (text[..<colon], text[colon...].dropFirst())
+        if last.count == 3, last.allSatisfy(\.isNumber) { return "\(head).\(last)" }
+        if last.hasSuffix("h") { return text.dropLast() + (head.contains(":") ? "" : ":00") }
+        return last.hasSuffix("min") && !head.contains(":")
+            ? String(text.dropLast(3)) : String(text.dropLast(last.hasSuffix("s") ? 1 : 0))
     }
 
     private static func clock(ofPrimes text: String) -> String? {
         guard let prime = text.firstIndex(where: "'’′".contains) else { return nil }
-        let rest = text[prime...].split(whereSeparator: "'’′\"”″.,".contains)
-        return rest.count == 2 ? "\(text[..<prime]):\(rest[0]).\(rest[1])" : nil
+        let (head, rest) = (text[..<prime], text[prime...].split(whereSeparator: "'’′\"”″.,".contains))
+        guard rest.count == 2 || rest.count == 1 && head.contains("h") else { return nil }
+        return "\(head.replacing("h", with: ":")):\(rest.joined(separator: "."))"
     }
 
-    private static let secondsPerUnit: [Substring: Int] = ["h": 3600, "m": 60, "min": 60, "s": 1, "sec": 1]
-
-    private static func clock(ofUnits text: String) -> String? {
-        let parts = text.dropFirst(text.hasPrefix("pt") ? 2 : 0)
-        let (numbers, units) = (parts.split(whereSeparator: \.isLetter), parts.split { !$0.isLetter })
-        guard parts.first?.isNumber == true, numbers.count == units.count, units != ["m"] || text.hasPrefix("pt") else {
-            return nil
+    private static func milliseconds(ofUnits text: String) -> Double? {
+        let (isISO, isNegative) = (text.hasPrefix("pt"), text.hasPrefix("-"))
+        let parts = text.dropFirst(isISO ? 2 : isNegative ? 1 : 0)
+        var (numbers, words) = (parts.split(whereSeparator: \.isLetter), parts.split { !$0.isLetter })
+        guard parts.first?.isNumber == true, let last = words.last else { return nil }
+        if numbers.count > words.count, let tail = numbers.popLast() {
+            switch TimeUnit(word: last) {
+            case .seconds: numbers[numbers.count - 1] += "." + tail
+            case .minutes where last != "m" || tail.contains(".") || words.count > 1:
+                (numbers, words) = (numbers + [tail], words + ["s"])
+            default: return nil
+            }
         }
-        var (seconds, fraction, previous) = (0, "" as Substring, Int.max)
-        for (number, unit) in zip(numbers, units) {
-            let whole = number.prefix(while: \.isNumber)
-            fraction = number[whole.endIndex...]
-            guard let size = secondsPerUnit[unit], size < previous,
-                let count = ClientNumber.integer(whole, in: 0...Int(Int32.max)),
-                fraction.isEmpty || size == 1
+        // 分 alone also means points.
+        guard isISO || words.count > 1 || !["m", "d", "分"].contains(last) else { return nil }
+        var (total, previous) = (0.0, Double.infinity)
+        for (index, word) in words.enumerated() {
+            // The comma of "1 hour, 2 minutes".
+            let digits = numbers[index].dropFirst(numbers[index].first == "," ? 1 : 0)
+            let fraction = digits.drop(while: \.isNumber)
+            // 1,234s may have a separator of thousands.
+            if words.count == 1, fraction.first == ",", fraction.count == 4 { return nil }
+            guard let size = TimeUnit(word: word)?.inMilliseconds, size < previous, digits.first?.isNumber == true,
+                fraction.isEmpty || index == words.count - 1,
+                let count = ClientNumber.decimal(String(digits.replacing(",", with: ".")), in: 0...1e15)
             else { return nil }
-            (seconds, previous) = (seconds + count * size, size)
+            (total, previous) = (total + count * size, size)
         }
-        // 1,234s may have a separator of thousands.
-        if numbers.count == 1, fraction.first == ",", fraction.count == 4 { return nil }
-        return "\(seconds / 60):\(seconds % 60 / 10)\(seconds % 10)\(fraction)"
-    }
-}
-
-extension DurationUnit {
-    func value(_ value: Column.Value, from unit: DurationUnit) -> Column.Value {
-        if unit == self { return value }
-        // Scaled as text, because 1.001 * 1000 isn't 1001.
-        let scaled =
-            ClientNumber.decimal("\(value.double)e\(self == .seconds ? -3 : 3)", in: ClientNumber.finiteDecimals)
-            ?? value.double * (self == .seconds ? 0.001 : 1000)
-        return Int64(exactly: scaled).map { .integer($0) } ?? .decimal(scaled)
+        return isNegative ? -total : total
     }
 }

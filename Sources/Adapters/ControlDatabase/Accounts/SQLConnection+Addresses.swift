@@ -5,13 +5,13 @@ import SQLDatabases
 extension SQLConnection {
     func move(_ account: UserAccount, to email: String, keeping session: TicketID, _ revision: Int64) throws(SQLError) {
         try checkVersion(of: account)
-        let values: [SQLValue] = [.text(account.id.text), .text(email), .integer(revision)]
+        let values: [SQLValue] = [.text(email), .integer(revision), .text(account.id.text)]
         var tenants: Set<String> = []
         do throws(SQLError) {
-            try run("UPDATE accounts SET email = $2, verified = 1, revision = $3 WHERE id = $1", values)
+            try run("UPDATE accounts SET email = $1, verified = 1, revision = $2 WHERE id = $3", values)
             let statement = """
-                UPDATE members SET email = $2, email_key = $2, revision = $3
-                WHERE id IN (SELECT id FROM account_members WHERE account = $1) RETURNING tenant
+                UPDATE members SET email = $1, email_key = $1, revision = $2
+                WHERE id IN (SELECT id FROM account_members WHERE account = $3) RETURNING tenant
                 """
             for var row in try run(statement, values) { tenants.insert(try row.text()) }
         } catch .exists {

@@ -45,7 +45,7 @@ struct EndpointPage: DashboardPage {
             """
             \(attemptTable())
               <section aria-labelledby="got"><h2 id="got">Recent deliveries</h2>\
-            \(deliveries(endpoint.latest, of: endpoint, resends: mayChange) ?? "<p>Nothing yet. It gets \(endpoint.gets).</p>")\(earlier)</section>
+            \(deliveries(endpoint.latest, of: endpoint, resends: mayChange) ?? "<p>No deliveries yet. This endpoint receives \(endpoint.gets).</p>")\(earlier)</section>
               \(mayChange ? actions(on: endpoint, address, failed) : nil)\(settings)
             """, overlays: "\(mayChange ? deletion(address) : nil)\(toast(for: Self.results))")
     }

@@ -65,6 +65,8 @@ struct RulesPage: DashboardPage {
             changes.isEmpty
             ? "Edit the <strong>rules</strong> for \(thisBoard)"
             : "<strong>\(Words.first(changes.count)) \(changes.count == 1 ? "thing" : "things")</strong> would change on \(thisBoard)."
+        let removal: HTML =
+            "<section><h2>Delete leaderboard</h2><p><a class=\"button danger\" href=\"#delete\">Delete \(id)…</a></p></section>"
         return frame(
             "Rules for \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title,
             remark:
@@ -81,8 +83,8 @@ struct RulesPage: DashboardPage {
                   <p class="acts"><button class="button\(changes.isEmpty ? " first" : "")">Preview changes</button></p></form></section>
               <div class="beside">\(proposal(changes, wanted, definition.version))
                 \(definition.isPlainSet ? nil : moreRules)\(definition.isPlainSet ? nil : clearing)
-                <section><h2>Delete leaderboard</h2><p><a class="button danger" href="#delete">Delete \(id)…</a></p></section></div>
-            """, overlays: deletion(id))
+                \(mayChange ? removal : nil)</div>
+            """, overlays: mayChange ? deletion(id) : nil)
     }
 
     var response: Response { .page(render(), status: problem?.code.status ?? 200) }
@@ -93,7 +95,7 @@ struct RulesPage: DashboardPage {
         let fields = wanted.fields.map { ($0.name, $0.value) } + [("do", "change"), ("version", String(version))]
         return """
             <section><h2>Changes</h2><ul class="stack">\(items)</ul>\
-            <p class="acts">\(button("Do it", to: boardPath, fields, kind: "button first"))</p></section>
+            <p class="acts">\(mayChange ? button("Do it", to: boardPath, fields, kind: "button first") : nil)</p></section>
             """
     }
 

@@ -19,9 +19,9 @@ struct SettingsPage: DashboardPage {
 
     func render() -> HTML {
         let rows: [HTML] = Self.places.map { path, title, contents in
-            "<tr><th scope=\"row\"><a href=\"\(home)/\(path)\">\(title)</a></th><td>\(contents)</td></tr>"
+            "<tr><th scope=\"row\"><a href=\"\(home)/\(path)\">\(title)</a></th><td class=\"extra\">\(contents)</td></tr>"
         }
-        let others = landmark("more", "More settings", dataTable(rows, "Page", "Settings"))
+        let others = landmark("more", "More settings", dataTable(rows, "Page", .extra("Settings")))
         return frame(
             "Settings", in: "Settings", heading: "Settings for <strong><bdi>\(project.name)</bdi></strong>",
             remark: mayChange ? nil : "Your role can view these settings, but can’t change them.",

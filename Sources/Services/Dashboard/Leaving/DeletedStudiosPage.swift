@@ -32,6 +32,9 @@ enum DeletedStudiosPage {
             throw AdminProblem.notFound
         }
         _ = try await visit.admin.undeleteTenant(studio.tenant.id, studio.call)
+        if let session = try await visit.accountSession() {
+            try await visit.accounts.switchTenant(to: studio.tenant.id, session)
+        }
         return .redirect(to: "/")
     }
 

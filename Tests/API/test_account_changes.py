@@ -132,7 +132,7 @@ class AccountChanges(AccountPagesTest):
         self.ask("POST", "/admin/v1/tenants/golf/suspend")
         self.assertIn("Reason: Spam in player names", self.box.take(OWNER, "Golf has been suspended").text)
         self.assertEqual([self.viewer.get(path).status for path in ("/p/golf", "/p/kart", "/account")], [403, 409, 200])
-        self.assertEqual(find(r'Golf</bdi></strong> <span class="badge">(\w+)', self.viewer.get("/account")), "suspended")
+        self.assertEqual(find(r'Golf</bdi></strong> <span class="badge.*?>(\w+)', self.viewer.get("/account")), "suspended")
         self.viewer.submit("/account", do="switch")
         self.assertEqual([self.viewer.get(path).status for path in ("/p/golf", "/p/kart")], [403, 200])
         self.assertEqual([self.sign_up(each).status for each in (OWNER, OWNER.replace("@", "+2@"), VIEWER)], [403, 403, 303])

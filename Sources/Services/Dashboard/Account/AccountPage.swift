@@ -115,14 +115,17 @@ struct AccountPage: DashboardPage {
     private func row(of studio: Tenant, role: Member.Role) -> HTML {
         let isSuspended = studio.status == .suspended
         let status = isSuspended ? "suspended" : state.administrator.sees(studio.id) ? "current" : nil
-        let badge: HTML? = status.map { " <span class=\"badge\">\($0)</span>" }
+        let badge: HTML? = status.map { " <span class=\"badge\(isSuspended ? " bad" : "")\">\($0)</span>" }
         let advice: HTML? = isSuspended ? "<small>Contact this service’s operator to restore access.</small>" : nil
-        let switching = button(
-            "Switch<span class=\"unseen\"> to \(studio.name)</span>", to: Self.path,
-            [("do", "switch"), ("tenant", studio.id.text)], kind: "quiet")
+        let switching: HTML =
+            "<button class=\"quiet\">Switch<span class=\"unseen\"> to \(studio.name)</span></button>"
+        let leaving: HTML =
+            "<a class=\"quiet\" href=\"#leave-\(studio.id.text)\">Leave<span class=\"unseen\"> \(studio.name)</span></a>"
+        let fields = hiddenInputs([("do", "switch"), ("tenant", studio.id.text)])
+        let both: HTML = "<form method=\"post\" action=\"\(Self.path)\">\(fields)\(switching) \(leaving)</form>"
         return """
             <tr><th scope="row"><strong><bdi>\(studio.name)</bdi></strong>\(badge)\(advice)</th><td>\(role.rawValue)</td>\
-            <td class="act">\(status == nil ? switching : nil) <a class="quiet" href="#leave-\(studio.id.text)">Leave<span class="unseen"> \(studio.name)</span></a></td></tr>
+            <td class="act">\(status == nil ? both : leaving)</td></tr>
             """
     }
 

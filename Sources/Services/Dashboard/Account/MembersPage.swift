@@ -88,7 +88,7 @@ struct MembersPage: SimplePage {
     private func newMember(_ roles: [Member.Role]) -> HTML {
         let mistake = mistake(if: form["do"] == "invite" || form["do"] == "add")
         let chosen = roles.first { $0.rawValue == mistake.typed["role"] } ?? roles.last
-        let first: HTML? = roles == [.owner] ? " The first member must be an owner." : nil
+        let first: HTML? = roles == [.owner] ? " The first member is always an owner." : nil
         return """
             <section aria-labelledby="new"><h2 id="new">New member</h2>
               <form class="stack" method="post" action="\(home)/members">

@@ -235,6 +235,10 @@ class DashboardPages:
         def attempt(who: str, expected: str) -> Response:
             response = self.send(form, who)
             self.checks.access(who, expected, found_access(form, response), (form, response.status))
+            if form.method == "GET" and who in RANKS[:-1] and "html" in response.headers.get("content-type", ""):
+                refused = [offer for offer in Page(form.path, response.text).targets() if offer.method == "POST"
+                           and offer.path != "/sign-out" and RANKS.index(least_role(offer)) > RANKS.index(who)]
+                self.checks.expect(not refused, f"{who} is offered a form that they may not submit", refused)
             return response
 
         form, least = self.filled(blank), RANKS.index(least_role(blank))

@@ -83,7 +83,9 @@ class Chat(test_display.DisplayTest):
         season = self.play_season("harbour", {"hold_claims": "confirmation"}, {"ann": 50, "eve": 9999})
         held = f"harbour ({season}) has ended.\nThe results are under review."
         eventually(lambda: held in [shown_by_slack(*post) for post in self.server.posts["slack"]])
-        self.do("PUT", f"{BOARD}/hidden/eve")
+        client = self.connect("http")
+        client.request("PUT", f"{BOARD}/hidden/eve", headers={"X-Api-Key": self.key})
+        self.assertEqual(client.getresponse().status, 204)
         self.do("POST", f"{BOARD}/result/confirm?window=weekly&season={season}")
         self.assertEqual(self.podiums(1), [f"The results of harbour ({season}) are final.\n1st: ann, 50"])
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Formats
+import Foundation
 
 extension Keys {
     struct Publishable: AsyncParsableCommand {
@@ -8,7 +9,8 @@ extension Keys {
             discussion:
                 "It only signs players in and reads rankings. For more options, use create --scopes publishable.")
 
-        @Option(help: "The id of the project.") var project = "default"
+        @Option(help: "The id of the project.")
+        var project = ProcessInfo.processInfo.environment["LAUREL_PROJECT"] ?? "default"
         @Option(help: "A name for people.") var name = "game"
         @Option(
             name: .customLong("origin"),

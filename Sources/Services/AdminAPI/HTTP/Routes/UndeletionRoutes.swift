@@ -23,7 +23,7 @@ extension AdminRoute {
         .withoutFields(.post, "projects/{project}/purge") { exchange in
             try await exchange.administration.purgeProject(exchange.id("project"), exchange.call)
         },
-        .withoutFields(.post, "tenants/{tenant}/undelete", for: .operator) { exchange in
+        .withoutFields(.post, "tenants/{tenant}/undelete") { exchange in
             let (tenant, slugs) = try await exchange.administration.undeleteTenant(exchange.id("tenant"), exchange.call)
             return AdminAnswer(tenant.json.merged(with: ["unpublished": .strings(slugs)]), version: tenant.version)
         },

@@ -2,6 +2,7 @@
 // numbers, and syntax errors are left to Lua's parser.
 //
 //     7          7.0                     integers would wrap around, and raise an error for `% 0`
+//     #t         (0.0+#t)                so would a length
 //     "k" .. n   "k" .. __operand(n)     `..` would write 5 as "5.0"
 //     "\-"       "-"                     an unknown escape would be an error
 //     _ENV       _ENV_                   an assignment to it would outlive the run
@@ -27,6 +28,8 @@ typedef struct {
     /// Positions in the output.
     size_t start, end;
     bool has_begun, is_complete, is_literal, is_concatenated;
+    /// How many `#` wait for the end of their operand.
+    size_t open_lengths;
 } operand;
 
 typedef struct {
@@ -129,6 +132,7 @@ static token_kind copy_token(scanner *s) {
     if (is_among(byte, "([{")) return copy(s, 1, token_open);
     if (is_among(byte, ")]}")) return copy(s, 1, token_close);
     refuse_newer_operator(s);
+    if (byte == '#') output_text(s->L, "(0.0+");
     return copy(s, 1, is_among(byte, "+-*/%^#.:") ? token_tight : token_separator);
 }
 
@@ -140,7 +144,12 @@ static void insert(lua_State *L, size_t position, const char *text) {
     limits_spend(L, moved);
 }
 
+static void close_lengths(lua_State *L, operand *current) {
+    for (; current->open_lengths > 0; current->open_lengths--) insert(L, current->end++, ")");
+}
+
 static void finish(lua_State *L, operand *current) {
+    close_lengths(L, current);
     if (current->is_concatenated && current->is_complete && !current->is_literal) {
         insert(L, current->end, ")");
         insert(L, current->start, " " OPERAND_FUNCTION "(");
@@ -165,13 +174,20 @@ void dialect_translate(lua_State *L, sandbox_bytes source) {
     if (peek(&s, 0) == '#' && peek(&s, 1) == '!') s.at += line_length(&s);
     while (s.at < s.end) {
         size_t start = sandbox_of(L)->output.count;
+        int byte = peek(&s, 0);
         token_kind kind = copy_token(&s);
         size_t length = sandbox_of(L)->output.count - start;
         switch (kind) {
         case token_space: break;
         case token_separator: finish(L, current); break;
-        case token_string:
-        case token_tight: extend(L, current, kind, length); break;
+        case token_string: extend(L, current, kind, length); break;
+        case token_tight:
+            if (current->is_complete && is_among(byte, "+-*/%")) close_lengths(L, current);
+            // `f #t` has to stay a syntax error, and not become a call.
+            if (byte == '#' && current->is_complete) insert(L, start, "#");
+            if (byte == '#') current->open_lengths++;
+            extend(L, current, kind, length);
+            break;
         case token_value:
             // After a complete expression, a name begins the next statement.
             if (current->is_complete) finish(L, current);

@@ -22,7 +22,12 @@ void environment_wrap(lua_State *L, const char *name, lua_CFunction wrapper) {
 }
 
 // A direct call keeps the function's name in error messages. None of the wrapped functions has upvalues.
-int environment_call_wrapped(lua_State *L) { return lua_tocfunction(L, lua_upvalueindex(1))(L); }
+int environment_call_wrapped(lua_State *L) {
+    int count = lua_tocfunction(L, lua_upvalueindex(1))(L);
+    luaL_checkstack(L, 1, NULL);
+    for (int index = -count; index < 0; index++) number_to_double(L, index);
+    return count;
+}
 
 /// Makes `getmetatable` return an empty, read-only table for the value on top of the stack.
 static void hide_metatable(lua_State *L) {

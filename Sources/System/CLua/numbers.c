@@ -36,6 +36,13 @@ void number_to_text(lua_State *L, int index) {
     lua_replace(L, index);
 }
 
+void number_to_double(lua_State *L, int index) {
+    if (!lua_isinteger(L, index)) return;
+    index = lua_absindex(L, index);
+    lua_pushnumber(L, lua_tonumber(L, index));
+    lua_replace(L, index);
+}
+
 const char *argument_text(lua_State *L, int index, size_t *count) {
     number_to_text(L, index);
     return luaL_checklstring(L, index, count);

@@ -106,6 +106,8 @@ bool number_parse(const char *text, int base, double *value);
 int64_t number_truncate(double value);
 /// Replaces a number on the stack by its text. Leaves other values alone.
 void number_to_text(lua_State *L, int index);
+/// Scripts must never get an integer, which would wrap around.
+void number_to_double(lua_State *L, int index);
 const char *argument_text(lua_State *L, int index, size_t *count);
 double argument_number(lua_State *L, int index);
 int64_t argument_integer(lua_State *L, int index);
@@ -120,6 +122,7 @@ void environment_check_writable(lua_State *L, int index);
 void environment_import(lua_State *L, lua_CFunction open, const char *const *names);
 /// Replaces a function in the table on top of the stack. The wrapper can end with `environment_call_wrapped`.
 void environment_wrap(lua_State *L, const char *name, lua_CFunction wrapper);
+/// Turns integer results into doubles.
 int environment_call_wrapped(lua_State *L);
 
 /// Pushes a table's field without calling metamethods, and returns its type.

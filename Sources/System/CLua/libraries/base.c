@@ -114,10 +114,19 @@ static int base_next(lua_State *L) {
     return environment_call_wrapped(L);
 }
 
+/// Its upvalue is `next`.
+static int base_pairs(lua_State *L) {
+    luaL_checktype(L, 1, LUA_TTABLE);
+    lua_pushvalue(L, lua_upvalueindex(1));
+    lua_pushvalue(L, 1);
+    lua_pushnil(L);
+    return 3;
+}
+
 static int next_element(lua_State *L) {
     luaL_checktype(L, 1, LUA_TTABLE);
     int64_t index = argument_integer(L, 2) + 1;
-    lua_pushinteger(L, index);
+    lua_pushnumber(L, index);
     return lua_rawgeti(L, 1, index) == LUA_TNIL ? 0 : 2;
 }
 
@@ -125,7 +134,7 @@ static int base_ipairs(lua_State *L) {
     luaL_checktype(L, 1, LUA_TTABLE);
     lua_pushcfunction(L, next_element);
     lua_pushvalue(L, 1);
-    lua_pushinteger(L, 0);
+    lua_pushnumber(L, 0);
     return 3;
 }
 
@@ -181,7 +190,7 @@ static int base_collectgarbage(lua_State *L) {
 
 void library_base(lua_State *L) {
     static const char *const standard[] = {
-        "error", "getmetatable", "next", "pairs", "rawequal", "rawget", "rawset", "select", "type", NULL,
+        "error", "getmetatable", "next", "rawequal", "rawget", "rawset", "select", "type", NULL,
     };
     static const luaL_Reg functions[] = {
         {"assert", base_assert},
@@ -201,6 +210,10 @@ void library_base(lua_State *L) {
     environment_wrap(L, "error", base_error);
     environment_wrap(L, "next", base_next);
     environment_wrap(L, "rawset", base_rawset);
+    environment_wrap(L, "select", environment_call_wrapped);
+    lua_getfield(L, -1, "next");
+    lua_pushcclosure(L, base_pairs, 1);
+    lua_setfield(L, -2, "pairs");
     lua_pushliteral(L, "Lua 5.1");
     lua_setfield(L, -2, "_VERSION");
 }

@@ -1,16 +1,19 @@
 // `math` as in Lua 5.1, with Redis's generator, so that a seed gives the same numbers.
 #include "../sandbox.h"
 
-// Lua 5.4 would compare strings as text and return integers.
+// Lua 5.4 would compare strings as text.
 static int with_doubles(lua_State *L) {
     for (int index = lua_gettop(L); index > 0; index--) {
         lua_pushnumber(L, argument_number(L, index));
         lua_replace(L, index);
     }
-    int count = environment_call_wrapped(L);
-    lua_pushnumber(L, lua_tonumber(L, -count));
-    lua_replace(L, -count - 1);
-    return count;
+    return environment_call_wrapped(L);
+}
+
+// Lua 5.1 ignores a base.
+static int math_log(lua_State *L) {
+    lua_pushnumber(L, log(argument_number(L, 1)));
+    return 1;
 }
 
 static int math_random(lua_State *L) {
@@ -36,10 +39,12 @@ static int math_randomseed(lua_State *L) {
 void library_math(lua_State *L) {
     static const char *const standard[] = {
         "abs",  "acos", "asin",  "atan", "atan2", "ceil",  "cos", "cosh",  "deg",
-        "exp",  "floor", "fmod", "frexp", "ldexp", "log", "log10", "max", "min",
+        "exp",  "floor", "fmod", "frexp", "ldexp", "log10", "max", "min",
         "modf", "pow",  "rad",   "sin",  "sinh",  "sqrt",  "tan", "tanh",  NULL,
     };
-    static const luaL_Reg functions[] = {{"random", math_random}, {"randomseed", math_randomseed}, {NULL, NULL}};
+    static const luaL_Reg functions[] = {
+        {"log", math_log}, {"random", math_random}, {"randomseed", math_randomseed}, {NULL, NULL},
+    };
     luaL_newlib(L, functions);
     environment_import(L, luaopen_math, standard);
     environment_import(L, luaopen_math, (const char *[]){"huge", "pi", NULL});

@@ -89,6 +89,7 @@ static bool visit(lua_State *L) {
     limits_step(L);
     lua_pushvalue(L, 2);
     lua_pushvalue(L, -3);
+    number_to_double(L, -1);
     lua_pushvalue(L, -3);
     lua_call(L, 2, 1);
     return !lua_isnil(L, -1);

@@ -151,10 +151,12 @@ class Copying(Move):
     def test_a_dry_run_knows_about_scripts_and_subscribers(self) -> None:
         self.source.register_script("return redis.call('INCR', KEYS[1])")(["visits"])
         self.source.config_set("notify-keyspace-events", "Ex")
+        self.source.execute_command("CLIENT", "TRACKING", "OFF")
         with self.source.pubsub() as subscriber:
             subscriber.subscribe("news")
             subscriber.get_message(timeout=PATIENCE)
-        self.assertRegex(self.copy("--dry-run").stderr, r"^.*NOSCRIPT.*\n.*subscribers.*\n.*keyspace notifications.*\n$")
+        self.assertRegex(self.copy("--dry-run").stderr,
+                         r"^.*NOSCRIPT.*\n.*subscribers.*\n.*keyspace notifications.*\n.*: CLIENT TRACKING, CONFIG SET.\n$")
         self.administer("PUT", "/tenants/default/scripts", {"allowed": False})
         eventually(lambda: "has run scripts, but" in self.copy("--dry-run").stderr)
 

@@ -17,7 +17,7 @@ extension KeyCopy {
         guard !calls.isEmpty else { return ["INFO is denied, so the source's commands and databases weren't checked."] }
         // The fields have names such as `cmdstat_script|load`.
         let fields = calls.filter { !$0.value.hasPrefix("calls=0,") }.map(\.key)
-        let used = Set(fields.map { String($0.dropFirst("cmdstat_".count).prefix { $0 != "|" }) })
+        let used = Set(fields.map { String($0.dropFirst("cmdstat_".count)) })
         var warnings = try scriptWarnings(used) + messageWarnings(used)
         let missing = try unsupported(used)
         if !missing.isEmpty {
@@ -70,8 +70,9 @@ extension KeyCopy {
     }
 
     private func unsupported(_ used: Set<String>) throws -> [String] {
-        let names = used.subtracting(Self.operationalCommands).sorted()
+        let names = used.filter { !Self.operationalCommands.contains(String($0.prefix { $0 != "|" })) }
+            .subtracting(["config|resetstat", "config|rewrite"]).sorted()
         let known = try target.entry.ask(words("COMMAND", "INFO") + names.map { Array($0.utf8) }).elements ?? []
-        return zip(names, known).filter { $0.1 == .null }.map { $0.0.uppercased() }
+        return zip(names, known).filter { $0.1 == .null }.map { $0.0.uppercased().replacing("|", with: " ") }
     }
 }

@@ -109,7 +109,8 @@ class Templates(AccountPagesTest):
                                                       "tournament": {"join_required": True}})
         code = snippets(self.owner.get(self.home).text)
         # Plain .NET has the same client.
-        csharp = code["Unity"].replace("UnityEngine", "System").replace("Debug.Log", "Console.WriteLine").replace("PlayerPrefs", "Directory")
+        csharp = code["Unity"].replace("UnityEngine", "System").replace("Debug.Log", "Console.WriteLine")
+        csharp = csharp.replace("PlayerPrefs", "Directory")
         for command in [examples("csharp", csharp, []), examples("python", code["Python"], [])] * 2:
             run(*command, cwd=self.folder)
         self.assertEqual(self.read("race/top")["total"], 2)

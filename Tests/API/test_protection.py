@@ -13,6 +13,7 @@ from typing import Any
 
 import stage
 from laureld import PATIENCE, PROGRAMS, SMALL_SEGMENTS, Laureld, on_free_ports
+from settings_forms import filled
 from sweep.clients import Response, bearer
 from visitors import Visitor
 
@@ -143,10 +144,10 @@ class Protection(unittest.TestCase):
             response = self.owner.submit(self.page, do="save", **{field: text})
             self.assertEqual(response.status, 422)
             self.assertRegex(response.text, rf'id="{field}"[^>]*aria-invalid[^>]*value="{text}"')
-        self.assertEqual(self.owner.submit(self.page, do="save").status, 303)
+        self.assertEqual(self.owner.send(filled(self.owner, self.page, {"do": "save"})).status, 303)
         self.assertEqual(self.admin("GET", "settings")["settings"], before)
-        self.owner.submit(self.page, do="save", guests="no", guest_rate="5 an hour", user_rate="60 per minute, 20 at once", key_rate="",
-                          authoritative_leaderboards="race, cup-*")
+        self.owner.send(filled(self.owner, self.page, {"guests": "no", "guest_rate": "5 an hour", "user_rate": "60 per minute, 20 at once",
+                                                       "key_rate": "", "authoritative_leaderboards": "race, cup-*"}))
         del before["key_rate"]
         self.assertEqual(self.admin("GET", "settings")["settings"], before | {
             "user_rate": {"requests": 60, "seconds": 60, "burst": 20}, "authoritative_leaderboards": ["race", "cup-*"],

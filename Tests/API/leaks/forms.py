@@ -57,7 +57,7 @@ def filled(form: Form, tenant: Tenant) -> Form:
     name = fresh(32)
     typed = {"id": name, "name": name, "title": name, "studio": name, "slug": name, "build": name, "user": name, "sure": name,
              "email": f"{name}@example.com", "url": tenant.node.webhook_url + name, "origin": f"https://{name}.example",
-             "address": f"2001:db8:{name[1:5]}::1",
+             "address": f"2001:db8:{name[1:5]}::1", "overlap_seconds": "0",
              "budget": "5", "pattern": f"{name}:*", "role": "viewer", "token": tenant.owner, "provider": "other", "login_name": name[:12],
              "login_issuer": name, "login_audiences": name, "login_key_set_url": tenant.node.webhook_url + name}
     if form.path.endswith("/import"):

@@ -77,7 +77,7 @@ class MemberAccess(ConfiguredTest):
     def test_limits_and_suspension_apply(self) -> None:
         create = "POST /admin/v1/tenants/acme/projects"
         self.assertEqual(self.code(create, self.owner, {"name": "x" * 300_000}), "body_too_large")
-        self.assertEqual([self.code(create, self.owner, {"id": id, "name": id}) for id in ("demo", "default-test", "kart-test")],
+        self.assertEqual([self.code(create, self.owner, {"id": name, "name": name}) for name in ("demo", "default-test", "kart-test")],
                          ["exists", "exists", "ok"])
         self.assertEqual(self.code("GET /admin/v1/projects/default/access", self.owner), "unknown_project")
         self.assertIsNone(self.ask("GET", "/admin/v1/projects/kart/access")["token"])
@@ -147,8 +147,8 @@ class MemberAccess(ConfiguredTest):
         self.laurel("boards apply - --project kart", json.dumps({"leaderboards": [{"id": "race", **SUM}]}))
         (self.home / "scores.csv").write_text("player,score\nann,5\n")
         for words in ("import scores.csv --leaderboard race", "fill race --players 3", "players export ann", "players block bob",
-                      "reviews list", "device-keys list", "keys create --project kart --name server", "keys publishable", "limits show kart",
-                      "members list --tenant acme", "settings get kart", "webhooks list --project kart", "feed status kart",
+                      "reviews list", "device-keys list", "keys create --project kart --name server", "keys publishable",
+                      "members list --tenant acme", "settings get kart", "webhooks list --project kart", "feed status kart", "limits show kart",
                       "usage show kart", "analytics players kart", "audit list", "subscriptions show acme"):
             with self.subTest(words):
                 self.laurel(words, LAUREL_PROJECT="kart")

@@ -148,11 +148,11 @@ class SelfService(unittest.TestCase):
 
     def delete_everything(self) -> None:
         self.user.follow("Delete game")
-        self.user.fill("Type the game’s name to confirm", GAME)
+        self.user.fill("Type the game\u2019s name to confirm", GAME)
         self.user.press("Delete game")
         self.page.goto(f"{self.url}/account")
         self.user.follow("Studio settings")
-        self.user.fill("Type the studio’s name to confirm", STUDIO)
+        self.user.fill("Type the studio\u2019s name to confirm", STUDIO)
         self.user.press("Delete studio")
         self.laurel("projects", "list", code=1)
         # The owner deletes their account, and the colleague leaves theirs to the purge.

@@ -1,4 +1,4 @@
-"""Deletions by mistake. The model ignores them but for their event: an undeleted leaderboard is as if it had never left."""
+"""Deletions and clears by mistake. The model ignores them but for their events: the leaderboard returns as if it had never left."""
 
 import contextlib
 from collections.abc import Iterator
@@ -10,6 +10,7 @@ from twin.session import Session
 
 class TrashSteps(Session):
     deleted: str | None = None
+    is_cleared = False
 
     @cached_property
     def accidents(self) -> Random:
@@ -18,16 +19,28 @@ class TrashSteps(Session):
 
     def delete_by_mistake(self, name: str, probability: float) -> None:
         # A replay reports a failure until its job notices the undeletion.
-        if self.accidents.random() < probability and name not in self.replays and "undeletions" not in self.without:
+        if (draw := self.accidents.random()) < probability and name not in self.replays and "undeletions" not in self.without:
+            self.deleted, self.is_cleared = name, draw < probability / 2
+            if self.is_cleared:
+                self.replace_copy(name, "clear")
+                self.check(f"GET /v1/leaderboards/{name}/top", lambda: {"entries": []})
+                return
             self.check(f"DELETE /v1/leaderboards/{name}", lambda: self.boards[name].journal.add("leaderboard.deleted"))
             self.check(f"GET /v1/leaderboards/{name}/top", lambda: {"code": "unknown_leaderboard"})
-            self.deleted = name
+
+    def replace_copy(self, name: str, action: str) -> None:
+        self.check(f"POST /v1/leaderboards/{name}/{action}", lambda: {"id": name})
+        self.boards[name].journal.add("leaderboard.deleted")
+        self.audited[f"leaderboard.{action}"] += 1
 
     def undelete(self) -> None:
         if name := self.deleted:
             self.check("GET /v1/deleted-leaderboards", lambda: {"leaderboards": [{"id": name}]})
-            self.check(f"POST /v1/leaderboards/{name}/undelete", lambda: {"id": name})
-            self.audited["leaderboard.undelete"] += 1
+            if self.is_cleared:
+                self.replace_copy(name, "undo-clear")
+            else:
+                self.check(f"POST /v1/leaderboards/{name}/undelete", lambda: {"id": name})
+                self.audited["leaderboard.undelete"] += 1
             self.deleted = None
 
     def may_replace(self, name: str, probability: float) -> bool:

@@ -148,8 +148,8 @@ class MemberAccess(ConfiguredTest):
         (self.home / "scores.csv").write_text("player,score\nann,5\n")
         for words in ("import scores.csv --leaderboard race", "fill race --players 3", "players export ann", "players block bob",
                       "reviews list", "device-keys list", "keys create --project kart --name server", "keys publishable",
-                      "members list --tenant acme", "settings get kart", "webhooks list --project kart", "feed status kart", "limits show kart",
-                      "usage show kart", "analytics players kart", "audit list", "subscriptions show acme"):
+                      "members list --tenant acme", "settings get kart", "webhooks list --project kart", "feed status kart",
+                      "usage show kart", "analytics players kart", "audit list", "limits show kart", "subscriptions show acme"):
             with self.subTest(words):
                 self.laurel(words, LAUREL_PROJECT="kart")
         self.assertIn("ann", self.laurel("export race --project kart"))

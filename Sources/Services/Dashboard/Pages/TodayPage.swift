@@ -181,7 +181,7 @@ struct TodayPage: DashboardPage {
         case .leaderChanged: return "\(user) took the lead on \(board)."
         case .seasonClosed:
             guard let winner = details.winner else { return "\(board)\(details.of("season")) has ended." }
-            return "\(board)\(details.of("season")) has ended. \(link(to: winner)) won."
+            return "\(board)\(details.of("season")) has ended. \(link(to: winner)) led at the close."
         case .seasonSettled: return "The result of \(board)\(details.of("season")) is settled."
         case .rewardUpgraded: return "\(user) had their reward upgraded on \(board)."
         case .seasonOpened: return "A new \(details.text("window") ?? "") season of \(board) has started."

@@ -34,7 +34,7 @@ class RefusedError(Exception):
 
 def accepted(response: Response) -> Response:
     """Batches and uploads report refusals inside a 200."""
-    is_limit = any(f'"code":"{code}"' in response.text for code in ("plan_limit", "limit_reached"))
+    is_limit = any(f'"code":"{code}"' in response.text for code in ("plan_limit", "limit_reached", "too_many_keys", "too_many_tokens"))
     is_limit |= response.status == 409 and ("at most" in response.text or "one first" in response.text)
     if response.status >= 400 or is_limit:
         raise RefusedError(str(response), is_limit=is_limit)

@@ -20,14 +20,14 @@ class Leaving(DataTest, AccountPagesTest):
         self.visitor().submit("/sign-up", email=OWNER, studio=STUDIO)
         self.owner = self.join(self.box.take(OWNER, "Verify").link)
         self.game = self.create()
-        self.id = self.ask("GET", f"/admin/v1/projects/{self.game}")["tenant"]
-        self.tenant = f"/admin/v1/tenants/{self.id}"
+        self.studio = self.ask("GET", f"/admin/v1/projects/{self.game}")["tenant"]
+        self.tenant = f"/admin/v1/tenants/{self.studio}"
 
     def create(self) -> str:
         return self.owner.post("/new-game", name=GAME, twin="on").headers["location"].split("/")[2]
 
     def names(self) -> list[str]:
-        return [each["name"] for each in self.ask("GET", f"/admin/v1/projects?tenant={self.id}")["items"]]
+        return [each["name"] for each in self.ask("GET", f"/admin/v1/projects?tenant={self.studio}")["items"]]
 
     def token(self, role: str) -> str:
         member = self.ask("POST", f"{self.tenant}/members", {"email": f"zebra-{role}@example.com", "role": role})
@@ -82,14 +82,14 @@ class Leaving(DataTest, AccountPagesTest):
         self.assert_refused(self.owner.submit("/studio", do="delete", sure=STUDIO), 422, "sure")
         self.owner.submit("/studio", do="delete", sure="Okapi")
         self.box.take(OWNER, "was deleted")
-        admin.post("/deleted-studios", tenant=self.id)
+        admin.post("/deleted-studios", tenant=self.studio)
         self.assertEqual((self.names(), status("admin"), status("owner", "GET", "")), ([], 401, 401))
         returned = self.sign_in(email=OWNER, password=PASSWORD)
-        returned.submit("/deleted-studios", tenant=self.id)
+        returned.submit("/deleted-studios", tenant=self.studio)
         self.assertEqual(returned.get(f"/p/{self.game}/settings").status, 200)
         self.assertEqual((status("owner", "DELETE", ""), status("owner"), self.names()), (200, 200, [GAME, GAME]))
         self.ask("DELETE", self.tenant)
-        self.assertEqual((status("owner"), returned.post("/deleted-studios", tenant=self.id).status), (403, 404))
+        self.assertEqual((status("owner"), returned.post("/deleted-studios", tenant=self.studio).status), (403, 404))
 
     def test_nothing_names_a_purged_studio(self) -> None:
         self.token("viewer")

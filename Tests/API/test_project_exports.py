@@ -63,7 +63,7 @@ def check_redis(test: unittest.TestCase, records: list[Document]) -> None:
     test.assertCountEqual(map(tuple, items("hash", "hash")), [(f"f{n}", str(n)) for n in range(1200)])
     test.assertCountEqual([record["string"] for record in records if "text" in record["key"]], map(str, range(510)))
     test.assertEqual(items("set", "set"), [""])
-    test.assertCountEqual([(item["member"], float(item.get("score_string", item["score"]))) for item in items("odd", "sorted_set")],
+    test.assertCountEqual([(item["member"], float(item.get("score_string") or item["score"])) for item in items("odd", "sorted_set")],
                           [({"base64": "/w=="}, float("inf")), ("", 0.1)])
     test.assertEqual([(each["key"], each["string"], each["expires_at"][:4]) for each in records if each["database"] == 3],
                      [({"base64": "/g=="}, {"base64": "/wo="}, "2096")])

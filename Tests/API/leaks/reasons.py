@@ -49,7 +49,7 @@ SAME_AS = {
     "do=transfer-code": "createTransferCode", "do=retire": "retireDeviceKeys", "do=revoke": "admin revokeKey",
     "do=(add-login|remove-login|remove-origin|unpublish|share|allow)": "admin changeSettings", "do=withdraw": "admin revokeInvitation",
     "do=(resume|skip)": "admin resumeEndpoint", "do=retry": "admin retryDelivery", "do=retry-failed": "admin replayEvents",
-    r"POST /p/\*/delete": "admin deleteProject", "do=purge": "admin purgeProject",
+    r"POST /p/\*/delete": "admin deleteProject", "do=purge": "admin purgeProject", "POST /studio|do=rename": "admin renameTenant",
     "POST /deleted-projects": "admin undeleteProject", r"POST /p/\*/plan": "admin setBudgets",
 }
 # All jobs run before each measurement. These trials give them work.

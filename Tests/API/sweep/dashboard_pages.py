@@ -24,6 +24,8 @@ STRIPE_ACTIONS = {"portal"}
 CLAIM_ACTIONS = {"upgrade-claim", "free-place", "keep-place"}
 # A user's own account is independent of projects and roles. test_account_pages.py covers it.
 ACCOUNT_ACTIONS = {"password", "verify", "switch", "enable", "renew", "disable"}
+# Outside a project, in test_leaving.py.
+ACCOUNT_ACTIONS |= {"rename", "purge"}
 # Outside a project, but about its tenant.
 TENANT_PAGES = ["/new-game", "/customers"]
 
@@ -33,7 +35,7 @@ def least_role(form: Form) -> str:
     section = [*form.path.split("/"), "", ""][3]
     if form.path.startswith(("/service", "/customers")) or form.fields.get("do") == "recover":
         return "operator"
-    if "/members/mem_" in form.path:
+    if "/members/mem_" in form.path or section in ("export", "delete"):
         return "admin"
     if form.method == "GET":
         return "developer" if form.path.endswith("/player/export") and "user" in form.fields else "viewer"
@@ -101,6 +103,7 @@ class DashboardPages:
                 self.restore(form)
                 self.submit(form)
         self.sweep_tenant()
+        self.sweep_deletion()
         return [*(f"{method} {path}" for method in ("GET", "POST") for path in (*TENANT_PAGES, self.customer)),
                 *(f"GET /p/*{route}" for route in PAGES), *(f"POST /p/*{route}" for route in TARGETS),
                 *(f"do={action}" for action in ACTIONS if action not in ACCOUNT_ACTIONS | CLUSTER_ACTIONS | STRIPE_ACTIONS | CLAIM_ACTIONS)]
@@ -119,6 +122,14 @@ class DashboardPages:
                 targets += {tuple(form.fields): form for form in Page(target.path, response.text).targets()
                             if (form.method, form.path) == ("POST", target.path)}.values()
 
+    def sweep_deletion(self) -> None:
+        with self.checks.case("POST /p/*/delete", self.project, None):
+            name = self.project.administer("PATCH", "", {"name": unique_name()})["name"]
+            form = Form("POST", f"{self.home}/delete", {"sure": name})
+            self.try_edges(form, ["sure"])
+            self.try_credentials(form)
+            self.project.administer("POST", "/undelete")
+
     def held_result(self) -> Form:
         """Links to other seasons have the same shape, and only the first is followed."""
         season = self.project.require("GET", "/v1/leaderboards/all-hidden/result?window=weekly")["held_seasons"][0]
@@ -135,6 +146,8 @@ class DashboardPages:
         """Whether it belongs to the sweep, and differs from those so far in more than its values."""
         if "/members/mem_" in form.path and form.path != self.colleague:
             return False  # Its forms would revoke the sweep's own tokens.
+        if (form.method, form.path) == ("POST", f"{self.home}/delete"):
+            return False  # It comes last.
         route = route_of(form.path, PAGES) if form.method == "POST" or "/new-" in form.path or "/keys/key_" in form.path else form.path
         shape = (form.method, route, self.board_of(form), form.fields.get("do"), *sorted(form.fields))
         is_new = shape not in self.seen and (form.path.startswith(self.home) or form.path in ("/service", "/p"))

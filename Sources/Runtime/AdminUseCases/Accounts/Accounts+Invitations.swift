@@ -1,4 +1,5 @@
 package import ControlPlane
+import Leaderboards
 import Formats
 package import UseCases
 
@@ -106,8 +107,7 @@ extension Accounts {
 
     private func checked(studio name: String) throws -> String {
         let name = name.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        let isClean = name.unicodeScalars.allSatisfy { ![.control, .format].contains($0.properties.generalCategory) }
-        guard isClean, (1...Tenant.nameByteCountMax).contains(name.utf8.count) else {
+        guard name.isLabel, (1...Tenant.nameByteCountMax).contains(name.utf8.count) else {
             throw AdminProblem(
                 invalid: "studio", "Enter a name of up to \(Tenant.nameByteCountMax) bytes, without control characters."
             )

@@ -1,4 +1,5 @@
 import AdminUseCases
+import Leaderboards
 import ControlPlane
 import Formats
 import HummingbirdCore
@@ -39,9 +40,7 @@ struct NamePage: DashboardPage {
     /// The name for a project or a key in the form.
     static func name(in form: Form) throws -> String {
         // The admin API has the same rule where it reads a request.
-        guard let name = form.trimmed("name"), name.utf8.count <= Self.nameByteCountMax,
-            !name.unicodeScalars.contains(where: { [.control, .format].contains($0.properties.generalCategory) })
-        else {
+        guard let name = form.trimmed("name"), name.utf8.count <= Self.nameByteCountMax, name.isLabel else {
             throw AdminProblem(
                 .invalidFields, "Enter a name of 1 to \(Self.nameByteCountMax) bytes, without invisible characters.")
         }

@@ -124,7 +124,7 @@ class Formats(DisplayTest):
         for score in (0, -5):
             refused = self.ask("POST", "/v1/scores/update", {"leaderboard": "harbour", "user": "ann", "score": score})
             self.assertEqual(refused.get("code"), "score_out_of_bounds")
-        self.assertRegex(self.words(f"{PAGE}/rules"), r"lowest possible score\s*A player who sends less has cheated")
+        self.assertRegex(self.words(f"{PAGE}/rules"), r"lowest possible score\s*Lower scores are rejected")
         self.assertEqual(self.post(f"{PAGE}/rules?see=1&lowest=1:05.250", {"version": "1"}), 303)
         changes = ({"title": "x" * 101}, {"format-0": "time"}, {"title": "Harbour GP"})
         self.assertEqual([self.post(f"{PAGE}/display", fields) for fields in changes], [422, 422, 303])

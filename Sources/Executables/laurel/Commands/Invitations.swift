@@ -24,7 +24,7 @@ struct Invitations: AsyncParsableCommand {
     struct Member: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Invite somebody to an existing tenant.")
         @Option(help: "The id of the tenant.") var tenant: String
-        @Option(help: "The e-mail address.") var email: String
+        @Option(help: "The email address.") var email: String
         @Option(help: "owner, admin, developer or viewer.") var role: String
         @OptionGroup var options: AdminOptions
 
@@ -37,7 +37,7 @@ struct Invitations: AsyncParsableCommand {
     struct Customer: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Invite a new customer. Their tenant is created when they accept.")
-        @Option(help: "The e-mail address of the owner.") var email: String
+        @Option(help: "The email address of the owner.") var email: String
         @Option(help: "The name of the new tenant.") var studio: String
         @Option(help: "The id of its plan.") var plan = "free"
         @OptionGroup var options: AdminOptions

@@ -27,7 +27,7 @@ struct Members: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Add a member. The first one of a tenant is an owner.")
         @Option(help: "The id of the tenant.") var tenant: String
-        @Option(help: "The e-mail address.") var email: String
+        @Option(help: "The email address.") var email: String
         @Option(help: "owner, admin, developer or viewer.") var role: String
         @OptionGroup var options: AdminOptions
 

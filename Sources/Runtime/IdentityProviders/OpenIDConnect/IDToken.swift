@@ -60,14 +60,14 @@ struct Profile: Decodable {
         guard 1...255 ~= subject.utf8.count, subject.utf8.allSatisfy({ $0 >= 0x20 }) else {
             throw .provider("the ID token has an invalid subject (sub)")
         }
-        guard let email else { throw .refused("Your identity provider didn’t share your e-mail address.") }
+        guard let email else { throw .refused("Your identity provider didn’t share your email address.") }
         // Lowercasing maps some other characters to ASCII, which would match somebody else's address.
         guard email.utf8.allSatisfy({ $0 < 0x80 }) else {
-            throw .refused("Single sign-on needs an e-mail address in ASCII characters.")
+            throw .refused("Single sign-on needs an email address in ASCII characters.")
         }
         let isListed = client.domains.contains { email.lowercased().hasSuffix("@" + $0) }
         guard isListed || client.domains.isEmpty else {
-            throw .refused("Single sign-on isn’t enabled for the domain of your e-mail address.")
+            throw .refused("Single sign-on isn’t enabled for the domain of your email address.")
         }
         // A personal Google account keeps a verified company address after its owner has left the company.
         if isListed, client.issuer.text == "https://accounts.google.com", hostedDomain == nil,
@@ -76,7 +76,7 @@ struct Profile: Decodable {
             throw .refused("This is a personal Google account. Sign in with your Google Workspace account.")
         }
         guard isEmailVerified ?? isListed else {
-            throw .refused("Your identity provider hasn’t verified your e-mail address.")
+            throw .refused("Your identity provider hasn’t verified your email address.")
         }
         return RelyingParty.Identity(issuer: client.issuer.text, subject: subject, email: email)
     }

@@ -40,7 +40,7 @@ extension ObjectReader {
             return nil
         }
         if Member.isEmail(text) { return text }
-        findings.add(field(name), .value, "An e-mail address has the form name@example.com.")
+        findings.add(field(name), .value, "An email address has the form name@example.com.")
         return nil
     }
 }

@@ -4,12 +4,23 @@ import Leaderboards
 
 /// The style sheet, scripts and pictures of the dashboard, inside the program.
 package enum PageFile {
-    private static let texts: [String: String] = Dictionary(
+    private static let sources: [String: String] = Dictionary(
         uniqueKeysWithValues: (0..<page_asset_count()).map { index in
             let asset = page_asset_at(index).pointee
-            let (name, text) = (String(cString: asset.name), String(cString: asset.text))
-            return (name, sent(text, isStyle: name.hasSuffix(".css")))
+            return (String(cString: asset.name), String(cString: asset.text))
         })
+
+    private static let texts: [String: String] = {
+        var files = sources
+        // Bundled, so that a page needs only one script to recover.
+        let reconnect = files.removeValue(forKey: "reconnect.js")!
+        for name in ["board.js", "live.js", "wait.js"] { files[name] = reconnect + files[name]! }
+        // Public pages must stay below 15 kB, so they omit the sections that are marked as the dashboard's.
+        let heading = "/* ---------- "
+        let sections: [Substring] = files["laurel.css"]!.split(separator: heading)
+        files["public.css"] = sections.filter { !$0.hasPrefix("Dashboard only.") }.joined(separator: heading)
+        return files.reduce(into: [:]) { $0[$1.key] = sent($1.value, isStyle: $1.key.hasSuffix(".css")) }
+    }()
 
     package static var names: [String] { texts.keys.sorted() }
 

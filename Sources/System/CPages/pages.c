@@ -17,6 +17,9 @@ static const page_asset assets[] = {
     {"editor.js", (const char[]){
 #embed "../../Core/PageParts/Files/editor.js" suffix(,)
     0}},
+    {"reconnect.js", (const char[]){
+#embed "../../Core/PageParts/Files/reconnect.js" suffix(,)
+    0}},
     {"live.js", (const char[]){
 #embed "../../Core/PageParts/Files/live.js" suffix(,)
     0}},

@@ -7,13 +7,15 @@ extension HTML {
     ///   - frame: the class of the document
     ///   - kind: that of its body
     ///   - style: the address of another style sheet
+    ///   - isPublic: omits the styles that only the dashboard uses
     package static func document(
         _ title: String, at now: Timestamp?, scripts: [String] = [], frame: String = "", kind: String = "",
-        style: String? = nil,
+        style: String? = nil, isPublic: Bool = false,
         _ body: HTML
     ) -> HTML {
         let files: [HTML] = scripts.map { "<script src=\"\(PageFile.path)/\($0)\" defer></script>\n  " }
         let colours: HTML? = style.map { "<link rel=\"stylesheet\" href=\"\($0)\">\n  " }
+        let sheet = isPublic ? "public.css" : "laurel.css"
         return """
             <!doctype html>
             <html lang="en" data-now="\(now?.description ?? "")" class="\(frame)">
@@ -23,7 +25,7 @@ extension HTML {
               <meta name="color-scheme" content="light dark">
               <title>\(title)</title>
               <link rel="icon" href="\(PageFile.path)/leaf.svg" type="image/svg+xml">
-              <link rel="stylesheet" href="\(PageFile.path)/laurel.css">
+              <link rel="stylesheet" href="\(PageFile.path)/\(sheet)">
               \(colours)\(files)
             </head>
             <body class="\(kind)">

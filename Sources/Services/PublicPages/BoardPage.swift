@@ -54,7 +54,7 @@ extension BoardPages {
         let ground: HTML? = summary.ground.map { "<div class=\"ground\"><div class=\"wide\">\($0)</div></div>" }
         return HTML.document(
             "\(title) · \(project.name)", at: clock.now(), scripts: ["laurel.js", "board.js"], kind: "stage",
-            style: board.style,
+            style: board.style, isPublic: true,
             """
             <main class="wide two">
               <header>
@@ -100,6 +100,7 @@ extension BoardPages {
         let title = board.title ?? definition.title ?? board.leaderboard
         return HTML.document(
             title, at: clock.now(), scripts: ["board.js"], frame: "clear", kind: "overlay", style: board.style,
+            isPublic: true,
             """
             <main><h1 class="unseen">\(title)</h1>
             \(table(board, page, of: nil, nil, rowCount, definition))</main>

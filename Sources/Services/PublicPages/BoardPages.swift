@@ -47,11 +47,11 @@ package final class BoardPages: Site {
         case 3 where parts[0] == "b" && parts[2] == "colours.css": return try colours(parts[1], visitor)
         default: return nil
         }
-        guard let (project, board) = lookup(parts[1]) else { return Self.missing }
+        guard let (project, board) = lookup(parts[1]) else { return WaitingPage.missing.page(for: query) }
         let key = PageKey(board, of: project.id, Form(query))
         return try await cached(key, for: visitor) {
             try await self.boardPage(board, of: project, key).map { SitePage($0.text, securityPolicy: Self.policy) }
-                ?? Self.missing
+                ?? WaitingPage.missing.page(for: query)
         }
     }
 
@@ -77,6 +77,8 @@ package final class BoardPages: Site {
             return page
         }
     }
+
+    package func unavailablePage(query: Substring) -> SitePage { WaitingPage.unavailable.page(for: query) }
 
     package func project(of slug: String) -> ProjectID? { lookup(slug)?.project.id }
 
@@ -105,26 +107,9 @@ package final class BoardPages: Site {
     }
 
     /// Other sites may frame these pages, and only these.
-    private static let policy =
+    static let policy =
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
         + "form-action 'self'; frame-ancestors *; base-uri 'none'"
-
-    /// For players who follow an old link.
-    private static let missing = {
-        let page = HTML.document(
-            "Leaderboard not found", at: nil, kind: "stage",
-            """
-            <main class="wide">
-              <header>
-                <h1 class="long">Leaderboard not found</h1>
-                <p class="also">It may have been unpublished, or the link may be incorrect.</p>
-              </header>
-            </main>
-            """)
-        var answer = SitePage(page.text, securityPolicy: policy)
-        (answer.status, answer.cacheControl) = (404, "no-store")
-        return answer
-    }()
 
     private static let files = Dictionary(
         uniqueKeysWithValues: PageFile.names.map { name in

@@ -104,57 +104,89 @@ for (const table of document.querySelectorAll('[data-board]')) {
     texts[1].textContent = texts[1].textContent.replace(/ .*/, () => ` ${firstColumn(entries[0])}`)
   }
 
-  // Nothing runs away from under somebody's hands, and a page that nobody sees asks for nothing.
-  let source, latest, timer, misses
-  const isBusy = () => table.matches(':hover, :focus-within')
+  // Rows hold still under the pointer, unless it has been left there. A page that nobody sees asks for nothing.
+  let connection, latest, isStreaming, needsCheck = isOutdated(document), busyUntil = 0
+  const isBusy = () => table.matches(':hover') && performance.now() < busyUntil
   const show = () => { if (latest && !isBusy()) { draw(latest); latest = undefined } }
-  const begin = () => {
-    source = new EventSource(table.dataset.board)
-    source.onmessage = event => { misses = -1; latest = JSON.parse(event.data); show() }
-    source.addEventListener('me', event => {
-      own = JSON.parse(event.data).me
-      fillAll()
-    })
-    // Without a stream, the page polls. A browser gives up on a refused stream, so that is retried every 30 s.
-    misses = 0
-    timer = setInterval(() => {
-      if (source.readyState === EventSource.OPEN || ++misses < 1) return
-      poll().catch(() => {})
-      if (misses >= 6) { end(); begin() }
-    }, 5000)
+  const setCurrent = staleNotice(notice => (document.querySelector('[data-live]') ?? table.parentNode).append(notice))
+
+  // EventSource would hide the status, Retry-After and the heartbeat that comes every 15 s.
+  const listen = async request => {
+    let response, timer, retry = 0
+    const expectData = () => { clearTimeout(timer); timer = setTimeout(() => request.abort(), 35000) }
+    try {
+      expectData()
+      response = await fetch(table.dataset.board, { signal: request.signal, cache: 'no-store' })
+      const reader = response.ok && /event-stream/.test(response.headers.get('Content-Type')) && response.body.getReader()
+      const decoder = new TextDecoder()
+      for (let rest = '', part; reader && !(part = await reader.read()).done; expectData()) {
+        const lines = (rest + decoder.decode(part.value, { stream: true })).split('\n')
+        rest = lines.pop()
+        for (const line of lines) {
+          if (line.startsWith('retry: ')) retry = +line.slice(7)
+          const data = line.startsWith('data: ') ? JSON.parse(line.slice(6)) : {}
+          if (data.entries) { isStreaming = true; latest = data; show() }
+          else if ('me' in data) { own = data.me; fillAll() }
+        }
+        if (isStreaming) setCurrent(true)
+      }
+    } catch {}
+    clearTimeout(timer)
+    request.abort()
+    return { response, retry }
   }
-  const poll = async () => {
-    const response = await fetch(location.href)
-    const page = new DOMParser().parseFromString(response.ok ? await response.text() : '', 'text/html')
+  const begin = async () => {
+    for (let failures = 0; ; failures++) {
+      const request = connection = new AbortController()
+      const start = performance.now()
+      const { response, retry } = await listen(request)
+      if (connection !== request) return
+      if (isStreaming && performance.now() - start > 60000) failures = 0
+      isStreaming = false
+      needsCheck = true
+      await sleep(Math.max(retry, backoff(2000, failures, response)))
+      if (connection !== request) return
+    }
+  }
+  const end = () => { connection?.abort(); connection = isStreaming = undefined }
+
+  // Polls while there is no stream, and once after each: the page or the server may have changed in between.
+  repeat(6000, async () => {
+    show()
+    if (!connection || (isStreaming && !needsCheck)) return
+    const { page, response } = await load()
     const index = [...document.querySelectorAll('[data-board]')].indexOf(table)
-    const fresh = page.querySelectorAll('[data-board]')[index]
-    if (!fresh || !source || source.readyState === EventSource.OPEN || isBusy()) return
+    const fresh = page?.querySelectorAll('[data-board]')[index]
+    if (!connection) return
+    if (!isStreaming) setCurrent(fresh)
+    if (!fresh) return { response }
+    // A reload would interrupt the demo's game.
+    needsCheck = table.dataset.chart && !hasInput && isOutdated(page)
+    if (needsCheck) await renew(page)
+    if (isStreaming || isBusy()) return
     shown = []
     latest = own = undefined
     body.replaceChildren(...fresh.tBodies[0].rows)
     table.tBodies[1]?.remove()
     if (fresh.tBodies[1]) table.append(fresh.tBodies[1])
-    for (const selector of ['[data-total]', `#${table.dataset.chart}`]) {
+    for (const selector of ['header .also', `#${table.dataset.chart}`]) {
       const part = page.querySelector(selector)
       if (part) document.querySelector(selector)?.replaceChildren(...part.childNodes)
     }
-  }
-  const end = () => { clearInterval(timer); source?.close(); source = undefined }
+  })
+
   const button = Object.assign(make('button', 'quiet live', 'Live'), { type: 'button' })
   let isOn = true
   const set = () => {
     button.classList.toggle('off', !isOn)
     button.setAttribute('aria-pressed', isOn)
-    if (isOn && !document.hidden) source ?? begin()
+    if (isOn && !document.hidden) connection ?? begin()
     else end()
   }
   button.addEventListener('click', () => { isOn = !isOn; set() })
   if (table.dataset.chart) document.querySelector('[data-live]')?.append(button)
   document.addEventListener('visibilitychange', set)
   table.addEventListener('pointerleave', show)
-  table.addEventListener('focusout', () => setTimeout(show))
+  table.addEventListener('pointermove', () => { busyUntil = performance.now() + 10000 })
   set()
-
-  // A page that frames this one learns how high it is.
-  if (parent !== window) new ResizeObserver(() => parent.postMessage({ laurelHeight: document.body.scrollHeight }, '*')).observe(document.body)
 }

@@ -36,13 +36,14 @@
     if (state === 'go' && green) { play(Math.max(50, Math.round((now - green) * 10) / 10)); green = undefined }
   }
 
-  // A name for this visit, and a token that may send its scores.
-  const joining = fetch('/demo/player').then(answer => answer.json())
+  // A name for this visit, and a token that may send its scores. A failed or expired one is replaced.
+  let visitor
   const ask = async (path, options = {}) => {
-    const { token } = await joining
-    const answer = await fetch(path, { ...options, headers: { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' } })
-    const reply = await answer.json()
-    if (!answer.ok) throw new Error(reply.detail ?? reply.title)
+    const headers = visitor && { Authorization: `Bearer ${visitor.token}`, 'Content-Type': 'application/json' }
+    const answer = await fetch(path, { ...options, headers, signal: AbortSignal.timeout?.(15000) }).catch(() => undefined)
+    const reply = await answer?.json().catch(() => undefined)
+    if (answer?.status === 401) visitor = undefined
+    if (!reply || !answer.ok) throw new Error(reply?.detail ?? 'The server can’t be reached. Try again in a moment.')
     return reply
   }
 
@@ -51,8 +52,9 @@
     cover(false)
     $('again').hidden = false
     $('again').focus()
+    const hadToken = !!visitor
     try {
-      const { user } = await joining
+      const { user } = visitor ??= await ask('/demo/player')
       const body = JSON.stringify({ leaderboard: 'reaction', user, score: ms })
       const begun = performance.now()
       const reply = await ask('/v1/scores/update', { method: 'POST', body })
@@ -65,6 +67,7 @@
       $('answer').textContent = JSON.stringify(reply)
       $('what').hidden = false
     } catch (problem) {
+      if (hadToken && !visitor) return play(ms)
       $('result').replaceChildren(strong('That didn’t work. '), problem.message)
     }
   }

@@ -12,20 +12,22 @@
   button.addEventListener('click', () => set(!isOn))
   document.querySelector('[data-live]').append(' ', button)
 
-  const update = async () => {
-    // Nothing moves away under somebody's hands.
-    const isBusy = document.hidden || !isOn || document.activeElement?.closest('table, form, dialog, .toast, svg')
-    const answer = isBusy ? undefined : await fetch(location.href, { credentials: 'same-origin' }).catch(() => undefined)
-    if (answer?.ok && !answer.redirected) {
-      const page = new DOMParser().parseFromString(await answer.text(), 'text/html')
-      for (const part of document.querySelectorAll('[data-fresh]')) {
-        const fresh = page.querySelector(`[data-fresh="${part.dataset.fresh}"]`)
-        if (!fresh || fresh.innerHTML === part.innerHTML) continue
-        if ('open' in part) fresh.open = part.open
-        part.replaceWith(fresh)
-      }
+  const setCurrent = staleNotice(notice => button.after(notice))
+  // Nothing moves away under somebody's hands.
+  const isPaused = () => document.hidden || !isOn || !!document.activeElement?.closest('table, form, dialog, .toast, svg')
+  repeat(6000, async () => {
+    if (button.classList.toggle('off', isPaused())) return
+    const { page, response } = await load()
+    const isSignedOut = response?.redirected && response.url.includes('/sign-in')
+    setCurrent(page, isSignedOut ? 'Signed out. Reload to sign in.' : undefined)
+    if (!page) return { response }
+    if (isPaused()) return
+    for (const part of document.querySelectorAll('[data-fresh]')) {
+      const fresh = page.querySelector(`[data-fresh="${part.dataset.fresh}"]`)
+      if (!fresh || fresh.innerHTML === part.innerHTML) continue
+      if ('open' in part) fresh.open = part.open
+      part.replaceWith(fresh)
     }
-    setTimeout(update, 5000)
-  }
-  setTimeout(update, 5000)
+    await renew(page)
+  })
 }

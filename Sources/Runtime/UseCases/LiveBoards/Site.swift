@@ -11,6 +11,8 @@ package protocol Site: Sendable {
 
     /// Nil if there is no page at that path.
     func page(at path: Substring, query: Substring, for visitor: SiteVisitor) async throws -> SitePage?
+    /// Shown to a browser instead of an error. It retries by itself.
+    func unavailablePage(query: Substring) -> SitePage
     /// From memory. Nil if there is no such page.
     func project(of slug: String) -> ProjectID?
     /// The ranking that a slug shows. Nil if there is none.

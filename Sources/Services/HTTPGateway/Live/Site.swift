@@ -16,10 +16,24 @@ extension GatewayResponder {
     func page(at path: Substring, _ query: Substring, for request: Request, from address: IPAddress?) async throws
         -> Response?
     {
+        guard let site = configuration.site else { return nil }
         let visitor = SiteVisitor(from: address, gatekeeper)
-        guard
-            let page = try await visiting({ try await configuration.site?.page(at: path, query: query, for: visitor) })
-        else { return nil }
+        do {
+            let page = try await visiting { try await site.page(at: path, query: query, for: visitor) }
+            return page.map { response(with: $0, to: request) }
+        } catch {
+            guard request.headers.value(of: .accept)?.hasPrefix("text/html") == true,
+                let problem = Problem(answering: error)
+            else { throw error }
+            var page = site.unavailablePage(query: query)
+            page.status = problem.code.status
+            var waiting = response(with: page, to: request)
+            waiting.headers[.retryAfter] = problem.retryAfter.map { String($0) }
+            return waiting
+        }
+    }
+
+    private func response(with page: SitePage, to request: Request) -> Response {
         var headers: HTTPFields = [.xContentTypeOptions: "nosniff", .vary: "Accept-Encoding"]
         headers[.contentType] = page.type
         headers[.cacheControl] = page.cacheControl

@@ -3,8 +3,10 @@
 import base64
 import itertools
 import json
+import os
 import random
 import ssl
+import struct
 import tempfile
 import threading
 import time
@@ -14,7 +16,7 @@ from pathlib import Path
 from string import Template
 
 from credentials import ConcurrentSignIn, InsecureHTTP, TokenMaking
-from languages import RENEWABLE, Driver
+from languages import DRIVERS, RENEWABLE, Driver
 from proxy import Proxy, Seen
 from results import Moderation, Results
 from stage import PATIENCE, REPOSITORY, SECRET, SUM, Document, eventually, run, token
@@ -67,22 +69,33 @@ class Rules(Results):
         if "publishable_key" in options:
             self.configure(issuers=[{"name": "login", "issuer": "https://login.example", "audiences": ["game"], "keys": [LOGIN_KEY]}])
             options |= {"publishable_key": self.make_key("publishable"), "project": self.project}
+        environment = self.with_own_clock() if any("skew" in step for step in case["steps"]) else None
         with ExitStack() as stack:
-            driver = shared.renew(options) if shared else stack.enter_context(Driver(self.client, options))
+            driver = shared.renew(options) if shared else stack.enter_context(Driver(self.client, options, env=environment))
             for step in map(self.with_kept, case["steps"]):
                 if "restart" in step:
                     stack.close()
+                if "skew" in step:
+                    with (self.folder / "skew").open("r+b") as file:
+                        file.write(struct.pack("q", step["skew"]))
+                if "restart" in step:
                     self.proxy.otherwise = lambda _: "pass"
                     self.age_records(step["restart"].get("hours", 0))
                     store = Path(f"{self.store}{step['restart'].get('device', '')}")
                     store.mkdir(exist_ok=True)
-                    driver = stack.enter_context(Driver(self.client, options | step["restart"] | {"store": str(store)}))
+                    driver = stack.enter_context(Driver(self.client, options | step["restart"] | {"store": str(store)}, env=environment))
                 self.take(step, driver)
             if not shared:
                 driver.end()
         if "scores" in case:
             eventually(lambda: not any(seen.is_open and seen.body for seen in self.proxy.seen))
             self.assertEqual(self.scores("race"), self.with_kept(case["scores"]))
+
+    def with_own_clock(self) -> dict[str, str]:
+        """The environment of a driver whose clock is ahead by the seconds in a file."""
+        (self.folder / "skew").write_bytes(bytes(8))
+        run("cc", "-shared", "-fPIC", "-o", self.folder / "clock.so", DRIVERS / "clock.c")
+        return os.environ | {"LD_PRELOAD": str(self.folder / "clock.so"), "TENFOLD_CLOCK": str(self.folder / "skew")}
 
     def with_kept(self, document: Document) -> Document:
         return dict(json.loads(Template(json.dumps(document)).substitute(self.kept)))
@@ -92,10 +105,14 @@ class Rules(Results):
         self.proxy.faults += step.get("faults", [])
         if "network" in step:
             self.proxy.otherwise = lambda _: str(step["network"])
+        if "polls" in step:
+            self.proxy.otherwise = lambda seen: str(step["polls"]) if "/top" in seen.path else "pass"
         if "streams" in step:
             self.proxy.otherwise = lambda seen: str(step["streams"]) if "/live" in seen.path else "pass"
         for user, is_blocked in step.get("blocked", {}).items():
             self.block(user, is_blocked)
+        if "delete" in step:
+            self.ask("DELETE", f"/v1/leaderboards/{step['delete']}")
         if "admin" in step:
             self.assertNotIn("code", self.ask("POST", step["admin"]))
         for user, score in step.get("others", {}).items():
@@ -111,6 +128,7 @@ class Rules(Results):
             self.kept |= {name: answer[field] for name, field in step.get("keep", {}).items()}
         if "requests" in step:
             self.assertEqual(len(self.proxy.seen) - before, step["requests"], step)
+        self.check_queue(step, self.proxy.seen[before:])
         if "handled" in step:
             self.assertEqual([event["event"] for event in driver.events], step["handled"])
             driver.events.clear()
@@ -124,6 +142,13 @@ class Rules(Results):
             time.sleep(0.5)
             self.assertEqual([seen.path for seen in self.proxy.seen[before:] if step["quiet"] in seen.path], [])
 
+    def check_queue(self, step: Document, requests: list[Seen]) -> None:
+        if "queued" in step:
+            bodies = [json.loads(record.read_text().split("\n")[1]) for record in sorted(self.store.glob("0*"))]
+            self.assertEqual(" ".join(",".join(body["scores"]) for body in bodies if "scores" in body), step["queued"], step)
+        if "days_old" in step:
+            self.assertEqual([round(json.loads(seen.body)["age_ms"] / 86_400_000) for seen in requests if seen.body], step["days_old"], step)
+
     def subscriptions(self) -> list[int]:
         """How many each open connection carries."""
         # The proxy notices that a client has left when it has something for it.
@@ -136,6 +161,8 @@ class Rules(Results):
         eventually(lambda: (self.ask("GET", "/v1/leaderboards", None, headers).get("code") == "player_blocked") == is_blocked)
 
     def age_records(self, hours: int) -> None:
+        for notes in self.store.glob("missing"):
+            notes.write_text(json.dumps({board: since - hours * 3_600_000 for board, since in json.loads(notes.read_text()).items()}))
         for record in self.store.glob("0*"):
             sent_at, body = record.read_text().split("\n")
             record.write_text(f"{int(sent_at) and int(sent_at) - hours * 3_600_000}\n{body}")

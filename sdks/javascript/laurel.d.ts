@@ -66,7 +66,7 @@ export interface Leaderboard {
    * An error that ends it goes to `onError`, or else becomes an unhandled rejection.
    * If polling fails too, the reason goes to `onWaiting`, by default `console.warn`.
    */
-  live(query: Omit<Query, 'radius' | 'cursor' | 'signal'>, onPage: (page: Page) => void, onError?: OnError, onWaiting?: OnError): () => void
+  live(query: LiveQuery, onPage: (page: Page) => void, onError?: OnError, onWaiting?: OnError): () => void
 }
 
 export interface Details {
@@ -181,6 +181,11 @@ export class LaurelError extends Error {
   readonly idempotencyKey?: string
 }
 
+export interface LiveQuery extends Omit<Query, 'radius' | 'cursor' | 'signal'> {
+  /** Called when someone passes the player. Only the stream reports it, not a poll. */
+  onOvertaken?: (event: { leaderboard: string, rank: number, previousRank: number }) => void
+}
+
 /** A score stays in the queue until its handler has returned, so a handler may see it again after a crash. */
 export interface QueueOptions {
   store: Store
@@ -220,5 +225,5 @@ export interface Store {
   setProject?(server: string, project?: string, keyTag?: string): void
 }
 
-/** One player's records in `localStorage`, separate for each server and project. */
-export function browserStore(player: string): Store
+/** One player's records in `localStorage`, separate for each server and project. Where that is blocked, they stay in memory. */
+export function browserStore(player: string): Store & { readonly isPersistent: boolean }

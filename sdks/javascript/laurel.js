@@ -3,13 +3,19 @@
 // Packages and nodes ship both without their comment lines.
 
 /** @typedef {import('./laurel.js').Query} Query */
+/** @typedef {import('./laurel.js').LiveQuery} LiveQuery */
 /** @typedef {import('./laurel.js').Scores} Scores */
 /** @typedef {import('./laurel.js').Details} Details */
 /** @typedef {import('./laurel.js').RequestOptions} RequestOptions */
 /** @typedef {(error: any) => void} OnError */
-/** @typedef {{text: string, isStreamed?: boolean, show: (data: object) => void, end: OnError}} Subscription */
+/** @typedef {{text: string, isStreamed?: boolean, isRefused?: boolean, outlasts: (error: any) => boolean, show: (data: object) => void, end: OnError, onOvertaken?: Function}} Subscription */
 
 const SILENCE_MS = 45_000
+const WEEK_MS = 7 * 86_400_000
+// Ten years. An older score was dated by a clock that had been reset.
+const AGE_MS_MAX = 315e9
+// A queued score waits for these, while later ones pass it.
+const HOLDS = ['plan_limit', 'shard_corrupted', 'unknown_leaderboard']
 // Refusals that aren't about the score.
 const WAITING = ['address_denied', 'bad_answer', 'missing_scope', 'not_found', 'plan_limit', 'player_blocked', 'slow_body', 'tenant_suspended']
 
@@ -115,8 +121,8 @@ export class Laurel {
   }
 
   // Takes a ranking from the shared stream, and polls while that doesn't carry it.
-  /** @param {string} board @param {Query} query @param {(page: any) => void} onPage @param {OnError} [onError] @param {OnError} onWaiting */
-  subscribe(board, query, onPage, onError, onWaiting = console.warn) {
+  /** @param {string} board @param {LiveQuery} query @param {(page: any) => void} onPage @param {OnError} [onError] @param {OnError} onWaiting */
+  subscribe(board, { onOvertaken, ...query }, onPage, onError, onWaiting = console.warn) {
     const { signal, abort } = scope([this.#closing.signal])
     /** @type {any} */
     let page = {}
@@ -129,6 +135,10 @@ export class Laurel {
     /** @type {Subscription} */
     const subscription = {
       text: `${search({ ...query, board })}`,
+      onOvertaken,
+      // A refusal before the first page is the caller's mistake. A later one, such as a deletion, may be undone.
+      outlasts: error => isOffline(error) || error.status >= 500 ||
+        (page.entries && error.status && error.status !== 401 && !['player_blocked', 'invalid_parameter'].includes(error.code)),
       show(data) {
         page = { ...page, ...data }
         const text = JSON.stringify([page.entries, page.me, page.total, page.season, page.season_over])
@@ -160,8 +170,10 @@ export class Laurel {
           const user = query.user ?? /** @type {any} */ (this).user ?? this.#player
           const data = await this.request('GET', `/v1/leaderboards/${segment(board)}/top?${search({ ...query, user })}`, undefined, { signal })
           if (!subscription.isStreamed) subscription.show({ leaderboard: board, ...data })
+          // The leaderboard is back, and only a new stream will carry it.
+          if (subscription.isRefused) this.#connect()
         } catch (/** @type {any} */ error) {
-          if (!isOffline(error)) throw error
+          if (!subscription.outlasts(error)) throw error
           failure = error
           if (!subscription.isStreamed) {
             shown = ''
@@ -190,7 +202,7 @@ export class Laurel {
     const pairs = [...new Set(all.map(each => `subscription=${encodeURIComponent(each.text)}`))].slice(0, 20)
     while (pairs.join('&').length > 7000) pairs.pop()
     while (all.length) {
-      for (const each of all) each.isStreamed = false
+      for (const each of all) each.isStreamed = each.isRefused = false
       // Changes that come together cause one reconnection.
       const start = Math.max(performance.now() + 50, this.#retryAt)
       let failure
@@ -199,9 +211,11 @@ export class Laurel {
         await this.#stream(`/v1/live?${pairs.join('&')}`, signals, (name, { subscription, ...data }) => {
           this.#isDown = false
           for (const each of all.filter(each => each.text === subscription)) {
-            if (name === 'refused') each.end(Object.assign(new LaurelError(data.code, data.detail), { status: data.status }))
+            each.isRefused = name === 'refused'
+            if (each.isRefused && !each.outlasts(data)) each.end(Object.assign(new LaurelError(data.code, data.detail), { status: data.status }))
             if (name === 'page') each.isStreamed = this.#connection.signal === signals[1]
             if (name === 'page' || name === 'me') each.show(data)
+            if (name === 'overtaken') Promise.resolve(convert(data)).then(event => each.onOvertaken?.(event)).catch(each.end)
           }
         })
       } catch (/** @type {any} */ error) {
@@ -319,9 +333,9 @@ export class Leaderboard {
     return this.#read('ranks', query, { users })
   }
 
-  /** @param {Query} query @param {(page: any) => void} onPage @param {OnError} [onError] @param {OnError} [onWaiting] */
-  live(query, onPage, onError, onWaiting) {
-    return this.#laurel.subscribe(this.id, { ...query }, page => onPage(this.#page(page, query)), onError, onWaiting)
+  /** @param {LiveQuery} query @param {(page: any) => void} onPage @param {OnError} [onError] @param {OnError} [onWaiting] */
+  live({ onOvertaken, ...query }, onPage, onError, onWaiting) {
+    return this.#laurel.subscribe(this.id, { ...query, onOvertaken }, page => onPage(this.#page(page, query)), onError, onWaiting)
   }
 
   /** @param {any} page @param {Query} query */
@@ -353,11 +367,12 @@ class Queue {
   // Latency makes the server date a score late. These bound that date, in device time, for the scores sent and settled so far.
   #sentUntil = 0
   #settledUntil = 0
-  // Scores that wait for a fair share, each with the time of its next attempt. Later ones pass them.
+  #lastSent = ''
+  #lastReading = readClocks()
+  /** @type {Map<string, {until: number, reason: LaurelError}>} */
+  #held = new Map()
   /** @type {Record<string, number>} */
-  #held = {}
-  /** @type {LaurelError | undefined} */
-  #share
+  #failedFlushes = {}
 
   /** @param {Laurel} laurel @param {import('./laurel.js').QueueOptions & {prepare?: (name: string) => unknown}} options
    * @param {AbortSignal} closing @param {number} delayMs */
@@ -368,6 +383,7 @@ class Queue {
     this.#store = options.store
     this.#closing = closing
     this.#delayMs = delayMs
+    globalThis.document?.addEventListener?.('visibilitychange', () => this.#followClock(), { signal: closing })
     this.run()
   }
 
@@ -377,21 +393,44 @@ class Queue {
 
   /** @param {string} leaderboard @param {string} user @param {Scores} score @param {Details} details */
   submit(leaderboard, user, score, details = {}) {
+    this.#followClock()
     // `age_ms` marks `at` as the device's time.
     const body = JSON.stringify({ ...submission(leaderboard, user, score, details), ...(!details.at && { at: new Date(), age_ms: 0 }) })
     const names = this.#names()
-    if (names.length >= 1000) this.#makeRoom(names)
     const key = randomKey()
-    this.#store.write(`${String(parseInt(names.at(-1) ?? '0') + 1).padStart(10, '0')}-${key}`, `0\n${body}`)
+    const name = `${String(parseInt(names.at(-1) ?? '0') + 1).padStart(10, '0')}-${key}`
+    let error = names.length >= 1000 && new LaurelError('queue_full', '1000 scores are waiting.')
+    while (!error || this.#makeRoom({ name, item: { key, submission: parse(body) } }, error) !== name) {
+      try {
+        this.#store.write(name, `0\n${body}`)
+        break
+      } catch (/** @type {any} */ failure) {
+        if (failure.name !== 'QuotaExceededError') throw failure
+        error = new LaurelError('queue_full', 'The store is full.')
+      }
+    }
     this.run()
     return key
   }
 
   flush() {
+    for (const [name, { reason }] of this.#held) if (!reason.retryAfter) this.#held.delete(name)
+    return this.#sendDue()
+  }
+
+  #sendDue() {
     const drain = async () => {
-      const reached = new Set()
-      while (this.#due().length) for (const name of this.#due()) await this.#settle(name, reached)
-      if (this.count && this.#share) throw this.#share
+      const reached = new Map()
+      while (this.#due().length) for (const name of this.#due()) {
+        await this.#settle(name, reached).catch(error => {
+          // Counts only failures that may be the score's own, so that being offline doesn't change the order.
+          const isOwn = ![401, 429].includes(error?.status) && (this.#read(name)?.sentAt || error?.code === 'unavailable')
+          if (isOwn) this.#failedFlushes[name] = (this.#failedFlushes[name] ?? 0) + 1
+          throw error
+        })
+        delete this.#failedFlushes[name]
+      }
+      for (const name of this.#names()) if (this.#held.has(name)) throw this.#held.get(name)?.reason
     }
     return (this.#flushing = this.#flushing.then(drain, drain))
   }
@@ -401,9 +440,10 @@ class Queue {
     this.#isRunning = true
     try {
       for (let count = 0; this.count && !this.#closing.aborted; count++) {
-        await this.flush().catch(async error => {
+        await this.#sendDue().catch(async error => {
           if (!this.#closing.aborted) this.#options.onWaiting?.(error)
-          do await sleep(error === this.#share ? 1000 : backoff(5 * this.#delayMs, count, 30_000, error), [this.#closing]).catch(() => {})
+          const isHeld = [...this.#held.values()].some(({ reason }) => reason === error)
+          do await sleep(isHeld ? 1000 : backoff(5 * this.#delayMs, count, 30_000, error), [this.#closing]).catch(() => {})
           while (this.count && !this.#closing.aborted && !this.#due().length)
         })
       }
@@ -412,36 +452,49 @@ class Queue {
     }
   }
 
-  /** @param {string} name @param {Set<string>} reached @returns {Promise<void>} */
-  async #settle(name, reached) {
+  // `reached` has the leaderboards of this flush, each with the error that holds all its scores, if any.
+  // `whole` is the body with its attachment, which is restored if omitting that doesn't help.
+  /** @param {string} name @param {Map<string, LaurelError | null>} reached @param {string} [whole] @returns {Promise<unknown>} */
+  async #settle(name, reached, whole) {
+    this.#held.delete(name)
+    this.#followClock()
     await this.#options.prepare?.(name)
     const record = this.#read(name)
     if (!record) return
     const { item, sentAt, body } = record
     const id = item.submission?.leaderboard
+    const outage = reached.get(id)
+    if (outage) return this.#hold(name, outage)
     if (id && !sentAt && !reached.has(id)) {
       await this.#describe(id)
-      return this.#settle(name, reached.add(id))
+      return this.#settle(name, reached.set(id, null))
     }
     if (!sentAt) this.#store.write(name, `${Date.now()}\n${body}`)
-    const age = Math.max(0, Date.now() - Math.max(Date.parse(item.submission?.at), this.#held[name] ? 0 : this.#settledUntil))
+    if (name < this.#lastSent) this.#sentUntil = this.#settledUntil = 0
+    this.#lastSent = name
+    const elapsed = Date.now() - Math.max(Date.parse(item.submission?.at), this.#settledUntil)
+    const age = elapsed > AGE_MS_MAX ? 0 : Math.max(0, elapsed)
     const aged = item.submission?.age_ms === 0 && { ...item.submission, at: undefined, age_ms: age }
     const outcome = await send(this.#laurel, aged || body || '?', { key: item.key, sentAt })
-      .catch(error => (isFinal(error) || (error.code === 'plan_limit' && error.retryAfter) ? error : Promise.reject(error)))
+      .catch(error => (error instanceof LaurelError && error.status !== 401 ? error : Promise.reject(error)))
       .finally(() => aged && (this.#sentUntil = Math.max(this.#sentUntil, Date.now() - age + 1) || 0))
-    if (outcome.code === 'plan_limit') {
-      this.#share = outcome
-      this.#held[name] = Date.now() + 1000 * outcome.retryAfter
-      // It hasn't counted, so its key can't be forgotten.
-      return this.#read(name) && this.#store.write(name, `0\n${body}`)
+    const isPlanLimit = outcome.code === 'plan_limit'
+    if (item.submission?.attachment && (outcome.status === 413 || outcome.code === 'limit_reached' || (isPlanLimit && !outcome.retryAfter))) {
+      if (this.#read(name)) this.#store.write(name, `${sentAt}\n${JSON.stringify({ ...item.submission, attachment: undefined })}`)
+      return this.#settle(name, reached, body)
     }
+    if (HOLDS.includes(outcome.code) && (outcome.code !== 'unknown_leaderboard' || this.#mayReturn(id))) {
+      this.#hold(name, outcome)
+      if (!isPlanLimit) reached.set(id, outcome)
+      const kept = this.#read(name)
+      // This attempt hasn't counted. Only a plan limit shows that no earlier one has.
+      return kept && this.#store.write(name, `${isPlanLimit ? 0 : sentAt}\n${whole ?? kept.body}`)
+    }
+    if (!outcome.code) this.#note('missing', id)
+    else if (!isFinal(outcome)) throw outcome
     // Older nodes know only `at`.
     if (aged && outcome.errors?.[0]?.field === 'age_ms') {
       this.#store.write(name, `${sentAt}\n${JSON.stringify({ ...item.submission, age_ms: undefined })}`)
-      return this.#settle(name, reached)
-    }
-    if (item.submission?.attachment && outcome.code === 'limit_reached') {
-      this.#store.write(name, `${sentAt}\n${JSON.stringify({ ...item.submission, attachment: undefined })}`)
       return this.#settle(name, reached)
     }
     if (outcome.code === 'time_in_future') {
@@ -458,33 +511,83 @@ class Queue {
   // Without a network this fails first, and the score stays unsent.
   /** @param {string} id */
   async #describe(id) {
-    /** @type {{columns?: {operator: string}[]}} */
     const { columns } = await this.#laurel.request('GET', `/v1/leaderboards/${segment(id)}`)
-      .catch(error => (isFinal(error) || error.code === 'missing_scope' ? {} : Promise.reject(error)))
-    const best = this.#best()
-    const isBest = columns?.every(column => column.operator === 'best') ?? false
-    if (isBest !== best.includes(id)) this.#store.write('best', (isBest ? [...best, id] : best.filter(other => other !== id)).join('\n'))
+      .catch(error => (isFinal(error) || ['missing_scope', 'shard_corrupted'].includes(error.code) ? {} : Promise.reject(error)))
+    if (columns) this.#note('columns', id, columns)
   }
 
-  /** @param {string[]} names */
-  #makeRoom(names) {
-    const error = new LaurelError('queue_full', '1000 scores are waiting.')
-    const best = this.#best()
-    for (const name of names) {
-      const record = this.#read(name)
-      if (!record || record.sentAt || !best.includes(record.item.submission?.leaderboard)) continue
-      this.#options.onRefused(record.item, error)
-      return this.#store.remove(name)
+  /** @param {string} name @param {LaurelError} reason */
+  #hold(name, reason) {
+    const ms = 1000 * (reason.retryAfter ?? 0) || this.#delayMs * (reason.code === 'plan_limit' ? 3000 : 300)
+    this.#held.set(name, { until: performance.now() + Math.max(ms, 1000), reason })
+  }
+
+  // Whether a missing leaderboard may still be undeleted.
+  /** @param {string} id */
+  #mayReturn(id) {
+    const since = this.#notes('missing')[id] ?? Date.now()
+    this.#note('missing', id, since)
+    return Date.now() - since < WEEK_MS
+  }
+
+  // If the device's clock has been set, moves the stored times with it.
+  #followClock() {
+    const last = this.#lastReading
+    const { wall, steady } = (this.#lastReading = readClocks())
+    const jump = wall - last.wall - (steady - last.steady)
+    // The steady clock may stop while the device sleeps, which hides the page.
+    if (Math.abs(jump) <= 2000 || (jump > 0 && last.isHidden)) return
+    this.#sentUntil = this.#settledUntil = 0
+    // Another tab may have moved them.
+    const moved = Number(this.#store.read('clock'))
+    if (moved > last.wall + jump && moved <= wall) return
+    this.#store.write('clock', `${wall}`)
+    this.#store.write('missing', '{}')
+    for (const { name, item, sentAt } of this.#records()) {
+      const at = Date.parse(item.submission?.at) + jump
+      if (item.submission?.age_ms === 0 && at <= wall + 2000) {
+        this.#store.write(name, `${sentAt}\n${JSON.stringify({ ...item.submission, at: new Date(at) })}`)
+      }
     }
-    throw error
   }
 
-  #best() {
-    return this.#store.read('best')?.split('\n') ?? []
+  // Drops a score, which may be the new one, and returns its name.
+  /** @param {QueueRecord} record @param {LaurelError} error */
+  #makeRoom(record, error) {
+    const known = this.#notes('columns')
+    const spare = findSpare([...this.#records(), record].flatMap(record => comparable(record, known) ?? []))
+    if (!spare) throw error
+    this.#options.onRefused(spare.item, error)
+    if (spare.name !== record.name) this.#store.remove(spare.name)
+    this.#held.delete(spare.name)
+    return spare.name
+  }
+
+  // For each leaderboard, `columns` has its columns, and `missing` the time since which it has been missing.
+  /** @param {string} name */
+  #notes(name) {
+    return { __proto__: null, ...parse(this.#store.read(name) ?? '') }
+  }
+
+  /** @param {string} name @param {string} id @param {unknown} [value] */
+  #note(name, id, value) {
+    const all = this.#notes(name)
+    if (JSON.stringify(all[id]) === JSON.stringify(value)) return
+    try {
+      this.#store.write(name, JSON.stringify({ ...(Object.keys(all).length < 200 && all), [id]: value }))
+    } catch {
+      // A full store empties only by sending.
+    }
   }
 
   #due() {
-    return this.#names().filter(name => Date.now() > (this.#held[name] ?? 0))
+    /** @param {string} name */
+    const turn = name => Math.floor((this.#failedFlushes[name] ?? 0) / 3)
+    return this.#names().filter(name => performance.now() >= (this.#held.get(name)?.until ?? 0)).sort((a, b) => turn(a) - turn(b))
+  }
+
+  #records() {
+    return this.#names().flatMap(name => this.#read(name) ?? [])
   }
 
   #names() {
@@ -495,38 +598,102 @@ class Queue {
   #read(name) {
     const lines = this.#store.read(name)?.split('\n')
     const body = lines?.[1] ?? ''
-    return lines && { item: { key: name.slice(11), submission: parse(body) }, sentAt: Number(lines[0]), body }
+    return lines && { name, item: { key: name.slice(11), submission: parse(body) }, sentAt: Number(lines[0]), body }
   }
 }
 
-/** @type {(player: string) => import('./laurel.js').Store} */
+const readClocks = () => ({ wall: Date.now(), steady: performance.now(), isHidden: globalThis.document?.hidden })
+
+/** @typedef {{name: string, item: {key: string, submission: any}, sentAt?: number}} QueueRecord */
+/** @typedef {QueueRecord & {entry: string, quarter: number, isOrderKnown: boolean, texts: string[], values: number[]}} QueuedScore */
+
+// Returns nothing if every score counts, as in a sum, or if the server will refuse this one.
+/** @param {QueueRecord} record @param {Record<string, any[]>} known @returns {QueuedScore | undefined} */
+function comparable(record, known) {
+  const { leaderboard, user, dimensions, build, at, scores: texts } = record.item.submission ?? {}
+  const columns = known[leaderboard]
+  if (!Array.isArray(texts) || (columns && columns.length !== texts.length)) return
+  // Higher is better, if the order is known.
+  const values = texts.map(Number).map((value, index) => {
+    const { operator = 'best', order, min, max } = columns?.[index] ?? {}
+    /** @type {any} */
+    const signs = { best: order === 'asc' ? -1 : 1, ...(texts.length === 1 && { min: -1, max: 1 }) }
+    return value < (min ?? value) || value > (max ?? value) ? NaN : value * signs[operator]
+  })
+  const entry = JSON.stringify([leaderboard, user, dimensions, build, texts.length])
+  // Seasons start on a quarter of an hour in every time zone.
+  const quarter = Math.floor(Date.parse(at) / 900_000)
+  if (values.every(Number.isFinite)) return { ...record, entry, quarter, isOrderKnown: !!columns, texts, values }
+}
+
+// The oldest score that is beaten in its own season or, failing that, by a later score.
+/** @param {QueuedScore[]} scores */
+function findSpare(scores) {
+  for (const quarters of [0, Infinity]) for (const isOrderKnown of [true, false]) for (const score of scores) {
+    if (score.sentAt || score.isOrderKnown !== isOrderKnown) continue
+    const group = scores.filter(({ entry, quarter }) => quarter >= score.quarter && quarter <= score.quarter + quarters && entry === score.entry)
+    const leads = [...new Set(group.map(rival => leadOf(rival, score)))].filter(Number.isFinite)
+    // Without a definition, it must lose in either order, and the operator may be `latest`.
+    if (leads.some(lead => (isOrderKnown ? lead >= 0 : score !== group.at(-1) && leads.includes(-lead)))) return score
+  }
+}
+
+// The deciding column from 1, negative if the rival is behind. 0 if the rival is equal and came first.
+/** @param {QueuedScore} rival @param {QueuedScore} score */
+function leadOf(rival, score) {
+  const index = score.texts.findIndex((text, index) => text !== rival.texts[index])
+  if (index < 0) return rival.name < score.name ? 0 : NaN
+  return Math.sign(rival.values[index] - score.values[index]) * (index + 1) || NaN
+}
+
+/** @type {Storage} */
+const memory = Object.create({
+  getItem: (/** @type {string} */ name) => memory[name] ?? null,
+  setItem: (/** @type {string} */ name, /** @type {string} */ text) => (memory[name] = text),
+  removeItem: (/** @type {string} */ name) => delete memory[name],
+})
+
+// Blocked storage is missing, throws on access, or is empty and takes nothing.
+function openStorage() {
+  try {
+    if (!localStorage.length) localStorage.setItem('laurel:', '')
+    localStorage.removeItem('laurel:')
+    return localStorage
+  } catch {
+    return memory
+  }
+}
+
+/** @type {(player: string) => import('./laurel.js').Store & {isPersistent: boolean}} */
 export const browserStore = player => {
+  const storage = openStorage()
   // Earlier releases kept every project's records here.
   const shared = `laurel/${encodeURIComponent(player)}/`
   let prefix = shared
   /** @param {string} prefix */
-  const names = prefix => Object.keys(localStorage).filter(name => name.startsWith(prefix)).map(name => name.slice(prefix.length))
+  const names = prefix => Object.keys(storage).filter(name => name.startsWith(prefix)).map(name => name.slice(prefix.length))
   return {
+    isPersistent: storage !== memory,
     names: () => names(prefix),
-    read: name => localStorage.getItem(prefix + name),
-    write: (name, text) => localStorage.setItem(prefix + name, text),
-    remove: name => localStorage.removeItem(prefix + name),
+    read: name => storage.getItem(prefix + name),
+    write: (name, text) => storage.setItem(prefix + name, text),
+    remove: name => storage.removeItem(prefix + name),
     setProject(server, project, key = '') {
       const page = encodeURIComponent(globalThis.location?.pathname)
       // Until a token names the project, assume the one that this page had last time.
       const last = `laurel:${server}/${page}`
-      if (!key && (!project || last in localStorage)) localStorage.setItem(last, (project ||= localStorage.getItem(last) ?? ''))
+      if (!key && (!project || last in storage)) storage.setItem(last, (project ||= storage.getItem(last) ?? ''))
       // Records of an unknown project are kept by page and key.
       prefix = project ? `${server}/${project}/${shared}` : `${shared}${page}/${key}/`
       for (const path of names(shared)) {
         const [name, otherKey, otherPage = page] = path.split('/').reverse()
-        const text = localStorage.getItem(shared + path)
+        const text = storage.getItem(shared + path)
         // A game that has changed both its page and its key looks like another game, so its scores wait for a week.
-        const isOld = !project && Date.parse(parse(text?.split('\n')[1] ?? '')?.at) < Date.now() - 7 * 86_400_000
+        const isOld = !project && Date.parse(parse(text?.split('\n')[1] ?? '')?.at) < Date.now() - WEEK_MS
         const isOwn = otherPage === page || (key && otherKey === key) || isOld
         if (!text || !isOwn || shared + path === prefix + name) continue
-        localStorage.setItem(prefix + name, text)
-        localStorage.removeItem(shared + path)
+        storage.setItem(prefix + name, text)
+        storage.removeItem(shared + path)
       }
     },
   }

@@ -42,7 +42,7 @@ namespace UnityEngine
     }
 
     public enum RuntimePlatform { LinuxPlayer, WebGLPlayer }
-    public static class Application { public static RuntimePlatform platform; }
+    public static class Application { public static RuntimePlatform platform; public static event Action<bool> focusChanged { add { } remove { } } }
     public static class Time { public static double realtimeSinceStartupAsDouble => Player.OnMainThread(Stopwatch.GetTimestamp()) / (double)Stopwatch.Frequency; }
     public static class Debug { public static void LogWarning(object text) => Console.Error.WriteLine(text); }
     public class MonoBehaviour { }

@@ -272,27 +272,27 @@ class Leaderboard:
     def leave_group(self, user: str, *, by: str | None = None) -> None:
         wait(self._board.leave_group(user, by=by))
 
-    def result(self, *, window: str, **query: Unpack[SeasonQuery]) -> SeasonResult:
+    def result(self, window: str, **query: Unpack[SeasonQuery]) -> SeasonResult:
         """A season's state and a page of its places. Needs the admin scope."""
         return wait(self._board.result(window=window, **query))
 
-    def erased_places(self, *, window: str, season: str = "previous", **paging: Unpack[Paging]) -> ErasedPlaces:
+    def erased_places(self, window: str, season: str = "previous", **paging: Unpack[Paging]) -> ErasedPlaces:
         """A page of the places of erased players. Hide a place's `user` to free it. Needs the admin scope."""
         return wait(self._board.erased_places(window=window, season=season, **paging))
 
-    def confirm(self, *, window: str, season: str) -> SeasonResult:
+    def confirm(self, window: str, season: str) -> SeasonResult:
         """Settles a held result, which allows claims. Needs the admin scope."""
         return wait(self._board.confirm(window=window, season=season))
 
-    def rewards(self, *, window: str, **query: Unpack[SeasonQuery]) -> Winners:
+    def rewards(self, window: str, **query: Unpack[SeasonQuery]) -> Winners:
         """A page of a season's winners."""
         return wait(self._board.rewards(window=window, **query))
 
-    def claim(self, user: str, *, window: str, season: str, key: str | None = None) -> Winner:
+    def claim(self, user: str, window: str, season: str, *, key: str | None = None) -> Winner:
         """Succeeds for only one idempotency key, by default a random one. Store your own first, to retry after a crash."""
         return wait(self._board.claim(user, window=window, season=season, key=key))
 
-    def upgrade(self, user: str, *, window: str, season: str, key: str | None = None) -> Winner:
+    def upgrade(self, user: str, window: str, season: str, *, key: str | None = None) -> Winner:
         """Replaces a claim with the better reward that the user's place has earned since. Needs the admin scope."""
         return wait(self._board.upgrade(user, window=window, season=season, key=key))
 

@@ -53,9 +53,15 @@ def is_offline(error: LaurelError) -> bool:
     return is_passing(error) or error.code == "bad_answer"
 
 
-def is_share(error: LaurelError) -> bool:
-    """Whether the player's fair share is used up for now, which needn't stop their other scores."""
-    return error.code == "plan_limit" and bool(error.retry_after) and not error.is_from_sign_in
+def is_hold(error: LaurelError) -> bool:
+    """Whether a queued score has to wait for something that needn't stop the others."""
+    return error.code in ("plan_limit", "shard_corrupted", "unknown_leaderboard") and not error.is_from_sign_in
+
+
+def is_about_size(error: LaurelError) -> bool:
+    """Whether the score might be accepted without its attachment."""
+    is_limit = error.code == "limit_reached" or (error.code == "plan_limit" and not error.retry_after)
+    return (is_limit or error.status == 413) and not error.is_from_sign_in
 
 
 def is_final(error: LaurelError) -> bool:

@@ -144,27 +144,27 @@ class AsyncLeaderboard:
     async def leave_group(self, user: str, *, by: str | None = None) -> None:
         await self._session.request("DELETE", self._path(f"memberships/{segment(user)}", {"by": by}))
 
-    async def result(self, *, window: str, **query: Unpack[SeasonQuery]) -> SeasonResult:
+    async def result(self, window: str, **query: Unpack[SeasonQuery]) -> SeasonResult:
         """A season's state and a page of its places. Needs the admin scope."""
         return SeasonResult.of(await self._read("result", {**query, "window": window}))
 
-    async def erased_places(self, *, window: str, season: str = "previous", **paging: Unpack[Paging]) -> ErasedPlaces:
+    async def erased_places(self, window: str, season: str = "previous", **paging: Unpack[Paging]) -> ErasedPlaces:
         """A page of the places of erased players. Hide a place's `user` to free it. Needs the admin scope."""
         return ErasedPlaces.of(await self._read("result/erased", {**paging, "window": window, "season": season}))
 
-    async def confirm(self, *, window: str, season: str) -> SeasonResult:
+    async def confirm(self, window: str, season: str) -> SeasonResult:
         """Settles a held result, which allows claims. Needs the admin scope."""
         return SeasonResult.of(await self._session.request("POST", self._path("result/confirm", {"window": window, "season": season})))
 
-    async def rewards(self, *, window: str, **query: Unpack[SeasonQuery]) -> Winners:
+    async def rewards(self, window: str, **query: Unpack[SeasonQuery]) -> Winners:
         """A page of a season's winners."""
         return Winners.of(await self._read("rewards", {**query, "window": window}))
 
-    async def claim(self, user: str, *, window: str, season: str, key: str | None = None) -> Winner:
+    async def claim(self, user: str, window: str, season: str, *, key: str | None = None) -> Winner:
         """Succeeds for only one idempotency key, by default a random one. Store your own first, to retry after a crash."""
         return await self._pay("claim", user, window, season, key)
 
-    async def upgrade(self, user: str, *, window: str, season: str, key: str | None = None) -> Winner:
+    async def upgrade(self, user: str, window: str, season: str, *, key: str | None = None) -> Winner:
         """Replaces a claim with the better reward that the user's place has earned since. Needs the admin scope."""
         return await self._pay("upgrade", user, window, season, key)
 

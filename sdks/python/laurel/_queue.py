@@ -6,19 +6,24 @@ import logging
 import re
 import secrets
 import time
+from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import NamedTuple, Unpack
 
-from ._errors import LaurelError, backoff, is_final, is_share
+from ._errors import LaurelError, backoff, is_about_size, is_final, is_hold
 from ._session import Session
+from ._spare import comparable, find_spare
 from ._store import Store
 from ._values import Details, Document, Place, Scores, call, parse, segment, submission
 
 COUNT_MAX = 1000
 ATTACHMENT_BYTES_MAX = 1 << 20
-AGE_MS_MAX = 315_000_000_000
+AGE_MS_MAX = 315_000_000_000  # Ten years. An older score was dated by a clock that had been reset.
+UNDELETE_MS = 7 * 86_400_000
+NOTES_MAX = 200
+FAILURES_BEFORE_PASSING = 3
 FULL = ("queue_full", f"{COUNT_MAX} scores are waiting.")
 RECORD_NAME = re.compile(r"\d{10}-\w+")
 
@@ -55,6 +60,26 @@ class Record(NamedTuple):
     def leaderboard(self) -> str:
         return str(self.fields.get("leaderboard", ""))
 
+    @property
+    def device_time(self) -> float | None:
+        """None if the game gave the time, or the record is damaged."""
+        try:
+            return datetime.fromisoformat(str(self.fields.get("at"))).timestamp() if "age_ms" in self.fields else None
+        except ValueError:
+            return None
+
+
+class Hold(NamedTuple):
+    until: float
+    reason: LaurelError
+
+
+def steady() -> float:
+    """Seconds of a clock that can't be set. Unlike `time.monotonic` on Linux and macOS, it runs while the device sleeps."""
+    if hasattr(time, "clock_gettime"):
+        return time.clock_gettime(getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC))
+    return time.monotonic()
+
 
 class AsyncQueue:
     def __init__(self, session: Session, options: QueueOptions) -> None:
@@ -63,9 +88,11 @@ class AsyncQueue:
         self._dropping: set[str] = set()
         # Latency makes the server date a score late. These bound that date, in device time, for the scores sent and settled so far.
         self._sent_until = self._settled_until = 0.0
-        # Scores that wait for a fair share, each with the time of its next attempt. Later ones pass them.
-        self._held: dict[str, float] = {}
-        self._share: LaurelError | None = None
+        self._last_sent = ""
+        self._last_reading = time.time(), steady()
+        self._failed_flushes: Counter[str] = Counter()
+        # Later scores pass these.
+        self._held: dict[str, Hold] = {}
         self._task: asyncio.Task[None] | None = None
         self._wake()
 
@@ -77,14 +104,16 @@ class AsyncQueue:
         """Stores a score and returns its key. It is sent in the background. With no user, it is the signed-in player's or a new guest's."""
         if len(details.get("attachment") or b"") > ATTACHMENT_BYTES_MAX:
             raise LaurelError("too_long", "An attachment may have at most 1 MiB.")
+        await self._follow_clock()
         # `age_ms` marks `at` as the device's time.
         fields = {**details} if details.get("at") else {**details, "at": datetime.now(UTC), "age_ms": 0}
         body = submission(leaderboard, self._session.account.user if user is None else user, score, **fields)
         key = secrets.token_hex(16)
         async with self._writing:
             names = self._names()
-            spare = self._spare(names) if len(names) >= COUNT_MAX else None
-            await self._write(f"{int(names[-1][:10]) + 1 if names else 1:010}-{key}", f"0\n{body}")
+            name = f"{int(names[-1][:10]) + 1 if names else 1:010}-{key}"
+            spare = self._spare(names, Record(name, Queued(key, parse(body)), 0, body)) if len(names) >= COUNT_MAX else None
+            await self._write(name, f"0\n{body}")
         if spare:
             await self._drop(spare)
         self._wake()
@@ -92,14 +121,8 @@ class AsyncQueue:
 
     async def flush(self) -> None:
         """Sends now. Returns when the queue is empty, or raises the reason why it isn't."""
-        async with self._flushing:
-            reached: set[str] = set()
-            while names := self._due():
-                for name in names:
-                    await self._settle(name, reached)
-            if self._share and self._held.keys() & self._names():
-                raise self._share.with_traceback(None)
-            self._held.clear()
+        self._held = {name: hold for name, hold in self._held.items() if hold.reason.retry_after}
+        await self._send_due()
 
     async def discard(self, user: str) -> None:
         """Removes a user's scores without calling a handler."""
@@ -121,10 +144,10 @@ class AsyncQueue:
         count = 0
         while self.count:
             try:
-                await self.flush()
+                await self._send_due()
             except Exception as error:
                 await call(self._options.on_waiting, error)
-                if error is self._share:
+                if any(hold.reason is error for hold in self._held.values()):
                     await self._await_due()
                     continue
                 await asyncio.sleep(backoff(5 * self._session.delay, count, 30, error))
@@ -137,20 +160,68 @@ class AsyncQueue:
             if self._due() or not self.count:
                 return
 
-    async def _hold(self, name: str, error: LaurelError) -> None:
-        self._held[name], self._share = time.time() + (error.retry_after or 0), error
-        async with self._writing:
-            # It hasn't counted, so its key can't be forgotten.
-            if record := self._read(name):
-                await self._write(name, f"0\n{record.body}")
+    async def _send_due(self) -> None:
+        async with self._flushing:
+            await self._follow_clock()
+            reached: dict[str, LaurelError | None] = {}
+            while names := self._due():
+                for name in names:
+                    self._held.pop(name, None)
+                    try:
+                        await self._settle(name, reached)
+                    except Exception as error:
+                        self._count_failure(name, error)
+                        raise
+                    del self._failed_flushes[name]
+            if waiting := self._held.keys() & self._names():
+                raise self._held[min(waiting)].reason.with_traceback(None)
+            self._held.clear()
 
-    async def _settle(self, name: str, reached: set[str]) -> None:
+    def _count_failure(self, name: str, error: Exception) -> None:
+        """Counts only failures that may be the score's own, so that being offline doesn't change the order."""
+        status, code = (error.status, error.code) if isinstance(error, LaurelError) else (0, "")
+        if status not in (401, 429) and (record := self._read(name)) and (record.sent_at or code == "unavailable"):
+            self._failed_flushes[name] += 1
+
+    def _hold(self, name: str, error: LaurelError) -> None:
+        pause = error.retry_after or self._session.delay * (3000 if error.code == "plan_limit" else 300)
+        self._held[name] = Hold(steady() + max(pause, 1), error)
+
+    async def _follow_clock(self) -> None:
+        """If the device's clock has been set, moves the stored times with it."""
+        async with self._writing:
+            last_wall, last_steady = self._last_reading
+            now, now_steady = self._last_reading = time.time(), steady()
+            jump = now - last_wall - (now_steady - last_steady)
+            if abs(jump) <= 2:
+                return
+            self._sent_until = self._settled_until = 0
+            # Another process that shares the store may have moved them.
+            moved = self._store.read("clock") or ""
+            if moved.isdecimal() and last_wall + jump < int(moved) / 1000 <= now:
+                return
+            await self._write("clock", str(int(now * 1000)))
+            await self._write("missing", "{}")
+            for record in filter(None, map(self._read, self._names())):
+                if (at := record.device_time) is not None and at + jump <= now + 2:
+                    text = datetime.fromtimestamp(at + jump, UTC).isoformat(timespec="milliseconds")
+                    await self._rewrite(record.name, record.fields | {"at": text}, record.sent_at)
+
+    async def _settle(self, name: str, reached: dict[str, LaurelError | None], whole: Document | None = None) -> None:
+        """`reached` has the leaderboards of this flush, each with the error that holds all its scores, if any.
+
+        `whole` is the submission with its attachment, which is restored if omitting that doesn't help.
+        """
         record, account = self._read(name), self._session.account
+        if record and (outage := reached.get(record.leaderboard)):
+            self._hold(name, outage)
+            return
         if record and record.fields.get("user", "") is None and account.can_sign_in:
-            await self._amend(name, record.fields | {"user": account.user or (await account.sign_in({})).user})
+            await self._amend(name, record.fields | {"user": account.user or (await account.sign_in({})).user}, record.sent_at)
         if record and record.leaderboard and not record.sent_at and record.leaderboard not in reached:
             await self._describe(record.leaderboard)
-            reached.add(record.leaderboard)
+            reached[record.leaderboard] = None
+        await self._follow_clock()
         async with self._writing:
             if (record := self._read(name)) is None:
                 return
@@ -159,82 +230,109 @@ class AsyncQueue:
         try:
             place = await self._send(record)
         except LaurelError as error:
-            if is_share(error):
-                await self._hold(name, error)
-                return
-            if not is_final(error):
+            if is_about_size(error) and record.fields.get("attachment"):
+                await self._amend(name, {field: value for field, value in record.fields.items() if field != "attachment"}, record.sent_at)
+                await self._settle(name, reached, record.fields)
+            elif is_hold(error) and (error.code != "unknown_leaderboard" or await self._may_return(record.leaderboard)):
+                self._hold(name, error)
+                reached[record.leaderboard] = None if error.code == "plan_limit" else error
+                # This attempt hasn't counted. Only a plan limit shows that no earlier one has.
+                await self._amend(name, whole, 0 if error.code == "plan_limit" else record.sent_at)
+            elif not is_final(error):
                 raise
-            if error.code == "time_in_future":
-                await self._write(name, "0\n" + json.dumps({**record.fields, "at": None}, ensure_ascii=False))
-                await self._settle(name, reached)
-            elif "age_ms" in record.fields and any(each.field.endswith("age_ms") for each in error.errors):
-                # Older nodes know only `at`.
-                await self._amend(name, {field: value for field, value in record.fields.items() if field != "age_ms"})
-                await self._settle(name, reached)
-            elif error.code == "limit_reached" and "attachment" in record.fields:
-                await self._amend(name, {field: value for field, value in record.fields.items() if field != "attachment"})
+            elif await self._redate(record, error):
                 await self._settle(name, reached)
             elif error.code == "idempotency_key_forgotten":
-                await call(self._options.on_uncertain, record.item)
+                await self._finish(record, self._options.on_uncertain)
             else:
-                await call(self._options.on_refused, record.item, error)
+                await self._finish(record, self._options.on_refused, error)
         else:
-            await call(self._options.on_sent, record.item, place)
+            await self._note("missing", record.leaderboard, None)
+            await self._finish(record, self._options.on_sent, place)
+
+    async def _redate(self, record: Record, error: LaurelError) -> bool:
+        """Changes a time that the server has refused. False if the error is about something else."""
+        if error.code == "time_in_future":
+            await self._amend(record.name, record.fields | {"at": None}, 0)
+        elif "age_ms" in record.fields and any(each.field.endswith("age_ms") for each in error.errors):
+            # Older nodes know only `at`.
+            await self._amend(record.name, {field: value for field, value in record.fields.items() if field != "age_ms"}, record.sent_at)
+        else:
+            return False
+        return True
+
+    async def _finish(self, record: Record, handler: Callable[..., object], *outcome: object) -> None:
+        await call(handler, record.item, *outcome)
         self._settled_until = self._sent_until
-        self._store.remove(name)
+        self._store.remove(record.name)
 
     async def _send(self, record: Record) -> Place:
-        fields = dict(record.fields)
-        try:
-            at = datetime.fromisoformat(str(fields.pop("at", ""))) if "age_ms" in fields else None
-        except ValueError:
-            at = None  # The server refuses the damaged record.
-        if at is None:
+        if record.name < self._last_sent:
+            self._sent_until = self._settled_until = 0
+        self._last_sent = record.name
+        if (at := record.device_time) is None:
             return await self._session.submit(record.body or "?", record.item.key, record.sent_at)
-        floor = 0 if record.name in self._held else self._settled_until
-        age = fields["age_ms"] = min(AGE_MS_MAX, max(0, int((time.time() - max(at.timestamp(), floor)) * 1000)))
+        fields = {field: value for field, value in record.fields.items() if field != "at"}
+        elapsed = int((time.time() - max(at, self._settled_until)) * 1000)
+        age = fields["age_ms"] = elapsed if 0 <= elapsed <= AGE_MS_MAX else 0
         try:
             return await self._session.submit(json.dumps(fields, ensure_ascii=False), record.item.key, record.sent_at)
         finally:
             self._sent_until = max(self._sent_until, time.time() - (age - 1) / 1000)
 
-    async def _amend(self, name: str, fields: Document) -> None:
+    async def _amend(self, name: str, fields: Document | None, sent_at: float) -> None:
         async with self._writing:
             if record := self._read(name):
-                await self._write(name, f"{int(record.sent_at * 1000)}\n{json.dumps(fields, ensure_ascii=False)}")
+                await self._rewrite(name, fields or record.fields, sent_at)
+
+    async def _rewrite(self, name: str, fields: Document, sent_at: float) -> None:
+        await self._write(name, f"{int(sent_at * 1000)}\n{json.dumps(fields, ensure_ascii=False)}")
 
     async def _describe(self, leaderboard: str) -> None:
         """Without a network this fails first, and the score stays unsent."""
         try:
             answer = await self._session.request("GET", f"/v1/leaderboards/{segment(leaderboard)}")
         except LaurelError as error:
-            if not is_final(error) and error.code != "missing_scope":
+            if not is_final(error) and error.code not in ("missing_scope", "shard_corrupted"):
                 raise
-            answer = {}
-        best = self._best()
-        if ({column["operator"] for column in answer.get("columns", [])} == {"best"}) != (leaderboard in best):
-            await self._write("best", "\n".join(best ^ {leaderboard}))
+        else:
+            await self._note("columns", leaderboard, answer.get("columns"))
 
-    def _spare(self, names: list[str]) -> Record:
-        best = self._best()
-        for name in names:
-            if (record := self._read(name)) and not record.sent_at and record.leaderboard in best:
-                return record
+    async def _may_return(self, leaderboard: str) -> bool:
+        """Whether a missing leaderboard may still be undeleted."""
+        now = int(time.time() * 1000)
+        since: int = self._notes("missing").get(leaderboard, now)
+        await self._note("missing", leaderboard, since)
+        return now - since < UNDELETE_MS
+
+    def _spare(self, names: list[str], new: Record) -> Record:
+        known, records = self._notes("columns"), {record.name: record for record in [*map(self._read, names), new] if record}
+        scores = (comparable(name, record.fields, bool(record.sent_at), known) for name, record in records.items())
+        if spare := find_spare([score for score in scores if score]):
+            return records[spare]
         raise LaurelError(*FULL)
 
     async def _drop(self, record: Record) -> None:
         self._dropping.add(record.name)
+        self._held.pop(record.name, None)
         try:
             await call(self._options.on_refused, record.item, LaurelError(*FULL))
             self._store.remove(record.name)
         finally:
             self._dropping.remove(record.name)
 
-    def _best(self) -> set[str]:
-        return set((self._store.read("best") or "").splitlines())
+    def _notes(self, name: str) -> Document:
+        """For each leaderboard, `columns` has its columns, and `missing` the time since which it has been missing."""
+        return parse(self._store.read(name) or "") or {}
+
+    async def _note(self, name: str, leaderboard: str, value: object) -> None:
+        notes = self._notes(name)
+        if notes.pop(leaderboard, None) != value:
+            await self._write(name, json.dumps((notes if len(notes) < NOTES_MAX else {}) | ({leaderboard: value} if value else {})))
 
     def _due(self) -> list[str]:
-        return [name for name in self._names() if self._held.get(name, 0) <= time.time()]
+        names = (name for name in self._names() if name not in self._held or self._held[name].until <= steady())
+        return sorted(names, key=lambda name: self._failed_flushes[name] // FAILURES_BEFORE_PASSING)
 
     def _names(self) -> list[str]:
         return sorted(filter(RECORD_NAME.fullmatch, set(self._store.names()) - self._dropping))

@@ -50,7 +50,7 @@ namespace Laurel
         public LaurelClient(string url, LaurelOptions options)
         {
             session = new Session(url, options);
-            if (options.Queue != null) Queue = new ScoreQueue(session, options.Queue);
+            if (options.Queue != null) Queue = new ScoreQueue(session, options.Queue, options.Delay);
         }
 
         public Leaderboard Leaderboard(string id) => new Leaderboard(session, id);

@@ -61,8 +61,11 @@ namespace Laurel
         internal bool IsPassing => Status == 0 || Status == 429 || (Status >= 502 && Status <= 504);
         internal bool IsOffline => IsPassing || Code == "bad_answer";
 
-        /// <summary>Whether the player's fair share is used up for now, which needn't stop their other scores.</summary>
-        internal bool IsShare => Code == "plan_limit" && RetryAfter > TimeSpan.Zero && !IsFromRenewal;
+        /// <summary>Whether a queued score has to wait for something that needn't stop the others.</summary>
+        internal bool IsHold => (Code == "plan_limit" || Code == "shard_corrupted" || Code == "unknown_leaderboard") && !IsFromRenewal;
+
+        /// <summary>Whether the score might be accepted without its attachment.</summary>
+        internal bool IsAboutSize => (Status == 413 || Code == "limit_reached" || (Code == "plan_limit" && RetryAfter == null)) && !IsFromRenewal;
 
         /// <summary>Whether it settles a queued score.</summary>
         internal bool IsFinal => !IsFromRenewal && Status >= 400 && Status < 500 && Status != 401 && Status != 429 && !Waiting.Contains(Code);

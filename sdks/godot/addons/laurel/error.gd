@@ -78,9 +78,15 @@ func _is_offline() -> bool:
 	return is_retryable() or code == "bad_answer"
 
 
-# Whether the player's fair share is used up for now, which needn't stop their other scores.
-func _is_share() -> bool:
-	return code == "plan_limit" and retry_after > 0 and not _is_from_renewal
+# Whether a queued score has to wait for something that needn't stop the others.
+func _is_hold() -> bool:
+	return code in ["plan_limit", "shard_corrupted", "unknown_leaderboard"] and not _is_from_renewal
+
+
+# Whether the score might be accepted without its attachment.
+func _is_about_size() -> bool:
+	var is_limit := code == "limit_reached" or (code == "plan_limit" and retry_after == 0)
+	return (is_limit or status == 413) and not _is_from_renewal
 
 
 # Whether it settles a queued score.

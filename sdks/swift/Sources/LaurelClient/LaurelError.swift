@@ -55,8 +55,13 @@ public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConverti
     var isPassing: Bool { [0, 429, 502, 503, 504].contains(status) }
     var isOffline: Bool { isPassing || code == "bad_answer" }
 
-    /// Whether the player's fair share is used up for now, which needn't stop their other scores.
-    var isShare: Bool { code == "plan_limit" && retryAfter ?? .zero > .zero && !isFromRenewal }
+    /// Whether a queued score has to wait for something that needn't stop the others.
+    var isHold: Bool { ["plan_limit", "shard_corrupted", "unknown_leaderboard"].contains(code) && !isFromRenewal }
+
+    /// Whether the score might be accepted without its attachment.
+    var isAboutSize: Bool {
+        !isFromRenewal && (status == 413 || code == "limit_reached" || (code == "plan_limit" && retryAfter == nil))
+    }
 
     /// Whether it settles a queued score.
     var isFinal: Bool {

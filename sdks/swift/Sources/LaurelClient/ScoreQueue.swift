@@ -41,6 +41,11 @@ public actor ScoreQueue {
     }
 
     private static let countMax = 1000
+    private static let notesMax = 200
+    private static let failuresBeforePassing = 3
+    private static let undeleteSeconds = 7 * 86_400.0
+    /// Ten years. An older score was dated by a clock that had been reset.
+    private static let ageSecondsMax = 315_000_000.0
     private let session: Session
     private var options: Options
     private var store: any QueueStore { options.store }
@@ -50,7 +55,10 @@ public actor ScoreQueue {
     /// a score look newer, so the next one must not claim to be older than that.
     private var latestSent = Date.distantPast
     private var latestSettled = Date.distantPast
-    /// Scores that wait for a fair share, each with the time of its next attempt. Later ones pass them.
+    private var lastSent = ""
+    private var lastReading = (wall: Date.now, steady: ContinuousClock.now)
+    private var failedFlushes: [String: Int] = [:]
+    /// Scores that have to wait, each with the time of its next attempt. Later ones pass them.
     private var held: [String: (until: ContinuousClock.Instant, reason: LaurelError)] = [:]
 
     init(_ session: Session, _ options: Options) {
@@ -89,6 +97,11 @@ public actor ScoreQueue {
 
     /// Sends now. Returns when the queue is empty, or throws the reason why it isn't.
     public func flush() async throws {
+        held = held.filter { $0.value.reason.retryAfter != nil }
+        try await sendDue()
+    }
+
+    private func sendDue() async throws {
         let task = flushing ?? Task { try await drain() }
         flushing = task
         try await task.sharedValue()
@@ -114,6 +127,7 @@ public actor ScoreQueue {
     }
 
     private func add(_ submission: JSON, sendsAge: Bool) throws -> String {
+        try followClock()
         var submission = sendsAge ? submission.setting("age_ms", 0) : submission
         if submission["user"] == .null {
             guard let account = session.account else { throw LaurelError.notSignedIn }
@@ -121,9 +135,10 @@ public actor ScoreQueue {
         }
         let body = try submission.text()
         let (names, key) = (try names(), randomKey())
-        if names.count >= Self.countMax { try makeRoom(among: names) }
         let last = names.last.flatMap { Int64($0.prefix(10)) } ?? 0
-        try store.write(String(format: "%010lld-", last + 1) + key, "0\n" + body)
+        let name = String(format: "%010lld-", last + 1) + key
+        let dropped = names.count < Self.countMax ? nil : try makeRoom(among: names, for: name, submission)
+        if dropped != name { try store.write(name, "0\n" + body) }
         wake()
         return key
     }
@@ -136,9 +151,9 @@ public actor ScoreQueue {
         defer { running = nil }
         var failures = 0
         while (try? count) != 0, !Task.isCancelled {
-            do { try await flush() } catch {
+            do { try await sendDue() } catch {
                 if !Task.isCancelled { options.onWaiting(error) }
-                if (error as? LaurelError)?.isShare == true {
+                if held.values.contains(where: { $0.reason == error as? LaurelError }) {
                     repeat {
                         try? await Task.sleep(for: .seconds(1))
                     } while !Task.isCancelled && (try? count > 0 && due().isEmpty) == true
@@ -154,20 +169,66 @@ public actor ScoreQueue {
     private func drain() async throws {
         defer { flushing = nil }
         var reached: Set<String> = []
+        var outages: [String?: LaurelError] = [:]
+        try followClock()
         while case let names = try due(), !names.isEmpty {
             for name in names {
-                if let record = try read(name), record.sentAt == nil, let id = record.leaderboard,
-                    reached.insert(id).inserted
-                {
-                    try await describe(id)
+                held[name] = nil
+                guard let record = try read(name) else { continue }
+                if let reason = outages[record.leaderboard] {
+                    hold(name, reason)
+                    continue
                 }
-                try await assignUser(name)
-                try await settle(name)
+                do {
+                    if record.sentAt == nil, let id = record.leaderboard, reached.insert(id).inserted {
+                        try await describe(id)
+                    }
+                    try await assignUser(name)
+                    try await settle(name)
+                } catch {
+                    try countFailure(of: name, error as? LaurelError)
+                    throw error
+                }
+                if let reason = held[name]?.reason, reason.code != "plan_limit" { outages[record.leaderboard] = reason }
+                failedFlushes[name] = nil
                 latestSettled = latestSent
             }
         }
         for name in try names() { if let reason = held[name]?.reason { throw reason } }
         held = [:]
+    }
+
+    private func hold(_ name: String, _ reason: LaurelError) {
+        let pause = reason.retryAfter ?? session.options.delay * (reason.code == "plan_limit" ? 3000 : 300)
+        held[name] = (.now + max(pause, .seconds(1)), reason)
+    }
+
+    /// Counts only failures that may be the score's own, so that being offline doesn't change the order.
+    private func countFailure(of name: String, _ error: LaurelError?) throws {
+        guard error?.status != 401, error?.status != 429 else { return }
+        if try read(name)?.sentAt != nil || error?.code == "unavailable" { failedFlushes[name, default: 0] += 1 }
+    }
+
+    /// If the device's clock has been set, moves the stored times with it.
+    private func followClock() throws {
+        let last = lastReading
+        lastReading = (.now, .now)
+        let (now, expected) = (lastReading.wall, last.wall + (lastReading.steady - last.steady) / .seconds(1))
+        let jump = now.timeIntervalSince(expected)
+        guard abs(jump) > 2 else { return }
+        (latestSent, latestSettled) = (.distantPast, .distantPast)
+        // Another process that shares the store may have moved them.
+        let moved = Date(timeIntervalSince1970: (try Double(store.read("clock") ?? "") ?? 0) / 1000)
+        if moved > last.wall + jump, moved <= now { return }
+        try store.write("clock", "\(Int64(now.timeIntervalSince1970 * 1000))")
+        try store.write("missing", "{}")
+        for name in try names() {
+            guard let record = try read(name), record.sendsAge, let at = record.item.submission["at"].date,
+                at <= expected + 2
+            else { continue }
+            let text = Date.ISO8601FormatStyle(includingFractionalSeconds: true).format(at + jump)
+            try rewrite(name, record.item.submission.setting("at", .string(text)), sentAt: record.sentAt)
+        }
     }
 
     private func assignUser(_ name: String) async throws {
@@ -179,12 +240,13 @@ public actor ScoreQueue {
     }
 
     /// A record marked with `age_ms` is sent with its age instead of its time, so the device's clock doesn't matter.
-    private func send(_ record: Record, notBefore floor: Date) async throws -> Place {
+    private func send(_ record: Record) async throws -> Place {
         let (json, key) = (record.item.submission, record.item.key)
         guard record.sendsAge, let at = json["at"].date else {
             return try await session.submit(record.body.isEmpty ? "?" : record.body, key: key, sentAt: record.sentAt)
         }
-        let age = max(0, Date.now.timeIntervalSince(max(at, floor)))
+        let elapsed = Date.now.timeIntervalSince(max(at, latestSettled))
+        let age = 0...Self.ageSecondsMax ~= elapsed ? elapsed : 0
         defer { latestSent = max(latestSent, Date.now - age + 0.002) }
         let body = try json.setting("at", nil).setting("age_ms", .number(.integer(Int64(age * 1000)))).text()
         return try await session.submit(body, key: key, sentAt: record.sentAt)
@@ -194,21 +256,31 @@ public actor ScoreQueue {
         try store.write(name, "\(Int64((sentAt?.timeIntervalSince1970 ?? 0) * 1000))\n" + submission.text())
     }
 
-    private func settle(_ name: String) async throws {
+    /// - Parameter whole: the submission with its attachment, which is restored if omitting it doesn't help
+    private func settle(_ name: String, whole: JSON? = nil) async throws {
         try Task.checkCancellation()
+        try followClock()
+        if name < lastSent { (latestSent, latestSettled) = (.distantPast, .distantPast) }
+        lastSent = name
         guard let record = try read(name) else { return }
         if record.sentAt == nil {
             try store.write(name, "\(Int64(Date.now.timeIntervalSince1970 * 1000))\n" + record.body)
         }
         let place: Place
         do {
-            place = try await send(record, notBefore: held[name] == nil ? latestSettled : .distantPast)
-        } catch let error as LaurelError where error.isShare {
-            held[name] = (.now + (error.retryAfter ?? .zero), error)
-            // It hasn't counted, so its key can't be forgotten.
-            if try read(name) != nil { try store.write(name, "0\n" + record.body) }
-            return
-        } catch let error as LaurelError where error.isFinal {
+            place = try await send(record)
+        } catch let error as LaurelError where error.isAboutSize && record.item.submission["attachment"] != .null {
+            guard try read(name) != nil else { return }
+            try rewrite(name, record.item.submission.setting("attachment", nil), sentAt: record.sentAt)
+            return try await settle(name, whole: record.item.submission)
+        } catch let error as LaurelError where error.isFinal || error.isHold {
+            if error.isHold, try error.code != "unknown_leaderboard" || mayReturn(record.leaderboard ?? "") {
+                hold(name, error)
+                // This attempt hasn't counted. Only a plan limit shows that no earlier one has.
+                let sentAt = error.code == "plan_limit" ? nil : record.sentAt
+                if let kept = try read(name) { try rewrite(name, whole ?? kept.item.submission, sentAt: sentAt) }
+                return
+            }
             switch error.code {
             case "time_in_future":
                 try rewrite(name, record.item.submission.setting("at", nil), sentAt: nil)
@@ -217,48 +289,66 @@ public actor ScoreQueue {
                 // Older servers only know `at`.
                 try rewrite(name, record.item.submission.setting("age_ms", nil), sentAt: record.sentAt)
                 return try await settle(name)
-            case "limit_reached" where record.item.submission["attachment"] != .null:
-                try rewrite(name, record.item.submission.setting("attachment", nil), sentAt: record.sentAt)
-                return try await settle(name)
             case "idempotency_key_forgotten": try options.onUncertain(record.item)
             default: try options.onRefused(record.item, error)
             }
             return try store.remove(name)
         }
+        try note("missing", record.leaderboard ?? "", nil)
         try options.onSent(record.item, place)
         try store.remove(name)
     }
 
     /// Without a network this fails first, and the score stays unsent.
     private func describe(_ id: String) async throws {
-        var columns: [JSON]?
         do {
-            columns = try await session.request(Request("GET", "/v1/leaderboards/\(segment(id))"))["columns"].array
-        } catch let error as LaurelError where error.isFinal || error.code == "missing_scope" {}
-        let (best, isBest) = (try best(), columns?.allSatisfy { $0["operator"] == "best" } ?? false)
-        if isBest != best.contains(id) {
-            try store.write("best", best.symmetricDifference([id]).joined(separator: "\n"))
+            let definition = try await session.request(Request("GET", "/v1/leaderboards/\(segment(id))"))
+            try note("columns", id, definition["columns"])
+        } catch let error as LaurelError {
+            guard error.isFinal || ["missing_scope", "shard_corrupted"].contains(error.code) else { throw error }
         }
     }
 
-    private func makeRoom(among names: [String]) throws {
-        let (error, best) = (LaurelError("queue_full", "\(Self.countMax) scores are waiting."), try best())
-        for name in names {
-            guard let record = try read(name), record.sentAt == nil, let id = record.leaderboard, best.contains(id)
-            else { continue }
+    /// Whether a missing leaderboard may still be undeleted.
+    private func mayReturn(_ id: String) throws -> Bool {
+        let now = Date.now.timeIntervalSince1970
+        let since = try notes("missing")[id].number ?? .integer(Int64(now * 1000))
+        try note("missing", id, .number(since))
+        return now - since.double / 1000 < Self.undeleteSeconds
+    }
+
+    /// Drops a score, which may be the new one, and returns its name.
+    private func makeRoom(among names: [String], for new: String, _ submission: JSON) throws -> String {
+        let (error, known) = (LaurelError("queue_full", "\(Self.countMax) scores are waiting."), try notes("columns"))
+        var scores = try names.compactMap { name in
+            try read(name).flatMap { QueuedScore(name, $0.item.submission, isSent: $0.sentAt != nil, known: known) }
+        }
+        if let score = QueuedScore(new, submission, isSent: false, known: known) { scores.append(score) }
+        guard let name = QueuedScore.spare(among: scores) else { throw error }
+        if name == new {
+            try options.onRefused(Item(key: String(new.dropFirst(11)), submission: submission), error)
+        } else if let record = try read(name) {
             try options.onRefused(record.item, error)
-            return try store.remove(name)
+            try store.remove(name)
+            held[name] = nil
         }
-        throw error
+        return name
     }
 
-    private func best() throws -> Set<String> {
-        Set(try store.read("best")?.split(separator: "\n").map(String.init) ?? [])
+    /// For each leaderboard, `columns` has its columns, and `missing` the time since which it has been missing.
+    private func notes(_ name: String) throws -> JSON { JSON(parsing: Data((try store.read(name) ?? "").utf8)) }
+
+    private func note(_ name: String, _ id: String, _ value: JSON?) throws {
+        let all = try notes(name)
+        guard all.object?[id] != value else { return }
+        let kept = (all.object?.count ?? 0) < Self.notesMax ? all : JSON.null
+        try store.write(name, kept.setting(id, value).text())
     }
 
     private func due() throws -> [String] {
         let now = ContinuousClock.now
-        return try names().filter { held[$0]?.until ?? now <= now }
+        func turn(_ name: String) -> Int { failedFlushes[name, default: 0] / Self.failuresBeforePassing }
+        return try names().filter { held[$0]?.until ?? now <= now }.sorted { (turn($0), $0) < (turn($1), $1) }
     }
 
     private func names() throws -> [String] {

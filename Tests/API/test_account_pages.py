@@ -210,7 +210,7 @@ class WithoutMail(AccountPagesTest):
         self.assertEqual([self.owner.get(f"/p/{name}").status for name in ("default", "puzzle")], [409, 200])
         self.owner.submit("/account", do="switch")
         self.assertEqual([self.owner.get(f"/p/{name}").status for name in ("default", "puzzle")], [200, 409])
-        self.assertIn("weren’t saved", self.owner.post("/p/puzzle/members", do="invite", email=VIEWER, role="viewer").text)
+        self.assertIn("weren\u2019t saved", self.owner.post("/p/puzzle/members", do="invite", email=VIEWER, role="viewer").text)
         address = "/p/puzzle/members?after=a"
         offer = self.owner.get(address)
         self.assertIn("&lt;b&gt;Second", offer.text)

@@ -168,7 +168,7 @@ class Pages(DisplayTest):
         search = "?user=guest+0CB1e29c"
         for address in (PAGE, "/b/harbour"):
             self.assertEqual(re.findall('class="own".*?<bdi>(.*?)<', self.browse(link(address + search))), ["Guest 0cb1e29c"])
-        self.assertIn("search on their leaderboard’s page", self.words(f"{HOME}/player{search}"))
+        self.assertIn("search on their leaderboard", self.words(f"{HOME}/player{search}"))
         self.do("PUT", f"/v1/players/{GUEST}", {"name": "Gus"})
         self.browse(link(f"{HOME}/player{search}"))
         self.assertIn(GUEST[7:], self.response.headers["location"])

@@ -110,7 +110,7 @@ class Columns(UploadTest):
         return done.stderr
 
     def ranking(self, query: str = "") -> dict[str, Any]:
-        entries = self.do("GET", f"/v1/leaderboards/{self.board}/top?{query}")["entries"]
+        entries = self.do("GET", f"/v1/leaderboards/{self.board}/top?limit=100&{query}")["entries"]
         return {entry["user"]: entry.get("scores") or entry["score"] for entry in entries}
 
     def by_command(self, case: Case) -> None:

@@ -8,7 +8,8 @@ BOUNDED_TABLES = {
 }
 # Bytes a repetition, for bounds that take thousands of repetitions to reach. Growth beyond them still fails.
 ALLOWANCES = {
-    r"(clear|delete|purge)Leaderboard|undoClear|top.*": (400, "KnownBoards has 1,024 slots, and FeedBoards forgets beyond 4,096 leaderboards."),
+    r"(clear|delete|purge)Leaderboard|undoClear|top.*": (
+        400, "KnownBoards has 1,024 slots, and FeedBoards forgets beyond 4,096 leaderboards."),
     r"(start|drop|adopt|undo)Replay|.* do=replay": (1000, "Each draft is a leaderboard. FeedBoards forgets beyond 512 definitions."),
     r"eraseUser.*|.* do=forget": (300, "A project's list of erasures is billed beyond 64 KiB. Erasures are never refused."),
     r"redis .* on a key|(removeEntry|eraseUser) with track.*": (200, "FeedBoards forgets beyond 4,096 leaderboards."),

@@ -21,8 +21,14 @@ class Subscription:
         self.shown: list[object] | None = None
         self.error: Exception | None = None
         self.changed = asyncio.Event()
-        self.is_streamed = False
+        self.is_streamed = self.is_refused = False
         self.idle_polls = 0
+
+    def outlasts(self, error: LaurelError) -> bool:
+        """A refusal before the first page is the caller's mistake. A later one, such as a deletion, may be undone."""
+        if is_offline(error) or error.status >= 500:
+            return True
+        return bool(self.page) and error.status != 401 and error.code not in ("player_blocked", "invalid_parameter")
 
     def show(self, data: Document) -> None:
         self.page = self.page | data
@@ -82,7 +88,7 @@ class LiveBoards:
         try:
             page = await read()
         except LaurelError as error:
-            if not is_offline(error):
+            if not subscription.outlasts(error):
                 raise
             if not subscription.is_streamed:
                 subscription.shown = None
@@ -90,6 +96,9 @@ class LiveBoards:
             return error
         if not subscription.is_streamed:
             subscription.show(page)
+        # The leaderboard is back, and only a new stream will carry it.
+        if subscription.is_refused:
+            self._reconnect()
         return None
 
     def _reconnect(self) -> None:
@@ -103,7 +112,7 @@ class LiveBoards:
             pairs.pop()
         while not all(each.error for each in self._subscriptions):
             for each in self._subscriptions:
-                each.is_streamed = False
+                each.is_streamed = each.is_refused = False
             # Changes that come together cause one reconnection.
             await asyncio.sleep(max(0.05, self._retry_at - time.monotonic()))
             start, failure = time.monotonic(), None
@@ -128,7 +137,9 @@ class LiveBoards:
             if each.text != data["subscription"]:
                 continue
             if name == "refused":
-                each.end(error_of(data, data["status"]))
+                each.is_refused = True
+                if not each.outlasts(error := error_of(data, data["status"])):
+                    each.end(error)
             elif name in ("page", "me"):
                 each.is_streamed |= name == "page"
                 each.show(data)

@@ -92,14 +92,20 @@ namespace Laurel
             try
             {
                 var page = await session.RequestAsync(new Request("GET", top()), 0, cancel);
-                lock (gate) if (!subscription.IsStreamed) subscription.Show(page);
+                lock (gate)
+                {
+                    if (!subscription.IsStreamed) subscription.Show(page);
+                    if (!subscription.IsRefused) return null;
+                }
+                // The leaderboard is back, and only a new stream will carry it.
+                Reconnect();
                 return null;
             }
             catch (LaurelException error)
             {
-                if (!error.IsOffline) throw;
                 lock (gate)
                 {
+                    if (!subscription.Outlasts(error)) throw;
                     if (subscription.IsStreamed) return error;
                     subscription.Shown = null;
                 }
@@ -152,7 +158,7 @@ namespace Laurel
         /// <summary>Returns the pause before the next connection, in which changes that come together are collected.</summary>
         TimeSpan Disconnect()
         {
-            foreach (var each in subscriptions) each.IsStreamed = false;
+            foreach (var each in subscriptions) each.IsStreamed = each.IsRefused = false;
             var left = retryAt - clock.Elapsed;
             return left > Tick ? left : Tick;
         }
@@ -165,7 +171,12 @@ namespace Laurel
                 isDown = false;
                 foreach (var each in subscriptions.FindAll(other => other.Text == data.Text("subscription")))
                 {
-                    if (name == "refused") each.End(LaurelException.FromProblem(data));
+                    if (name == "refused")
+                    {
+                        var error = LaurelException.FromProblem(data);
+                        each.IsRefused = true;
+                        if (!each.Outlasts(error)) each.End(error);
+                    }
                     if (name == "page") each.IsStreamed = true;
                     if (name == "page" || name == "me") each.Show(data);
                 }
@@ -177,11 +188,18 @@ namespace Laurel
             static readonly string[] Content = { "entries", "me", "total", "season", "season_over" };
 
             public string Text, Shown;
-            public bool IsStreamed;
+            public bool IsStreamed, IsRefused;
             public int IdlePolls;
             public TaskCompletionSource<bool> Changed = Signal();
             readonly Dictionary<string, object> page = new Dictionary<string, object>();
             ExceptionDispatchInfo failure;
+
+            /// <summary>A refusal before the first page is the caller's mistake. A later one, such as a deletion, may be undone.</summary>
+            public bool Outlasts(LaurelException error)
+            {
+                if (error.IsOffline || error.Status >= 500) return true;
+                return page.Count > 0 && error.Status != 401 && error.Code != "player_blocked" && error.Code != "invalid_parameter";
+            }
 
             public void Show(object data)
             {

@@ -44,7 +44,9 @@ actor LiveBoards {
             do {
                 let page = subscription.isStreamed ? nil : try await read()
                 if let page, !subscription.isStreamed { subscription.show(page) }
-            } catch let error as LaurelError where error.isOffline {
+                // The leaderboard is back, and only a new stream will carry it.
+                if page != nil, subscription.isRefused { reconnect() }
+            } catch let error as LaurelError where subscription.outlasts(error) {
                 failure = error
                 if !subscription.isStreamed {
                     subscription.shown = nil
@@ -70,7 +72,7 @@ actor LiveBoards {
 
     private func connect(to path: String) async throws {
         while !Task.isCancelled {
-            for subscription in subscriptions { subscription.isStreamed = false }
+            for subscription in subscriptions { (subscription.isStreamed, subscription.isRefused) = (false, false) }
             // Changes that come together cause one reconnection.
             let start = max(.now + Self.tick, retryAt)
             try await Task.sleep(until: start, clock: .continuous)
@@ -97,7 +99,11 @@ actor LiveBoards {
         try Task.checkCancellation()
         isDown = false
         for subscription in subscriptions where subscription.text == data["subscription"].string {
-            if name == "refused" { subscription.output.finish(throwing: LaurelError(problem: data)) }
+            if name == "refused" {
+                let error = LaurelError(problem: data)
+                subscription.isRefused = true
+                if !subscription.outlasts(error) { subscription.output.finish(throwing: error) }
+            }
             if name == "page" { subscription.isStreamed = true }
             if name == "page" || name == "me" { subscription.show(data) }
         }
@@ -109,10 +115,17 @@ private final class Subscription {
     let output: LiveBoards.Pages.Continuation
     var shown: [JSON]?
     var isStreamed = false
+    var isRefused = false
     var idlePolls = 0
     private var page: [String: JSON] = [:]
 
     init(_ text: String, _ output: LiveBoards.Pages.Continuation) { (self.text, self.output) = (text, output) }
+
+    /// A refusal before the first page is the caller's mistake. A later one, such as a deletion, may be undone.
+    func outlasts(_ error: LaurelError) -> Bool {
+        if error.isOffline || error.status >= 500 { return true }
+        return !page.isEmpty && error.status != 401 && !["player_blocked", "invalid_parameter"].contains(error.code)
+    }
 
     func show(_ data: JSON) {
         page.merge(data.object ?? [:]) { $1 }

@@ -15,7 +15,8 @@ extension HTML {
     ) -> HTML {
         let files: [HTML] = scripts.map { "<script src=\"\(PageFile.path)/\($0)\" defer></script>\n  " }
         let colours: HTML? = style.map { "<link rel=\"stylesheet\" href=\"\($0)\">\n  " }
-        let sheet = isPublic ? "public.css" : "laurel.css"
+        // A query, because an older node ignores that and sends all styles.
+        let sheet = isPublic ? "laurel.css?public" : "laurel.css"
         return """
             <!doctype html>
             <html lang="en" data-now="\(now?.description ?? "")" class="\(frame)">

@@ -41,7 +41,9 @@ package final class BoardPages: Site {
         let parts = path.split(separator: "/").map(String.init)
         if parts.first == "demo" { return try await demonstrate(parts, visitor) }
         switch parts.count {
-        case 3 where parts[0] == "assets": return file(parts[2], isCurrent: "/assets/\(parts[1])" == PageFile.path)
+        case 3 where parts[0] == "assets":
+            let name = parts[2] == "laurel.css" && query == "public" ? "public.css" : parts[2]
+            return file(name, isCurrent: "/assets/\(parts[1])" == PageFile.path)
         case 2 where parts == ["b", "embed.js"]: return file("embed.js", isCurrent: false)
         case 2 where parts[0] == "b": break
         case 3 where parts[0] == "b" && parts[2] == "colours.css": return try colours(parts[1], visitor)

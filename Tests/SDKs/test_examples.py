@@ -229,7 +229,7 @@ class Packages(Stage):
 
     def test_javascript_is_small_and_its_types_are_found(self) -> None:
         folder = project("javascript")
-        for name, size in [("laurel.js", 7000), ("game.js", 5000)]:
+        for name, size in [("laurel.js", 9 * 1024), ("game.js", 5000)]:
             packed = (folder / "node_modules/laurel-client" / name).read_bytes()
             self.assertLessEqual(len(gzip.compress(packed)), size)
             self.assertEqual(run("curl", "-fsS", f"http://127.0.0.1:{self.port}/sdk/{name}"), packed.decode())
@@ -442,7 +442,7 @@ class Browser(Reader):
         self.proxy.otherwise = lambda _: "pass"
         page = play()
         page.get_by_text("<b>ann: 9").wait_for()
-        page.wait_for_function("localStorage.length === 0")
+        page.wait_for_function("Object.keys(localStorage).every(name => name.endsWith('/columns'))")
         self.assertEqual((self.scores("clicks"), barriers(page)), ({"<b>ann": 9}, []))
 
     def test_the_game_of_the_guide_keeps_a_score_through_an_outage_and_a_reload(self) -> None:

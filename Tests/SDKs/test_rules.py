@@ -147,7 +147,8 @@ class Rules(Results):
             bodies = [json.loads(record.read_text().split("\n")[1]) for record in sorted(self.store.glob("0*"))]
             self.assertEqual(" ".join(",".join(body["scores"]) for body in bodies if "scores" in body), step["queued"], step)
         if "days_old" in step:
-            self.assertEqual([round(json.loads(seen.body)["age_ms"] / 86_400_000) for seen in requests if seen.body], step["days_old"], step)
+            ages = [round(json.loads(seen.body)["age_ms"] / 86_400_000) for seen in requests if seen.body]
+            self.assertEqual(ages, step["days_old"], step)
 
     def subscriptions(self) -> list[int]:
         """How many each open connection carries."""

@@ -13,7 +13,7 @@ import languages
 import test_rules
 from languages import WORK, Driver, package
 from proxy import Proxy
-from stage import PROGRAMS, REPOSITORY, Child, Stage, eventually, run
+from stage import PROGRAMS, REPOSITORY, SUM, Child, Stage, eventually, run
 
 GAME = WORK / "laurel-godot"
 GUIDE = (REPOSITORY / "docs/build/godot.md").read_text()
@@ -48,6 +48,17 @@ class Rules(test_rules.CSharp):
             driver.call("enqueue", user="{user}", metadata=metadata)
             driver.call("flush")
             self.assertEqual(driver.call("rank", user="{user}")["metadata"], metadata)
+
+    def test_a_web_export_polls_and_opens_no_stream(self) -> None:
+        self.create("race", SUM)
+        with Driver(self.client, self.options(), env=os.environ | {"GODOT_EDITOR_CUSTOM_FEATURES": "web"}) as driver:
+            for showing in range(7):
+                driver.call("live")
+                for score in (1, 2):
+                    self.submit("race", "ann", 1)
+                    driver.hear({"entries": [f"1 ann {2 * showing + score}"]})
+                driver.call("stop")
+        self.assertEqual([seen.path for seen in self.proxy.seen if "/live" in seen.path], [])
 
     def test_mistakes_are_reported_without_a_request(self) -> None:
         (self.folder / "file").touch()

@@ -21,6 +21,7 @@ var _board: LaurelLeaderboard
 var _query: Dictionary
 var _subscription := ""
 var _is_streamed := false
+var _is_refused := false
 var _idle_polls := 0
 var _page := {}
 var _shown := []
@@ -61,12 +62,21 @@ func _dispatch(event: String, data: Dictionary) -> void:
 			page_changed.emit(page._bind(_board, _query))
 
 
+# A refusal before the first page is the caller's mistake. A later one, such as a deletion, may be
+# undone.
+func _outlasts(error: LaurelError) -> bool:
+	if error._is_offline() or error.status >= 500:
+		return true
+	var is_final := error.status == 401 or error.code in ["player_blocked", "invalid_parameter"]
+	return not _page.is_empty() and not is_final
+
+
 func _report(error: LaurelError) -> void:
 	_unread.clear()
 	_shown = []
 	_event = "page"
 	_failures += 1
-	is_stopped = not error._is_offline()
+	is_stopped = not _outlasts(error)
 	var report := ended if is_stopped else waiting
 	if report.get_connections().is_empty():
 		push_warning("Laurel's live board failed: %s" % error)

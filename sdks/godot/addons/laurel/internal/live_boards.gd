@@ -28,7 +28,7 @@ func follow(live: LaurelLive) -> void:
 	_boards.append(live)
 	_reconnect()
 	# A proxy that buffers never fails, so the stream gets two seconds.
-	var end := _session.clock() + 2
+	var end := _session.clock() + (2 if Session.can_stream() else 0)
 	while _session._is_wanted(live) and _session.clock() < end and not (live._shown or _is_down):
 		await _session.next_frame()
 	while _session._is_wanted(live):
@@ -57,14 +57,18 @@ func _refresh(live: LaurelLive) -> LaurelError:
 			live._report(response.error)
 		else:
 			live._dispatch("page", response.json.merged({"leaderboard": live._board.id}))
+			# The leaderboard is back, and only a new stream will carry it.
+			if live._is_refused:
+				_reconnect()
 	return response.error
 
 
 func _reconnect() -> void:
 	_connection.stop()
-	while not _boards.is_empty():
+	while Session.can_stream() and not _boards.is_empty():
 		for live in _boards:
 			live._is_streamed = false
+			live._is_refused = false
 		var connection := LaurelLive.new()
 		_connection = connection
 		connection.event_received.connect(_dispatch)
@@ -105,6 +109,7 @@ func _dispatch(event: String, data: Dictionary) -> void:
 		if live.is_stopped or live._subscription != data.get("subscription"):
 			continue
 		if event == "refused":
+			live._is_refused = true
 			live._report(LaurelError._from_problem(data))
 		else:
 			live._is_streamed = live._is_streamed or event == "page"

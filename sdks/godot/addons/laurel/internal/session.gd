@@ -109,6 +109,12 @@ func send(request: Request) -> LaurelResponse:
 	return response
 
 
+## In a web export, HTTPClient.close() doesn't cancel the request. Each stopped stream would keep
+## one of the browser's six connections for minutes.
+static func can_stream() -> bool:
+	return not OS.has_feature("web")
+
+
 ## Follows server-sent events until the stream is stopped or refused.
 func watch(path: String, stream: LaurelLive) -> void:
 	# Lets the caller connect the signals.
@@ -123,6 +129,8 @@ func watch(path: String, stream: LaurelLive) -> void:
 
 ## Passes on the events of one connection, and returns why it ended.
 func listen(path: String, stream: LaurelLive) -> LaurelError:
+	if not can_stream():
+		return LaurelError.new("misuse", "Web exports have no streams. Use a leaderboard's live().")
 	var request := Request.new("GET", path)
 	request.stream = stream
 	return (await _attempt(request, clock() + SILENCE_SECONDS_MAX)).error

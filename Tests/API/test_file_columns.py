@@ -1,6 +1,7 @@
 """The command, the dashboard and CSV uploads read a file in the same way."""
 
 import json
+import random
 from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlencode
@@ -74,6 +75,10 @@ CASES = [
     Case("pos,user,score / 1,a,0:05 / 2,b,0:09 / 3,c,0:07", {"a": 5000, "b": 9000, "c": 7000}, [LAP], NO_RANKS),
     Case("pos,user,score / 1,a,0:05 / 2,b,0:06 / 1,c,0:08 / 2,a,0:09", {"a": 5000, "b": 6000, "c": 8000}, [LAP]),
     Case("pos,user,score / 1,a,25 / 2,b,18 / DNF,c,0", {"a": 25, "b": 18, "c": 0}),
+    Case("pos,user,score / 🥇,a,9 / 2-3,b,8 / 2.5,c,8 / 4,d,7 / =,e,7 / 6,f,5", {"a": 9, "b": 8, "c": 8, "d": 7, "e": 7, "f": 5}),
+    Case("user,score,error / a,24:01:00,row 3", {"a": 1441000}, [LAP], clock("m:ss:00")),
+    Case("一郎,76 / Ⅳ,36", {"一郎": 76, "Ⅳ": 36}, option=NO_HEADER),
+    Case("Player,76 / bob,36", {"Player": 76, "bob": 36}, option=NO_HEADER),
     Case("ann,76 / bob,36", {"ann": 76, "bob": 36}, option=NO_HEADER),
     Case("7,5;ann / 3;bob", {"ann": 7.5, "bob": 3}, option=NO_HEADER),
     Case("user,score / a,1h 1s", {"a": 3601}, option=UNIT),
@@ -151,6 +156,40 @@ class Columns(UploadTest):
         for words in (self.command(rows, succeeds=False), self.send({"file": table(rows)})):
             self.assertEqual([number for number in range(10) if f"row {number}: " in words], list(range(4, 10)))
 
+    def test_a_heading_gives_the_unit_or_a_question(self) -> None:
+        self.create(columns=[LAP])
+        factors = {"timeInMilliSeconds": 1, "Time (hundredths of a second)": 10, "Time in min": 60_000, "Time/s": 1000,
+                   "Runner's time (s)": 1000, "Lap 1 (min)": 60_000, "q1Seconds": 1000, "seconds survived": 1000, "Men's": 1}
+        unclear = ["Le Mans 24 Hours", "24 Hours lap", "Time (min.sec)", "Time (1/100 s)", "time_min", "mSec", "microSeconds", "frames"]
+        for heading in [*factors, *unclear]:
+            rows, query = f"user,{heading} / by {heading},7", urlencode({"leaderboard": "race", "score_column": heading})
+            if heading in unclear:
+                self.assertIn("no clear unit", str(self.upload(rows, query)), heading)
+                query += "&unit=milliseconds"
+            self.upload(rows, query)
+            self.assertEqual(self.ranking()[f"by {heading}"], 7 * factors.get(heading, 1), heading)
+        self.assertIn("too large", self.command("user,hours / a,1e308", "--score=hours", succeeds=False))
+        self.assertIn("no column", self.command("user,score / a,1", "--user=user+user", succeeds=False))
+
+    def test_three_fields_need_not_have_hours(self) -> None:
+        self.create(columns=[LAP])
+        self.command("user,score / a,19:45:00 / b,01:02:00", "--clock=m:ss:00")
+        self.command("user,mm:ss:ms / c,1:23:45", "--score=mm:ss:ms")
+        self.assertEqual(self.ranking(), {"a": 1185000, "b": 3720000, "c": 83450})
+
+    def test_odd_durations_and_ranks_never_crash_the_reader(self) -> None:
+        self.create(columns=[LAP])
+        draw, parts = random.Random(83), [*"三Ⅳ½٣秒分:.,'-hms 1\u0301", "pt", "23", "456", "min"]
+        cells = ["".join(draw.choices(parts, k=draw.randint(1, 6))) for _ in range(3000)]
+        for header, row in (("user;score", "a;{}"), ("user;score;pos", "a;5;{}")):
+            self.command(" / ".join([header, *map(row.format, cells)]), "--dry-run", "--skip-bad-rows")
+
+    def test_a_full_width_formula_is_exported_as_text(self) -> None:
+        self.create()
+        self.command("user,score / '\uff1dA1,5")
+        self.assertEqual(self.ranking(), {"\uff1dA1": 5})
+        self.assertIn(",'\uff1dA1,", self.laurel("export", "race").stdout)
+
     def test_doubts_about_a_whole_file(self) -> None:
         self.create()
         namesakes = "id,name,score / 1,Alex,40 / 2,Alex,50"
@@ -164,7 +203,7 @@ class Columns(UploadTest):
 
     def test_written_ranks_decide_a_new_leaderboards_order(self) -> None:
         self.board = "golf"
-        self.assertIn("--ignore 'pos'", self.command("pos,user,score / 1,a,68 / 2,b,75 / 3,c,70", succeeds=False))
+        self.assertRegex(self.command("pos,user,score / 1,a,68 / 2,b,75 / 3,c,70", succeeds=False), "--ignore 'pos'.*create the")
         self.command("pos,user,score / T1,a,68 / T1,b,68 / 3rd,c,70")
         self.assertEqual(list(self.ranking()), ["a", "b", "c"])
 

@@ -1,8 +1,12 @@
 /// Headings that allow two readings of the whole file.
 extension ColumnMap {
     static func checkHeader(_ headings: Headings, _ options: ImportOptions) throws(ImportProblem) {
-        guard options.hasHeader == nil, !users.contains(where: headings.has) else { return }
-        let candidates = missing(in: headings.names, options) == nil ? options.scores : headings.names
+        let isComplete = missing(in: headings.names, options) == nil
+        // A heading for the user isn't enough, because many players are called Player.
+        let isNamed =
+            users.contains(where: headings.has) && (isComplete || leaderboard(in: headings.names, options) != nil)
+        guard options.hasHeader == nil, !isNamed else { return }
+        let candidates = isComplete ? options.scores : headings.names
         guard let score = candidates.first(where: MissingHeader.isScore) else { return }
         throw ImportProblem.chooseHeader.prefixed("The heading \(quoted(score)) looks like a score. ")
     }

@@ -16,7 +16,7 @@ package final class ColumnMap: Sendable {
     /// The unit of each of the leaderboard's columns; nil if the leaderboard isn't known.
     let units: [DurationUnit?]?
     /// What each score's heading says about its plain numbers.
-    let writtenUnits: [TimeUnit?]
+    let writtenUnits: [HeadingUnit]
     /// For each score, from the options or its heading.
     let clocks: [ClockFormat?]
     let splits: [SplitColumn]
@@ -85,7 +85,11 @@ package final class ColumnMap: Sendable {
         units = board?.columns.map(\.unit)
         splits = options.splittable.compactMap { SplitColumn($0, in: headings) }
         // An export has the leaderboard's own numbers, whatever its columns are called.
-        writtenUnits = scores.map { headings.hasEntries ? nil : TimeUnit(heading: headings.names[$0]) }
+        writtenUnits = scores.map { index -> HeadingUnit in
+            let unit = HeadingUnit(headings.names[index])
+            let isOwn = board?.columns.contains { headings.matches($0.name).contains(index) } ?? false
+            return headings.hasEntries || unit == .unclear && isOwn ? .absent : unit
+        }
         clocks = scores.map { options.clock ?? ClockFormat(heading: headings.names[$0]) }
         rewritesRows = !splits.isEmpty || clocks.contains { $0 != nil }
         countIndex = headings.hasEntries ? board?.columns.firstIndex(where: \.isCount) : nil

@@ -21,12 +21,13 @@ extension RowReader {
         }
         let isGuessed = options.channel == .command && map.units == nil && options.scores.isEmpty
         guard isGuessed || findings.hasRankedDuration else { return }
-        throw ImportProblem.ignoreRanks(headings.names[rank]).prefixed(cause + " ")
+        throw adviceToIgnore(rank, map).prefixed(cause + " ")
     }
 
     /// Refuses a row without a rank that would push ranked ones down, such as the partial time of a DNF.
     func checkRank(of row: [Cell], _ map: ColumnMap, on board: String) throws(ImportProblem) {
         guard let index = map.rank, !hasEntries, RankOrder.rank(row.text(at: index)) == nil else { return }
+        if RankOrder.isPlace(row[cell: index].text) { return }
         let cell = row[cell: map.scores[0]]
         let seconds = cell.duration(in: .seconds)
         guard let score = (seconds ?? cell.number(decimalMark ?? .point))?.double,
@@ -34,7 +35,14 @@ extension RowReader {
                 ?? seconds.map({ _ in true }),
             rankOrder.isBeaten(by: score, entirely: row.text(at: index) == nil, lowestLeads: isAscending)
         else { return }
-        throw ImportProblem.ignoreRanks(headings.names[index]).prefixed(
+        throw adviceToIgnore(index, map).prefixed(
             "The row has no rank, but \(place(row, map.scores[0])) would beat ranked rows. ")
+    }
+
+    /// Without its ranks, a file of golf scores would create a leaderboard that is upside down.
+    private func adviceToIgnore(_ rank: Int, _ map: ColumnMap) -> ImportProblem {
+        let advice = ImportProblem.ignoreRanks(headings.names[rank])
+        guard options.channel == .command, map.units == nil, !findings.hasRankedDuration else { return advice }
+        return ImportProblem(advice.description + " If the lowest score should lead, create the leaderboard first.")
     }
 }

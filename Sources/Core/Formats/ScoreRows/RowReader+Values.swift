@@ -27,8 +27,8 @@ extension RowReader {
             // Refused rows have lost the neighbours that put their unit in doubt.
             if unit != nil, headings.names.last == "error" { isTimed = true }
             // If the leaderboard has a unit, the option is about the file, and overrides the heading.
-            let written = unit != nil && options.unit != nil ? nil : map.writtenUnits[position]
-            if isTimed || unit != nil && (options.unit != nil || written != nil) {
+            let written = unit != nil && options.unit != nil ? HeadingUnit.absent : map.writtenUnits[position]
+            if isTimed || unit != nil && (options.unit != nil || written != .absent) {
                 score.scores.append(try duration(row, index, in: unit ?? options.unit, written, isTimed: isTimed))
                 score.durations |= 1 << column
             } else {
@@ -57,7 +57,7 @@ extension RowReader {
         return time
     }
 
-    private func duration(_ row: [Cell], _ index: Int, in unit: DurationUnit?, _ heading: TimeUnit?, isTimed: Bool)
+    private func duration(_ row: [Cell], _ index: Int, in unit: DurationUnit?, _ heading: HeadingUnit, isTimed: Bool)
         throws(ImportProblem)
         -> Column.Value
     {
@@ -72,8 +72,16 @@ extension RowReader {
         }
         let value = try number(row, index)
         guard let unit else { return value }
-        if let heading { return unit.value(value, countedIn: heading) }
+        // Converting it could overflow.
+        if value.double.isFinite, abs(value.double) > 1e290 {
+            throw ImportProblem("\(place(row, index)) is too large for a duration.")
+        }
+        if let written = heading.unit { return unit.value(value, countedIn: written) }
         if let written = options.unit { return unit.value(value, from: written) }
+        if heading == .unclear {
+            throw ImportProblem.chooseUnit.prefixed(
+                "\(place(row, index)) has no clear unit. A heading such as 'minutes' or 'hundredths' gives one. ")
+        }
         // Among lap times, 59.870 reads as seconds, which the leaderboard may not take.
         if unit == .seconds { return value }
         throw ImportProblem.chooseUnit.prefixed(

@@ -200,7 +200,8 @@ extension RowReader {
         if map.name != nil, keepsNamesInMetadata {
             lines.append(("names", "kept as metadata; 'laurel players adopt-names' shows them in rankings"))
         }
-        if options.unit == nil, map.units?.first ?? nil != nil, let unit = map.writtenUnits[0], map.splits.isEmpty {
+        if options.unit == nil, map.units?.first ?? nil != nil, let unit = map.writtenUnits[0].unit, map.splits.isEmpty
+        {
             lines.append(("unit", "\(unit), from the heading"))
         }
         if let decimalMark { lines.append(("numbers", "with a decimal \(decimalMark.rawValue)")) }

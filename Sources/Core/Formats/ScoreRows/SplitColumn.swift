@@ -9,14 +9,14 @@ package struct SplitColumn: Sendable {
     /// Of each column, if they are the parts of a duration.
     let units: [TimeUnit]?
 
-    /// Nil unless all parts are columns, and the whole isn't one.
+    /// Nil unless all parts are different columns, and the whole isn't one.
     init?(_ name: String, in headings: Headings) {
         isJoined = !name.contains("|")
         let parts = name.split(separator: isJoined ? "+" : "|")
         guard parts.count > 1, !headings.has(name) else { return nil }
         columns = parts.compactMap { headings.matches(String($0)).first }
-        guard columns.count == parts.count else { return nil }
-        let units = columns.compactMap { TimeUnit(heading: headings.names[$0]) }
+        guard Set(columns).count == parts.count else { return nil }
+        let units = columns.compactMap { HeadingUnit(headings.names[$0]).unit }
         self.units = isJoined && units.count == parts.count ? units : nil
     }
 

@@ -11,7 +11,10 @@ package enum TableCell {
 
     /// Also a formula that has some already, so that `original` gives each text back.
     private static func needsApostrophe(_ text: String) -> Bool {
-        text.utf8.first { $0 != UInt8(ascii: "'") }.map("=+-@\t\r".utf8.contains) ?? false
+        guard let byte = text.utf8.first(where: { $0 != UInt8(ascii: "'") }) else { return false }
+        guard byte == 0xEF else { return "=+-@\t\r".utf8.contains(byte) }
+        // East Asian spreadsheets also start a formula at the full-width forms.
+        return text.unicodeScalars.first { $0 != "'" }.map("＝＋－＠".unicodeScalars.contains) ?? false
     }
 
     private static func isSpecial(_ byte: UInt8) -> Bool {

@@ -31,6 +31,12 @@ struct RankOrder {
         return endings.contains(rest[digits.endIndex...]) ? ClientNumber.opaque(digits, as: Int.self) : nil
     }
 
+    /// Whether a cell that `rank` can't read still shows a place, as `2-3`, `2.5`, `=` and a medal do.
+    static func isPlace(_ text: String) -> Bool {
+        text.contains(where: "🥇🥈🥉🏆".contains) || text.first?.isNumber == true
+            || ["=", "\"", "tie", "winner", "gold", "silver", "bronze"].contains(text.lowercased())
+    }
+
     mutating func add(_ row: Row) {
         defer { previous = row }
         range = min(range?.lowerBound ?? row.score, row.score)...max(range?.upperBound ?? row.score, row.score)

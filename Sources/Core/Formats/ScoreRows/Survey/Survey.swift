@@ -47,7 +47,11 @@ final class Survey {
     {
         var parsed = ParsedValues()
         let user = row[cell: map.user].text
-        if firstUser == nil { firstUser = user }
+        if firstUser == nil {
+            firstUser = user
+            // Refused rows have lost the neighbours that put 24:01:00 in doubt.
+            if map.headings.names.last == "error" { clocks.insert(.short) }
+        }
         for index in map.scores {
             if let shape = ClockShape(row[cell: index].text), clocks.insert(shape).inserted { revision += 1 }
             let seconds = row[cell: index].duration(in: .seconds)

@@ -35,7 +35,8 @@ extension Cell {
         let (isISO, isNegative) = (text.hasPrefix("pt"), text.hasPrefix("-"))
         let parts = text.dropFirst(isISO ? 2 : isNegative ? 1 : 0)
         var (numbers, words) = (parts.split(whereSeparator: \.isLetter), parts.split { !$0.isLetter })
-        guard parts.first?.isNumber == true, let last = words.last else { return nil }
+        // Each word needs a number before it. Numerals such as 三 and Ⅳ are letters too.
+        guard let first = parts.first, first.isNumber, !first.isLetter, let last = words.last else { return nil }
         if numbers.count > words.count, let tail = numbers.popLast() {
             switch TimeUnit(word: last) {
             case .seconds: numbers[numbers.count - 1] += "." + tail

@@ -4,7 +4,7 @@ package enum ClockFormat: String, Sendable, CaseIterable {
     case standard = "h:mm:ss"
     case hoursAndMinutes = "h:mm"
     case hundredths = "m:ss:cc"
-    /// Excel takes a typed 24:01 for hours and saves `24:01:00`. It leaves 23:59 and 1:02:03 as they are.
+    /// Excel takes a typed 24:01 for hours and saves `24:01:00`. Other programs also save `19:45:00`.
     case padded = "m:ss:00"
 
     /// Reads `Time (hh:mm)`.
@@ -13,7 +13,7 @@ package enum ClockFormat: String, Sendable, CaseIterable {
         switch String(pattern?.split(separator: ":").compactMap(\.first) ?? []) {
         case "hms": self = .standard
         case "hm": self = .hoursAndMinutes
-        case "msc", "msh": self = .hundredths
+        case "msc", "msh", "msm", "mss": self = .hundredths
         default: return nil
         }
     }
@@ -23,7 +23,9 @@ package enum ClockFormat: String, Sendable, CaseIterable {
         return switch self {
         case .hoursAndMinutes where fields.count == 2: text + ":00"
         case .hundredths where fields.count == 3: "\(fields[0]):\(fields[1]).\(fields[2])"
-        case .padded where ClockShape(text) == .padded: String(text.dropLast(3))
+        // 1:02:00 is a slow runner's time.
+        case .padded where fields.count == 3 && fields[2] == "00" && fields[0].trimmingPrefix("0").count > 1:
+            String(text.dropLast(3))
         default: text
         }
     }

@@ -17,26 +17,10 @@ enum TimeUnit: String, CaseIterable {
         case "m", "min", "mins", "minute", "minutes", "分", "분": self = .minutes
         case "s", "sec", "secs", "second", "seconds", "秒", "초": self = .seconds
         case "cs", "centiseconds", "hundredths": self = .hundredths
-        case "ms", "msec", "millis", "millisecond", "milliseconds": self = .milliseconds
+        case "ms", "msec", "msecs", "millis", "millisec", "millisecs", "millisecond", "milliseconds", "thousandths":
+            self = .milliseconds
         default: return nil
         }
-    }
-
-    /// Reads `time_seconds`, `lapMs`, `Time (min)` and `seconds survived`, but no rate such as `m/s`.
-    init?(heading: String) {
-        let spaced = zip(" " + heading, heading).map { $0.isLowercase && $1.isUppercase ? " \($1)" : "\($1)" }
-        let words = spaced.joined().lowercased().split { !$0.isLetter }
-        guard let last = words.last, !words.contains("per"), !heading.contains(where: "/:'’".contains) else {
-            return nil
-        }
-        // In `lap_min` and `best of day`, they aren't units.
-        let isVague = ["d", "day", "h", "hour", "m", "min", "minute", "second"].contains(last)
-        let isMarked = words.count == 1 || heading.last == ")" || heading.last == "]"
-        let plural = words.first { ["hours", "minutes", "seconds", "milliseconds"].contains($0) }
-        guard let unit = (isVague && !isMarked ? nil : Self(word: last)) ?? plural.flatMap(Self.init(word:)) else {
-            return nil
-        }
-        self = unit
     }
 
     var inMilliseconds: Double {

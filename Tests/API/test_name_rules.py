@@ -31,7 +31,7 @@ class NameRules(NodeTest):
     def test_invisible_and_oversized_names_are_rejected(self) -> None:
         hidden = "\0\t\u00ad\u034f\u0378\u115f\ufe00\U000e0067\u200b\u200c\u200d\u2028\u202e\u2800\u3164\ue000\uffff"
         for name in ["", " ", "\ufe0f", "\u0301", "x" * 33, "🇳🇴" * 17, "\u0640", "x" + "\u0301" * 5, "\u0661\u06f1",
-                     flag("secret"), flag("gbsct") + "\U000e0067", "😀\u200d", "\u06cc\u200c\u200c\u0631",
+                     "\ufdfa" * 8, flag("secret"), flag("gbsct") + "\U000e0067", "😀\u200d", "\u06cc\u200c\u200c\u0631",
                      *(f"a{character}b" for character in hidden)]:
             self.assertEqual(self.rename(name), "invalid_name", ascii(name))
 
@@ -39,7 +39,7 @@ class NameRules(NodeTest):
         self.configure(unique=True)
         for name, same, different in [
             ("Mona", ["MONA", "M0na", "rnona", "M\u043ena", "\u041cona", "\u039c\u03bfna"], ["Móna", "Mo na", "Mona_"]),
-            ("Bill", ["BILL", "BiII", "Bi11", "\u0412\u0456ll"], ["Bil"]), ("Straße", ["STRASSE"], ["Strase"]),
+            ("Bill", ["BILL", "BiII", "Bi11", "Bi\u04cf\u04cf", "\u0412\u0456ll"], ["Bil"]), ("Straße", ["STRASSE"], ["Strase"]),
             ("Юлия", ["ЮЛИЯ"], ["Юля"]), ("Ian", ["IAN", "ian", "lan", "1an"], ["Lan"]), ("Leila", ["LEILA"], ["Lelia"]),
             ("Ace™", ["AceTM"], ["Ace"]), ("محـــمد", ["محمد"], []), ("Mia\u2764", ["\uff2dia\u2764\ufe0f"], []),
             (flag("gbsct"), [flag("gbsct")], [flag("gbeng")]),
@@ -70,7 +70,8 @@ class NameRules(NodeTest):
              ["Pirate", "rats", "bigrat", "Ra Tan", "Rat1o", "RATS"]), ("hell", ["H3ll"], ["Hell0 World"]),
             ("rat*", ["rats"], ["Pirate"]), ("*rat*", ["Pirate"], ["Tara Tan"]), ("corn", ["C0RN"], ["Com"]), ("sea", ["$ea"], ["534"]),
             ("game master", ["Game-Master", "GameMaster"], ["Master"]), ("año", ["AÑO"], ["ano"]), ("*管理*", ["我是管理员"], ["理"]),
-            ("админ", ["АДМИН"], ["админка"]), ("💩", ["Big💩"], ["Big"]),
+            ("админ", ["АДМИН"], ["админка"]), ("💩", ["Big💩", "💩\u200d🔥"], ["Big"]),
+            ("👎", ["👎🏽"], ["👍🏽"]), ("*\u0640*", [], ["Ann"]),
         ]:
             self.configure(word)
             self.assertEqual([self.rename(name) for name in blocked + allowed], ["name_blocked"] * len(blocked) + allowed)

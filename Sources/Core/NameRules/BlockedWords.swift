@@ -6,8 +6,10 @@ package struct BlockedWords: Sendable {
     private let patterns: [[UInt8]]
 
     package init(_ words: [String]) {
-        patterns = words.filter { Self.problem(with: $0) == nil }.map { entry in
+        patterns = words.filter { Self.problem(with: $0) == nil }.compactMap { entry -> [UInt8]? in
             let phrase = Self.phrase(Self.words(in: Nickname.plainForm(of: entry)))
+            // Nothing is left of a tatweel, and an empty pattern would block every name.
+            guard phrase.contains(where: { $0 != UInt8(ascii: " ") }) else { return nil }
             return Array(phrase.dropFirst(entry.first == "*" ? 1 : 0).dropLast(entry.last == "*" ? 1 : 0))
         }
     }
@@ -22,7 +24,11 @@ package struct BlockedWords: Sendable {
     package func blocks(_ name: Nickname) -> Bool {
         guard !patterns.isEmpty else { return false }
         let plain = Nickname.plainForm(of: name.text)
-        let readings = Set([name.text, plain, plain.withoutAccents].flatMap(Self.readings)).map(Self.phrase)
+        // Neither a skin tone nor a joiner hides a blocked emoji.
+        let unjoined = String(
+            scalars: plain.unicodeScalars.filter { $0 != "\u{200D}" && !$0.properties.isEmojiModifier })
+        let readings = Set(Set([name.text, plain, plain.withoutAccents, unjoined]).flatMap(Self.readings)).map(
+            Self.phrase)
         return readings.contains { reading in
             patterns.contains { pattern in reading.indices.contains { reading[$0...].starts(with: pattern) } }
         }

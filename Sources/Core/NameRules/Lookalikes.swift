@@ -25,6 +25,8 @@ enum Lookalikes {
     }
 
     private static func readings(of scalar: Unicode.Scalar) -> Set<Reading> {
+        // Unicode lists the Cyrillic palochka as an i, but fonts draw it as an l.
+        if scalar == "\u{4CF}" { return [.letterI, .letterL, .bar] }
         let shape = ICU.skeleton(String(scalar)).unicodeScalars
         if shape.contains("i") { return [.letterI] }
         if shape.contains("L") { return [.letterL] }

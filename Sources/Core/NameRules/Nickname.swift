@@ -21,6 +21,8 @@ package struct Nickname: Hashable, Sendable {
         guard input.utf8.count <= Self.inputByteCountMax else { throw .tooLong }
         let typed = Self.collapsingSpaces(ICU.normalize(NameCharacters.withoutStrays(input), to: .nfc))
         let plain = Self.plainForm(of: typed)
+        // A ligature such as U+FDFA stands for 18 characters, and the shard compares them one by one.
+        guard plain.utf8.count <= 2 * Self.byteCountMax else { throw .tooLong }
         let problem = Self.problem(with: typed)
         // Emoji selectors and half-width kana take extra bytes, which mustn't make a name too long.
         if let problem, Self.problem(with: plain) != nil { throw problem }

@@ -135,6 +135,7 @@ class Chat(test_display.DisplayTest):
     def test_leaders_and_winners_are_announced_and_the_url_stays_secret(self) -> None:
         for endpoint in self.endpoints:
             self.assertEqual(self.ask("PATCH", endpoint, {"types": ["entry.hidden"]})["status"], 422)
+            self.assertEqual(self.ask("PATCH", endpoint, {"format": "standard"})["status"], 422)
             self.assertEqual(self.ask("PATCH", endpoint, {"url": self.do("GET", endpoint)["url"]})["status"], 422)
         self.do("POST", "/v1/leaderboards", HARBOUR)
         self.do("PUT", f"/v1/players/{MONA}", {"name": "Mona"})

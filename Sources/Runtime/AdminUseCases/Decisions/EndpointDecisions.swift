@@ -55,6 +55,10 @@ extension Project {
 
     func changing(_ id: EndpointID, by edit: EndpointEdit) throws(AdminProblem) -> Change<Project> {
         let old = try endpoint(id)
+        // A chat service's URL is a secret, which the standard format would show.
+        if old.format != .standard, edit.format == .standard, edit.url == nil {
+            throw AdminProblem(field: "url", "Enter a new URL to switch from a chat format to signed JSON.")
+        }
         let new = try edit.applied(to: old)
         return change("endpoint.change", id, "\(old.summary) → \(new.summary)") { $0.replace([old], with: [new]) }
     }

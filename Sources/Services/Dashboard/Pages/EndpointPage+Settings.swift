@@ -13,10 +13,6 @@ extension EndpointPage {
     static func save(_ endpoint: WebhookEndpoint, _ context: RequestContext) async throws {
         try await fields(of: endpoint).submit(context.form) { patch in
             let edit = try SettingsForm.read(patch) { $0.endpointEdit(isNew: false) }
-            // A chat service's URL is a secret, which the standard format would show.
-            if edit.format == .standard, edit.url == nil {
-                throw AdminProblem(.invalidFields, "Enter a new URL to switch to signed JSON.")
-            }
             _ = try await context.admin.editEndpoint(endpoint.id, of: context.project.id, edit, context.call)
         }
     }

@@ -19,7 +19,7 @@ from twin.client import Client
 EXPORT = "/admin/v1/projects/game/export"
 # Each component of a shard, and each table with a project's rows, has record types or a reason to have none.
 EXPORTED = {
-    "RedisValues": "redis", "Adoptions": "adoption set_ban", "Bans": "ban", "Tournaments Groups Strikes": "player",
+    "RedisValues": "redis", "Adoptions": "adoption set_ban", "Bans": "ban", "Tournaments Strikes": "player", "Groups": "group",
     "Results": "result place", "Reviews history_reviews": "review", "Attachments Drafts DimensionValues LargeSnapshots": "entry",
     "Profiles": "profile", "PlayerAccounts": "link block", "Trash history_rules": "leaderboard", "api_keys": "key",
     "history_events": "event unranked_score", "history_endpoints": "webhook",
@@ -78,6 +78,12 @@ class OnOneNode(DataTest):
     def fill(self) -> list[str]:
         """Returns the project's secrets."""
         self.play()
+        self.ask("POST", "/v1/leaderboards", {"id": "war", "dimensions": ["clan"], "groups": [{"dimension": "clan"}],
+                                              "windows": [{"name": "yearly", "every": "year"}]})
+        self.submit("war", "w0", 1, dimensions={"clan": "c0"})
+        self.ask("POST", "/v1/leaderboards/war/seasons/end?window=yearly")
+        self.ask("POST", "/v1/scores/update", {"updates": [
+            {"leaderboard": "war", "user": f"w{number}", "score": 2, "dimensions": {"clan": f"c{number}"}} for number in range(501)]})
         fill_redis(self.node.port("redis"), self.key)
         self.ask("PUT", "/v1/adoptions/weekly*", {"order": "desc"})
         with redis.Redis("127.0.0.1", self.node.port("redis"), password=self.key, socket_timeout=PATIENCE) as client:
@@ -120,6 +126,9 @@ class OnOneNode(DataTest):
         found = by_type(content)
         self.assertEqual(set(found), {"export", "end", "project", "settings", "audit", *" ".join(EXPORTED.values()).split()})
         check_redis(self, found["redis"])
+        self.assertIn("key.create", [each["audit"]["action"] for each in found["audit"]])
+        self.assertCountEqual([(each["window"], each["group"], each["score"]) for each in found["group"] if each["leaderboard"] == "war"],
+                              [("yearly", "c0", 1), *((window, f"c{number}", 2) for window in (None, "yearly") for number in range(501))])
         self.assertCountEqual(
             [(each["user"], each["season"], each.get("value")) for each in found["entry"] if each["leaderboard"] == "race"],
             [(user, season, car) for user in (LEAVER, "bob") for season in (None, "2090-W10") for car in (None, "red")])

@@ -64,7 +64,7 @@ extension GatewayResponder {
 }
 
 extension JSONWriter {
-    fileprivate mutating func members(of group: GroupPage.Group) {
+    mutating func members(of group: GroupPage.Group) {
         member("rank", group.rank)
         member("group", String(decoding: group.name, as: UTF8.self))
         score(group.score)

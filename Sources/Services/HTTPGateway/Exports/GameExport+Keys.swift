@@ -45,20 +45,61 @@ extension GameExport {
             $0.member("definition", json: description.definition.json)
             if let rules { $0.member("rules", json: .array(rules.map(\.json))) }
         }
-        try await writePlayers(request, first: first, of: board)
-        for source in first.sources where deletedAt == nil {
+        let rankings = try await writePlayers(request, first: first, of: board)
+        guard deletedAt == nil else { return }
+        for rule in description.definition.contest.groups {
+            for var ranking in rankings {
+                ranking.dimension = rule.dimension
+                try await writeGroups(in: ranking, of: board)
+            }
+        }
+        for source in first.sources {
             guard description.definition.windows.contains(where: { $0.name == source.board.window }) else { continue }
             try await writeResult(of: source.board, of: board)
         }
     }
 
-    private func writePlayers(_ request: ScanRequest, first: DataScan? = nil, of board: Board) async throws {
+    /// Returns the key's closed seasons, and its other rankings that have entries.
+    private func writePlayers(_ request: ScanRequest, first: DataScan? = nil, of board: Board) async throws
+        -> [BoardSelector]
+    {
         var sources: [PlayerData.Source] = []
+        var rankings: [BoardSelector] = []
         try await forEachPage(of: request, first: first) { page in
             sources += page.sources
-            for player in page.players { try await write(player, in: request.source.key, of: board) }
+            for player in page.players {
+                for row in player.data.rows where !rankings.contains(row.board) { rankings.append(row.board) }
+                try await write(player, in: request.source.key, of: board)
+            }
         }
-        for source in sources { try await writePlayers(ScanRequest(board.key, source), of: board) }
+        for source in sources { _ = try await writePlayers(ScanRequest(board.key, source), of: board) }
+        return rankings + sources.map(\.board).filter { $0.window != nil }
+    }
+
+    /// The entries don't add up to these scores if members were erased or the rules have changed.
+    private func writeGroups(in ranking: BoardSelector, of board: Board) async throws {
+        var offset = 0
+        while let page = try await answer(GroupQuestion(board.key, ranking, offset: offset, limit: Self.pageCount)) {
+            for group in page.groups {
+                try await board.add("group") {
+                    $0.member("window", ranking.window)
+                    $0.member("season", ranking.season)
+                    $0.member("by", page.dimension)
+                    $0.members(of: group)
+                }
+            }
+            offset += Self.pageCount
+            if offset >= page.total { return }
+        }
+    }
+
+    /// Nil if the ranking has expired or been removed in the meantime.
+    private func answer<Question: LeaderboardQuestion>(_ question: Question) async throws -> Question.Answer? {
+        do throws(ServiceError) { return try await service.answer(question).value } catch {
+            let gone: [Refusal] = [.unknownLeaderboard, .unknownWindow, .unknownSeason, .objection(.unknownGroup)]
+            guard case .refused(let refusal) = error, gone.contains(refusal) else { throw error }
+            return nil
+        }
     }
 
     private func write(_ player: DataScan.Player, in holder: LeaderboardKey, of board: Board) async throws {
@@ -88,13 +129,7 @@ extension GameExport {
         var next: Int? = 0
         while let offset = next {
             let question = ResultQuestion(board.key, season, offset: offset, limit: Self.pageCount)
-            let result: SeasonResult
-            do throws(ServiceError) { result = try await service.answer(question).value } catch {
-                // It may have expired or been deleted in the meantime.
-                let gone: [Refusal] = [.unknownLeaderboard, .unknownWindow, .unknownSeason]
-                guard case .refused(let refusal) = error, gone.contains(refusal) else { throw error }
-                return
-            }
+            guard let result = try await answer(question) else { return }
             if offset == 0 { try await board.add("result") { $0.summary(of: result, window: season.window) } }
             for place in result.places {
                 try await board.add("place") {

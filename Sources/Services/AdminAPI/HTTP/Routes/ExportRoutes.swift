@@ -27,17 +27,19 @@ extension Administration {
     package func writeRecords(of project: Project, _ call: AdminCall, to output: ExportWriter) async throws {
         try await output.add("project", json: project.json)
         try await output.add("settings", json: project.settings.shown)
+        var targets: Set<String> = [project.id.text]
         var last: KeyID?
         repeat {
             let page = try await keys(of: project.id, withEnded: true, after: last, limit: 500, call)
             for key in page.items {
+                targets.insert(key.record.id.text)
                 try await output.add("key", json: key.record.json(lastUsedAt: key.lastUsedAt, at: clock()))
             }
             last = page.next.flatMap { KeyID($0) }
         } while last != nil
         if hooks.webhooks != nil { try await writeWebhooks(of: project.id, call, to: output) }
         try await writeDays(of: project, call, to: output)
-        try await writeAudit(of: project, call, to: output)
+        try await writeAudit(of: project.tenant, about: targets, call, to: output)
     }
 
     private func writeWebhooks(of id: ProjectID, _ call: AdminCall, to output: ExportWriter) async throws {
@@ -67,11 +69,13 @@ extension Administration {
         }
     }
 
-    private func writeAudit(of project: Project, _ call: AdminCall, to output: ExportWriter) async throws {
+    private func writeAudit(of tenant: TenantID, about targets: Set<String>, _ call: AdminCall, to output: ExportWriter)
+        async throws
+    {
         var last: Int64?
         repeat {
-            let entries = try await audit(of: project.tenant, before: last, limit: 500, call).items
-            for entry in entries where entry.note.target.prefix(while: { $0 != "/" }) == project.id.text {
+            let entries = try await audit(of: tenant, before: last, limit: 500, call).items
+            for entry in entries where targets.contains(String(entry.note.target.prefix(while: { $0 != "/" }))) {
                 try await output.add("audit", json: entry.json)
             }
             last = entries.last?.revision

@@ -13,6 +13,14 @@ struct Projects: AsyncParsableCommand {
     static let columns: [Column] = ["id", "tenant", "name", "environment", "status", "created_at"]
     static let fields: [Column] = columns + ["version"]
 
+    /// The dashboard changes a game's two projects together, so people expect that here too.
+    private static func mentionTwin(of project: String, _ options: AdminOptions) async {
+        guard !options.json, let twin = try? await options.client().send(.get, "projects/\(escaped(project))-test"),
+            twin[text: "environment"] == "test", twin[text: "status"] == "active"
+        else { return }
+        Output.remark("Its test project wasn't changed. To include it, repeat this command for \(project)-test.\n")
+    }
+
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List the projects of a tenant, or of all.")
         @Option(help: "The id of the tenant.") var tenant: String?
@@ -63,6 +71,7 @@ struct Projects: AsyncParsableCommand {
 
         func run() async throws {
             try await options.send(.patch, "projects/\(escaped(project))", body: ["name": .string(name)], show: fields)
+            await mentionTwin(of: project, options.admin)
         }
     }
 
@@ -75,6 +84,7 @@ struct Projects: AsyncParsableCommand {
         func run() async throws {
             try confirmation.check("This deletes project \(project).", isFinal: false)
             try await options.send(.delete, "projects/\(escaped(project))", show: fields)
+            await mentionTwin(of: project, options.admin)
         }
     }
 }

@@ -1,10 +1,12 @@
 """An owner renames, deletes and restores a game and the studio."""
 
 import re
+import subprocess
 
 from mailboxes import MailServer
 from movable_clock import DAY, MovableClock
-from stage import eventually
+from stage import PATIENCE, PROGRAMS, eventually
+from sweep.html_forms import Page
 from test_account_pages import PASSWORD, AccountPagesTest
 from test_payments import StripeTest
 from test_player_data import DataTest
@@ -57,6 +59,19 @@ class Leaving(DataTest, AccountPagesTest):
         self.assert_refused(self.owner.submit(f"/deleted-projects?purge={self.game}", do="purge", sure="golf"), 422, "sure")
         self.owner.submit(f"/deleted-projects?purge={self.game}", do="purge", sure="Golf")
         self.assertEqual([each["id"] for each in self.ask("GET", "/admin/v1/deleted-projects")["items"]], [f"{self.game}-test"])
+
+    def test_the_cli_mentions_the_twin_that_it_leaves_alone(self) -> None:
+        for words in (("rename", self.game, "Golf"), ("delete", self.game, "--yes")):
+            result = subprocess.run([PROGRAMS / "laurel", "projects", *words, "--admin", f"127.0.0.1:{self.ports['admin']}"],
+                                    cwd=self.folder, capture_output=True, text=True, check=True, timeout=PATIENCE)
+            self.assertIn(f"{self.game}-test", result.stderr)
+        self.assertEqual(self.names(), [GAME])
+
+    def test_a_form_in_an_old_tab_changes_no_other_studio(self) -> None:
+        forms = [form for form in Page("/studio", self.owner.get("/studio").text).forms.values() if form.path == "/studio"]
+        self.visitor().submit("/sign-up", email=OWNER, studio=STUDIO)
+        switched = self.join(self.box.take(OWNER, "Verify").link)
+        self.assertEqual([switched.send(form.having({"name": STUDIO, "sure": STUDIO})).status for form in forms], [404, 404])
 
     def test_a_new_game_does_not_renew_the_monthly_requests(self) -> None:
         self.ask("PATCH", "/admin/v1/plans/free", {"quota": {"requests_per_month": 20}})

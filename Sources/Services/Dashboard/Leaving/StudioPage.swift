@@ -1,5 +1,6 @@
 import AdminUseCases
 import ControlPlane
+import Formats
 import HummingbirdCore
 import PageParts
 import UseCases
@@ -22,25 +23,30 @@ struct StudioPage: SimplePage {
     func render() -> HTML {
         let (naming, deleting) = (mistake(if: form["do"] == "rename"), mistake(if: form["do"] == "delete"))
         let attributes: HTML = "required maxlength=\"\(Tenant.nameByteCountMax)\" autocomplete=\"organization\""
+        let studio = hiddenInputs([("tenant", tenant.id.text)])
         return frame(
             "Studio settings", in: nil, heading: "Your studio is called <strong><bdi>\(tenant.name)</bdi></strong>.",
             remark: "The name appears on invitations and invoices.", isSplit: true,
             """
             <form class="stack" method="post" action="\(Self.path)"><input type="hidden" name="do" value="rename">
-            \(naming.input("name", "Studio name", naming.typed["name"] ?? tenant.name, attributes))
+            \(studio)\(naming.input("name", "Studio name", naming.typed["name"] ?? tenant.name, attributes))
             <p class="acts"><button class="button first">Rename studio</button></p></form>
             <div class="beside"><section><h2>Delete this studio</h2>
             <form class="stack" method="post" action="\(Self.path)"><input type="hidden" name="do" value="delete">
             <p>All games go offline immediately, members lose access, and your subscription won’t renew. \
             To keep a game’s data, first download it from the game’s settings.</p>
             <p>\(restorePeriod(delay))</p>
-            \(deleting.confirmation("Type the studio’s name to confirm"))
+            \(studio)\(deleting.confirmation("Type the studio’s name to confirm"))
             <p class="acts"><button class="button danger">Delete studio</button></p></form></section></div>
             """, overlays: toast(for: ["renamed": "Studio renamed."]))
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
         let tenant = try await Self(context).tenant
+        // Another tab may have switched the session since the form was loaded.
+        if let meant = context.form["tenant"], meant != tenant.id.text {
+            throw AdminProblem(.notFound, "Nothing was changed, because you’ve switched to “\(tenant.name)”.")
+        }
         switch context.form["do"] {
         case "rename":
             _ = try await context.admin.renameTenant(tenant.id, to: NamePage.name(in: context.form), context.call)

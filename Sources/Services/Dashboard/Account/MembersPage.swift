@@ -67,7 +67,7 @@ struct MembersPage: SimplePage {
             """
         let adding: HTML =
             roles.isEmpty
-            ? "<p>An owner or an admin can invite members and change their roles.</p>"
+            ? "<p>An owner or an admin can invite members, change roles and create a token for you.</p>"
             : newMember(members.isEmpty && after == nil ? [.owner] : roles)
         let dialogs: [HTML] = members.filter { roles.contains($0.role) }.map { self.dialogs($0, roles) }
         return frame(

@@ -17,7 +17,7 @@ struct Safeguards {
 
     mutating func bind(_ form: FormBinder, _ definition: LeaderboardDefinition) {
         guard let column = definition.columns.first else { return }
-        let introduction = "Players who exceed a limit are hidden until you review them. You can change it later."
+        let introduction = "Players who exceed a limit are hidden until you review them. You can edit limits later."
         form.section("Cheat protection", introduction) {
             if column.operator != .count { bindBestScore(form, column, definition.notations[0]) }
             if column.operator == .sum || column.operator == .count { bindPace(form) }

@@ -26,7 +26,7 @@ struct ImportPage: DashboardPage {
               <p class="acts"><button class="button first">Preview</button></p></form>
             """
         return importFrame(
-            "Import scores into <strong>\(thisBoard)</strong>.", "You see a preview before anything changes.",
+            "Import scores into <strong>\(thisBoard)</strong>.", "You’ll see a preview before anything changes.",
             """
             <div class="wide page split">\(mayChange ? form : "<p>Your role doesn’t let you import scores.</p>")
               <div class="beside"><section><h2>Columns</h2><p>Required: \(headings.joined(separator: ", ")). Optional: \(optional.joined(separator: ", ")).</p>

@@ -85,7 +85,7 @@ struct LeaderboardPage: DashboardPage {
                   <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or ID</label>\(rankingFields)
                   <input id="who" name="user" value="\(wanted.map { displayName(of: $0) ?? $0 } ?? "")" placeholder="Name or ID" autocomplete="off"><button class="button">Find</button></form></section>
                 \(dimensionFilter(definition, board, at: boardPath))\(marks())
-                <section><h2>Scoring</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or see what <a href=\"\(boardPath)/replay\">other rules</a> would have made of it</p>\(displayLink)" : nil)</section>
+                <section><h2>Scoring</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or preview the ranking with <a href=\"\(boardPath)/replay\">other rules</a></p>\(displayLink)" : nil)</section>
                 <section><h2>Results</h2><p class="links"><a href="\(boardPath)/end">Preview the winners</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and upcoming seasons</a></p>\(winnersLink)</section>
                 \(publication())
                 <section><h2>Import and export</h2><p><a href="\(boardPath)/table.csv?\(place)">Export this ranking as CSV</a></p>\(importLink)</section>
@@ -270,7 +270,8 @@ struct LeaderboardPage: DashboardPage {
         let address =
             boardPath + AttachmentDownload.path(user: user, window: board.window, season: page.season) + filter
         let label = "Download the attachment of \(playerLabel(user)), \(Words.size(size))"
-        return "<a class=\"attachment\" href=\"\(address)\" title=\"\(label)\" aria-label=\"\(label)\" download>Attachment</a>"
+        return
+            "<a class=\"attachment\" href=\"\(address)\" title=\"\(label)\" aria-label=\"\(label)\" download>Attachment</a>"
     }
 
     private func hiding(_ name: String) -> HTML {

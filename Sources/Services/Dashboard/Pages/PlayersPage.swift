@@ -67,7 +67,7 @@ struct PlayersPage: DashboardPage {
             let (count, before) = (values[28], values[28 - back])
             let change = before == 0 ? 0 : Int((100 * Double(count - before) / Double(before)).rounded())
             let words =
-                if before == 0 { "nobody \(earlier)" } else if change == 0 { "as many as \(earlier)" } else {
+                if before == 0 { "No players \(earlier)" } else if change == 0 { "Same as \(earlier)" } else {
                     "\(Words.number(abs(change)))% \(change > 0 ? "more" : "fewer") than \(earlier)"
                 }
             return

@@ -77,8 +77,8 @@ struct RulesPage: DashboardPage {
                 <form class="stack" action="\(boardPath)/rules"><input type="hidden" name="see" value="1">\(complaint)
                   \(input("lowest", "The lowest possible score", definition.prefersLowerScores ? bestHint : worstHint))
                   \(input("highest", "The highest possible score", definition.prefersLowerScores ? worstHint : bestHint))
-                  \(input("idle", "Days without a score until somebody leaves the board", "Empty: everybody stays."))
-                  \(input("seasons", "How many past seasons are kept", "Empty: all of them."))
+                  \(input("idle", "Remove inactive players after", "Days without a score. Leave empty to keep everyone."))
+                  \(input("seasons", "Past seasons to keep", "Leave empty to keep all seasons."))
                   \(minimums)\(closing)\(hold)
                   <p class="acts"><button class="button\(changes.isEmpty ? " first" : "")">Preview changes</button></p></form></section>
               <div class="beside">\(proposal(changes, wanted, definition.version))

@@ -180,7 +180,7 @@ struct SeasonResultPage: DashboardPage {
         let back = showsWinners ? 0 : max(offset - Self.rowCount, 0)
         let pages = [(showsWinners ? "First page" : "Previous", offset > 0 ? back : nil), ("Next", result.next)]
         let ranking: HTML? = board.value.map {
-            "<p class=\"small\">Rewards follow the place \(window == definition.cohortWindow ? "in the cohort" : "among all players"). See also <a href=\"\(boardPath)?\(board.query)\">the ranking of \(board.dimension ?? "") <bdi>\($0)</bdi></a>.</p>"
+            "<p class=\"small\">Rewards are based on rank \(window == definition.cohortWindow ? "in the cohort" : "among all players"). See also <a href=\"\(boardPath)?\(board.query)\">the ranking of \(board.dimension ?? "") <bdi>\($0)</bdi></a>.</p>"
         }
         let links: [HTML] = pages.compactMap { label, offset in
             offset.map { "<a href=\"\(path + "&offset=" + String($0))\">\(label)</a> " }

@@ -104,14 +104,14 @@ class Uploads(UploadTest):
         self.create(windows=[{"name": "weekly", "every": "week"}], tournament={"capacity": 2})
         self.assertRegex(self.send({"file": CLEAN}), "3 rows will be left out.*outside the running tournament")
         self.adjust({"time": "none"})
-        self.assertRegex(self.confirm(), "(?s)Entered 2Refused 1.*row 4: The tournament is full")
+        self.assertRegex(self.confirm(), "(?s)Imported 2Refused 1.*row 4: The tournament is full")
 
     def test_a_file_counts_once_where_scores_add_up(self) -> None:
         self.create(columns=[{"operator": "sum"}])
         file = "user,score\n" + "ann,1\n" * 5001
         self.assertIn("5,001 scores imported", self.load(file))
         self.assertIn("are added to the players", self.send({"file": file}))
-        self.assertIn("sent before 5,001", self.confirm())
+        self.assertIn("already imported) 5,001", self.confirm())
         self.assertEqual(self.top(), [("ann", 5001)])
 
     def test_the_projects_settings_and_standing_apply(self) -> None:
@@ -126,7 +126,7 @@ class Uploads(UploadTest):
         self.create()
         sheet = "xl/worksheets/sheet1.xml"
         for file, words in (
-            ("x" * (2**21 + 1), "more than 2 MiB"), ("x" * 2**22, "more than 2 MiB"), ("user,score\n" + "a,1\n" * 50_001, "50,000 rows"),
+            ("x" * (2**21 + 1), "larger than 2 MiB"), ("x" * 2**22, "more than 2 MiB"), ("user,score\n" + "a,1\n" * 50_001, "50,000 rows"),
             ("user,score" + ",x" * 199, "200 columns"), ("user,score\na," + "1" * 4097, "4 KiB"),
             (gzip.compress(b"x" * 2**22), "once unpacked"), (repacked({sheet: " " * 2**25}), "once unpacked"),
             (json.dumps({"x" * 100_000: dict.fromkeys(range(1000), 1)}), "once unpacked"),

@@ -146,7 +146,7 @@ class Day:
         self.user.press("Change plan")
         self.user.press("Pay")
         self.user.read("Your plan is Studio.")
-        self.user.see("upgraded", "The new limits apply at once.")
+        self.user.see("upgraded", "The new limits apply immediately.")
 
     def reset_password(self) -> None:
         self.user.press("Sign out")

@@ -78,7 +78,7 @@ extension RealProcess.DashboardTests {
             let latest = try visitor.ask("GET", "/service").text
             let earlier = try #require(latest.firstMatch(of: /href="(\/service\?before=\d+)"/)).1
             let first = try visitor.ask("GET", String(earlier)).text
-            #expect(!latest.contains("made the tenant") && first.contains("made the tenant"))
+            #expect(!latest.contains("created the tenant") && first.contains("created the tenant"))
             #expect(!first.contains("Earlier changes"))
         }
     }

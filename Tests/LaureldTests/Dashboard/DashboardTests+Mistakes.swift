@@ -38,7 +38,7 @@ extension RealProcess.DashboardTests {
             let (race, long) = ("leaderboards/race", String(repeating: "w", count: 300))
             try refused(
                 "plan", "budget=much&at33=on", 422, "Enter an amount above", #"value="much""#, #""at33" checked"#)
-            try refused("connections", "do=make&name=+&can=site", 422, "needs a name", #"value="site" checked"#)
+            try refused("connections", "do=make&name=+&can=site", 422, "is required", #"value="site" selected"#)
             try refused("connections", "url=nowhere&types=", 422, #"value="nowhere""#, #"value="" selected"#)
             try refused("player", "do=forget&user=cheat&sure=chat", 422, "nothing was erased", #"value="chat""#)
             try refused(race, "do=delete&sure=%22rice", 422, "nothing was deleted", #"value="&quot;rice""#)

@@ -52,7 +52,9 @@ extension RealProcess.DashboardTests {
             #expect(made.code == 0, "\(made.complaint)")
             for path in ["/p/default", "/p/default/leaderboards"] {
                 let page = try visitor.ask("GET", path).text
-                #expect(page.contains(#"may be in another: <a href="/p/shop~redis"><bdi>Shop</bdi></a>."#), "\(path)")
+                #expect(
+                    page.contains(#"may be in another project: <a href="/p/shop~redis"><bdi>Shop</bdi></a>."#),
+                    "\(path)")
             }
         }
     }

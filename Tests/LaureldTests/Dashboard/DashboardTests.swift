@@ -152,7 +152,7 @@ extension RealProcess {
                 try client.createLeaderboard(#"{"id":"race","windows":[{"name":"weekly","every":"week"}]}"#)
                 _ = try visitor.ask("GET", try signInPath(node))
                 let list = try visitor.ask("GET", "/p/default/leaderboards").text
-                #expect(list.contains(">over</td>") && !list.contains("past</a> ends first"))
+                #expect(list.contains(">over</td>") && !list.contains("past</a> is the next to end"))
                 let end = try visitor.ask("GET", "/p/default/leaderboards/past/end").text
                 #expect(end.contains("It ended on <strong>1 February 2020"))
             }
@@ -425,7 +425,7 @@ extension RealProcess {
                 let audit = try visitor.ask("GET", "/service").text
                 #expect(audit.contains("<strong>mira@example.com</strong> kept") && !audit.contains("mem_"))
                 #expect(audit.contains("added the member <bdi>jonas@example.com") && audit.contains("admin.key (key_"))
-                #expect(audit.contains("made the token <bdi>laptop of mira@example.com") && !audit.contains("tok_"))
+                #expect(audit.contains("created the token <bdi>laptop of mira@example.com") && !audit.contains("tok_"))
             }
         }
 

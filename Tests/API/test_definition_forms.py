@@ -213,6 +213,15 @@ class DefinitionForms(Stage):
             for value in ("", "nan", "0,0", "0000-01-01T00:00", "4294967295d", "-1", "0", str(2**63 - 1), str(-2**63)):
                 self.assertEqual(self.send(self.form.having({name: value, "edit": "preview"})).status, 200, (name, value))
 
+    def test_a_form_names_its_source_in_a_way_that_older_nodes_refuse(self) -> None:
+        self.create("cup")
+        for path, name, value in (("define", "template", "blank"), ("define?copy=cup", "copy", "cup"),
+                                  ("leaderboards/cup/definition", "version", "1")):
+            self.open(path)
+            self.press("preview")
+            self.assertEqual(self.form.fields[name], f"~{value}")
+        self.save({"version": "1", "title": "From an older node"})
+
     def test_an_outdated_form_changes_nothing(self) -> None:
         self.create("cup")
         self.open("leaderboards/cup/definition")

@@ -1,7 +1,7 @@
 """The definition editor and a player's page in a browser."""
 
 from pages import each_look, flaws, launch
-from playwright.sync_api import Page, expect, sync_playwright
+from playwright.sync_api import Page, Route, expect, sync_playwright
 from stage import PATIENCE, Stage, eventually
 
 
@@ -54,6 +54,23 @@ class ProducerPages(Stage):
         self.save(page)
         stored = self.ask("GET", "/v1/leaderboards/cup")
         self.assertEqual((stored["windows"][0]["weekday"], stored["rewards"][0]["prize"]), ("friday", {"coins": 1500}))
+
+    def test_neither_a_slow_response_nor_a_link_loses_what_is_typed(self) -> None:
+        page, held = self.open("define"), list[Route]()
+        page.route("**/define", lambda route, _: held.append(route), times=1)
+        page.get_by_text("Add repeating seasons").click()
+        page.click("#id")
+        page.keyboard.type("sum")
+        eventually(lambda: page.title() and held)
+        held[0].continue_()
+        expect(page.locator("#windows-0-every")).to_be_visible()
+        page.keyboard.type("mer")
+        expect(page.locator("#id")).to_have_value("summer")
+        page.on("dialog", lambda dialog: dialog.dismiss())
+        with page.expect_event("dialog"):
+            page.locator(".when a").first.click(no_wait_after=True)
+        self.save(page)
+        self.assertIn("windows", self.ask("GET", "/v1/leaderboards/summer"))
 
     def test_the_editor_works_without_scripts(self) -> None:
         self.create("cup")

@@ -42,7 +42,7 @@
     }
   }
 
-  const send = async action => {
+  const send = async (action, focused) => {
     const body = new URLSearchParams(new FormData(form))
     // Once problems are marked, keep checking, so that each mark goes away when it is fixed.
     body.set('edit', action ?? (form.querySelector('.error') ? 'preview' : 'refresh'))
@@ -59,29 +59,34 @@
     merge(preview, page.getElementById('preview'))
     if (!action) return
     form.querySelectorAll('.error').forEach(reveal)
-    document.getElementById(focus)?.focus()
+    // The user may be typing elsewhere by now.
+    if ([focused, document.body].includes(document.activeElement)) document.getElementById(focus)?.focus()
     if (document.activeElement === document.body) card?.firstChild.focus({ preventScroll: true })
   }
 
   // One request at a time, because each one needs the rows that the previous one added or removed.
   let queue = Promise.resolve(), timer, pendingActions = 0, isRefreshQueued = false
+  let isUnsaved = !!form.querySelector('.error')
+  addEventListener('beforeunload', event => { if (isUnsaved) event.preventDefault() })
   const enqueue = work => { queue = queue.then(work).catch(reportError) }
   const refresh = () => {
     if (!isRefreshQueued) enqueue(() => { isRefreshQueued = false; return send() })
     isRefreshQueued = true
   }
   form.addEventListener('input', event => {
+    isUnsaved = true
     clearTimeout(timer)
     timer = setTimeout(refresh, event.target.options ? 0 : 400)
   })
   form.addEventListener('submit', event => {
     clearTimeout(timer)
-    const action = event.submitter?.value
+    const action = event.submitter?.value, focused = document.activeElement
+    if (action !== 'preview') isUnsaved = !!action
     if (!action && !pendingActions) return
     event.preventDefault()
     if (!action) return enqueue(() => form.submit())
     pendingActions++
-    enqueue(() => send(action).finally(() => pendingActions--))
+    enqueue(() => send(action, focused).finally(() => pendingActions--))
   })
   form.parentElement.addEventListener('click', event => {
     if (event.target.hash) reveal(document.getElementById(event.target.hash.slice(1)))

@@ -20,6 +20,9 @@ struct DefinitionPage: DashboardPage {
     var idProblem: String?
     var safeguards = Safeguards()
 
+    /// Precedes the hidden field's value. Nodes of 0.2.0 then refuse the form, instead of ignoring its newer fields.
+    private static let sourcePrefix = "~"
+
     private var exists: Bool { !id.isEmpty }
     /// Row keys refer to the version that the form was made from, so it can't be applied to another.
     private var isOutdated: Bool { exists && source.value != String(original.version) }
@@ -40,13 +43,14 @@ struct DefinitionPage: DashboardPage {
     }
 
     private static func read(_ context: RequestContext) async throws -> Self {
+        func source(_ name: String) -> String? { context.form[name].map { String($0.trimmingPrefix(sourcePrefix)) } }
         if !context.id.isEmpty {
             let current = try await definition(of: context.key, context)
-            let version = context.form["version"] ?? String(current.version)
+            let version = source("version") ?? String(current.version)
             return Self(state: context.state, original: current, originalID: context.id, source: ("version", version))
         }
-        if let path = context.form["copy"] ?? context.query["copy"] { return try await copy(of: path, context) }
-        let name = context.form["template"] ?? context.query["template"] ?? Template.blank.rawValue
+        if let path = source("copy") ?? context.query["copy"] { return try await copy(of: path, context) }
+        let name = source("template") ?? context.query["template"] ?? Template.blank.rawValue
         guard let template = Template(rawValue: name) else { throw AdminProblem.notFound }
         var original = template.definition(in: context.project.settings.zone.id)
         if !context.service.canRestrictScores { original.attachmentByteCountMax = nil }
@@ -126,7 +130,7 @@ struct DefinitionPage: DashboardPage {
         // Enter presses a form's first button, which would otherwise remove a row.
         return """
             <form id="editor" class="editor" method="post" action="\(exists ? boardPath + "/definition" : home + "/define")" autocomplete="off">\
-            <button hidden></button><input type="hidden" name="\(source.name)" value="\(source.value)">\(fields)\
+            <button hidden></button><input type="hidden" name="\(source.name)" value="\(Self.sourcePrefix + source.value)">\(fields)\
             <p class="acts"><button class="button first">\(exists ? "Save" : "Create")</button> \
             <button class="button" name="edit" value="preview">Preview</button> \
             <span class="hint" id="editor-status" role="status">Preview also shows the fields for your choices.</span></p></form>

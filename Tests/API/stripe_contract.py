@@ -17,7 +17,8 @@ OPERATIONS = [
     "v1.prices.retrieve", "v1.customers.create", "v1.checkout.sessions.create", "v1.checkout.sessions.retrieve",
     "v1.checkout.sessions.expire", "v1.billing_portal.sessions.create", "v1.subscriptions.list", "v1.subscriptions.update",
     "v1.billing.meters.retrieve", "v1.billing.meters.event_summaries.list", "v2.billing.meter_events.create", "v1.customers.list",
-    "v1.customers.retrieve", "v1.invoices.list", "v1.billing_portal.configurations.list", "v1.billing_portal.configurations.create"]
+    "v1.customers.retrieve", "v1.invoices.list", "v1.billing_portal.configurations.list", "v1.billing_portal.configurations.create",
+    "v1.invoices.create", "v1.invoices.finalize_invoice", "v1.invoices.line_items.list", "v1.invoice_items.create"]
 
 
 @functools.cache

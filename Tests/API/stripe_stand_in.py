@@ -87,12 +87,20 @@ class StripeStandIn:
         )["id"] if meter else None
         recurring = {"interval": interval, "interval_count": 1, "meter": meter_id, "usage_type": "metered" if meter else "licensed"}
         return str(self.add("price", active=True, currency=currency, unit_amount=cents, unit_amount_decimal=str(cents), tiers_mode=None,
-                            transform_quantity=None, recurring=recurring)["id"])
+                            transform_quantity=None, recurring=recurring, product="prod_1")["id"])
 
     def bill(self, customer: str, status: str = "open") -> Document:
         """An invoice whose payment has failed."""
         return self.add("invoice", customer=customer, status=status, attempted=True, amount_remaining=100,
                         hosted_invoice_url=f"{self.url}/invoice")
+
+    def draft(self, given: Document) -> Document:
+        if "default_payment_method" in given:
+            self.find(given["default_payment_method"])
+        return self.add("invoice", status="draft", attempted=False, amount_remaining=0, **given)
+
+    def add_line(self, invoice: str, amount: int, price: str = "price_once", end: int = 0) -> Document:
+        return self.add("line_item", invoice=invoice, amount=amount, period={"end": end}, pricing={"price_details": {"price": price}})
 
     def delete_customer(self, name: str) -> None:
         for subscription in self.select("subscription", customer=name):
@@ -112,11 +120,13 @@ class StripeStandIn:
         subscription = self.add(
             "subscription", customer=order["customer"], status=status, start_date=int(self.now()), cancel_at=None,
             cancel_at_period_end=False, metadata=order["subscription_data"]["metadata"],
-            items=listing([self.item(line["price"]) for line in order["line_items"].values()]))
+            items=listing([self.item(line["price"]) for line in order["line_items"].values() if "price" in line]))
         self.emit("customer.subscription.created", subscription)
         return subscription
 
     def change(self, subscription: Document, **fields: object) -> None:
+        if fields.get("status") == "canceled":
+            subscription["ended_at"] = min(int(self.now()), subscription["cancel_at"] or 2**62)
         subscription.update(fields)
         self.emit(f"customer.subscription.{'deleted' if subscription['status'] == 'canceled' else 'updated'}", subscription)
 
@@ -157,7 +167,8 @@ class StripeStandIn:
         return name
 
     def item(self, price: str) -> Document:
-        return self.add("subscription_item", price=self.find(price), current_period_end=self.period_end())
+        return self.add("subscription_item", price=self.find(price), created=int(self.now()), current_period_start=int(self.now()),
+                        current_period_end=self.period_end())
 
     def period_end(self) -> int:
         today = datetime.fromtimestamp(self.now(), UTC)
@@ -171,13 +182,36 @@ class StripeStandIn:
                 return self.find(name)
             case ["customers"]:
                 return self.customers(given)
-            case ["subscriptions" | "invoices" as kind]:
-                found = self.select(kind[:-1], customer=self.customer(given))
-                return listing([each for each in found if each["status"] == given.get("status", each["status"]) != "canceled"])
-            case "billing_portal", "configurations":
-                return listing(self.select("billing_portal.configuration"))
             case "billing", "meters", name, "event_summaries":
                 return self.summarise(self.find(name), given)
+        return listing(self.search(path, given))
+
+    def search(self, path: list[str], given: Document) -> list[Document]:
+        match path:
+            case ["invoices"] if "subscription" in given:
+                return self.select("invoice", parent={"subscription_details": {"subscription": given["subscription"]}})
+            case ["subscriptions" | "invoices" as kind]:
+                status = given.get("status")
+                return [each for each in self.select(kind[:-1], customer=self.customer(given))
+                        if status in ("all", each["status"]) or (not status and each["status"] != "canceled")]
+            case "invoices", name, "lines":
+                return self.select("line_item", invoice=name)
+            case "billing_portal", "configurations":
+                return self.select("billing_portal.configuration")
+        raise RefusalError(404, "resource_missing")
+
+    def write_invoice(self, path: list[str], given: Document) -> Document:
+        match path:
+            case ["invoices"]:
+                return self.draft(given)
+            case ["invoiceitems"]:
+                require(self.find(given["invoice"])["status"] == "draft", "invoice_not_editable")
+                self.add_line(given["invoice"], int(given["amount"]))
+                return self.add("invoiceitem")
+            case "invoices", name, "finalize":
+                require(self.find(name)["status"] == "draft", "invoice_not_editable")
+                self.objects[name].update(status="open", auto_advance=given["auto_advance"] == "true")
+                return self.objects[name]
         raise RefusalError(404, "resource_missing")
 
     def respond(self, method: str, path: str, given: Document) -> Document:
@@ -187,7 +221,8 @@ class StripeStandIn:
             case "POST", "customers":
                 return self.add("customer", created=int(self.now()), **given)
             case "POST", "checkout", "sessions":
-                for line in given["line_items"].values():
+                require("expires_at" not in given or 1800 <= int(given["expires_at"]) - self.now() <= DAY, "parameter_invalid")
+                for line in (each for each in given["line_items"].values() if "price" in each):
                     price = self.find(line["price"])
                     require(price["active"] and ("quantity" in line) != bool(price["recurring"]["meter"]), "parameter_invalid")
                     require(given.get("currency") in (None, price["currency"]), "parameter_invalid")
@@ -207,7 +242,7 @@ class StripeStandIn:
                 require(self.select("billing.meter", event_name=given["event_name"], status="active"), "archived_meter")
                 self.customer({"customer": given["payload"]["stripe_customer_id"]})
                 return self.record(given)
-        raise RefusalError(404, "resource_missing")
+        return self.write_invoice(path.split("/")[2:], given)
 
     def customers(self, given: Document) -> Document:
         found = [each for each in self.select("customer", deleted=None) if each["created"] < int(given["created"]["lt"])]

@@ -13,8 +13,7 @@ extension Stripe {
         }
         let meter: StripeMeter = try await client.get("/v1/billing/meters/\(meterID)")
         if let problem = meter.problem { throw PaymentError.refused("The meter of \(id) \(problem).") }
-        let single = StripePrice.Tier(upTo: nil, unitAmountDecimal: price.unitAmountDecimal, flatAmountDecimal: nil)
-        result.tiers = try (price.tiers ?? [single]).map {
+        result.tiers = try price.allTiers.map {
             MeterPrice.Tier(upTo: $0.upTo, perMillion: try price.cost(of: 1_000_000, at: $0.unitAmountDecimal ?? "0"))
         }
         return result
@@ -39,6 +38,22 @@ extension StripePrice {
         if tiersMode ?? "graduated" != "graduated" { return "must have graduated tiers, not volume tiers" }
         let hasFees = (tiers ?? []).contains { Double($0.flatAmountDecimal ?? "0") != 0 }
         return hasFees ? "can't have a flat fee in a tier" : nil
+    }
+
+    /// In Stripe's minor units, rounded down. Nil unless the price is per unit or graduated.
+    func amount(for quantity: Int64) -> Int64? {
+        guard transformQuantity?.divideBy ?? 1 == 1, tiersMode ?? "graduated" == "graduated" else { return nil }
+        var (sum, start) = (0.0, Int64(0))
+        for tier in allTiers {
+            let end = min(quantity, tier.upTo ?? quantity)
+            sum += Double(end - start) * (Double(tier.unitAmountDecimal ?? "0") ?? 0)
+            start = end
+        }
+        return Int64(exactly: sum.rounded(.down))
+    }
+
+    fileprivate var allTiers: [Tier] {
+        tiers ?? [Tier(upTo: nil, unitAmountDecimal: unitAmountDecimal, flatAmountDecimal: nil)]
     }
 
     /// In major units, given a unit's price in Stripe's minor units.

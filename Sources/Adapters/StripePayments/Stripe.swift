@@ -54,9 +54,9 @@ package struct Stripe: PaymentProvider {
         return customers
     }
 
-    package func createCheckout(of offer: Offer, for customer: String, returningTo url: String) async throws -> (
-        id: String, url: String
-    ) {
+    package func createCheckout(of offer: Offer, plus topUp: TopUp?, for customer: String, returningTo url: String)
+        async throws -> (id: String, url: String)
+    {
         var form = ["mode": "subscription", "customer": customer, "success_url": url, "cancel_url": url]
         form["subscription_data[metadata][\(StripeSubscription.planKey)]"] = offer.plan.text
         form["subscription_data[billing_mode][type]"] = "flexible"
@@ -69,6 +69,14 @@ package struct Stripe: PaymentProvider {
         for (index, price) in offer.prices.enumerated() {
             form["line_items[\(index)][price]"] = price.id
             if price.meterID == nil { form["line_items[\(index)][quantity]"] = "1" }
+        }
+        if let topUp {
+            let line = "line_items[\(offer.prices.count)]"
+            form["\(line)[quantity]"] = "1"
+            form["\(line)[price_data][currency]"] = form["currency"]
+            form["\(line)[price_data][unit_amount]"] = String(topUp.amount)
+            form["\(line)[price_data][product_data][name]"] = "Remainder of this month’s fee"
+            form["expires_at"] = String(topUp.deadline.milliseconds / 1000)
         }
         let session: StripeSession = try await client.post("/v1/checkout/sessions", form)
         return (session.id, session.url)
@@ -96,7 +104,13 @@ package struct Stripe: PaymentProvider {
             "metadata[\(StripeSubscription.nextPlanTimeKey)]": downgrade.map { String($0.seconds) } ?? "",
         ]
         switch proration {
-        case .invoicedNow: form["proration_behavior"] = "always_invoice"
+        case .invoicedNow(let topUp):
+            form["proration_behavior"] = "always_invoice"
+            guard topUp > 0, let fee = offer.prices.first(where: { $0.meterID == nil }) else { break }
+            let price: StripePrice = try await client.get("/v1/prices/\(fee.id)")
+            form["add_invoice_items[0][price_data][product]"] = price.product
+            form["add_invoice_items[0][price_data][currency]"] = price.currency
+            form["add_invoice_items[0][price_data][unit_amount]"] = String(topUp)
         case .onNextInvoice: break
         case .backdated(let time): form["proration_date"] = String(time.milliseconds / 1000)
         }
@@ -121,9 +135,14 @@ package struct Stripe: PaymentProvider {
 
     package func usage(of customer: String, meterID: String, in minute: Timestamp) async throws -> Int64 {
         let start = minute.milliseconds / 1000
+        return try await usage(of: customer, meterID: meterID, from: start, to: start + 60)
+    }
+
+    /// Both times are in seconds, and must be whole minutes.
+    func usage(of customer: String, meterID: String, from start: Int64, to end: Int64) async throws -> Int64 {
         let summaries: StripeList<StripeMeterSummary> = try await client.get(
             "/v1/billing/meters/\(meterID)/event_summaries",
-            ["customer": customer, "start_time": String(start), "end_time": String(start + 60)])
+            ["customer": customer, "start_time": String(start), "end_time": String(end)])
         return Int64(exactly: summaries.data.map(\.aggregatedValue).reduce(0, +).rounded(.up)) ?? .max
     }
 

@@ -26,13 +26,17 @@ struct StripeClient: Sendable {
         }
     }
 
-    func post<Object: Decodable>(_ path: String, _ form: [String: String] = [:]) async throws -> Object {
-        try await post(path, body: Self.encoded(form), type: "application/x-www-form-urlencoded")
+    func post<Object: Decodable>(_ path: String, _ form: [String: String] = [:], key: String? = nil) async throws
+        -> Object
+    {
+        try await post(path, body: Self.encoded(form), type: "application/x-www-form-urlencoded", key: key)
     }
 
-    func post<Object: Decodable>(_ path: String, body: String, type: String) async throws -> Object {
+    func post<Object: Decodable>(_ path: String, body: String, type: String, key: String? = nil) async throws -> Object
+    {
         var request = request("POST", path)
         request.headers.append(("Content-Type", type))
+        if let key { request.headers.append(("Idempotency-Key", key)) }
         request.body = Array(body.utf8)
         return try await send(request)
     }

@@ -27,7 +27,8 @@ struct StripeInvoice: Decodable {
     let id: String
     let attempted: Bool
     let amountRemaining: Int64
-    let hostedInvoiceUrl: String?
+    let status, hostedInvoiceUrl: String?
+    let metadata: [String: String]?
 }
 
 struct StripeFailure: Decodable {
@@ -61,6 +62,7 @@ struct StripePrice: Decodable {
     struct Transformation: Decodable { let divideBy: Int64 }
 
     let id, currency: String
+    let product: String?
     let active: Bool
     let unitAmount: Int64?
     let unitAmountDecimal, tiersMode: String?
@@ -73,6 +75,7 @@ struct StripeSubscription: Decodable {
     struct Item: Decodable {
         let id: String
         let price: StripePrice
+        let created, currentPeriodStart: Int64?
         let currentPeriodEnd: Int64
     }
 
@@ -82,7 +85,9 @@ struct StripeSubscription: Decodable {
 
     let id, status: String
     let startDate: Int
-    let cancelAt: Int64?
+    let cancelAt, endedAt, trialEnd: Int64?
+    let defaultPaymentMethod: String?
+    let discounts: [String]?
     let cancelAtPeriodEnd: Bool
     let metadata: [String: String]
     let items: StripeList<Item>
@@ -125,6 +130,9 @@ extension ProviderSubscription {
             downgrade = Downgrade(to: next, seconds: Int64(seconds))
         }
         for item in subscription.items.data { prices[item.id] = ProviderPrice(item.price) }
+        // The first items may be a moment younger than their subscription.
+        let additions = subscription.items.data.map { Int($0.created ?? 0) }.filter { $0 > subscription.startDate + 5 }
+        priceChangeDay = additions.max().map { $0 / 86_400 }
         endsWithPeriod = subscription.cancelAtPeriodEnd
         endSeconds = subscription.cancelAt ?? (endsWithPeriod ? subscription.items.data.first?.currentPeriodEnd : nil)
     }

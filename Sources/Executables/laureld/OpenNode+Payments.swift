@@ -32,13 +32,15 @@ extension OpenNode {
         var refreshes: [TenantID: (day: Int, customer: String?)] = [:]
         var failures: [TenantID: String] = [:]
         var offerProblems: [String] = []
+        var unsafePortal: String?
         var offerHour: Int64?
 
         /// Hourly, and in every round while there is a problem.
-        mutating func checkOffers(with administration: Administration) async {
+        mutating func checkOffers(with administration: Administration, at provider: (any PaymentProvider)?) async {
             let hour = minute.map { $0 / 60 }
-            guard offerHour != hour || !offerProblems.isEmpty else { return }
+            guard offerHour != hour || !offerProblems.isEmpty || unsafePortal != nil else { return }
             offerHour = hour
+            unsafePortal = try? await provider?.unsafePublicPortal()
             do { offerProblems = try await administration.offerProblems() } catch {
                 offerProblems = error is PaymentError ? ["\(error)"] : []
             }
@@ -55,7 +57,7 @@ extension OpenNode {
             hooks: hooks, clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
         let bulkhead = Bulkhead("subscription maintenance", logger: context.logger)
         let (start, share, isCopy) = (administration.clock(), share, context.settings.isCopy)
-        let health = PaymentFaults()
+        let (health, provider) = (PaymentFaults(), hooks.payments.provider)
         context.checks.add { await share().isEmpty ? [] : health.faults }
         return PeriodicJob(
             "subscription maintenance", every: .seconds(1), state: SubscriptionRounds(), logger: context.logger,
@@ -92,11 +94,11 @@ extension OpenNode {
             }
             rounds.failures = failures
             if await share().isCoordinator {
-                await rounds.checkOffers(with: administration)
+                await rounds.checkOffers(with: administration, at: provider)
             } else {
-                rounds.offerProblems = []
+                (rounds.offerProblems, rounds.unsafePortal) = ([], nil)
             }
-            health.update(offers: rounds.offerProblems, tenants: failures)
+            health.update(offers: rounds.offerProblems, unsafePortal: rounds.unsafePortal, tenants: failures)
         }
     }
 }

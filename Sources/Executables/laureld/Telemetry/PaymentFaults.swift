@@ -8,11 +8,17 @@ final class PaymentFaults: Sendable {
 
     var faults: [Fault] { latest.withLock { $0 } }
 
-    func update(offers: [String], tenants: [TenantID: String]) {
+    func update(offers: [String], unsafePortal: String?, tenants: [TenantID: String]) {
         var found = offers.map {
             Fault(
                 .payments, "Owners can't buy an offered plan. \($0)",
                 advice: "Check the key and the prices in Stripe, then run laurel offers set.")
+        }
+        if let unsafePortal {
+            found.append(
+                Fault(
+                    .payments, "Stripe's portal \(unsafePortal) lets customers switch plans, pause or cancel at once.",
+                    advice: "Turn off those features or the portal's login link in Stripe."))
         }
         if let (tenant, reason) = tenants.min(by: { $0.key.text < $1.key.text }) {
             let others = tenants.count > 1 ? " and \(tenants.count - 1) more" : ""

@@ -19,13 +19,14 @@ package protocol PaymentProvider: Sendable {
     func unpaidInvoice(of customer: String) async throws -> String?
     /// Those that `createCustomer` made, newest first.
     func customers(createdBefore time: Timestamp) async throws -> [ProviderCustomer]
-    func createCheckout(of offer: Offer, for customer: String, returningTo url: String) async throws -> (
-        id: String, url: String
-    )
+    func createCheckout(of offer: Offer, plus topUp: TopUp?, for customer: String, returningTo url: String)
+        async throws -> (id: String, url: String)
     /// Does nothing if the checkout is already completed or expired.
     func expireCheckout(_ id: String) async throws
     /// The portal lets a customer neither switch prices nor cancel before the period ends.
     func portalURL(for customer: String, returningTo url: String) async throws -> String
+    /// The ID of a portal that allows either, and that customers can reach without `portalURL`.
+    func unsafePublicPortal() async throws -> String?
 
     /// Those that haven't ended, newest first.
     func subscriptions(of customer: String) async throws -> [ProviderSubscription]
@@ -34,6 +35,8 @@ package protocol PaymentProvider: Sendable {
         _ subscription: ProviderSubscription, to offer: Offer, then downgrade: Downgrade?, _ proration: Proration
     ) async throws
     func cancelAtPeriodEnd(_ subscription: ProviderSubscription) async throws
+    /// Charges, once, for reported usage that the invoices of recently ended subscriptions lack.
+    func invoiceFinalUsage(of customer: String, at now: Timestamp) async throws
 
     /// The meter's total in the minute that begins at `minute`.
     func usage(of customer: String, meterID: String, in minute: Timestamp) async throws -> Int64
@@ -44,9 +47,23 @@ package protocol PaymentProvider: Sendable {
     func customer(ofWebhook body: [UInt8], signature: String, at now: Timestamp) throws -> String?
 }
 
+/// A one-time charge that raises a checkout's prorated fee to a whole month's.
+package struct TopUp: Sendable {
+    /// In the provider's minor units.
+    package let amount: Int64
+    /// When the checkout expires, because the amount depends on the time.
+    package let deadline: Timestamp
+
+    package init(amount: Int64, deadline: Timestamp) {
+        self.amount = amount
+        self.deadline = deadline
+    }
+}
+
 /// When the difference between old and new prices is settled.
 package enum Proration: Sendable {
-    case invoicedNow
+    /// With a one-time charge, in the provider's minor units.
+    case invoicedNow(topUp: Int64)
     case onNextInvoice
     /// On the next invoice, as if the prices had changed earlier in the period.
     case backdated(to: Timestamp)
@@ -145,6 +162,8 @@ package struct ProviderSubscription: Hashable, Sendable, Codable {
     /// Whether that was requested as "the end of the period" rather than as a time.
     package var endsWithPeriod = false
     package var downgrade: Downgrade?
+    /// The last day on which a price was added to the running subscription.
+    package var priceChangeDay: Int?
 
     package init(id: String, status: Status, startDay: Int) {
         self.id = id

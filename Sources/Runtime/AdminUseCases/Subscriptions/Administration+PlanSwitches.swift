@@ -20,7 +20,10 @@ extension Administration {
             return try await provider.change(remote, to: current, then: downgrade, .onNextInvoice)
         }
         try await reportUsage(of: subscription, beforePriceChange: true)
-        try await provider.change(remote, to: offer, then: nil, .invoicedNow)
+        try await requireProcessedUsage(of: subscription)
+        let amount = try await topUp(
+            forUpgradeOf: subscription.tenant, from: current, since: remote.startDay, to: offer)
+        try await provider.change(remote, to: offer, then: nil, .invoicedNow(topUp: amount))
     }
 
     /// Changes the prices during the downgrade's handover, and the plan after it.
@@ -55,5 +58,5 @@ extension ProviderSubscription {
 }
 
 extension Offer {
-    fileprivate var flatAmount: Int64 { prices.filter { $0.meterID == nil }.reduce(0) { $0 + ($1.amount ?? 0) } }
+    var flatAmount: Int64 { prices.filter { $0.meterID == nil }.reduce(0) { $0 + ($1.amount ?? 0) } }
 }

@@ -45,7 +45,11 @@ extension Administration {
             try await applyDowngrade(of: stored.tenant)
             isDue = true
         }
-        try await reportUsage(of: isDue ? reconcile(stored.tenant) : stored)
+        let current = isDue ? try await reconcile(stored.tenant) : stored
+        try await reportUsage(of: current)
+        if refreshes, let customer = current.customer {
+            try await hooks.payments.provider?.invoiceFinalUsage(of: customer, at: clock())
+        }
     }
 
     /// Reads the provider, applies `edit` and any due change, and stores the result.

@@ -152,10 +152,11 @@ extension Administration {
     ) async throws -> String {
         let provider = try hooks.payments.existingProvider()
         try await requirePaidInvoices(of: subscription)
+        let topUp = try await topUp(forCheckoutOf: offer)
         let customer =
             if let known = subscription.customer { known } else { try await provider.createCustomer(for: tenant) }
         let checkout = try await provider.createCheckout(
-            of: offer, for: customer, returningTo: hooks.payments.dashboardURL() + path)
+            of: offer, plus: topUp, for: customer, returningTo: hooks.payments.dashboardURL() + path)
         var subscription = subscription
         (subscription.customer, subscription.checkout) = (customer, checkout.id)
         subscription.isTest = provider.isTestMode

@@ -22,6 +22,15 @@ private struct UsageDay {
         day == Month(day: day).days.upperBound ? Timestamp(day: day + 1).advanced(by: .seconds(-15 * 60)) : nil
     }
 
+    /// Whether the day ends a month whose invoice takes no usage after midnight, and another invoice follows.
+    func missesInvoice(of remote: ProviderSubscription?) -> Bool {
+        guard earlyMinute != nil, let remote, let changeDay = remote.priceChangeDay else { return false }
+        return Month(day: changeDay) == Month(day: day) && remote.end ?? .distantFuture > dueAt
+    }
+
+    /// The second of `minutes`, for a month's last day.
+    var carriedMinute: Timestamp { Timestamp(day: day + 1).advanced(by: .seconds(60)) }
+
     /// The day's last minute, then one early in each later month up to the first whose invoice is still open.
     func minutes(at now: Timestamp) -> [Timestamp] {
         let monthStarts = sequence(first: Month(day: day).next, next: \.next).lazy.map(\.days.lowerBound)
@@ -41,7 +50,7 @@ extension Administration {
         while !isFinished, case let day = UsageDay(day: unreported.firstDay),
             beforePriceChange ? day.day < clock().day : day.dueAt <= clock()
         {
-            try await report(day, of: stored.tenant, as: customer, unreported)
+            try await report(day, of: stored, as: customer, unreported)
             (unreported.firstDay, unreported.sentEarly) = (day.day + 1, nil)
         }
         if !isFinished, unreported.sentEarly == nil {
@@ -53,11 +62,25 @@ extension Administration {
         if subscription != stored { try await billing.save(subscription) }
     }
 
-    private func report(_ day: UsageDay, of tenant: TenantID, as customer: String, _ unreported: UnreportedUsage)
+    /// Stripe adds up events asynchronously, and a price that is removed before then may miss yesterday's.
+    func requireProcessedUsage(of stored: Subscription) async throws {
+        let day = UsageDay(day: clock().day - 1)
+        guard clock() < day.dueAt.advanced(by: .seconds(3600)), day.earlyMinute == nil,
+            let customer = stored.customer, let remote = stored.remote,
+            remote.priceChangeDay ?? remote.startDay <= day.day
+        else { return }
+        let (provider, minute) = (try hooks.payments.existingProvider(), day.minutes(at: clock())[0])
+        for event in try await events(on: day, of: stored.tenant, for: stored.unreported?.meters ?? []) {
+            if try await provider.usage(of: customer, meterID: event.meterID, in: minute) > 0 { continue }
+            throw PaymentError.unavailable("Stripe is still processing yesterday's usage. Try again in a minute.")
+        }
+    }
+
+    private func report(_ day: UsageDay, of stored: Subscription, as customer: String, _ unreported: UnreportedUsage)
         async throws
     {
         let (provider, minutes) = (try hooks.payments.existingProvider(), day.minutes(at: clock()))
-        events: for event in try await events(on: day, of: tenant, for: unreported.meters) {
+        events: for event in try await events(on: day, of: stored.tenant, for: unreported.meters) {
             for minute in minutes {
                 if try await provider.usage(of: customer, meterID: event.meterID, in: minute) > 0 { continue events }
             }
@@ -68,8 +91,10 @@ extension Administration {
                 if total > 0 { sent = total }
             }
             guard event.quantity > sent else { continue }
-            try await provider.report(
-                event.quantity - sent, of: event.meter, for: customer, id: event.id, at: minutes.last!)
+            // A meter that the early report didn't cover was free for most of the day.
+            let isCarried = day.missesInvoice(of: stored.remote) && unreported.sentEarly?[event.meterID] != nil
+            let time = isCarried ? max(minutes.last!, day.carriedMinute) : minutes.last!
+            try await provider.report(event.quantity - sent, of: event.meter, for: customer, id: event.id, at: time)
         }
     }
 
@@ -79,6 +104,7 @@ extension Administration {
     {
         guard let minute = day.earlyMinute, minute <= clock() else { return nil }
         var sent: [String: Int64] = [:]
+        for id in meterIDs { sent[id] = 0 }
         for event in try await events(on: day, of: tenant, for: meterIDs) {
             try await hooks.payments.existingProvider().report(
                 event.quantity, of: event.meter, for: customer, id: event.id + "/early", at: minute)

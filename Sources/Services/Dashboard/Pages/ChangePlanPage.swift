@@ -68,10 +68,14 @@ struct ChangePlanPage: SimplePage {
     }
 
     private var terms: String {
+        let upgrades =
+            offers.contains { $0.prices?.meters.isEmpty == false }
+            ? "Upgrades are charged immediately through Stripe. A plan with included usage costs its full monthly fee, even mid-month. So does an upgrade between paid plans if either charges for usage, less a credit for the unused part of your current plan."
+            : "Upgrades are prorated and charged immediately through Stripe."
         let timing =
             paymentOrigins.isEmpty
             ? "Upgrades take effect immediately and are billed for the whole month. Downgrades take effect at the end of the month."
-            : "Upgrades are prorated and charged immediately through Stripe. Downgrades and cancellations take effect at the end of the month."
+            : "\(upgrades) Downgrades and cancellations take effect at the end of the month."
         let isOffered = offers.contains { $0.plan.id == subscription.plan.id }
         return "\(timing) Limits are per project, and downgrading keeps your data."
             + (isOffered ? "" : " Your current plan isn’t offered, so you can’t return to it yourself.")

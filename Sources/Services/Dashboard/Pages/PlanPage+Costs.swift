@@ -80,7 +80,7 @@ extension PlanPage {
         }
         return """
             <section aria-labelledby="statements"><h2 id="statements">Statements</h2>\(dataTable(rows, "Month", .number("Amount"), ColumnHeading("Download", kind: "act")))
-              <p class="small soft">Statements are finalised two days after the month ends.\(subscription.customer == nil ? "" : " You pay Stripe’s invoices, which prorate partial months.")</p></section>
+              <p class="small soft">Statements are finalised two days after the month ends.\(subscription.customer == nil ? "" : " You pay Stripe’s invoices, which can differ in a month with a plan change.")</p></section>
             """
     }
 

@@ -6,6 +6,7 @@ import http.server
 import json
 import re
 import threading
+import time
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -79,13 +80,65 @@ class Chat(test_display.DisplayTest):
             self.submit(user, score, board, dimensions={"clan": user[0]})
         return str(self.do("POST", f"/v1/leaderboards/{board}/seasons/end?window=weekly")["season"])
 
+    def ban(self, user: str) -> None:
+        client = self.connect("http")
+        client.request("PUT", f"{BOARD}/hidden/{user}", headers={"X-Api-Key": self.key})
+        self.assertEqual(client.getresponse().status, 204)
+
+    def test_a_backlog_names_no_cleared_score_or_banned_winner(self) -> None:
+        def skipped(reason: str) -> int:
+            return sum(reason in str(each) for each in self.do("GET", f"{discord}/deliveries")["items"])
+
+        def close(board: str, **definition: str) -> str:
+            season = self.play_season(board, definition, {"ann": 5, "eve": 99})
+            eventually(lambda: "season.closed" in str(self.do("GET", f"/v1/events?leaderboard={board}")))
+            return season
+
+        discord = next(endpoint for endpoint in self.endpoints if self.do("GET", endpoint)["format"] == "discord")
+        self.do("POST", f"{discord}/pause")
+        for board, definition in (("plain", {}), ("held", {"hold_claims": "confirmation"})):
+            close(board, **definition)
+            self.do("POST", f"/v1/leaderboards/{board}/clear")
+        season = close("harbour")
+        self.ban("eve")
+        self.do("POST", "/v1/leaderboards", {"id": "last"})
+        self.submit("bob", 1, "last")
+        self.do("POST", "/v1/leaderboards/last/clear")
+        self.submit("bob", 99, "last")
+        self.do("POST", "/v1/leaderboards/last/undo-clear?force=true")
+        self.do("POST", f"{discord}/resume")
+        self.assertIn(f"harbour ({season}) has ended.\n1st: ann, 5", self.podiums(1))
+        eventually(lambda: skipped("scores were removed") == 2 and skipped("score was cleared") == 1)
+        self.assertNotIn("99", str(self.server.posts["discord"]))
+
+    def test_a_snapshot_is_posted_and_a_backfill_is_not(self) -> None:
+        project = "/admin/v1/projects/play"
+        self.do("POST", "/admin/v1/tenants/default/projects", {"id": "play", "name": "Play", "environment": "test"})
+        self.do("POST", f"{project}/endpoints", {
+            "format": "discord", "url": f"http://127.0.0.1:{self.server.server_port}{PATHS['discord']}", "types": ["season.closed"]})
+        self.key = self.do("POST", f"{project}/keys", {"name": "test", "scopes": ["read", "write", "admin"]})["key"]
+        eventually(lambda: "code" not in self.ask("GET", "/v1/leaderboards"))
+        windows = [{"name": "day", "every": "day"}, {"name": "months", "every": "month", "snapshots": 2}]
+        self.do("POST", "/v1/leaderboards", {"id": "harbour", "windows": windows})
+        self.do("POST", f"{BOARD}/clock?to=2031-03-03T12:00:00Z")
+        self.submit("ann", 5, at="2031-03-01T12:00:00Z")
+        for day in ("03-05", "04-01"):
+            self.do("POST", f"{BOARD}/clock?to=2031-{day}T12:00:00Z")
+        self.assertEqual(self.podiums(1), ["Standings of harbour (2031-03):\n1st: ann, 5"])
+
+    def test_a_slow_import_announces_one_leader(self) -> None:
+        self.do("POST", "/v1/leaderboards", {"id": "harbour"})
+        for top, pause in ((200, 2), (400, 0)):
+            updates = [{"leaderboard": "harbour", "user": f"p{n}", "score": n} for n in range(top, top - 200, -1)]
+            self.do("POST", "/v1/scores/update", {"updates": updates})
+            time.sleep(pause)
+        self.assertEqual(self.messages(1), ["p400 took the lead with 400 on harbour."])
+
     def test_a_held_podium_is_posted_when_it_settles(self) -> None:
         season = self.play_season("harbour", {"hold_claims": "confirmation"}, {"ann": 50, "eve": 9999})
         held = f"harbour ({season}) has ended.\nThe results are under review."
         eventually(lambda: held in [shown_by_slack(*post) for post in self.server.posts["slack"]])
-        client = self.connect("http")
-        client.request("PUT", f"{BOARD}/hidden/eve", headers={"X-Api-Key": self.key})
-        self.assertEqual(client.getresponse().status, 204)
+        self.ban("eve")
         self.do("POST", f"{BOARD}/result/confirm?window=weekly&season={season}")
         self.assertEqual(self.podiums(1), [f"The results of harbour ({season}) are final.\n1st: ann, 50"])
 

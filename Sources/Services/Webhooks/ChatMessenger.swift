@@ -16,9 +16,12 @@ struct ChatMessenger: Messenger {
     func send(_ message: Message) async throws(CancellationError) -> Answer {
         guard let chat = message.chat else { return try await base.send(message) }
         let unwritable = Answer.unsent("The event can't be written as a chat message.", isFinal: true)
-        guard let data = message.body.withUnsafeBytes({ try? JSONValue($0) })?["data"] else { return unwritable }
+        guard let event = message.body.withUnsafeBytes({ try? JSONValue($0) }), let data = event["data"],
+            let time = event.string(at: "timestamp").flatMap({ Timestamp(rfc3339: $0) })
+        else { return unwritable }
         let reporter = ChatReporter(
-            chat: chat, data: data, leaderboards: leaderboards, history: history, names: names, clock: clock)
+            chat: chat, data: data, time: time, leaderboards: leaderboards, history: history, names: names,
+            clock: clock)
         switch try? await reporter.verdict() {
         case .post(let announcement)?:
             guard let text = announcement.text else { return unwritable }

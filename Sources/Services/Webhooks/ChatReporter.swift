@@ -16,13 +16,20 @@ struct ChatReporter {
     /// How long a rank must stand to be announced.
     private static let pause = Duration.seconds(1)
     /// A ranking that gains this many players in a pause is probably being imported.
-    private static let importedCountMin = 100
+    private static let importedCountMin = 10
+    /// So is one that gets this many scores within `batchSpread` of the event.
+    private static let batchCountMin = 100
+    private static let batchSpread = Duration.milliseconds(100)
+    /// An import counts as finished after this many pauses without such growth.
+    private static let quietCountMin = 5
     private static let pauseCountMax = 120
     private static let rowCountMax = 100
     private static let historyPageCountMax = 10
 
     let chat: Message.Chat
     let data: JSONValue
+    /// Of the event.
+    let time: Timestamp
     let leaderboards: any LeaderboardService
     let history: any EventHistory
     let names: NameDirectory
@@ -39,16 +46,26 @@ struct ChatReporter {
     /// Throws if the leaderboard or the history is unavailable.
     func verdict() async throws -> Verdict {
         if let reason = Announcement.reasonToSkip(data) { return .skip(reason: reason) }
-        guard let definition = try await unlessRefused({ try await leaderboards.describe(key) })?.definition else {
+        guard let description = try await unlessRefused({ try await leaderboards.describe(key) }) else {
             return .skip(reason: "the leaderboard was deleted")
         }
+        let definition = description.definition
         let announcement = Announcement(type: delivery.type, data: data, on: definition)
+        var verdict = Verdict.post(announcement)
         switch delivery.type {
-        case EventType.leaderChanged.name, TopEntry.type: return try await checkRank(announcement, definition)
+        case EventType.leaderChanged.name, TopEntry.type: verdict = try await checkRank(announcement, definition)
         case EventType.seasonClosed.name, EventType.seasonSettled.name:
             return try await checkResult(announcement, definition)
-        default: return .post(announcement)
+        default: break
         }
+        guard case .post = verdict, try await isFromOtherCopy(than: description) else { return verdict }
+        return .skip(reason: "its score was cleared or deleted")
+    }
+
+    private func isFromOtherCopy(than served: LeaderboardDescription) async throws -> Bool {
+        if served.definition.isPlainSet || data["test"] != nil { return false }
+        if time < served.createdAt { return true }
+        return try await leaderboards.absences(of: key).include(time)
     }
 
     private func checkRank(_ announcement: Announcement, _ definition: LeaderboardDefinition) async throws -> Verdict {
@@ -58,7 +75,7 @@ struct ChatReporter {
         if let end, end <= definition.time(at: clock.now()) { return over }
         let rankMax = delivery.type == TopEntry.type ? chat.topCount : 1
         let request = PageRequest.from(offset: 0, limit: max(rankMax, Self.rowCountMax))
-        var (announcement, lastTotal) = (announcement, Int?.none)
+        var (announcement, lastTotal, pausesLeft) = (announcement, Int?.none, 1)
         for _ in 0..<Self.pauseCountMax {
             let page = try await unlessRefused {
                 try await leaderboards.page(key, BoardSelector(window: board.window), request, ReadOptions())
@@ -68,13 +85,26 @@ struct ChatReporter {
                 page.entries[index].rank.number <= rankMax
             else { return .skip(reason: "the player has lost that rank") }
             announcement.isTied = index > 0 && page.entries[index - 1].rank == page.entries[index].rank
-            if let lastTotal, page.total - lastTotal < Self.importedCountMin { break }
+            if let lastTotal {
+                pausesLeft = page.total - lastTotal < Self.importedCountMin ? pausesLeft - 1 : Self.quietCountMin
+            } else if try await isInBatch() {
+                pausesLeft = Self.quietCountMin
+            }
+            if pausesLeft == 0 { break }
             // A backlog has waited long enough.
             if delivery.queuedAt.advanced(by: Self.pause * Self.pauseCountMax) < clock.now() { break }
             lastTotal = page.total
             try await clock.sleep(for: Self.pause)
         }
         return try await isRepeatedLater() ? .skip(reason: "a later message replaces it") : .post(announcement)
+    }
+
+    private func isInBatch() async throws -> Bool {
+        var query = EventQuery(project: key.project)
+        (query.leaderboard, query.types, query.limit) = (key.id, [.scoreChanged], Self.batchCountMin)
+        query.since = time.advanced(by: .zero - Self.batchSpread)
+        let end = time.advanced(by: Self.batchSpread)
+        return try await history.events(query).events.count { $0.at <= end } >= Self.batchCountMin
     }
 
     /// Whether the player has a later message of the same type for the same ranking.
@@ -103,16 +133,23 @@ struct ChatReporter {
         var announcement = announcement
         let question = ResultQuestion(key, board, user: nil, offset: 0, limit: Self.rowCountMax)
         let result = try await unlessRefused { try await leaderboards.answer(question) }
-        if delivery.type == EventType.seasonClosed.name, data["test"] == nil {
+        let isTest = data["test"] != nil
+        // The event's podium may never have been confirmed, and may name a player who was banned since.
+        if !isTest, result == nil || result?.state == .open || result?.closedAt == nil && result?.places == [] {
+            return .skip(reason: "the season's scores were removed")
+        }
+        if delivery.type == EventType.seasonClosed.name, !isTest {
             if let cause = result?.settlement?.cause, cause != .closing {
                 return .skip(reason: "a later message has the final results")
             }
-            // Without its season, nothing shows that the event's podium was ever confirmed.
-            if result == nil, definition.contest.claimHold != nil { return .skip(reason: "the season was removed") }
             if result?.state == .held {
                 announcement.podium = .held
                 return .post(announcement)
             }
+        }
+        if let result, !isTest, result.places.allSatisfy({ $0.cohort == nil }) {
+            let found = await names.names(of: result.places.map(\.user), in: key.project, within: .seconds(5))
+            announcement.podium = .places(result.places, names: found, isComplete: result.next == nil)
         }
         if let rule = definition.contest.groups.first {
             let groups = BoardSelector(window: board.window, season: board.season, dimension: rule.dimension)

@@ -14,6 +14,8 @@ package struct Announcement {
         case players
         /// Nothing yet, because a moderator may change the result.
         case held
+        /// The result's first places, as they are now.
+        case places([SeasonResult.Place], names: [[UInt8]: String], isComplete: Bool)
         case groups(GroupPage)
         case cohorts(winners: [SeasonResult.Place], names: [[UInt8]: String], isComplete: Bool)
     }
@@ -87,6 +89,9 @@ package struct Announcement {
                 return (Int(rank), player(entry), score(entry))
             }
             return Self.lines(of: rows, isComplete: rows.count < FeedEvent.End.firstCountMax)
+        case .places(let places, let names, let isComplete):
+            let rows = places.map { place -> Row in (place.rank, Self.name(of: place, in: names), score(place.score)) }
+            return Self.lines(of: rows, isComplete: isComplete)
         case .groups(let page):
             let rows = page.groups.map { group -> Row in
                 (group.rank, Self.inert(String(decoding: group.name, as: UTF8.self)), score(group.score))
@@ -96,9 +101,7 @@ package struct Announcement {
             var seen: Set<Int?> = []
             let cohorts = winners.filter { seen.insert($0.cohort).inserted }
             let lines = cohorts.prefix(Self.cohortCountMax).map { first -> String in
-                let tied = winners.filter { $0.cohort == first.cohort }.map {
-                    Self.inert(names[$0.user] ?? GuestLabel.text(for: EventDocument.text(of: $0.user)))
-                }
+                let tied = winners.filter { $0.cohort == first.cohort }.map { Self.name(of: $0, in: names) }
                 let league = first.league.map { " (\(Self.inert($0)))" } ?? ""
                 return "1st in cohort \(first.cohort ?? 1)\(league): \(Self.list(tied)), \(score(first.score))"
             }
@@ -131,6 +134,10 @@ package struct Announcement {
 
     private func score(_ score: Score) -> String {
         (0..<score.count).map { definition.formatter(column: $0).text(score.value($0)) }.joined(separator: " · ")
+    }
+
+    private static func name(of place: SeasonResult.Place, in names: [[UInt8]: String]) -> String {
+        inert(names[place.user] ?? GuestLabel.text(for: EventDocument.text(of: place.user)))
     }
 
     private func player(_ entry: JSONValue) -> String {

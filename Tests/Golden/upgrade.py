@@ -154,6 +154,7 @@ class Upgrade:
                 steps = [step for step in part() if "game-key" not in str(step) and step.get("on") != "c"]
                 list(player.play(steps))
             self.clear(is_mixed=index < 2)
+            self.expect("a name that older nodes refuse fails alone", self.sets_names, index < 2)
             self.write(everybody)
             self.read(everybody)
             self.compare_copies()
@@ -170,6 +171,11 @@ class Upgrade:
 
         for action in ("clear", "undo-clear"):
             self.expect(f"{action} is {'refused' if is_mixed else 'accepted'}", responds, action)
+
+    def sets_names(self, is_mixed: bool) -> bool:
+        players = [{"user": "will", "name": "威廉·史密斯"}, {"user": "wilma", "name": "Wilma"}]
+        new, plain = self.ask(0, "POST /v1/players", json={"players": players})["json"].get("results", [{}, {}])
+        return bool(plain == players[1] and (new == players[0] or (is_mixed and "upgraded" in str(new))))
 
     def leave_to_old(self) -> None:
         """Both new nodes crash. The one with the admin API is among them."""

@@ -30,6 +30,10 @@ package enum ServiceError: Error, Sendable, Hashable, CustomStringConvertible {
     /// The node that was asked has an older version, which doesn't know the call. Nothing changed.
     package static let unknownOperation = ServiceError.unavailable(
         "the other node has an older version, which doesn't support this call", retryAfter: 5)
+
+    /// What `decodeRequest` throws on a node whose older rules refuse a player's name. Nothing changed.
+    package static let unreadableName = ServiceError.unavailable(
+        "a request of another node can't be read: invalid(\"name\")", retryAfter: 1)
 }
 
 extension ServiceError {

@@ -53,7 +53,7 @@ struct Route: Sendable {
         // Another owner would say the same: the caller must ask for something else.
         if error == .divided || error == .homeMoved { return .fail(error) }
         // Waiting doesn't upgrade the owner, and the caller may have another call to fall back on.
-        if error == .unknownOperation { return .fail(error) }
+        if error == .unknownOperation || error == .unreadableName { return .fail(error) }
         switch error {
         case .moved(let owner):
             guard let owner, owner != home, owner != node, hopCount < Self.hopCountMax, now < deadline else {

@@ -24,7 +24,7 @@ extension LeaderboardActions {
     }
 
     /// Sets a name in spite of blocked words, and undoes the player's resets.
-    package func forceName(_ change: NameChange, by principal: Principal) async throws -> NamingOutcome {
+    package func forceName(_ change: NameChange, by principal: Principal) async throws -> NamingOutcome? {
         try principal.authorizeAllLeaderboards()
         return try await audited("player.rename", nil, player: change.user, by: principal, if: { $0 == .done }) {
             try await setNames([change], in: principal.project.text, from: .moderator)[0]
@@ -76,7 +76,7 @@ extension LeaderboardActions {
                 return try await setNames(
                     changes, in: project, from: .metadata, accountGeneration: batch.accountGeneration,
                     sender: batch.sender
-                ).map(\.failure)
+                ).map { outcome -> NameFailure? in if let outcome { outcome.failure } else { .invalid } }
             } catch {
                 switch error {
                 case .refused(.planLimit), .refused(.shareUsed):
@@ -112,22 +112,31 @@ extension LeaderboardActions {
     }
 
     /// Sets names in order, by the project's rules. After an error, some may be set. The caller checks permissions.
+    ///
+    /// - Returns: nil for a name that the shard's owner refuses because it runs an older version
     package func setNames(
         _ changes: [NameChange], in project: String, from source: NameSource, accountGeneration: Int? = nil,
         sender: Sender? = nil
     )
-        async throws(ServiceError) -> [NamingOutcome]
+        async throws(ServiceError) -> [NamingOutcome?]
     {
         let policy = gatekeeper.namePolicy(of: ProjectID(unchecked: project))
-        var outcomes = [NamingOutcome](repeating: .blocked, count: changes.count)
+        var outcomes = [NamingOutcome?](repeating: .blocked, count: changes.count)
         let allowed = changes.indices.filter { index in
             source == .moderator || changes[index].name.map(policy.blockedWords.blocks) != true
         }
-        for indices in allowed.chunks(of: NamingRequest.countMax) {
+        var pending: [[Int]] = allowed.chunks(of: NamingRequest.countMax).map { Array($0) }.reversed()
+        while let indices = pending.popLast() {
             let batch = indices.map { changes[$0] }
             let request = NamingRequest(batch, in: project, from: source, areUnique: policy.isUnique)
-            let results = try await service.apply(request, accountGeneration: accountGeneration, sender: sender).value
-            for (index, outcome) in zip(indices, results) { outcomes[index] = outcome }
+            do throws(ServiceError) {
+                let results = try await service.apply(request, accountGeneration: accountGeneration, sender: sender)
+                for (index, outcome) in zip(indices, results.value) { outcomes[index] = outcome }
+            } catch {
+                guard error == .unreadableName else { throw error }
+                // One name fails the whole request, so each is sent alone.
+                if indices.count == 1 { outcomes[indices[0]] = nil } else { pending += indices.reversed().map { [$0] } }
+            }
             names.invalidate(indices.filter { outcomes[$0] == .done }.map { changes[$0].user }, in: project)
         }
         return outcomes

@@ -150,10 +150,11 @@ extension JSONValue {
     }
 }
 
-extension NamingOutcome {
+extension NamingOutcome? {
     fileprivate var problem: Problem? {
         switch self {
         case .done: nil
+        case nil: Problem(.invalidName, at: "name", "This name can be used after all nodes have been upgraded.")
         case .taken: Problem(.nameTaken, at: "name", "Another player has this name, or one that looks the same.")
         case .blocked: Problem(.nameBlocked, at: "name", "The name contains a blocked word.")
         case .barred: Problem(.nameBlocked, at: "name", "A moderator has reset this name. Choose another one.")

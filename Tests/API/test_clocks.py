@@ -60,6 +60,16 @@ class ClockTest(ConfiguredTest):
     def laurel(self, command: str) -> str:
         return run(PROGRAMS / "laurel", *command.split(), cwd=self.folder, env={"LAUREL_HTTP": f"http://127.0.0.1:{self.ports['http']}"})
 
+    def test_a_clear_works_while_the_clock_is_behind_the_data(self) -> None:
+        self.begin()
+        self.jump(-3600)
+        self.assertNotIn("code", self.ask("POST", f"{RACE}/clear"))
+        self.submit("bob")
+        self.assertEqual(self.weekly(), {"bob"})
+        self.assertNotIn("code", self.ask("POST", f"{RACE}/undo-clear?force=true"))
+        self.boot()
+        self.assertEqual(self.weekly(), {"ann"})
+
     def test_a_jump_that_is_corrected_leaves_no_trace(self) -> None:
         self.begin()
         self.jump(10 * DAY)

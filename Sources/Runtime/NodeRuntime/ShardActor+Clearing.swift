@@ -20,7 +20,8 @@ extension ShardActor {
         }
         let last = currentTime
         try? await environment.clock.sleep(for: .milliseconds(2))
-        guard environment.clock.now() > last else { return false }
+        // The shard's time stands still while the clock is behind it.
+        recordTimeMin = max(recordTimeMin, last.advanced(by: .milliseconds(1)))
         try await awaitNextRecord()
         try admitWrite()
         return shard.clearing.changeCount(of: key) == count && request.missing(in: shard, at: currentTime).isEmpty

@@ -91,7 +91,7 @@ extension ShardActor {
     }
 
     func makeRecord() -> RecordBuilder {
-        let (shard, now) = (shard, environment.clock.now())
+        let (shard, now) = (shard, max(environment.clock.now(), recordTimeMin))
         followRevision()
         var record =
             if let spare = committer.memory.takeBuilder() { shard.makeRecord(at: now, reusing: spare) } else {

@@ -59,6 +59,8 @@ actor ShardActor {
 
     /// Commands on their way to the log, and the answers that wait for them.
     var commits: CommitQueue
+    /// No new record has an earlier time. A clear raises it if the clock is behind the shard's time.
+    var recordTimeMin = Timestamp(milliseconds: .min)
     var logShares = WaiterShares()
     var bulk = BulkState()
     var backlog: WriteBacklog?

@@ -293,7 +293,7 @@ paths:
     post:
       operationId: clearLeaderboard
       summary: Remove all scores and seasons of a leaderboard. You can undo this for seven days.
-      description: Requires the `admin` scope. The definition, review rules, bans and public page stay.
+      description: Requires the `admin` scope. The definition, review rules, bans and public page stay. Returns `limit_reached` if a cleared or deleted copy must be purged first.
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
       responses:
@@ -1632,6 +1632,7 @@ components:
             players: {type: integer, minimum: 0}
             first: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/FinalEntry"}}
             version: {type: integer}
+            cause: {enum: [clear, undo_clear], description: "In `leaderboard.deleted`, present if another copy replaces the leaderboard."}
             restored: {type: boolean, description: "In `leaderboard.created`, true if the leaderboard was undeleted."}
             digest: {type: string}
             replaces: {$ref: "#/components/schemas/Award", description: "In `reward.upgraded`, the earlier claim."}

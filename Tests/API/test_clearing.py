@@ -194,6 +194,35 @@ class Clearing(BoardTest):
             total += sum(scores.values())
         self.assertEqual(total, 5 + sum(counts))
 
+    def test_it_purges_no_copy_early(self) -> None:
+        self.create("race")
+        copies = []
+        for score in range(5):
+            self.play(ann=score)
+            copies.append(self.do("POST /clear")["removed"]["deleted_at"])
+        self.play(ann=5)
+        refusal = self.node.on("race", "POST /clear")
+        self.assertEqual((refusal.get("code"), self.scores("race")), ("limit_reached", {"ann": 5}))
+        self.assertIn("Purge one first", refusal["detail"])
+        self.do("POST /undo-clear", force="true", deleted_at=copies[0])
+        self.assertEqual(self.scores("race"), {"ann": 0})
+        self.do("POST /purge", deleted_at=copies[1])
+        self.do("POST /clear")
+
+    def test_events_tell_a_clear_from_a_deletion(self) -> None:
+        def causes() -> list[str | None]:
+            events = self.node.ask("GET", "/v1/events")["events"]
+            return [event["data"].get("cause") for event in events if event["type"] == "leaderboard.deleted"]
+
+        self.create("race")
+        self.play(ann=1)
+        for request in ("POST /clear", "POST /undo-clear", "DELETE", "POST /undelete", "POST /clear"):
+            self.do(request)
+        self.play(bob=1)
+        self.do("POST /undo-clear", force="true")
+        eventually(lambda: len(causes()) == 5)
+        self.assertEqual(causes(), ["clear", "undo_clear", None, "clear", "undo_clear"])
+
     def test_it_frees_quota_and_a_refused_undo_changes_nothing(self) -> None:
         self.create("race")
         self.play(ann=1, bob=2, cat=3)
@@ -243,3 +272,8 @@ class Clearing(BoardTest):
         self.assertEqual((post(path, "clear", sure="race").status, self.scores("race")), (303, {}))
         self.assertIn(f"{path}#restore-", post(f"/p/{self.project}/deleted", "undelete").headers["location"])
         self.assertEqual((post(path, "undo-clear").status, self.scores("race")), (303, {"ann": 1}))
+        today = eventually(lambda: "were restored." in (text := browser.send(link(f"/p/{self.project}").request(), session).text) and text)
+        self.assertEqual([str(today).count(f" was {verb}.") for verb in ("created", "cleared", "deleted")], [1, 1, 0])
+        self.do("POST /clear")
+        self.assertEqual(post(f"/p/{self.project}/deleted", "purge-copy").status, 303)
+        self.assertEqual(self.refusal("POST /undo-clear"), "unknown_leaderboard")

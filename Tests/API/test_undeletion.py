@@ -211,6 +211,7 @@ class Undeletion(NodeTest):
         session = {"Cookie": browser.send(Form("POST", "/sign-in", {"token": secret}).request(), {}).headers["set-cookie"]}
         for path in (browser.send(link("/").request(), session).headers["location"], f"/p/{self.project}/deleted"):
             page = Page(path, browser.send(link(path).request(), session).text)
-            (form,) = [form for form in page.targets() if (form.method, form.path) == ("POST", path)]
+            (form,) = [form for form in page.targets() if (form.method, form.path) == ("POST", path)
+                       and form.fields.get("do") != "purge-copy"]
             self.assertEqual(browser.send(form.request(), session).status, 303)
         self.assertEqual(self.scores("race"), {"ann": 1})

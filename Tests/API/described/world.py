@@ -120,6 +120,7 @@ class World:
         self.words["score_id"] = [eventually(lambda: self.stage.ask("GET", "/v1/leaderboards/cup/scores/bob")["scores"])[0]["id"]]
 
     def renew_board(self, name: str) -> None:
+        self.stage.ask("POST", f"/v1/leaderboards/{name}/purge")  # Leaves room for clears.
         self.stage.create(name, BOARDS[name])
         for day in (18, 25):
             self.change("POST", f"/v1/leaderboards/{name}/clock?to=2026-11-{day}T12:00:00Z")

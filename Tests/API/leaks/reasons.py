@@ -45,7 +45,7 @@ SAME_AS = {
     "do=drop-replay": "dropReplay", "do=undo-replay": "undoReplay", "do=confirm-result": "confirmResult", "do=release": "releaseSets",
     r"POST /p/\*/review|do=(keep|reopen)": "decideReview", r"POST /p/\*/deleted|do=undelete": "undeleteLeaderboard",
     "do=remove": "admin removeMember",
-    r"POST /p/\*/leaderboards/\*/clear|do=clear": "clearLeaderboard", "do=undo-clear": "undoClear",
+    r"POST /p/\*/leaderboards/\*/clear|do=clear": "clearLeaderboard", "do=undo-clear": "undoClear", "do=purge-copy": "purgeLeaderboard",
     "do=show": "showUser", "do=unblock": "unblockUser", "do=source": "moderateSource", "do=sign-out": "signOutDevice",
     "do=transfer-code": "createTransferCode", "do=retire": "retireDeviceKeys", "do=revoke": "admin revokeKey",
     "do=(add-login|remove-login|remove-origin|unpublish|share|allow)": "admin changeSettings", "do=withdraw": "admin revokeInvitation",

@@ -144,6 +144,8 @@ class AdminRoutes:
             known["member"], known["session"] = project.make_session()
         if operation.name == "changeSubscription":
             known["plan"] = PLAN
+        if operation.name in ("clearScores", "undoClearScores"):
+            project.ask("POST", f"{board.path}/purge")
         if operation.name == "undoClearScores":
             project.ask("POST", f"{board.path}/clear")
         if operation.name == "createEndpoint":

@@ -219,7 +219,8 @@ class DashboardPages:
             fields |= {"user": PLAYER, "board": contest.id, "score": contest.score_id()}
         if fields.get("do") == "clear":
             fields["sure"] = form.path.split("/")[-2]
-        if fields.get("do") == "undelete":
+            self.project.ask("POST", f"/v1/leaderboards/{fields['sure']}/purge")
+        if fields.get("do") in ("undelete", "purge-copy"):
             self.project.require("POST", "/v1/leaderboards", {"id": name})
             self.project.require("DELETE", f"/v1/leaderboards/{name}")
             fields |= {"board": name, "at": self.project.require("GET", "/v1/deleted-leaderboards")["leaderboards"][0]["deleted_at"]}

@@ -139,7 +139,10 @@ class PublicRoutes:
                 known["id"] = unique_name
             case "undeleteLeaderboard" | "purgeLeaderboard":
                 board.delete()
+            case "clearLeaderboard":
+                self.project.ask("POST", f"{board.path}/purge")
             case "undoClear":
+                self.project.ask("POST", f"{board.path}/purge")
                 self.project.ask("POST", f"{board.path}/clear")
             case "adoptSets" | "releaseSets":
                 known["pattern"] = "swept:*"

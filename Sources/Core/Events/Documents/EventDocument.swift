@@ -157,6 +157,9 @@ extension JSONWriter {
         case .seasonRemoved(let window, let season):
             member("window", window)
             member("season", season)
+        // A deletion has such content if another copy replaces the leaderboard.
+        case .definition where event.type == .leaderboardDeleted: member("cause", "clear")
+        case .undeletion where event.type == .leaderboardDeleted: member("cause", "undo_clear")
         case .definition(let version): member("version", Int(version))
         // By which others find what they have of a person.
         case .erasure(let user): member("digest", SHA256.digest(of: user).bytes.hexadecimal)

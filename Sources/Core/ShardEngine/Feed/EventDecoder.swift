@@ -263,6 +263,7 @@ package struct EventDecoder: Sendable {
         case .note:
             let note = try NoteOperation(from: &reader)
             try jointSteps?.read(note)
+            if note.key == Note.lineageKey, let board = boards.known[note.leaderboard] ?? nil { markClear(of: board) }
         case .setDeadline: _ = try DeadlineOperation(from: &reader)
         case .advanceUpload: _ = try UploadOperation(from: &reader)
         case .reportUsage: _ = try ReportOperation(from: &reader)

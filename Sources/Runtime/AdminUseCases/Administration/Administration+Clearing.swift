@@ -24,6 +24,7 @@ extension Administration {
 extension AdminProblem {
     fileprivate init(clearing error: ServiceError) {
         switch error {
+        case _ where error == ClearRequest.fullTrash: self.init(.notPossible, ClearRequest.fullTrashAdvice)
         case .refused(.unknownLeaderboard): self.init(.notFound, "There is no such leaderboard.")
         case .refused(.objection(.noClearToUndo)): self.init(.notFound, ClearCommand.noClearAdvice)
         case .refused(.objection(.changedSinceClear)): self.init(.notPossible, ClearCommand.changedAdvice)

@@ -5,6 +5,8 @@ package import ShardModel
 /// Clears a leaderboard, or undoes that. Needs `LogRevision` 3.
 package struct ClearRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "clear"
+    package static let fullTrash = ServiceError.refused(Clearing.fullTrash)
+    package static let fullTrashAdvice = Clearing.fullTrashAdvice
 
     package var key: LeaderboardKey
     package var command: ClearCommand

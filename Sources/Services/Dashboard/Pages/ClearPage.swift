@@ -49,7 +49,8 @@ struct ClearPage: DashboardPage {
                 Words.count(copy.entryCount, "player"), "", copy.deletedAt, copy.expiresAt, mayChange ? link : nil)
         }
         let table = dataTable(rows, "Scores of", "Cleared", .extra("Purged in"), .action)
-        return "<section><h2>Cleared scores</h2>\(table)</section>"
+        let purge: HTML = "<p class=\"small soft\">Purge them in <a href=\"\(home)/deleted\">Recently deleted</a>.</p>"
+        return "<section><h2>Cleared scores</h2>\(table)\(mayChange ? purge : nil)</section>"
     }
 
     private func dialogID(_ copy: DeletedLeaderboard) -> String { "restore-\(copy.deletedAt.milliseconds)" }
@@ -87,6 +88,8 @@ struct ClearPage: DashboardPage {
             return .redirect(to: "\(context.boardPath)/clear\(outcome.paidWindows.isEmpty ? "" : "?paid=1")#")
         } catch ServiceError.refused(.objection(.noClearToUndo)) {
             throw AdminProblem(.notPossible, "These scores have already been restored or purged.")
+        } catch let error as ServiceError where error == ClearRequest.fullTrash {
+            throw AdminProblem(.notPossible, "\(ClearRequest.fullTrashAdvice) See “Recently deleted”.")
         }
     }
 }

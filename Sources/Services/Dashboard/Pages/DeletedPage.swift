@@ -8,7 +8,7 @@ import PageParts
 import ShardModel
 import UseCases
 
-/// Lists a project's deleted leaderboards, and brings them back.
+/// Lists a project's deleted leaderboards, and brings them back or purges them.
 struct DeletedPage: DashboardPage {
     let state: PageState
     let listing: AdminPage<DeletedLeaderboard>
@@ -22,10 +22,12 @@ struct DeletedPage: DashboardPage {
     }
 
     func render() -> HTML {
-        let rows: [HTML] = listing.items.map { deleted in
+        let rows: [HTML] = listing.items.enumerated().map { index, deleted in
             let fields = [("do", "undelete"), ("board", deleted.key.id), ("at", deleted.deletedAt.description)]
             let label: HTML = "Undelete<span class=\"unseen\"> \(deleted.key.id)</span>"
-            let action: HTML? = mayChange ? button(label, to: "\(home)/deleted", fields, kind: "quiet") : nil
+            let undelete: HTML = button(label, to: "\(home)/deleted", fields, kind: "quiet")
+            let both: HTML = "\(undelete) <a class=\"quiet\" href=\"#purge-\(index)\">Purge…</a>"
+            let action: HTML? = mayChange ? both : nil
             return deletedRow(
                 deleted.key.id, Words.count(deleted.entryCount, "player"), deleted.deletedAt, deleted.expiresAt, action)
         }
@@ -34,16 +36,28 @@ struct DeletedPage: DashboardPage {
             ? "No recently <strong>deleted leaderboards</strong>"
             : "Recently <strong>deleted leaderboards</strong>"
         let more = listing.link("More", to: "\(home)/deleted?after=")
+        let dialogs: [HTML] = mayChange ? listing.items.enumerated().map { purgeDialog($1, index: $0) } : []
         return frame(
             "Deleted leaderboards", in: "Leaderboards", heading: title,
             remark:
-                "Undeleting a leaderboard restores its scores and seasons, but not its public page. See also <a href=\"/deleted-projects\">deleted projects</a>.",
-            "\(deletedTable("Leaderboard", rows))\(more)")
+                "Restoring a leaderboard brings back its scores and seasons, but not its public page. See also <a href=\"/deleted-projects\">deleted games</a>.",
+            "\(deletedTable("Leaderboard", rows))\(more)", overlays: "\(dialogs)")
+    }
+
+    private func purgeDialog(_ deleted: DeletedLeaderboard, index: Int) -> HTML {
+        let fields = [("do", "purge-copy"), ("board", deleted.key.id), ("at", deleted.deletedAt.description)]
+        return dialog(
+            id: "purge-\(index)", fields, to: "\(home)/deleted", "Purge this copy of \(deleted.key.id)?",
+            "<p>It has \(Words.count(deleted.entryCount, "player")). You can’t undo this.</p>", "Purge copy")
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
         guard let id = context.form["board"], let time = context.form["at"].flatMap({ Timestamp(rfc3339: $0) }) else {
             throw AdminProblem.notFound
+        }
+        if context.form["do"] == "purge-copy" {
+            try await context.actions.purge(id, deletedAt: time, by: context.principal)
+            return .redirect(to: "\(context.home)/deleted#")
         }
         do {
             try await context.actions.undelete(id, deletedAt: time, by: context.principal)

@@ -166,7 +166,12 @@ struct TodayPage: DashboardPage {
         if news.isEmpty { return "<p class=\"small soft\">No activity recorded.</p>" }
         // Of those who took a lead one after another, the last one is news.
         var led: Set<String> = []
-        let told = news.filter { $0.type != .leaderChanged || led.insert($0.leaderboard).inserted }
+        var told = news.filter { $0.type != .leaderChanged || led.insert($0.leaderboard).inserted }
+        // A clear or an undo has two events.
+        for clear in news where clear.type == .leaderboardDeleted && Details(clear).text("cause") != nil {
+            let (id, time) = (clear.leaderboard, clear.at)
+            told.removeAll { $0.type == .leaderboardCreated && $0.leaderboard == id && $0.at == time }
+        }
         let items: [HTML] = told.prefix(10).map { event in
             "<li><time datetime=\"\(event.at.description)\">\(Words.whenShort(event.at, now))</time> <span>\(words(for: event))</span></li>"
         }
@@ -201,7 +206,9 @@ struct TodayPage: DashboardPage {
         case .leaderboardCreated: return "\(board) was created."
         case .leaderboardChanged: return "\(board) was changed."
         case .leaderboardReplaced: return "\(board) was re-ranked with new rules."
-        case .leaderboardDeleted: return "\(event.leaderboard) was deleted."
+        case .leaderboardDeleted:
+            guard let cause = details.text("cause") else { return "\(event.leaderboard) was deleted." }
+            return cause == "clear" ? "\(board) was cleared." : "The cleared scores of \(board) were restored."
         case .scoreChanged, .scoreKept: return "\(user) sent a score to \(board)."
         }
     }

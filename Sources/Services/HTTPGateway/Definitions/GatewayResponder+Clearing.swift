@@ -20,7 +20,11 @@ extension GatewayResponder {
     private func clear(_ inquiry: Inquiry, _ match: Route.Match, undo: ClearCommand.Undo?) async throws -> Response {
         let id = try match.leaderboardID()
         let command = ClearCommand(undo: undo, requestKey: try idempotencyKey(inquiry.request.headers))
-        let outcome = try await actions.clear(id, command, by: inquiry.principal)
-        return answer(json: outcome.value.json(id: id).adding("position", .string(outcome.position.description)))
+        do {
+            let outcome = try await actions.clear(id, command, by: inquiry.principal)
+            return answer(json: outcome.value.json(id: id).adding("position", .string(outcome.position.description)))
+        } catch let error as ServiceError where error == ClearRequest.fullTrash {
+            throw Problem(.limitReached, ClearRequest.fullTrashAdvice)
+        }
     }
 }

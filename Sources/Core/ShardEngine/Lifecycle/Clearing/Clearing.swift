@@ -8,6 +8,12 @@ package import ShardModel
 /// Whatever can refuse either is checked before the first change, so the key is never left without a leaderboard.
 /// Precondition: the leaderboard has had no score in the record's millisecond, since times tell the copies' events apart.
 package struct Clearing {
+    /// Unlike a deletion, neither purges another copy early to make room.
+    package static let fullTrash = Refusal.limitReached(what: "deleted copies", limit: TrashLimits.copyCountMax)
+    package static let fullTrashAdvice =
+        "There is no room to keep the current scores. This leaderboard has \(TrashLimits.copyCountMax) cleared or "
+        + "deleted copies, or the project's deleted leaderboards are at their limit. Purge one first."
+
     let shard: Shard
 
     /// The copies that an undo can bring back, the latest first.
@@ -80,6 +86,7 @@ package struct Clearing {
     private func replace(_ whole: Leaderboard, seed: UInt64, spare: Int, _ record: inout RecordBuilder)
         throws(Refusal) -> Leaderboard
     {
+        try requireRoom(for: whole, inPlaceOf: nil, at: record.time)
         let (key, definition) = (whole.key, whole.definition)
         let carried = CarriedState(from: whole, to: nil, at: record.time)
         let count = spare + carried.byteCount(in: &record) + definition.encoded.count
@@ -99,6 +106,7 @@ package struct Clearing {
             whole.hasPlayers || whole.definition != next.definition
             || whole.members.notes.reviewRules != next.members.notes.reviewRules
         if isChanged, !undo.isForced { throw .objection(.changedSinceClear) }
+        if isChanged { try requireRoom(for: whole, inPlaceOf: wanted, at: record.time) }
         let carried = CarriedState(from: whole, to: next, at: record.time)
         var count = spare + carried.byteCount(in: &record) + next.absences.encoded.count
         let movedCount = shard.numbers.trash.numbers(of: wanted).count + shard.partNumbers(of: whole).count
@@ -113,6 +121,14 @@ package struct Clearing {
         shard.trash.bringBack(next, wanted, &record)
         carried.apply(to: next, in: shard, &record)
         return next
+    }
+
+    private func requireRoom(for whole: Leaderboard, inPlaceOf leaving: DeletedLeaderboard?, at now: Timestamp)
+        throws(Refusal)
+    {
+        guard shard.settings.trashRetention > .zero else { return }
+        let displaced = shard.trash.displaced(by: whole, inPlaceOf: leaving)
+        if displaced.contains(where: { $0.expiresAt > now }) { throw Self.fullTrash }
     }
 
     private func store(_ lineage: Lineage, in whole: Leaderboard, _ record: inout RecordBuilder) {

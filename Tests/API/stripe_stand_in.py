@@ -210,7 +210,8 @@ class StripeStandIn:
                 return self.add("invoiceitem")
             case "invoices", name, "finalize":
                 require(self.find(name)["status"] == "draft", "invoice_not_editable")
-                self.objects[name].update(status="open", auto_advance=given["auto_advance"] == "true")
+                due = sum(line["amount"] for line in self.select("line_item", invoice=name))
+                self.objects[name].update(status="open", amount_remaining=due, auto_advance=given["auto_advance"] == "true")
                 return self.objects[name]
         raise RefusalError(404, "resource_missing")
 

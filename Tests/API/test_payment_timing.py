@@ -39,7 +39,7 @@ class Timing(StripeTest):
         eventually(lambda: any(each.path.endswith("/configurations") for each in self.stripe.exchanges[count:]))
 
     def final_charges(self) -> list[int]:
-        return [line["amount"] for invoice in self.stripe.select("invoice", auto_advance=True)
+        return [line["amount"] for invoice in self.stripe.select("invoice", status="open", auto_advance=False)
                 for line in self.stripe.select("line_item", invoice=invoice["id"])]
 
     def cancel_after(self, count: int) -> Document:
@@ -99,10 +99,11 @@ class Timing(StripeTest):
         self.run_round("03-13T12:00")
         self.assertEqual(self.final_charges(), [300])
         # As if the node had stopped before the last step.
-        self.stripe.select("invoice")[0].update(status="draft", auto_advance=False)
+        self.stripe.select("invoice")[0].update(status="draft")
         for day in (14, 15):
             self.run_round(f"03-{day}T12:00")
             self.assertEqual(self.final_charges(), [300])
+        self.assertEqual(self.choose("studio").code, "payment_refused")
 
     def test_a_day_that_the_next_subscription_charges_for_is_not_invoiced_again(self) -> None:
         self.cancel_after(15)

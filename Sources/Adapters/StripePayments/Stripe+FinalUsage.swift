@@ -4,7 +4,7 @@ package import Leaderboards
 // An immediate cancellation, which a customer can cause by not paying, may leave the month's usage off every invoice.
 // A final invoice may lack the last report. All state is in Stripe, so a restore can't repeat the charge.
 extension Stripe {
-    private static let finalUsageKey = "laurel_final_usage"
+    static let finalUsageKey = "laurel_final_usage"
     /// Days since the end. By the first, Stripe has added up the last report.
     private static let finalUsageDays: ClosedRange<Int64> = 2...7
     /// In minor units. Less may be a rounding difference.
@@ -68,7 +68,8 @@ extension Stripe {
             form["description"] = "Remaining usage of your cancelled subscription"
             let _: StripeObject = try await client.post("/v1/invoiceitems", form, key: "laurel-\(invoice.id)")
         }
-        let _: StripeObject = try await client.post("/v1/invoices/\(invoice.id)/finalize", ["auto_advance": "true"])
+        // A former customer's card isn't charged unasked. The open invoice keeps them from subscribing again.
+        let _: StripeObject = try await client.post("/v1/invoices/\(invoice.id)/finalize", ["auto_advance": "false"])
     }
 
     private func createInvoice(_ fields: [String: String], after ended: StripeSubscription) async throws

@@ -36,7 +36,9 @@ package struct Stripe: PaymentProvider {
         for status in ["open", "uncollectible"] {
             let list: StripeList<StripeInvoice> = try await client.get(
                 "/v1/invoices", ["customer": customer, "status": status, "limit": "100"])
-            if let invoice = list.data.last(where: { $0.attempted && $0.amountRemaining > 0 }) {
+            if let invoice = list.data.last(where: {
+                ($0.attempted || $0.metadata?[Self.finalUsageKey] != nil) && $0.amountRemaining > 0
+            }) {
                 return invoice.hostedInvoiceUrl ?? invoice.id
             }
         }

@@ -13,6 +13,7 @@ from test_account_pages import OWNER, AccountPagesTest, find, shown
 from test_sign_up import KEY, PICKY
 
 TEMPLATES = {"time-trial": "time-trial", "weekly-league": "league", "clan-war": "clan-war"}
+PACE = {"rule": "pace", "scores": 2000, "seconds": 86400, "then": "hide"}
 FENCES = {"JavaScript": "javascript", "Godot": "gdscript", "Unity": "csharp", "Swift": "swift", "Python": "python"}
 
 
@@ -54,7 +55,7 @@ class Templates(AccountPagesTest):
 
     def test_the_best_believable_score_is_read_in_the_leaderboards_format(self) -> None:
         for template, field, texts in (("time-trial", "believable", ("", "45", "fast", "0:99")),
-                                       ("clan-war", "believable", ("0", "-5", "1:00")), ("clan-war", "hourly", ("0", "10001"))):
+                                       ("clan-war", "believable", ("0", "-5", "1:00")), ("clan-war", "daily", ("0", "10001"))):
             for text in texts:
                 page = self.owner.submit(f"{self.home}/define?template={template}", **{field: text})
                 self.assertEqual((page.status, find(r'name="(\w+)"[^>]*aria-invalid', page)), (422, field), text)
@@ -62,8 +63,8 @@ class Templates(AccountPagesTest):
         self.owner.submit(f"{self.home}/define?copy=time-trial", id="copy")
         self.assert_refused(self.owner.post(f"{self.home}/leaderboards", id="sum", believable="x"), 422, "believable")
         self.owner.post(f"{self.home}/leaderboards", id="sum", operator="sum", believable="65250")
-        for board in ("time-trial", "copy", "sum"):
-            self.assertEqual(self.read(f"{board}/rules")["rules"], [{"rule": "beyond", "score": 65250, "then": "hide"}])
+        for board, others in (("time-trial", []), ("copy", []), ("sum", [PACE])):
+            self.assertEqual(self.read(f"{board}/rules")["rules"], [{"rule": "beyond", "score": 65250, "then": "hide"}, *others])
         self.assertEqual(self.read("sum")["columns"][0]["min"], 0)
 
     def test_a_guest_cant_win_a_time_trial_with_an_impossible_lap(self) -> None:
@@ -76,8 +77,8 @@ class Templates(AccountPagesTest):
 
     def test_a_guest_cant_subtract_inflate_or_loop_a_sum(self) -> None:
         self.define("weekly-league")
-        self.assertIn({"rule": "pace", "scores": 120, "seconds": 3600, "then": "hide"}, self.read("league/rules")["rules"])
-        self.define("clan-war", hourly="3")
+        self.assertIn(PACE, self.read("league/rules")["rules"])
+        self.define("clan-war", daily="3")
         for board, clan in (("league", {}), ("clan-war", {"clan": "owls"})):
             self.assertIsNone(self.score(self.guest(), board, 900, **clan))
             self.assertIsNotNone(self.score(self.guest(), board, -10**9, **clan))
@@ -89,6 +90,15 @@ class Templates(AccountPagesTest):
         self.assertEqual([(each["group"], each["score"]) for each in self.read("clan-war/groups?window=weekly")["groups"]], [("owls", 900)])
         season = self.ask("POST", "/v1/leaderboards/league/seasons/end?window=weekly")["season"]
         eventually(lambda: self.read(f"league/result?window=weekly&season={season}")["state"] == "held")
+
+    def test_a_full_offline_queue_leaves_its_player_ranked(self) -> None:
+        self.define("clan-war")
+        guest = self.guest()
+        self.assertIsNone(self.score(guest, "clan-war", 1))
+        queue = [{"leaderboard": "clan-war", "user": guest["user"], "score": 1, "age_ms": age * 300_000} for age in range(1000, 0, -1)]
+        eventually(lambda: "results" in self.ask("POST", "/v1/scores/update", {"updates": queue},
+                                                 {"Authorization": f"Bearer {guest['token']}"}))
+        self.assertEqual([entry["score"] for entry in self.read("clan-war/top")["entries"]], [1001])
 
     def test_the_pasted_code_fits_each_template_and_keeps_its_player(self) -> None:
         context = self.enterContext(launch(self.enterContext(sync_playwright()))).new_context()

@@ -12,8 +12,9 @@ struct Safeguards {
 
     static let field = "believable"
     static let label = "Best believable score"
-    /// Without it, believable scores in a loop add up to any total.
-    static let usualPace = ReviewRule(.pace, 120, seconds: 3600, .hide)
+    /// Without it, believable scores in a loop add up to any total. Scores count on arrival, so the limit has room
+    /// for an SDK's full offline queue of 1,000, and a day's play besides.
+    static let usualPace = ReviewRule(.pace, 2000, seconds: 86_400, .hide)
 
     mutating func bind(_ form: FormBinder, _ definition: LeaderboardDefinition) {
         guard let column = definition.columns.first else { return }
@@ -46,10 +47,10 @@ struct Safeguards {
         if let rule, rule.seconds != Self.usualPace.seconds { return }
         var count = rule.map { Int($0.number) }
         form.input(
-            "hourly", "Most scores per hour", &count, FieldFormat.count.optional,
-            hint: "For each player. Leave room for scores that were queued offline.")
+            "daily", "Most scores per day", &count, FieldFormat.count.optional,
+            hint: "For each player. An offline queue can send up to 1,000 at once.")
         if let count, !ReviewRule.Kind.pace.allows(Double(count)) {
-            return form.fail("hourly", "Enter a number from 1 to \(Words.number(ReviewRule.scoresMax)).")
+            return form.fail("daily", "Enter a number from 1 to \(Words.number(ReviewRule.scoresMax)).")
         }
         set(count.map { Double($0) }, of: Self.usualPace)
     }

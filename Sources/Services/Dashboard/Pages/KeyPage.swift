@@ -62,7 +62,9 @@ struct KeyPage: SimplePage {
         let limits: [SettingField] = [
             .leaderboards,
             SettingField(
-                "rate", "Rate limit", .line(.rate), "Such as “5 per second”. Default: the project’s limit per key."),
+                "rate", "Rate limit", .line(.rate),
+                "Such as “5 per second”. Default: the project’s limit per key. On a publishable key, all players share it to sign in, and it doesn’t limit scores."
+            ),
             SettingField("expires_at", "Expires (UTC)", .line(.utcTime), "Leave empty for no expiry."),
         ]
         guard let key else {

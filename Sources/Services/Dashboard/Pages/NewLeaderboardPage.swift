@@ -68,7 +68,8 @@ struct NewBoard: Sendable {
         let column = definition.columns[0]
         let best = try Safeguards.format(column, definition.notations[0]).parse(text)
         if let problem = Safeguards.problem(withBest: best, column) { throw AdminProblem(.invalidFields, problem) }
-        return [ReviewRule(.beyond, best, .hide)]
+        let limit = ReviewRule(.beyond, best, .hide)
+        return operation == .sum ? [limit, Safeguards.usualPace] : [limit]
     }
 
     /// Sample players, ranked by the chosen rules.
@@ -162,7 +163,7 @@ struct NewLeaderboardPage: DashboardPage {
                 \(radios("order", "Who wins", NewBoard.orders, new.order))
                 \(radios("every", "Start a new season", NewBoard.periods, new.period))
                 \(displayFields(of: new.definition))
-                \(bestMistake.input(Safeguards.field, "\(Safeguards.label)", typed[Safeguards.field], "autocomplete=\"off\"", hint: "Recommended. Players who beat it are hidden until you review them."))
+                \(bestMistake.input(Safeguards.field, "\(Safeguards.label)", typed[Safeguards.field], "autocomplete=\"off\"", hint: "Without one, any guest can take first place. Players who beat it, or add over 2,000 scores a day to a sum, are hidden until you review them."))
                 <fieldset class="choices"><legend>Safeguards</legend>
                 \(checkbox("hold", "hold prizes for open reviews", new.holdsClaims))
                 \(checkbox("exact", "exact sums, to \(NewBoard.sumDecimals) decimals", new.sumsExactly))</fieldset>

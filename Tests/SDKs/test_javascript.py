@@ -75,6 +75,20 @@ class Browser(Stage):
             for (const score of [1, 2, 3, 9]) laurel.queue.submit('race', null, score, { at, attachment: new Uint8Array(2 ** 20) })
             return dropped"""), [2])
 
+    def test_storage_without_a_free_byte_still_empties(self) -> None:
+        self.assertEqual(self.in_page("""
+            const laurel = open(), now = Date.now
+            await laurel.signIn()
+            laurel.queue.submit('race', null, 5)
+            for (let size = 2 ** 23, text = ''; size >= 1; size /= 2) try {
+                localStorage.setItem('save', text + 'x'.repeat(size))
+                text = localStorage.getItem('save')
+            } catch {}
+            Date.now = () => now() + 5000
+            await laurel.queue.flush()
+            return laurel.queue.count"""), 0)
+        self.assertEqual(list(self.scores("race").values()), [5])
+
     def test_two_clients_follow_a_corrected_clock_once_and_sleep_is_no_correction(self) -> None:
         self.in_page("""
             const clients = [open(), open()], now = Date.now

@@ -14,6 +14,8 @@ const SILENCE_MS = 45_000
 const WEEK_MS = 7 * 86_400_000
 // Ten years. An older score was dated by a clock that had been reset.
 const AGE_MS_MAX = 315e9
+// A record's send time until it has one. The padding leaves room for that time and a guest's ID in a full store.
+const UNSENT = '0'.repeat(64)
 // A queued score waits for these, while later ones pass it.
 const HOLDS = ['plan_limit', 'shard_corrupted', 'unknown_leaderboard']
 // Refusals that aren't about the score.
@@ -402,7 +404,7 @@ class Queue {
     let error = names.length >= 1000 && new LaurelError('queue_full', '1000 scores are waiting.')
     while (!error || this.#makeRoom({ name, item: { key, submission: parse(body) } }, error) !== name) {
       try {
-        this.#store.write(name, `0\n${body}`)
+        this.#store.write(name, `${UNSENT}\n${body}`)
         break
       } catch (/** @type {any} */ failure) {
         if (failure.name !== 'QuotaExceededError') throw failure
@@ -488,7 +490,7 @@ class Queue {
       if (!isPlanLimit) reached.set(id, outcome)
       const kept = this.#read(name)
       // This attempt hasn't counted. Only a plan limit shows that no earlier one has.
-      return kept && this.#store.write(name, `${isPlanLimit ? 0 : sentAt}\n${whole ?? kept.body}`)
+      return kept && this.#store.write(name, `${(!isPlanLimit && sentAt) || UNSENT}\n${whole ?? kept.body}`)
     }
     if (!outcome.code) this.#note('missing', id)
     else if (!isFinal(outcome)) throw outcome
@@ -541,12 +543,16 @@ class Queue {
     // Another tab may have moved them.
     const moved = Number(this.#store.read('clock'))
     if (moved > last.wall + jump && moved <= wall) return
-    this.#store.write('clock', `${wall}`)
-    this.#store.write('missing', '{}')
+    try {
+      this.#store.write('missing', '{}')
+      this.#store.write('clock', `${wall}`)
+    } catch {
+      // A full store empties only by sending.
+    }
     for (const { name, item, sentAt } of this.#records()) {
       const at = Date.parse(item.submission?.at) + jump
       if (item.submission?.age_ms === 0 && at <= wall + 2000) {
-        this.#store.write(name, `${sentAt}\n${JSON.stringify({ ...item.submission, at: new Date(at) })}`)
+        this.#store.write(name, `${sentAt || UNSENT}\n${JSON.stringify({ ...item.submission, at: new Date(at) })}`)
       }
     }
   }

@@ -11,7 +11,7 @@ class SelectiveServer(MailServer):
     mechanisms = ""
 
     async def handle_EHLO(self, _server: SMTP, session: Session, _envelope: Envelope, name: str, lines: list[str]) -> list[str]:  # noqa: N802
-        session.host_name = name
+        session.host_name = name  # type: ignore[assignment]
         return [f"250-AUTH {self.mechanisms}" if line.startswith("250-AUTH") else line for line in lines]
 
     async def auth_CRAM__MD5(self, server: SMTP, _arguments: list[str]) -> AuthResult:  # noqa: N802
@@ -21,7 +21,8 @@ class SelectiveServer(MailServer):
 
 class Mechanisms(MailTest):
     def test_gssapi_is_never_chosen(self) -> None:
-        box = self.enterContext(SelectiveServer())
+        box = SelectiveServer()
+        self.enterContext(box)
         # If the node does choose Kerberos, this keeps it off the network.
         kerberos = self.folder / "krb5.conf"
         kerberos.write_text("[libdefaults]\n" + "".join(

@@ -79,6 +79,7 @@ CASES = [
     Case("user,score,error / a,24:01:00,row 3", {"a": 1441000}, [LAP], clock("m:ss:00")),
     Case("一郎,76 / Ⅳ,36", {"一郎": 76, "Ⅳ": 36}, option=NO_HEADER),
     Case("Player,76 / bob,36", {"Player": 76, "bob": 36}, option=NO_HEADER),
+    Case('"ann;)",76 / bob,36', {"ann;)": 76, "bob": 36}, option=NO_HEADER),
     Case("ann,76 / bob,36", {"ann": 76, "bob": 36}, option=NO_HEADER),
     Case("7,5;ann / 3;bob", {"ann": 7.5, "bob": 3}, option=NO_HEADER),
     Case("user,score / a,1h 1s", {"a": 3601}, option=UNIT),

@@ -7,7 +7,8 @@ package enum MissingHeader {
     package static func names(startingWith row: [String], _ options: ImportOptions) -> [String]? {
         let filled = row.indices.filter { !row[$0].isEmpty }
         // The row may have been split at a decimal comma.
-        guard filled.count > 1, !row.contains(where: { $0.contains(where: ";\t".contains) }) else { return nil }
+        let hasOtherCells = row.contains { $0.contains(where: ";\t".contains) && $0.utf8.contains(where: \.isDigit) }
+        guard filled.count > 1, !hasOtherCells else { return nil }
         var names = row.indices.map { "\($0 + 1)" }
         let scores = filled.filter { isScore(row[$0]) }
         if options.scores.isEmpty, scores.count == 1 { names[scores[0]] = "score" }

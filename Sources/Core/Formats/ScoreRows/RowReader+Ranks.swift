@@ -26,7 +26,7 @@ extension RowReader {
 
     /// Refuses a row without a rank that would push ranked ones down, such as the partial time of a DNF.
     func checkRank(of row: [Cell], _ map: ColumnMap, on board: String) throws(ImportProblem) {
-        guard let index = map.rank, !hasEntries, RankOrder.rank(row.text(at: index)) == nil else { return }
+        guard let index = map.rank, RankOrder.rank(row.text(at: index)) == nil, !hasEntries else { return }
         if RankOrder.isPlace(row[cell: index].text) { return }
         let cell = row[cell: map.scores[0]]
         let seconds = cell.duration(in: .seconds)

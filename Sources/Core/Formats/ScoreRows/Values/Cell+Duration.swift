@@ -8,7 +8,8 @@ extension Cell {
         guard case .text = kind, text.utf8.count <= 64,
             text.scanned({ $0.contains { $0 > UInt8(ascii: "9") || $0 == UInt8(ascii: "'") } })
         else { return nil }
-        let compact = text.lowercased().filter { !$0.isWhitespace }
+        let isCompact = text.utf8.allSatisfy { $0 > UInt8(ascii: " ") && $0 < UInt8(ascii: "A") }
+        let compact = isCompact ? text : text.lowercased().filter { !$0.isWhitespace }
         guard let clock = Self.clock(ofColons: compact) ?? Self.clock(ofPrimes: compact) else {
             return Self.milliseconds(ofUnits: compact).map(unit.value(ofMilliseconds:))
         }

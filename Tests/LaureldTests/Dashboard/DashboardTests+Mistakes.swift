@@ -42,13 +42,13 @@ extension RealProcess.DashboardTests {
             try refused("connections", "url=nowhere&types=", 422, #"value="nowhere""#, #"value="" selected"#)
             try refused("player", "do=forget&user=cheat&sure=chat", 422, "nothing was erased", #"value="chat""#)
             try refused(race, "do=delete&sure=%22rice", 422, "nothing was deleted", #"value="&quot;rice""#)
-            try refused(race, "do=change&highest=77&version=99", 409, "in the meantime", #"value="77""#)
+            try refused(race, "do=change&highest=77&version=99", 409, "while you were editing", #"value="77""#)
             try refused(race, "do=refuse-build&build=+", 422, "Enter a build", "Blocked builds")
             try refused(race, "do=replay&order=asc&without=" + long, 422, #"value="\#(long)""#, #""asc" selected"#)
             // A button has no field for the reason.
             try refused(race, "do=fill", 403, "test projects only", "toast shown", "Upcoming seasons")
             let gone = try visitor.ask("POST", "/p/default/leaderboards/gone", "do=delete&sure=gone")
-            #expect(gone.status == 404 && gone.text.contains("no such leaderboard"))
+            #expect(gone.status == 404 && gone.text.contains("Leaderboard not found"))
         }
     }
 

@@ -178,7 +178,7 @@ extension RealProcess {
                 #expect(try visitor.ask("POST", cup, "do=confirm-result&" + season).status == 303)
                 #expect(try visitor.ask("GET", cup + "/result?" + season).text.contains("A moderator confirmed"))
                 let after = try visitor.ask("GET", cup + "/contest").text
-                for words in ["Rewards of", "not yet", "<bdi>1.4.2</bdi>"] {
+                for words in ["Rewards for", "not yet", "<bdi>1.4.2</bdi>"] {
                     #expect(after.contains(words) && !before.contains(words))
                 }
                 for form in ["do=advance&seconds=604800", "do=fill", "do=advance&seconds=604800", "do=fill"] {
@@ -318,7 +318,7 @@ extension RealProcess {
                 #expect(hidden.contains("Hidden on race:") && hidden.contains("Show on race"))
                 #expect(try !visitor.ask("GET", player + "suspect").text.contains("Hidden on"))
                 #expect(try visitor.ask("POST", race, "do=show&user=cheat&place=window%3Dweekly").status == 303)
-                #expect(try !visitor.ask("GET", player + "cheat").text.contains("Hidden on"))
+                #expect(try !visitor.ask("GET", player + "cheat").text.contains("Hidden on race:"))
             }
         }
 

@@ -92,7 +92,7 @@ struct ContestPage: SimplePage {
         }
         let all = SeasonResultPage.address(boardPath, window: window, season: season)
         return """
-            <section><h2>\(result.state == .open ? "Rewards if \(season) ended now" : "Rewards of \(season)")</h2>
+            <section><h2>\(result.state == .open ? "Rewards if \(season) ended now" : "Rewards for \(season)")</h2>
             \(dataTable(rows, .place, "Player", "Reward", cohortHeading, .extraNumber("Claimed")))<p><a class="more" href="\(all)&show=winners">All winners of \(season)</a></p></section>
             """
     }

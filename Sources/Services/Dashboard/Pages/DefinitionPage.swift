@@ -179,7 +179,7 @@ struct DefinitionPage: DashboardPage {
 
     private var lockedFields: HTML {
         let ways: HTML = """
-            <p>To change these, <a href="\(boardPath)/replay">rank all scores again</a>, or \
+            <p>To change these, <a href="\(boardPath)/replay">re-rank the leaderboard</a>, or \
             <a href="\(home)/define?copy=\(Form.encoded(id))">start a new leaderboard from this one</a>.</p>
             """
         return """

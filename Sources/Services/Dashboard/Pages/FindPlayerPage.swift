@@ -39,7 +39,7 @@ struct FindPlayerPage: View {
             <header class="field"><div class="wide">\(words)</div></header>
             <div class="wide page"><form class="input joined" action="\(home)/player">
               <label for="who">Name or ID</label><input id="who" name="user" value="\(name ?? "")" required autocomplete="off"><button class="button first">Find</button></form>\(results)</div>
-            \(query["done"] == "forget" ? toast("They are forgotten. Nobody can bring them back.") : nil)
+            \(query["done"] == "forget" ? toast("The player’s data has been permanently erased.") : nil)
             """)
     }
 

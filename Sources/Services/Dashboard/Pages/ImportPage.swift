@@ -28,7 +28,7 @@ struct ImportPage: DashboardPage {
         return importFrame(
             "Import scores into <strong>\(thisBoard)</strong>.", "You’ll see a preview before anything changes.",
             """
-            <div class="wide page split">\(mayChange ? form : "<p>Your role doesn’t let you import scores.</p>")
+            <div class="wide page split">\(mayChange ? form : "<p>You don’t have permission to import scores.</p>")
               <div class="beside"><section><h2>Columns</h2><p>Required: \(headings.joined(separator: ", ")). Optional: \(optional.joined(separator: ", ")).</p>
               <p>If your headings differ, choose the columns in the preview.</p>
               <p class="small">For larger files, use <a href="/docs/migrate/import-export">the command line</a>.</p></section></div></div>

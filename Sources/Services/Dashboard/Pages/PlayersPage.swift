@@ -76,8 +76,8 @@ struct PlayersPage: DashboardPage {
         let weekday = Words.name(CivilDate(dayNumber: today - 1).weekday)
         let items = [
             item("Yesterday", days.map(\.players), back: 7, "the \(weekday) before"),
-            item("Last 7 full days", days.map(\.weekPlayers), back: 7, "the previous 7 days"),
-            item("Last 28 full days", days.map(\.monthPlayers), back: 28, "the previous 28 days"),
+            item("Last 7 full days", days.map(\.weekPlayers), back: 7, "in the previous 7 days"),
+            item("Last 28 full days", days.map(\.monthPlayers), back: 28, "in the previous 28 days"),
         ]
         return "<ul class=\"stats\">\(items)</ul>"
     }

@@ -31,7 +31,7 @@ struct PublicationPage: DashboardPage {
             """
         return frame(
             "Public page of \(thisBoardText)", in: "Leaderboards", trail: boardTrail,
-            heading: "\(current == nil ? "A new" : "The") <strong>public page</strong> of \(thisBoard).",
+            heading: "\(current == nil ? "A new" : "The") <strong>public page</strong> for \(thisBoard)",
             remark: remark, isSplit: true, "\(mayChange ? editor : "<p>You don’t have permission to change this.</p>")",
             overlays: toast(for: ["save": "Saved."]))
     }

@@ -82,10 +82,10 @@ struct ReplayPage: SimplePage {
             <section aria-labelledby="rules"><h2 id="rules">Re-rank all scores</h2>
               <form class="stack" method="post" action="\(boardPath)"><input type="hidden" name="do" value="replay">\(mistake.message)
             \(choice("operator", "What counts", NewBoard.operations, sent?.operation ?? column.operator))
-            \(choice("order", "What is better", NewBoard.orders, sent?.order ?? column.order))
+            \(choice("order", "Who wins", NewBoard.orders, sent?.order ?? column.order))
                 <div class="input"><label for="without">Exclude players</label><input id="without" name="without" value="\(mistake.typed["without"] ?? "")" autocomplete="off" aria-describedby="without-hint"><p class="hint" id="without-hint">Comma-separated player IDs. Leave empty to include everyone.</p></div>
                 \(choice("results", "Closed seasons with rewards or leagues", [("keep", false, "Keep their results"), ("change", true, "Re-rank them too")], mistake.typed["results"] == "change"))
-                \(mayChange ? "<p class=\"acts\"><button class=\"button first\">Show me who would move</button></p>" : nil)
+                \(mayChange ? "<p class=\"acts\"><button class=\"button first\">Preview the new ranking</button></p>" : nil)
                 <p class="small soft">Nothing changes until you apply the new rules.</p></form></section>
             """
     }

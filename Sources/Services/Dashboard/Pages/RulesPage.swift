@@ -95,7 +95,7 @@ struct RulesPage: DashboardPage {
         let fields = wanted.fields.map { ($0.name, $0.value) } + [("do", "change"), ("version", String(version))]
         return """
             <section><h2>Changes</h2><ul class="stack">\(items)</ul>\
-            <p class="acts">\(mayChange ? button("Do it", to: boardPath, fields, kind: "button first") : nil)</p></section>
+            <p class="acts">\(mayChange ? button("Save changes", to: boardPath, fields, kind: "button first") : nil)</p></section>
             """
     }
 

@@ -151,7 +151,7 @@ struct SeasonResultPage: DashboardPage {
     private var table: HTML? {
         if result.places.isEmpty {
             return
-                "<p>\(result.next == nil ? "Nobody is here." : "There are no winners in this part of the ranking.")</p>"
+                "<p>\(result.next == nil ? "No players to show." : "There are no winners in this part of the ranking.")</p>"
         }
         let format = ScoreFormat(result.places.map(\.score), of: definition)
         let rows: [HTML] = result.places.map { place in

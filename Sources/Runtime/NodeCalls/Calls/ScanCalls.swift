@@ -12,10 +12,12 @@ package struct ScanRequest: LeaderboardChange, FieldCoded {
 
     package init(_ key: LeaderboardKey, _ source: PlayerData.Source) { (self.key, self.source) = (key, source) }
 
-    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(toScan: source) }
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        DataScanner(shard).missing(for: source)
+    }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> DataScan {
-        shard.scan(source, from: cursor, at: record.time)
+        DataScanner(shard).scan(source, from: cursor, at: record.time)
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .value(\.source)).then(.value(\.cursor))
@@ -35,7 +37,7 @@ package struct SetBansQuestion: LeaderboardQuestion, FieldCoded {
     package let key: LeaderboardKey
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [Bans] {
-        shard.setBans(in: key.project).map { Bans(key: $0.key, users: $0.users) }
+        DataScanner(shard).setBans(in: key.project).map { Bans(key: $0.key, users: $0.users) }
     }
 
     package static let layout = Layout(Self.init, .value(\.key))

@@ -40,19 +40,26 @@ package struct DataScan: Sendable {
     fileprivate static let byteCountMax = 256 << 10
 }
 
-extension Shard {
-    package func missing(toScan source: PlayerData.Source) -> [MissingPiece] {
-        missing(toExport: source) + values.missingStore(of: source.key.project)
+/// Reads a shard's `DataScan` pages.
+package struct DataScanner {
+    private let shard: Shard
+
+    package init(_ shard: Shard) { self.shard = shard }
+
+    package func missing(for source: PlayerData.Source) -> [MissingPiece] {
+        shard.missing(toExport: source) + shard.values.missingStore(of: source.key.project)
     }
 
-    /// Empty if the key doesn't exist. Precondition: the pieces returned by `missing(toScan:)` are loaded.
+    /// Empty if the key doesn't exist. Precondition: the pieces returned by `missing(for:)` are loaded.
     package func scan(_ source: PlayerData.Source, from cursor: DataScan.Cursor, at now: Timestamp) -> DataScan {
         var page = DataScan()
-        if source.key.kind.mayBeClientKey, let value = values.value(source.key, at: now) {
+        if source.key.kind.mayBeClientKey, let value = shard.values.value(source.key, at: now) {
             page.add(value, from: cursor)
             return page
         }
-        guard let leaderboard = numbers[source.key].map(residentLeaderboard), !leaderboard.isExpired(at: now) else {
+        guard let leaderboard = shard.numbers[source.key].map(shard.residentLeaderboard),
+            !leaderboard.isExpired(at: now)
+        else {
             return page
         }
         leaderboard.lastUse = max(leaderboard.lastUse, now)
@@ -70,7 +77,7 @@ extension Shard {
 
     /// The bans from single adopted sets, which outlive the sets. At most twice `Adoptions.caseCountMax`.
     package func setBans(in project: String) -> [(key: LeaderboardKey, users: [[UInt8]])] {
-        (usage[project]?.adoptions.cases ?? [:]).map { key, cases in
+        (shard.usage[project]?.adoptions.cases ?? [:]).map { key, cases in
             (key, cases.values.filter { $0.ban == .direct }.map(\.user))
         }
     }
@@ -83,13 +90,13 @@ extension Shard {
         page.sources = leaderboard.seasons.filter { $0.isClosed }.map {
             PlayerData.Source(leaderboard.key, BoardSelector(window: $0.window, season: $0.season.id))
         }
-        page.sources += partNumbers(of: leaderboard).map { PlayerData.Source(leaderboards[$0]!.key) }
+        page.sources += shard.partNumbers(of: leaderboard).map { PlayerData.Source(shard.leaderboards[$0]!.key) }
     }
 
     private func scanMembers(
         of leaderboard: Leaderboard, in board: BoardSelector, from cursor: DataScan.Cursor, into page: inout DataScan
     ) {
-        let (members, components) = (leaderboard.members, components)
+        let (members, components) = (leaderboard.members, shard.components)
         let isWhole = board.window == nil && !leaderboard.kind.isPart && leaderboard.kind != .deletedPart
         var (cursor, stepCount, byteCount) = (cursor, 0, 0)
         while cursor.note.isEmpty, cursor.slot < members.table.slotCapacity {
@@ -129,7 +136,7 @@ extension Shard {
                 return player
             }
             switch letter() {
-            case "p": return player(run()) { tournaments.export($0, from: leaderboard, to: &$1) }
+            case "p": return player(run()) { shard.tournaments.export($0, from: leaderboard, to: &$1) }
             case "Q":
                 let strike: PlayerScore = Note.value(validated: Array(value))
                 return player(strike.user) { $1.strikes = [strike] }
@@ -138,7 +145,7 @@ extension Shard {
                 let season = String(decoding: run(), as: UTF8.self)
                 guard letter() == "c" else { return nil }
                 return player(run()) { user, data in
-                    results.export(user, from: leaderboard, to: &data)
+                    shard.results.export(user, from: leaderboard, to: &data)
                     data.claims.removeAll { $0.season != season || $0.claim.reward.window != window }
                 }
             default: return nil
@@ -155,7 +162,7 @@ extension Shard {
         // The keys of accounts are digests, so a guest is found through the note of their first login.
         guard key[0] == AccountNote.login.rawValue, !value.isEmpty else { return nil }
         var guest = DataScan.Player(Array(value))
-        let links = accounts.playerAccount(of: guest.user, in: project).links
+        let links = shard.accounts.playerAccount(of: guest.user, in: project).links
         guest.logins = links.compactMap(\.login)
         return links.first?.key == key ? guest : nil
     }

@@ -73,10 +73,11 @@ import Testing
     @Test("A chart of scores shows them all, and none if they say nothing")
     func evidence() throws {
         let chart = try #require(Charts.evidence("c", 11.2, own: [46, 62], best: [38.7, 41])).text
-        #expect(chart.contains("This score: 11.2. Their others: 46 to 62. The best of all others: 38.7 to 41."))
+        #expect(
+            chart.contains("This score: 11.2. Their other scores: 46 to 62. Other players’ best scores: 38.7 to 41."))
         #expect(chart.split(separator: "<circle").count == 5)
         let close = try #require(Charts.evidence("c", 61.2341, own: [61.2344], best: [])).text
-        #expect(close.contains("This score: 61.2341. Their others: 61.2344 to 61.2344."))
+        #expect(close.contains("This score: 61.2341. Their other scores: 61.2344 to 61.2344."))
         #expect(Charts.evidence("c", 5, own: [], best: []) == nil)
         #expect(Charts.evidence("c", 5, own: [5], best: [5]) == nil)
         #expect(Charts.evidence("c", .greatestFiniteMagnitude, own: [-.greatestFiniteMagnitude], best: []) == nil)

@@ -354,48 +354,6 @@ paths:
       responses:
         "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/ProjectPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
-  /admin/v1/projects/{project}/clear-leaderboard:
-    parameters:
-      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
-    post:
-      operationId: clearScores
-      summary: Remove all scores and seasons of a leaderboard.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              type: object
-              additionalProperties: false
-              required: [leaderboard]
-              properties:
-                leaderboard: {type: string, minLength: 1, maxLength: 128}
-                idempotency_key: {type: string, minLength: 1, maxLength: 128}
-      responses:
-        "200": {description: The leaderboard afterwards., content: {application/json: {schema: {$ref: "#/components/schemas/ClearResult"}}}}
-        default: {$ref: "#/components/responses/Problem"}
-  /admin/v1/projects/{project}/undo-clear-leaderboard:
-    parameters:
-      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
-    post:
-      operationId: undoClearScores
-      summary: Bring back the scores that a clear removed.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              type: object
-              additionalProperties: false
-              required: [leaderboard]
-              properties:
-                leaderboard: {type: string, minLength: 1, maxLength: 128}
-                idempotency_key: {type: string, minLength: 1, maxLength: 128}
-                deleted_at: {type: string, format: date-time}
-                force: {type: boolean}
-      responses:
-        "200": {description: The leaderboard afterwards., content: {application/json: {schema: {$ref: "#/components/schemas/ClearResult"}}}}
-        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/undelete:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
@@ -1553,20 +1511,6 @@ components:
       content:
         application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}
   schemas:
-    ClearResult:
-      type: object
-      required: [id, entry_count, removed, already_paid]
-      properties:
-        id: {type: string}
-        entry_count: {type: integer}
-        removed:
-          type: [object, "null"]
-          required: [entry_count, deleted_at, expires_at]
-          properties:
-            entry_count: {type: integer}
-            deleted_at: {type: string, format: date-time}
-            expires_at: {type: string, format: date-time}
-        already_paid: {type: array, items: {type: string}}
     ID: {type: string, maxLength: 64, pattern: "^[a-z0-9_-]+(~redis)?$", description: "Only a project ID can end in `~redis`, which places all of the project's Redis keys in one shard."}
     Name: {type: string, minLength: 1, maxLength: 200}
     Time: {type: string, format: date-time}

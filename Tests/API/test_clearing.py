@@ -230,7 +230,7 @@ class Clearing(BoardTest):
         self.admin(f"PUT /tenants/{self.project}/plan", plan=self.project)
         users = (f"late{number}" for number in range(10_000))
         eventually(lambda: self.submit("race", next(users), 1).get("code") == "plan_limit")
-        self.admin(f"POST /projects/{self.project}/clear-leaderboard", leaderboard="race")
+        self.do("POST /clear")
         eventually(lambda: "code" not in self.submit("race", "dan", 1))
         self.assertEqual((self.refusal("POST /undo-clear", force="true"), self.scores("race")), ("plan_limit", {"dan": 1}))
 
@@ -251,7 +251,7 @@ class Clearing(BoardTest):
             self.do("POST /clear")
             self.assertIn(b'"total":0', next(updates))
             eventually(lambda: b">987<" not in page())
-            self.admin(f"POST /projects/{self.project}/undo-clear-leaderboard", leaderboard="race")
+            self.do("POST /undo-clear")
             self.assertIn(b"tester", next(updates))
         eventually(lambda: b">987<" in page())
 

@@ -141,7 +141,6 @@ extension OpenNode {
         hooks.cluster = inspector
         hooks.backupStatus = { [shipper] in shipper?.status }
         hooks.isCopy = context.settings.isCopy
-        hooks.leaderboards = actions
         hooks.partialRestore = PartialRestoreHooks(service, history: history?.store)
         hooks.diagnostics = diagnostics
         addExport(to: &hooks)

@@ -21,8 +21,6 @@ WITHOUT_STEP = {
     "A history lives within one project. The engine's conformance suite purges every kind of state.": {
         "PATCH /projects/{project}", "DELETE /projects/{project}", "POST /projects/{project}/undelete",
         "POST /projects/{project}/purge", "PATCH /tenants/{tenant}", "DELETE /tenants/{tenant}", "POST /tenants/{tenant}/undelete"},
-    "The twin clears through the HTTP API, which has the same use case.": {
-        "POST /projects/{project}/clear-leaderboard", "POST /projects/{project}/undo-clear-leaderboard"},
     "Webhooks only deliver the events that the twin compares.": {
         "POST /projects/{project}/endpoints", f"PATCH {ENDPOINT}", f"DELETE {ENDPOINT}",
         *(f"POST {ENDPOINT}/{verb}" for verb in ("rotate", "pause", "resume", "test", "replay", "deliveries/{event}/retry"))},

@@ -85,8 +85,6 @@ import Testing
         Case(.delete, "projects/{project}", .right(.manage)),
         Case(.get, "deleted-projects", .own), Case(.get, "deleted-projects", .own, query: "?tenant="),
         Case(.post, "projects/{project}/undelete", .right(.manage)),
-        Case(.post, "projects/{project}/clear-leaderboard", .right(.configure), #"{"leaderboard":"a"}"#),
-        Case(.post, "projects/{project}/undo-clear-leaderboard", .right(.configure), #"{"leaderboard":"a"}"#),
         Case(.post, "projects/{project}/purge", .right(.manage)),
         Case(.post, "projects/{project}/restore", .right(.operate), #"{"note":"started"}"#),
         Case(.post, "tenants/{tenant}/undelete", .right(.own)),
@@ -199,9 +197,7 @@ import Testing
             let cast = try await Cast(deletingProject: needsDeletion)
             let answer = try await cast.site.run { try await cast.send($0, example, as: caller) }
             // The tenant has never paid, so an authorised caller learns that it has no portal.
-            var expected = caller.expected(example) ?? (example.template.hasSuffix("/portal") ? "payment_refused" : nil)
-            // Nor does it have a leaderboard.
-            if example.template.hasSuffix("clear-leaderboard") { expected = expected ?? "not_found" }
+            let expected = caller.expected(example) ?? (example.template.hasSuffix("/portal") ? "payment_refused" : nil)
             if answer.status < 300 ? expected != nil : answer.code != expected {
                 surprises.append("\(caller): \(answer.status) \(answer.body), expected \(expected ?? "success")")
             }
@@ -259,6 +255,9 @@ enum Caller: Hashable, CaseIterable {
         switch self {
         case .operator: return nil
         case .nobody: return "missing_token"
+        // An owner may undelete their own tenant, and this is another one.
+        case .ofDeletedTenant where example.template == "tenants/{tenant}/undelete":
+            return Cast.unknown(example.template)
         case .madeUp, .revoked, .expired, .removed, .ofDeletedTenant: return "invalid_token"
         case .ofSuspendedTenant: return "tenant_suspended"
         // Until it expires, it is as good as the new one.

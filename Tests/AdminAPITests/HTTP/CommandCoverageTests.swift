@@ -24,8 +24,8 @@ struct CommandSource {
             add(match.1, match.2)
         }
         for match in text.matches(of: /\.list\(\s*"((?:[^"\\]|\\\(escaped\([^()]*\)\))*)"/) { add("get", match.1) }
-        // Streams of backups.
-        for match in text.matches(of: /(?:stream|whole)\(\s*"((?:[^"\\]|\\\(escaped\([^()]*\)\))*)"/) {
+        // Streams of backups and exports.
+        for match in text.matches(of: /(?:stream|whole|download)\(\s*"((?:[^"\\]|\\\(escaped\([^()]*\)\))*)"/) {
             add("get", match.1)
         }
         // One whose path is chosen before: let path = … ? "…" : "…".

@@ -68,7 +68,6 @@ package final class Administration: Sendable {
         /// Whether the installation was restored as a copy of another.
         package var isCopy = false
         package var partialRestore: PartialRestoreHooks?
-        package var leaderboards: LeaderboardActions?
         package var payments = PaymentHooks()
         /// Prepares the parts of a project's export.
         package var export: @Sendable (Administration, Project, AdminCall) async throws -> [ExportWriter.Section] = {

@@ -53,7 +53,7 @@ struct AdminRoute: Sendable {
         tenants, projects, members, invitations, accounts, tokens, keys, plans, records, anomalies, nodes, shards, logs,
         consumers, databases, jobs, regions, pools,
         backup, partialRestore, feed, webhooks, analytics, meters, prices, statements, budgets, undeletions,
-        subscriptions, protection, slowLog, diagnostics, clearing, exports, access,
+        subscriptions, protection, slowLog, diagnostics, exports, access,
     ].flatMap(\.self)
 
     /// The routes of each path. A brace sorts after letters, so `shards/divide` wins over `shards/{shard}`.

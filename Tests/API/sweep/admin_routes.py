@@ -40,7 +40,6 @@ LEAST_ROLES = {
     "restorePart": "operator", "setPlan": "operator", "suspendTenant": "operator", "resumeTenant": "operator", "undeleteTenant": "owner",
     "exportProject": "admin",
     "listUnprotectedProjects": "viewer", "showCaller": "viewer",
-    "clearScores": "developer", "undoClearScores": "developer",
     "listDeletedProjects": "viewer", "listOffers": "viewer", "changeSubscription": "owner", "openPortal": "owner"}
 # These lock the sweep out, so they come last and succeed once.
 FINAL = ["deleteProject", "undeleteProject", "deleteProject", "purgeProject", "deleteTenant"]
@@ -144,10 +143,6 @@ class AdminRoutes:
             known["member"], known["session"] = project.make_session()
         if operation.name == "changeSubscription":
             known["plan"] = PLAN
-        if operation.name in ("clearScores", "undoClearScores"):
-            project.ask("POST", f"{board.path}/purge")
-        if operation.name == "undoClearScores":
-            project.ask("POST", f"{board.path}/clear")
         if operation.name == "createEndpoint":
             project.make_endpoint()
         return Arguments(operation, known, {}, self.sampling.chance)

@@ -100,7 +100,7 @@ class Game:
             return Outcome(False, sent_bytes, 0, fitting_share=self.target.body_bytes_max / len(request.body))
         response = checked(call, client.send(request, bearer(self.secrets[call.who])))
         document = response.json() if response.text and len(response.text) < 200_000 else {}
-        if response.status < 300:
+        if response.status < 300 and isinstance(document, dict):
             self.learn(call, document)
         return Outcome(response.status < 400, sent_bytes, len(response.text), document if response.status >= 400 else {})
 

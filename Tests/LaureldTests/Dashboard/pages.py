@@ -210,7 +210,7 @@ def charts(visitor: Visitor) -> None:
         for path, chart, first, last in [
             ("/p/default", ".landscape", "Scores", "Scores"),
             (RACE, ".sprouts", "10th", "1st"),
-            ("/p/default/review", ".evidence", "Another\u2019s", "This score"),
+            ("/p/default/review", ".evidence", "Another player", "This score"),
         ]:
             visitor.open(page, path)
             page.locator(chart).focus()

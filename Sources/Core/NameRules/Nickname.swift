@@ -37,6 +37,12 @@ package struct Nickname: Hashable, Sendable {
         skeleton == other.skeleton && !Lookalikes.areDistinct(Self.plainForm(of: text), Self.plainForm(of: other.text))
     }
 
+    /// What a request filter checks: the name, and what it becomes in a program that normalizes it.
+    package var spellings: [String] {
+        let plain = Self.plainForm(of: text)
+        return plain == text ? [text] : [text, plain]
+    }
+
     /// For comparing: NFKC, without emoji selectors and the Arabic tatweel, which only stretches a word.
     static func plainForm(of text: String) -> String {
         let scalars = text.unicodeScalars.filter { !$0.isEmojiSelector && $0 != "\u{640}" }

@@ -104,7 +104,7 @@ extension LeaderboardActions {
         if let caller, caller.userName == nil, !caller.seesAllLeaderboards { throw .forbidden }
         // The filter has seen the metadata, but not the normalized name.
         if let filter = gatekeeper.filter(of: ProjectID(unchecked: project)),
-            gatekeeper.refusal(of: name.text, as: .user, by: filter) != nil
+            name.spellings.contains(where: { gatekeeper.refusal(of: $0, as: .user, by: filter) != nil })
         {
             throw .filtered
         }

@@ -131,7 +131,7 @@ extension GatewayResponder {
         do { name = try Nickname(text) } catch { throw Problem(.invalidName, at: "name", error.message) }
         if let filter = CallerFilter(gatekeeper, caller) {
             try filter.check(String(decoding: user, as: UTF8.self), as: .user, at: "user")
-            try filter.check(name.text, as: .user, at: "name")
+            for spelling in name.spellings { try filter.check(spelling, as: .user, at: "name") }
         }
         return NameChange(user: user, name: name)
     }

@@ -15,10 +15,11 @@ struct Projects: AsyncParsableCommand {
 
     /// The dashboard changes a game's two projects together, so people expect that here too.
     private static func mentionTwin(of project: String, _ options: AdminOptions) async {
-        guard !options.json, let twin = try? await options.client().send(.get, "projects/\(escaped(project))-test"),
+        let id = project + "-test"
+        guard !options.json, let twin = try? await options.client().send(.get, "projects/\(escaped(id))"),
             twin[text: "environment"] == "test", twin[text: "status"] == "active"
         else { return }
-        Output.remark("Its test project wasn't changed. To include it, repeat this command for \(project)-test.\n")
+        Output.remark("Its test project wasn't changed. To include it, repeat this command for \(id).\n")
     }
 
     struct List: AsyncParsableCommand {

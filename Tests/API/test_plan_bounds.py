@@ -217,7 +217,7 @@ class InSQLite(unittest.TestCase):
         key = self.ask("POST /projects/churn/keys", KEY)
         for _ in range(10):
             key = self.ask(f"POST /keys/{key['id']}/rotate", {})
-        self.assertEqual(self.ask(f"POST /keys/{key['id']}/rotate", {})["code"], "plan_limit")
+        self.assertEqual(self.ask(f"POST /keys/{key['id']}/rotate", {})["code"], "too_many_keys")
         self.assertIn("key", self.ask(f"POST /keys/{key['id']}/rotate", {"overlap_seconds": 0}))
         self.assertEqual([
             self.count_until_refused("POST /projects/churn/keys", KEY, "POST /keys/{}/revoke"),

@@ -102,7 +102,7 @@ class Streams(PlayerTest):
         ann, bob = (next(event["me"] for event in self.watch(f"/b/open/live?user={user}") if "me" in event) for user in ("ann", "bob"))
         self.assertEqual((ann["rank"], bob), (1, None))
         with urllib.request.urlopen(f"http://127.0.0.1:{self.node.port}/b/open?user=bob", timeout=PATIENCE) as page:
-            self.assertRegex(page.read().decode(), "bob</bdi> isn.t on it")
+            self.assertRegex(page.read().decode(), "bob</bdi> isn.t on this leaderboard")
 
     def test_one_connection_carries_any_views_of_a_leaderboard(self) -> None:
         def wait_for(*pages: str) -> None:

@@ -126,7 +126,8 @@ class Uploads(UploadTest):
         self.create()
         sheet = "xl/worksheets/sheet1.xml"
         for file, words in (
-            ("x" * (2**21 + 1), "larger than 2 MiB"), ("x" * 2**22, "larger than 2 MiB"), ("user,score\n" + "a,1\n" * 50_001, "50,000 rows"),
+            ("x" * (2**21 + 1), "larger than 2 MiB"), ("x" * 2**22, "larger than 2 MiB"),
+            ("user,score\n" + "a,1\n" * 50_001, "50,000 rows"),
             ("user,score" + ",x" * 199, "200 columns"), ("user,score\na," + "1" * 4097, "4 KiB"),
             (gzip.compress(b"x" * 2**22), "once unpacked"), (repacked({sheet: " " * 2**25}), "once unpacked"),
             (json.dumps({"x" * 100_000: dict.fromkeys(range(1000), 1)}), "once unpacked"),

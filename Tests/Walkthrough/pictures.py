@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Takes the pictures of live boards for the documents.
+"""Takes the pictures of the dashboard and live boards for the documents.
 
     pictures.py LAURELD FOLDER
 
@@ -7,12 +7,14 @@
 """
 
 import base64
+import json
+import random
 import subprocess
 import sys
 from pathlib import Path
 
 from playwright.sync_api import Page
-from server import Server, studio
+from server import Server, players, studio
 
 SCENE = "html { min-height: 100vh; background: linear-gradient(160deg, #1b2a49, #41547a 55%, #7d6a75) !important }"
 
@@ -45,6 +47,28 @@ def play(page: Page, server: Server) -> None:
     page.get_by_text("What happened?").click()
 
 
+def open_today(page: Page, server: Server) -> None:
+    """Five leaderboards, and one score that waits for review."""
+    def post(path: str, body: object, method: str = "POST") -> None:
+        server.send(method, "/v1/" + path, json.dumps(body).encode())
+
+    chance = random.Random(7)
+    post("leaderboards", {"id": "lap-times", "title": "Lap times", "columns": [{"order": "asc", "format": "duration_s"}]})
+    players(server)
+    for title, period in [("Daily sprint", "day"), ("Weekly league", "week"), ("Coins", "month"), ("Drift points", "week")]:
+        board = title.lower().replace(" ", "-")
+        post("leaderboards", {"id": board, "title": title, "windows": [{"name": period.replace("y", "i") + "ly", "every": period}]})
+        post("scores/update", {"updates": [{"leaderboard": board, "user": f"player{number}", "score": chance.randrange(90_000)}
+                                           for number in range(chance.randrange(200, 900))]})
+    post("leaderboards/lap-times/rules", {"rules": [{"rule": "beyond", "score": 30, "then": "hide"}]}, "PUT")
+    server.score("NightOwl", 11.2)
+    page.goto(server.link)
+    page.get_by_role("button", name="Sign in").click()
+    # The history is a moment behind.
+    page.wait_for_timeout(5000)
+    page.reload()
+
+
 def main() -> None:
     laureld, folder = sys.argv[1], Path(sys.argv[2])
     with studio(laureld, "--set", "demo=on") as (server, browser):
@@ -63,6 +87,9 @@ def main() -> None:
         overlay.add_style_tag(content=SCENE)
         overlay.locator(".ranking tbody tr").first.wait_for()
         save(overlay, folder / "overlay.svg", "An overlay above a game")
+        today = browser.new_page(viewport={"width": 1280, "height": 1160}, reduced_motion="reduce")
+        open_today(today, server)
+        save(today, folder / "dashboard.svg", "The dashboard's Today page")
 
 
 if __name__ == "__main__":

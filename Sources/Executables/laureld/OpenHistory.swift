@@ -70,7 +70,10 @@ struct OpenHistory {
     private static func identity(_ settings: Settings, _ control: OpenControlPlane) -> HistoryGuard {
         let servers = [settings.controlURL, settings.history].compactMap { try? PostgresConfiguration(url: $0 ?? "") }
         let (store, owner) = (control.store, control.watch.identity)
-        return HistoryGuard(installation: owner.installation ?? 0, lost: control.lostInstallation) {
+        return HistoryGuard(
+            installation: owner.installation ?? 0, lost: control.lostInstallation,
+            isInControlDatabase: servers.count == 2 && settings.history == settings.controlURL
+        ) {
             guard servers.count == 2, (try? await store.installation()) == nil else { return false }
             return owner.refusal != nil || servers[0].hasSameServer(as: servers[1])
         }

@@ -71,7 +71,11 @@ package final class ControlGuard: DatabaseGuard {
                 (state.refusal, state.revision) = (nil, 0)
             }
         }
-        try await SQLControlStore.migrate(database)
+        let examined = database.requiring { [installation] (connection) throws(SQLError) -> Bool in
+            guard let installation else { return true }
+            return try connection.installation() == installation
+        }
+        try await SQLControlStore.migrate(examined)
     }
 }
 

@@ -16,7 +16,7 @@ package protocol DatabaseGuard: Sendable {
 package struct GuardedDatabase: SQLDatabase {
     package typealias Body<Value> = @Sendable (any SQLConnection) throws(SQLError) -> Value
 
-    private static let replaced = SQLError.unavailable("the database was replaced")
+    fileprivate static let replaced = SQLError.unavailable("the database was replaced")
 
     private let database: any SQLDatabase
     private let identity: any DatabaseGuard
@@ -36,6 +36,8 @@ package struct GuardedDatabase: SQLDatabase {
     package func migrate<Value: Sendable>(_ body: @escaping Body<Value>) async throws(SQLError) -> Value {
         try await admitted { () async throws(SQLError) -> Value in try await database.migrate(checked(body)) }
     }
+
+    var isPostgres: Bool { database is PostgresDatabase }
 
     package func close() async { await database.close() }
 
@@ -64,6 +66,26 @@ package struct GuardedDatabase: SQLDatabase {
             return try body(connection)
         }
     }
+}
+
+extension SQLDatabase {
+    /// Runs each transaction only where `check` holds. A migration needs this, since it may reach another database than
+    /// the read that admitted it.
+    package func requiring(_ check: @escaping GuardedDatabase.Body<Bool>) -> GuardedDatabase {
+        GuardedDatabase(self, by: Requirement(check: check))
+    }
+}
+
+private struct Requirement: DatabaseGuard {
+    let check: GuardedDatabase.Body<Bool>
+
+    var isAdmitted: Bool {
+        get { true }
+        nonmutating set {}
+    }
+
+    func admit(_ database: any SQLDatabase) async throws(SQLError) { throw GuardedDatabase.replaced }
+    func recognizes(_ connection: any SQLConnection) throws(SQLError) -> Bool { try check(connection) }
 }
 
 /// Why a node doesn't use a database.

@@ -25,13 +25,18 @@ package final class HistoryGuard: DatabaseGuard {
 
     private let installation: Int64
     private let lostInstallation: Int64?
+    private let isInControlDatabase: Bool
     private let awaitsRestore: @Sendable () async -> Bool
     private let state = Mutex(State())
 
     /// - Parameters:
     ///   - lost: an installation whose history this one may take over
     ///   - awaitsRestore: whether even a starting node must leave an empty database alone
-    package init(installation: Int64, lost: Int64?, awaitsRestore: @escaping @Sendable () async -> Bool) {
+    package init(
+        installation: Int64, lost: Int64?, isInControlDatabase: Bool = false,
+        awaitsRestore: @escaping @Sendable () async -> Bool
+    ) {
+        self.isInControlDatabase = isInControlDatabase
         (self.installation, lostInstallation) = (installation, lost)
         self.awaitsRestore = awaitsRestore
     }
@@ -63,8 +68,10 @@ package final class HistoryGuard: DatabaseGuard {
 
     package func admit(_ database: any SQLDatabase) async throws(SQLError) {
         var (isAccepted, isOwn) = (false, false)
+        var landmark: String? = "history_places"
         switch try await database.read({ (connection) throws(SQLError) in try Self.contents(of: connection) }) {
         case .nothing:
+            landmark = isInControlDatabase ? "tenants" : nil
             isAccepted = state.withLock { $0.acceptsEmpty }
             if isAccepted { break }
             if state.withLock({ $0.wasAdmitted }) { throw refuse(.empty) }
@@ -73,8 +80,13 @@ package final class HistoryGuard: DatabaseGuard {
         case .claimed(let owner, _): if owner != lostInstallation { throw refuse(.foreign(installation: owner)) }
         case .unclaimed: break
         }
-        try await SQLHistory.migrate(database)
-        if !isOwn { try await claim(database, isAccepted: isAccepted) }
+        let examined = database.requiring { [self, isOwn, landmark] (connection) throws(SQLError) -> Bool in
+            if isOwn { return try recognizes(connection) }
+            guard let landmark else { return true }
+            return try connection.hasTable(named: landmark)
+        }
+        try await SQLHistory.migrate(examined)
+        if !isOwn { try await claim(examined, isAccepted: isAccepted) }
         state.withLock { [isAccepted] state in
             if isAccepted, state.refusal == .empty { state.hasAcceptedLoss = true }
             (state.refusal, state.acceptsEmpty, state.wasAdmitted) = (nil, false, true)

@@ -54,7 +54,8 @@ package final class SQLHistory: FeedReader {
         try await BacklogSchema.migrator.migrate(database)
         try await OutletSchema.migrator.migrate(database)
         try await SizeSchema.migrator.migrate(database)
-        if database is PostgresDatabase { try await TurnSchema.migrator.migrate(database) }
+        let isPostgres = (database as? GuardedDatabase)?.isPostgres ?? (database is PostgresDatabase)
+        if isPostgres { try await TurnSchema.migrator.migrate(database) }
     }
 
     /// A file, created if missing.

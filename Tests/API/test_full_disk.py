@@ -88,6 +88,9 @@ class FullDisk(unittest.TestCase):
             self.skipTest("needs immutable directories")
         self.assertEqual(self.client.ask("DELETE /v1/leaderboards/big"), {})
         eventually(lambda: "can't compact" in self.node.output())
+        eventually(lambda: "opening ./laurel-data/checkpoints" in self.node.output())
+        verified = [self.node.administer("POST", f"/shards/{shard}/checkpoints/verify") for shard in range(4)]
+        self.assertEqual({item.get("problem") for each in verified for item in each["items"]}, {None})
         run("chattr", "-i", checkpoints)
         self.expect_recovery()
 

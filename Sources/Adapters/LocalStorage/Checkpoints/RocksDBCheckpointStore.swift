@@ -17,7 +17,7 @@ package final class RocksDBCheckpointStore: CheckpointStore {
         case serving(Database)
         /// A commit failed. Reads work; the next commit first reopens RocksDB.
         case suspended(Database)
-        /// Reopening failed. The next commit tries again.
+        /// Reopening failed, even for reading. The next commit tries again.
         case failed(CheckpointStoreError)
         case closed
     }
@@ -158,7 +158,8 @@ extension RocksDBCheckpointStore {
                 condition = .serving(database)
                 return database
             } catch {
-                condition = .failed(error)
+                // A shard would take a failed read for damage.
+                condition = (try? Database(configuration, isReadOnly: true)).map { .suspended($0) } ?? .failed(error)
                 throw error
             }
         }

@@ -21,10 +21,15 @@ internal import Synchronization
     /// The last range of keys that was found empty in the snapshot. Recovery lists each kind of each shard, and most have none.
     let gap = Mutex<KeyGap?>(nil)
 
-    init(_ configuration: RocksDBCheckpointStore.Configuration) throws(CheckpointStoreError) {
+    init(_ configuration: RocksDBCheckpointStore.Configuration, isReadOnly: Bool = false) throws(CheckpointStoreError) {
         let options = try DatabaseOptions(configuration)
         let directory = configuration.directory
-        let opened = try unsafe rocksDB("opening \(directory)") { unsafe rocksdb_open(options.handle, directory, $0) }
+        let opened = try unsafe rocksDB("opening \(directory)") { message -> OpaquePointer? in
+            guard isReadOnly else { return unsafe rocksdb_open(options.handle, directory, message) }
+            // Without a limit, RocksDB may choose a reader that can't read blob files.
+            unsafe rocksdb_options_set_max_open_files(options.handle, 256)
+            return unsafe rocksdb_open_for_read_only(options.handle, directory, 0, message)
+        }
         unsafe handle = opened!
         let verifiesBlocks = configuration.checks.contains(.blocks)
         pieceReads = ReadOptions(verifiesBlocks: verifiesBlocks, fillsCache: false)

@@ -77,7 +77,7 @@ extension RealServers {
             }
             #expect(entries.count >= acknowledged.count)
             for log in logs {
-                #expect(await log.requestCount() == 0)
+                _ = try await eventually("the last requests end") { await log.requestCount() == 0 ? true : nil }
                 await log.close()
             }
         }

@@ -160,9 +160,12 @@ extension RealClusters {
             try site.write(36)
             let owner = try #require(try site.shard(3)["owner"] as? String)
             let target = try #require(try site.nodes().compactMap { $0["id"] as? String }.first { $0 != owner })
+            // A new cluster may still be spreading its shards.
+            #expect(try site.laurel("shards", "move", "3", "--to", owner).code == 0)
             let planned = try site.laurel("shards", "move", "3", "--to", target, "--dry-run")
             #expect(planned.output.contains(target))
-            #expect(try site.shard(3)["owner"] as? String == owner)
+            #expect(try site.shard(3)["pinned_to"] as? String == owner)
+            try eventually("it stays with its owner") { try site.shard(3)["owner"] as? String == owner ? () : nil }
             let moved = try site.laurel("shards", "move", "3", "--to", target)
             #expect(moved.code == 0, "\(moved.complaint)")
             let name = try #require(try site.nodes().first { $0["id"] as? String == target }?["name"] as? String)

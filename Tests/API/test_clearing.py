@@ -40,6 +40,22 @@ class Clearing(BoardTest):
         self.do(f"POST {replay}/adopt")
         eventually(lambda: self.do(f"GET {replay}")["state"] == "adopted")
 
+    def test_a_cleared_copy_that_is_undeleted_has_the_later_bans(self) -> None:
+        self.create("race", dimensions=[{"name": "car", "of": "run"}])
+        for user in ("ann", "eve"):
+            self.submit("race", user, 1, dimensions={"car": "blue"})
+        self.do("PUT /hidden/ann")
+        cleared = self.do("POST /clear")["removed"]
+        self.submit("race", "eve", 2)
+        self.do("PUT /hidden/eve")
+        self.do("DELETE /hidden/ann")
+        self.node.restart(orderly=True)
+        self.do("DELETE")
+        self.node.restart(orderly=False)
+        self.do("POST /undelete", deleted_at=cleared["deleted_at"])
+        self.assertEqual(self.do("GET /hidden")["users"], ["eve"])
+        self.assertEqual([each["user"] for each in self.do("GET /top", dimension="car:blue")["entries"]], ["ann"])
+
     def test_it_keeps_the_setup_and_an_undo_returns_the_rest(self) -> None:
         def state() -> list[object]:
             views: list[Document] = [{}, DAY, {"dimension": "car:blue"}, {"dimension": "clan:owls"}, {"window": "past"}]

@@ -21,7 +21,7 @@ package struct Trash {
             let user = Array(promise.batch.text(first.user))
             if whole.isHeld(user) { return [.hold(leaderboard: whole.number, user: user)] }
         }
-        let earlier = whole.playedSeasons.isEmpty ? [] : shard.numbers.trash.copies(of: key)
+        let earlier = whole.playedSeasons.isEmpty ? clearedCopies(of: whole) : shard.numbers.trash.copies(of: key)
         return missing(of: Array(Set(earlier + displaced(by: whole))))
     }
 
@@ -49,7 +49,10 @@ package struct Trash {
         let discarded = displaced.flatMap { shard.numbers.trash.numbers(of: $0) }
         let notes = shard.results.seasonMarks(paidBy: whole, forCopiesBut: displaced)
         let moved = shard.partNumbers(of: whole) + [whole.number]
-        try record.reserve(byteCount(toMove: moved.count, discarding: discarded.count, notes, &record))
+        try record.reserve(byteCount(toDelete: whole, sparing: sparing, &record))
+        for (copy, carried) in moderation(of: whole, sparing: sparing, at: record.time) {
+            carried.apply(to: copy, in: shard, &record)
+        }
         for number in discarded { shard.discard(number, into: &record) }
         for note in notes { shard.carryOut(note, into: &record) }
         for number in moved { log(TrashOperation(leaderboard: number, prefix: deleted.prefix), into: &record) }
@@ -62,7 +65,25 @@ package struct Trash {
     {
         let discarded = displaced(by: whole, inPlaceOf: sparing).flatMap { shard.numbers.trash.numbers(of: $0) }
         let notes = trashable(whole.key) == nil ? [] : shard.results.seasonMarks(paidBy: whole, forCopiesBut: [])
-        return byteCount(toMove: shard.partNumbers(of: whole).count + 1, discarding: discarded.count, notes, &record)
+        let movedCount = shard.partNumbers(of: whole).count + 1
+        var count = byteCount(toMove: movedCount, discarding: discarded.count, notes, &record)
+        for (_, carried) in moderation(of: whole, sparing: sparing, at: record.time) {
+            count += carried.byteCount(in: &record)
+        }
+        return count
+    }
+
+    /// The bans and strikes that its cleared copies lack. Any of them can be undeleted in its place.
+    private func moderation(of whole: Leaderboard, sparing: DeletedLeaderboard?, at now: Timestamp)
+        -> [(Leaderboard, CarriedState)]
+    {
+        let copies = clearedCopies(of: whole).filter { $0 != sparing }.compactMap { shard.inMemory($0.trashKey) }
+        return copies.map { ($0, CarriedState(from: whole, to: $0, at: now)) }
+    }
+
+    private func clearedCopies(of whole: Leaderboard) -> [DeletedLeaderboard] {
+        guard let steps = whole.lineage?.steps else { return [] }
+        return shard.numbers.trash.copies(of: whole.key).filter(Set(steps.compactMap(\.removed)).contains)
     }
 
     private func byteCount(

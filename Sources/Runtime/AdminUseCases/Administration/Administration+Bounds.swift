@@ -36,14 +36,7 @@ extension Administration {
             return [(count, 50, "tokens for each member, including replaced and revoked ones", wait)]
         case .key(let key):
             let keys = try await allKeys(of: key.project)
-            var bounds: [Bound] = [
-                (keys.count { !$0.isValid(at: now) }, 100, "revoked or expired keys in a project", wait)
-            ]
-            if case .key(let old)? = writes.last?.record, old.replacedBy != nil, old.isValid(at: now) {
-                let count = keys.count { $0.replacedBy != nil && $0.isValid(at: now) }
-                bounds.append((count, 5, "replaced keys that still work", "Revoke one, or wait until one expires."))
-            }
-            return bounds
+            return [(keys.count { !$0.isValid(at: now) }, 100, "revoked or expired keys in a project", wait)]
         case .project(let project):
             let deleted = try await allProjects(of: project.tenant).filter(\.isDeleted)
             var unpurgedCount = 0

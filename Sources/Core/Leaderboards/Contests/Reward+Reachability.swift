@@ -18,11 +18,13 @@ extension LeaderboardDefinition {
         {
             return "its min_score is outside the bounds of the first column."
         }
-        let tournament = contest.tournament.flatMap { $0.window == reward.window ? $0 : nil }
+        let tournament = contest.tournament.flatMap {
+            $0.window == reward.window && reward.scope == .leaderboard ? $0 : nil
+        }
         let playerCountMax = [tournament?.cohortSize, tournament?.capacity].compactMap(\.self).min()
         let wider = earlier.filter {
             $0.window == reward.window && $0.coversRanks(of: reward, playerCountMax: playerCountMax)
-                && $0.coversScores(of: reward, in: column)
+                && $0.coversScores(of: reward, in: column) && $0.applies(to: reward.scope)
         }
         let leagues: [String] = reward.league.map { [$0] } ?? tournament?.leagues?.names ?? []
         let byLeague = leagues.compactMap { league in wider.first { $0.league == league } }

@@ -11,6 +11,12 @@ package struct Reward: Hashable, Sendable {
     package var minimumScore: Column.Value?
     /// A JSON object for the game.
     package var prize: [UInt8]?
+    /// A run dimension, if the reward is won on each of its levels.
+    package var dimension: String?
+    /// Restricts the reward to one level. In a claim, it is the level on which the reward was won.
+    package var value: String?
+    /// Whether it is won in the overall standings.
+    package var isForStandings = false
 
     package init(name: String, window: String) {
         self.name = name
@@ -44,5 +50,6 @@ package struct Reward: Hashable, Sendable {
         if let league, tournament?.window != window || tournament?.leagues?.names.contains(league) != true {
             check.fail("\(field).league", "invalid_value", "It must be a league of this window's tournament.")
         }
+        checkScope(&check, at: field)
     }
 }

@@ -1,0 +1,58 @@
+/// The ranking in which a reward is won. In a season, a player can win one reward in each.
+package enum RewardScope: Hashable, Sendable {
+    case leaderboard
+    case level(dimension: String, value: String)
+    case standings
+}
+
+extension Reward {
+    /// The value is empty for a reward that is won on each level.
+    package var scope: RewardScope {
+        if let dimension { return .level(dimension: dimension, value: value ?? "") }
+        return isForStandings ? .standings : .leaderboard
+    }
+
+    package func applies(to scope: RewardScope) -> Bool {
+        guard case .level(let dimension, let value) = scope else { return self.scope == scope }
+        return self.dimension == dimension && self.value?.utf8.elementsEqual(value.utf8) != false
+    }
+
+    func checkScope(_ check: inout RuleCheck, at field: String) {
+        let definition = check.definition
+        if let dimension, !definition.runDimensions.contains(dimension) {
+            check.fail("\(field).dimension", "invalid_value", "It must be a run dimension of this leaderboard.")
+        }
+        if let value {
+            let lengthMax = LeaderboardDefinition.dimensionValueByteCountMax
+            if dimension == nil {
+                check.fail("\(field).dimension", "missing_field", "A value needs its dimension.")
+            } else if !(1...lengthMax).contains(value.utf8.count) {
+                check.fail("\(field).value", "range", "A value must have 1 to \(lengthMax) bytes.")
+            } else if let dimension, definition.allowedValues[dimension]?.contains(value) == false {
+                check.fail("\(field).value", "invalid_value", "It must be one of the dimension's values.")
+            }
+        }
+        if league != nil, scope != .leaderboard {
+            check.fail("\(field).league", "invalid_value", "Levels and overall standings have no leagues.")
+        }
+        guard isForStandings else { return }
+        if dimension != nil { check.fail(field, "invalid_value", "Give either dimension or standings.") }
+        if minimumScore != nil {
+            check.fail("\(field).min_score", "invalid_value", "A reward for the standings can't have a min_score.")
+        }
+    }
+}
+
+extension [Reward] {
+    /// Whether any is won on a level or in the overall standings.
+    package var involveLevels: Bool { contains { $0.scope != .leaderboard } }
+
+    /// Those that can be won in a ranking, each naming its level.
+    package func won(in scope: RewardScope) -> [Reward] {
+        filter { $0.applies(to: scope) }.map { reward in
+            var reward = reward
+            if case .level(_, let value) = scope { reward.value = value }
+            return reward
+        }
+    }
+}

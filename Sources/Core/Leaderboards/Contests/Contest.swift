@@ -7,6 +7,7 @@ package struct Contest: Hashable, Sendable {
     package var groups: [GroupRule] = []
     /// Nil if rewards can be claimed as soon as a season closes.
     package var claimHold: ClaimHold?
+    package var standings: StandingsRule?
 
     package init() {}
 
@@ -20,6 +21,7 @@ package struct Contest: Hashable, Sendable {
         for (index, reward) in rewards.enumerated() { reward.check(&check, at: "rewards[\(index)]") }
         for (index, group) in groups.enumerated() { group.check(&check, at: "groups[\(index)]") }
         check.expectDifferent(groups.map(\.dimension), at: "groups")
+        standings?.check(&check)
         return check.problems
     }
 }

@@ -3,7 +3,7 @@ package import Leaderboards
 // A contest and its rules, in definitions: the properties in the order below, as `ByteWriter+Values.swift` writes them.
 // Later options extend a flag, so rules without them keep their bytes and older versions reject rules with them:
 //
-//   contest     flag of the tournament, plus twice the claim hold
+//   contest     flag of the tournament, plus twice the claim hold, plus 8 if standings follow the groups
 //   tournament  flag for joining, plus 2 if it closes after its duration
 //   reward      flag of the league, plus 2 if a minimum score follows the prize
 //   leagues     have no flag: with a minimum score, they begin with an empty list of names and that score
@@ -11,20 +11,23 @@ package import Leaderboards
 extension Contest: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         builds.write(to: &writer)
-        writer.write(flag: tournament != nil, option: claimHold?.rawValue ?? 0)
+        writer.write(flag: tournament != nil, option: (claimHold?.rawValue ?? 0) | (standings == nil ? 0 : 4))
         tournament?.write(to: &writer)
         rewards.write(to: &writer)
         groups.write(to: &writer)
+        standings?.write(to: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init()
         builds = try reader.readValue()
-        let (hasTournament, hold) = try reader.readFlag(optionMax: UInt8(ClaimHold.allCases.count))
-        claimHold = ClaimHold(rawValue: hold)
+        let (hasTournament, option) = try reader.readFlag(optionMax: 7)
+        guard option & 3 <= ClaimHold.allCases.count else { throw .invalid("flag") }
+        claimHold = ClaimHold(rawValue: option & 3)
         if hasTournament { tournament = try Tournament(from: &reader) }
         rewards = try reader.readValue()
         groups = try reader.readValue()
+        if option & 4 != 0 { standings = try StandingsRule(from: &reader) }
     }
 }
 
@@ -97,6 +100,23 @@ extension Reward: ByteCoded {
 extension GroupRule: FieldCoded {
     package static let layout = Layout(Self.init, .text(\.dimension)).then(
         .flag(\.isAverage), .optionalCount(\.top), .flag(\.switchesNextSeason))
+}
+
+extension StandingsRule: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.writeRun(dimension)
+        writer.writeOptional(count: points?.count)
+        for value in points ?? [] { writer.writeCount(value) }
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(dimension: try reader.readString())
+        guard let count = try reader.readOptionalCount() else { return }
+        guard count <= Self.placeCountMax else { throw .invalid("places") }
+        var values: [Int] = []
+        for _ in 0..<count { values.append(try reader.readCount(atMost: Self.pointsMax)) }
+        points = values
+    }
 }
 
 extension ByteWriter {

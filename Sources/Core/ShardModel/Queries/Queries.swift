@@ -13,6 +13,13 @@ package struct BoardSelector: Sendable, Hashable {
     /// Whether it selects the overall all-time ranking.
     package var isDefault: Bool { window == nil && season == nil && dimension == nil && value == nil }
 
+    /// Whether it selects the standings across levels.
+    package var isStandings: Bool { dimension == Self.standingsDimension }
+    /// The standings of the same window and season.
+    package var standings: Self { Self(window: window, season: season, dimension: Self.standingsDimension) }
+    /// Not a valid name, so older nodes refuse it.
+    private static let standingsDimension = ":standings"
+
     /// The current season, if there is one. Not a valid id.
     package static let currentSeason = "current"
     /// The season before the current one, or the last one if all are over.

@@ -220,6 +220,7 @@ extension Board {
         members.copyName(of: member(of: slot), to: &entry.user)
         entry.score = score(of: slot, key: key)
         entry.name = nil
+        if entry.details != nil { entry.details = nil }
         if entry.display != nil { entry.display = nil }
         entry.metadata = hasMetadata ? metadata(of: slot) : nil
         entry.attachmentByteCount = members.attachments == nil ? nil : attachmentLink(at: slot)?.byteCount

@@ -17,6 +17,7 @@ package struct DataScan: Sendable {
         package let user: [UInt8]
         package var data = PlayerData()
         package var name: String?
+        package var details: ProfileFields?
         package var logins: [String] = []
 
         package init(_ user: [UInt8]) { self.user = user }
@@ -157,7 +158,13 @@ package struct DataScanner {
         if ProfileKey.tags.contains(key[0]) {
             var player = DataScan.Player(ProfileKey(bytes: key).user)
             player.name = StoredName(bytes: Array(value)).text
+            player.details = shard.profiles.details(of: player.user, in: project)
             return player
+        }
+        if key[0] == ProfileKey.detailsTag {
+            var player = DataScan.Player(ProfileKey(bytes: Array(key.dropFirst())).user)
+            player.details = shard.profiles.details(of: player.user, in: project)
+            return shard.profiles.profileName(of: player.user, in: project) == nil ? player : nil
         }
         // The keys of accounts are digests, so a guest is found through the note of their first login.
         guard key[0] == AccountNote.login.rawValue, !value.isEmpty else { return nil }

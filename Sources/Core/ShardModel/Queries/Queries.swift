@@ -45,6 +45,8 @@ package struct Entry: Sendable, Hashable {
     package var user: [UInt8]
     /// The display name, which `NameDirectory` adds. It isn't sent between nodes.
     package var name: String?
+    /// The rest of the profile, likewise.
+    package var details: ProfileDetails?
     package var score: Score
     /// The score as people read it. Nil unless a column has a format or a unit.
     package var display: String?

@@ -7,6 +7,7 @@ package enum LeaderboardCalls {
         FenceRequest.self, ErasureProgressRequest.self, SessionChange<NamingRequest>.self,
         SessionChange<TournamentRequest>.self, SessionChange<MembershipRequest>.self,
         SessionChange<AccountRequest>.self,
+        ProfileRequest.self, SessionChange<ProfileRequest>.self,
         NamingRequest.self, NameRemovalRequest.self, ProfileQuestion.self, ProfileSearchQuestion.self,
         NamesQuestion.self, ExportQuestion.self,
         CreationRequest.self, UpdateRequest.self, DeletionRequest.self, VersionDeletionRequest.self,

@@ -84,6 +84,8 @@ extension Shard {
             for number in partNumbers(changedBy: operation) { try require(number, load) }
             apply(operation)
         case .leader: _ = try LeaderOperation(from: &reader)
+        case .formerLeader: _ = try FormerLeaderOperation(from: &reader)
+        case .receipt: idempotencyKeys.apply(try prepare(ReceiptOperation(from: &reader), load))
         case .removeEntry:
             let operation = try prepare(RemovalOperation(from: &reader), load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("removal of an unknown member") }

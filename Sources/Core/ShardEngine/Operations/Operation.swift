@@ -68,6 +68,8 @@ enum OperationTag: UInt8 {
     case freeValues = 81
     case dropKeyAccount = 82
     case cleanUp = 83
+    case receipt = 84
+    case formerLeader = 85
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

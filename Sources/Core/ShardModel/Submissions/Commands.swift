@@ -105,6 +105,7 @@ package struct SubmissionOutcome: Sendable, Hashable {
     package var rank: Rank?
     package var previousRank: Rank?
     package var windows: [WindowOutcome] = []
+    package var levels: [LevelOutcome] = []
     /// The outcome is that of an earlier submission with the same request key.
     package var isReplay = false
     /// The member is hidden, and the ranks are those that they see.

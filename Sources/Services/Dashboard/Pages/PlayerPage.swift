@@ -180,18 +180,19 @@ struct PlayerPage: DashboardPage {
         var leads: Set<String> = []
         let shown = events.filter { event in
             // One score can take the lead in several rankings.
-            if event.type == .leaderChanged { return leads.insert(event.leaderboard).inserted }
-            return !(event.type.isScore && listed.contains(event.leaderboard))
+            let ranking = "\(event.leaderboard) \(Details(event).text("value") ?? "")"
+            if event.type.isLead { return leads.insert(ranking).inserted }
+            return !(event.type.isOutcome && listed.contains(event.leaderboard))
         }
         let decimals = Numerals.decimals(toTellApart: shown.compactMap { Details($0).score })
         let items: [HTML] = shown.map { event in
             let details = Details(event)
             let score = details.text("score", decimals: decimals, formatter(ofBoard: event.leaderboard))
-            let value: String = event.type.isScore ? " \(score ?? "")" : ""
+            let value: String = event.type.isOutcome ? " \(score ?? "")" : ""
             let board: HTML? = event.leaderboard.isEmpty ? nil : " on \(boardLabel(event.leaderboard))"
             return """
                 <li><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time>\
-                <span>\(event.type.inWords)\(value)\(board)\(details.of("season"))</span></li>
+                <span>\(event.type.inWords)\(value)\(board)\(details.of("value"))\(details.of("season"))</span></li>
                 """
         }
         let more: HTML? = events.count < Self.eventCountMax ? nil : earlierEvents
@@ -301,11 +302,11 @@ struct PlayerPage: DashboardPage {
 extension EventType {
     fileprivate var inWords: String {
         switch self {
-        case .scoreChanged: "Scored"
+        case .scoreChanged, .levelScoreChanged: "Scored"
         case .scoreKept: "Stayed at"
         case .scoreStruck: "Score struck"
         case .scoreRestored: "Score restored"
-        case .leaderChanged: "Took the lead"
+        case .leaderChanged, .levelLeaderChanged: "Took the lead"
         case .entryRemoved: "Entry removed"
         case .reviewOpened: "Flagged for review"
         case .entryExpired: "Entry expired"

@@ -166,7 +166,7 @@ struct TodayPage: DashboardPage {
         if news.isEmpty { return "<p class=\"small soft\">No activity recorded.</p>" }
         // Of those who took a lead one after another, the last one is news.
         var led: Set<String> = []
-        var told = news.filter { $0.type != .leaderChanged || led.insert($0.leaderboard).inserted }
+        var told = news.filter { !$0.type.isLead || led.insert("\($0.type) \($0.leaderboard)").inserted }
         // A clear or an undo has two events.
         for clear in news where clear.type == .leaderboardDeleted && Details(clear).text("cause") != nil {
             let (id, time) = (clear.leaderboard, clear.at)
@@ -209,7 +209,8 @@ struct TodayPage: DashboardPage {
         case .leaderboardDeleted:
             guard let cause = details.text("cause") else { return "\(event.leaderboard) was deleted." }
             return cause == "clear" ? "\(board) was cleared." : "The cleared scores of \(board) were restored."
-        case .scoreChanged, .scoreKept: return "\(user) sent a score to \(board)."
+        case .levelLeaderChanged: return "\(user) took the lead on \(board)\(details.of("value"))."
+        case .scoreChanged, .scoreKept, .levelScoreChanged: return "\(user) sent a score to \(board)."
         }
     }
 

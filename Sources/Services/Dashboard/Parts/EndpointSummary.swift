@@ -58,7 +58,7 @@ struct EndpointSummary {
         if endpoint.types.isEmpty { return "everything" }
         let names = [
             "season.closed": "ended seasons", "leader.changed": "new leaders", "top.entered": "new top entries",
-            "review.opened": "new reviews",
+            "review.opened": "new reviews", "level.leader_changed": "new leaders of levels",
         ]
         return endpoint.types.map { names[$0] ?? $0 }.joined(separator: ", ")
     }

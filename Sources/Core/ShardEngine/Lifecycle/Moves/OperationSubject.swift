@@ -30,7 +30,7 @@ struct OperationSubject {
         switch tag {
         case .submit, .submitByTime, .submitLate, .setEntry, .adoptedEntry, .removeEntry, .withdraw, .mark, .trim,
             .changeValue, .setDeadline, .orderByTime, .openSeason, .openBackfill, .closeSeason, .sealSeason,
-            .sealBackfill, .sealWithIdentity, .endSeason, .dropSeason, .dropSnapshot, .setEntries:
+            .sealBackfill, .sealWithIdentity, .endSeason, .dropSeason, .dropSnapshot, .setEntries, .receipt:
             numbers = [try varint()]
         case .note, .claim, .membership, .reviewRules, .review, .hiding, .settle, .upgradeClaim, .rewrite, .strike,
             .postponeExpiry, .attach, .unmark, .freeValues, .cleanUp:
@@ -54,6 +54,7 @@ struct OperationSubject {
                 .disinherit(let key, _):
                 scope = .key(key)
             }
+        case .formerLeader: scope = .nothing
         case .requestArchive: scope = .shard
         case .move, .restore: scope = .parcel
         case .reportUsage, .dropKeyAccount, .leader, .setEvent, .feedBarrier, .cause, .tie: scope = .nothing

@@ -21,7 +21,7 @@ struct NameCacheTests {
     private func shown(_ cache: NameCache, in project: String = "p") -> String? {
         var cache = cache
         let state = cache.project(project)
-        return cache.name(of: ann, in: state) ?? nil
+        return cache.appearance(of: ann, in: state)?.name
     }
 
     @Test("A name stays until it changes, and a late answer doesn't bring it back")

@@ -14,6 +14,8 @@ import UseCases
 final class GatewayResponder: Sendable {
     let configuration: HTTPConfiguration
     let service: any LeaderboardService
+    /// The `Caller.viewer` from whom anonymous players are concealed.
+    let viewer: [UInt8]?
     let gatekeeper: Gatekeeper
     let requestIDs: RequestIDs
     /// The address of the page with a section for each error.
@@ -27,6 +29,7 @@ final class GatewayResponder: Sendable {
     init(configuration: HTTPConfiguration, service: any LeaderboardService, gatekeeper: Gatekeeper) {
         self.configuration = configuration
         self.service = service
+        viewer = nil
         self.gatekeeper = gatekeeper
         var generator = SystemRandomNumberGenerator()
         requestIDs = RequestIDs(using: &generator)
@@ -38,8 +41,13 @@ final class GatewayResponder: Sendable {
     }
 
     /// A responder that reads from a player's point of view.
-    init(_ other: GatewayResponder, player: [UInt8]) {
-        service = PlayerService(other.service, player: player)
+    convenience init(_ other: GatewayResponder, player: [UInt8]) {
+        self.init(other, viewer: player, service: PlayerService(other.service, player: player))
+    }
+
+    init(_ other: GatewayResponder, viewer: [UInt8], service: (any LeaderboardService)? = nil) {
+        self.service = service ?? other.service
+        self.viewer = viewer
         configuration = other.configuration
         gatekeeper = other.gatekeeper
         requestIDs = other.requestIDs
@@ -145,6 +153,7 @@ final class GatewayResponder: Sendable {
         }
         var match = match
         if match.mayNameLogin || query[.user] != nil { try await resolveUser(&match, &query, inquiry) }
+        if inquiry.caller.viewer != nil, match.route.scope == .read { try await concealUser(&match, &query, inquiry) }
         return try await match.route.handle(reader(for: inquiry, match, query), inquiry, match, query)
     }
 

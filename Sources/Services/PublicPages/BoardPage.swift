@@ -33,14 +33,15 @@ extension BoardPages {
         if let wanted, let id = UserName.decoded(Array(wanted.utf8)),
             case let name = try await PlayerLinks(service, project: key.project)
                 .player(id, on: key.id, reading: ReadOptions(ageMax: .seconds(1))),
-            try await service.hidden(among: [name], in: key, ReadOptions(ageMax: .seconds(1))).isEmpty
+            try await service.hidden(among: [name], in: key, ReadOptions(ageMax: .seconds(1))).isEmpty,
+            try await names.concealed(among: [name], in: key.project).isEmpty
         {
             own = try await page(of: description, selector, .around(user: name, radius: 0))?.entries.first
         }
         var search = NameSearch()
         if own == nil, let wanted, let last = wanted.lastIndex(where: { !$0.isWhitespace }) {
             let typed = String(wanted[...last].drop(while: \.isWhitespace))
-            search = await NameSearch(for: typed, on: description, selector, in: service)
+            search = await NameSearch(for: typed, on: description, selector, in: service, isPublic: true)
             own = search.only
         }
         let title = board.title ?? definition.title ?? board.leaderboard

@@ -14,7 +14,7 @@ package final class BoardPages: Site {
     package typealias Lookup = @Sendable (_ slug: String) -> (project: Project, board: PublicBoard)?
 
     let service: any LeaderboardService
-    private let names: NameDirectory
+    let names: ProfileView
     let lookup: Lookup
     let clock: any NodeClock
     private let demonstration: Demonstration?
@@ -32,7 +32,7 @@ package final class BoardPages: Site {
     ) {
         self.demonstration = demonstration
         self.service = service
-        self.names = names
+        self.names = names.seen(by: [])
         self.clock = clock
         self.lookup = lookup
     }

@@ -55,38 +55,55 @@ package enum NamingOutcome: UInt8, ByteCodedCase {
 }
 
 /// Names, and what a cache of names must drop. Between nodes: the properties in order.
+///
+/// `hasNames` is bit 0 of a byte, `hasAnonymous` bit 1, and bit 2 says that `details` follow. Older nodes know only bit 0,
+/// and no profile has details while they run.
 package struct NameLookup: ByteCoded {
     /// The hash of the player directory's notes, which means the same on every replica and after a restore.
     package var revision = ContentHash.zero
-    /// Whether any player of the project has a name.
+    /// Whether any player of the project has a name or details.
     package var hasNames = false
+    package var hasAnonymous = false
     /// The cache keys of those who were renamed since the caller's revision. Nil if that is unknown.
     package var renamed: [UInt64]?
     package var profiles: [Profile] = []
+    package var details: [(user: [UInt8], details: ProfileDetails)] = []
 
     package init() {}
 
+    package func add(to appearances: inout [[UInt8]: Appearance]) {
+        for profile in profiles { appearances[profile.user] = Appearance(name: profile.name) }
+        for (user, details) in details { appearances[user, default: Appearance()].details = details }
+    }
+
     package func write(to writer: inout ByteWriter) {
         revision.write(to: &writer)
-        writer.write(flag: hasNames)
+        writer.write(UInt8(hasNames ? 1 : 0) | UInt8(hasAnonymous ? 2 : 0) | UInt8(details.isEmpty ? 0 : 4))
         writer.writeOptional(count: renamed?.count)
         for key in renamed ?? [] { writer.write(key) }
         profiles.write(to: &writer)
+        if details.isEmpty { return }
+        details.map(\.details.fields).write(to: &writer)
+        for (user, _) in details { writer.writeRun(user) }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         revision = try ContentHash(from: &reader)
-        hasNames = try reader.readFlag()
+        let flags: UInt8 = try reader.read()
+        guard flags < 8 else { throw .invalid("flags") }
+        (hasNames, hasAnonymous) = (flags & 1 != 0, flags & 2 != 0)
         if let count = try reader.readOptionalCount() {
             var keys: [UInt64] = []
             for _ in 0..<count { keys.append(try reader.read()) }
             renamed = keys
         }
         profiles = try reader.readValue()
+        let all: [ProfileFields] = flags & 4 == 0 ? [] : try reader.readValue()
+        for fields in all { details.append((try reader.readArray(), ProfileDetails(fields))) }
     }
 }
 
-/// Everything that the player directory's profile says about a player.
+/// A player's name and its moderation.
 package struct ProfileData: Hashable, FieldCoded {
     package var name: String?
     /// How many reset names the player can't use again.

@@ -62,7 +62,7 @@ extension DataScan.Cursor: FieldCoded {
 
 extension DataScan.Player: FieldCoded {
     package static let layout = Layout(Self.init, .bytes(\.user)).then(
-        .value(\.data), .optionalText(\.name), .texts(\.logins))
+        .value(\.data), .optionalText(\.name), .optional(\.details), .texts(\.logins))
 }
 
 extension ValueField: FieldCoded {

@@ -19,6 +19,9 @@ struct NameCache {
     struct Project {
         var revision = ContentHash.zero
         var hasNames = false
+        fileprivate var hasAnonymous = false
+        /// Whether `hasAnonymous` was unknown or too old when the roster became unreachable.
+        fileprivate var isInDoubt = true
         /// Whether the last lookup failed or timed out. Readers don't wait then.
         var isUnreachable = false
         /// When `revision` was known to be current.
@@ -32,6 +35,9 @@ struct NameCache {
         /// Until then a reader neither finds the names too old nor has to revalidate them.
         var quietUntil: Duration { min(nextRefresh, (checkedAt ?? .zero) + NameCache.ageMax) }
 
+        /// Whether a player whose profile can't be read must be treated as anonymous.
+        var mayHaveAnonymous: Bool { hasAnonymous || isInDoubt }
+
         func isUsable(at now: Duration) -> Bool {
             guard let checkedAt else { return false }
             return now - checkedAt <= (isUnreachable ? NameCache.outageAgeMax : NameCache.ageMax)
@@ -41,7 +47,7 @@ struct NameCache {
     private struct Slot {
         let epoch: UInt64
         let user: [UInt8]
-        let name: String?
+        let appearance: Appearance
     }
 
     private var projects: [String: Project] = [:]
@@ -68,11 +74,11 @@ struct NameCache {
         return project
     }
 
-    /// Nil on a miss, and `.some(nil)` for a player without a name.
-    func name(of user: [UInt8], in project: Project) -> String?? {
+    /// Nil on a miss.
+    func appearance(of user: [UInt8], in project: Project) -> Appearance? {
         let key = Profile.cacheKey(of: user) ^ project.epoch
-        guard let found = slots[key], found.epoch == project.epoch, found.user == user else { return .none }
-        return .some(found.name)
+        guard let found = slots[key], found.epoch == project.epoch, found.user == user else { return nil }
+        return found.appearance
     }
 
     /// Whether the caller must revalidate the project's names in the background.
@@ -97,23 +103,28 @@ struct NameCache {
         project.checkedAt = max(time, project.checkedAt ?? time)
         project.nextRefresh = max(time + Self.refreshAge, project.nextRefresh)
         project.hasNames = lookup.hasNames || time < project.changedAt
+        project.hasAnonymous = lookup.hasAnonymous || (project.hasAnonymous && time < project.changedAt)
+        project.isInDoubt = false
         guard lookup.hasNames else { return }
-        var profiles = lookup.profiles[...]
+        var (profiles, details) = (lookup.profiles[...], lookup.details[...])
         let owner = question.project.hashValue
         for user in question.users {
             let name = profiles.first?.user == user ? profiles.removeFirst().name : nil
-            let slot = Slot(epoch: project.epoch, user: user, name: name)
+            let own = details.first?.user == user ? details.removeFirst().details : nil
+            let slot = Slot(epoch: project.epoch, user: user, appearance: Appearance(name: name, details: own))
             slots.set(slot, for: Profile.cacheKey(of: user) ^ project.epoch, owner: owner)
         }
     }
 
     mutating func noteFailure(of id: String, at now: Duration) {
+        if let project = projects[id], now - project.nextRefresh > Self.outageAgeMax { projects[id]?.isInDoubt = true }
         projects[id]?.isUnreachable = true
         projects[id]?.nextRefresh = now + Self.refreshAge
     }
 
-    mutating func invalidate(_ users: [[UInt8]], in id: String, at now: Duration) {
+    mutating func invalidate(_ users: [[UInt8]], in id: String, at now: Duration, anonymizes: Bool = false) {
         var project = project(id)
+        if anonymizes { project.hasAnonymous = true }
         for user in users { slots.remove(Profile.cacheKey(of: user) ^ project.epoch) }
         (project.hasNames, project.changedAt) = (true, now)
         projects[id] = project

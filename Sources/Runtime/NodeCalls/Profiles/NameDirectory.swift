@@ -2,11 +2,13 @@ import Leaderboards
 package import ShardModel
 import Synchronization
 
-/// Adds players' names to what a node returns, from a cache that it revalidates while a project is being read.
+/// Adds players' profiles to what a node returns, from a cache that it revalidates while a project is being read.
 ///
-/// If the roster doesn't respond in time, readers get the cached names only. Only `withAllNames` can fail.
+/// If the roster doesn't respond in time, readers get the cached ones only. Its methods show anonymous players as they
+/// are, so whatever players or the public can read must go through `seen(by:)`.
 package final class NameDirectory: Sendable {
     package typealias Names = [[UInt8]: String]
+    package typealias Appearances = [[UInt8]: Appearance]
 
     /// The knowledge that a project has no names, which a reader may keep so that it needs no lock.
     package struct NamelessPeriod {
@@ -41,9 +43,13 @@ package final class NameDirectory: Sendable {
         return addCachedNames(to: &entries, in: project, nameless: &nameless)
     }
 
-    /// - Parameter nameless: kept by the caller between calls for the same project
-    package func addCachedNames(to entries: inout [Entry], in project: String, nameless: inout NamelessPeriod?) -> Bool
-    {
+    /// - Parameters:
+    ///   - nameless: kept by the caller between calls for the same project
+    ///   - viewer: see `ProfileView`
+    package func addCachedNames(
+        to entries: inout [Entry], in project: String, nameless: inout NamelessPeriod?,
+        seenBy viewer: @autoclosure () -> [UInt8]? = nil
+    ) -> Bool {
         if entries.isEmpty { return true }
         if let nameless, nameless.namedProjectCount == namedProjectCount.load(ordering: .acquiring),
             clock.uptime() < nameless.end
@@ -51,64 +57,81 @@ package final class NameDirectory: Sendable {
             return true
         }
         return withCache(of: project) { cache, state, isUsable in
-            guard isUsable else { return state.isUnreachable }
+            let acceptsMisses = state.isUnreachable && (!state.mayHaveAnonymous || viewer() == nil)
+            guard isUsable else { return acceptsMisses }
             guard state.hasNames else {
                 nameless = NamelessPeriod(
                     end: state.quietUntil, namedProjectCount: namedProjectCount.load(ordering: .relaxed))
                 return true
             }
             for index in entries.indices {
-                if let name = cache.name(of: entries[index].user, in: state) {
-                    entries[index].name = name
-                } else if !state.isUnreachable {
+                if let found = cache.appearance(of: entries[index].user, in: state) {
+                    entries[index].name = found.name
+                    entries[index].details = found.details
+                } else if !acceptsMisses {
                     return false
                 }
             }
+            if state.mayHaveAnonymous, let viewer = viewer() { entries.maskAnonymous(except: viewer) }
             return true
         } ?? true
     }
 
     package func named(_ entries: [Entry], in project: String) async -> [Entry] {
-        var entries = entries
-        if addCachedNames(to: &entries, in: project) { return entries }
-        let names = await names(of: entries.map(\.user), in: project)
-        for index in entries.indices { entries[index].name = names[entries[index].user] }
-        return entries
+        await seen(by: nil).named(entries, in: project)
     }
 
-    package func named(_ page: Positioned<Page>, in project: String) async -> Positioned<Page> {
-        var page = page
-        page.value.entries = await named(page.value.entries, in: project)
-        return page
-    }
+    package func seen(by viewer: [UInt8]?) -> ProfileView { ProfileView(directory: self, viewer: viewer) }
 
     /// The names of those who have one.
     package func names(of users: [[UInt8]], in project: String, within patience: Duration = NameDirectory.patience)
         async -> Names
     {
-        var names = Names()
+        await appearances(of: users, in: project, within: patience).found.compactMapValues(\.name)
+    }
+
+    /// - Returns: the profiles, and the users whose profile can't be read and who may be anonymous
+    func appearances(of users: [[UInt8]], in project: String, within patience: Duration = NameDirectory.patience)
+        async -> (found: Appearances, doubtful: Set<[UInt8]>)
+    {
+        var (found, doubtful) = (Appearances(), Set<[UInt8]>())
         for batch in users.chunks(of: NamesQuestion.userCountMax) {
-            let missing = addCachedNames(of: batch, in: project, to: &names)
+            let missing = addCachedNames(of: batch, in: project, to: &found)
             if missing.isEmpty { continue }
             if let lookup = await attempt(in: project, within: patience, { await self.lookUp(missing, in: project) }) {
-                for profile in lookup.profiles { names[profile.user] = profile.name }
+                lookup.add(to: &found)
             } else {
-                _ = addCachedNames(of: missing, in: project, to: &names)
+                let unknown = addCachedNames(of: missing, in: project, to: &found)
+                if cache.withLock({ $0.project(project).mayHaveAnonymous }) { doubtful.formUnion(unknown) }
             }
         }
-        return names
+        return (found, doubtful)
+    }
+
+    /// False only if the cache knows that the project has no anonymous player.
+    func mayHaveAnonymous(in project: String) -> Bool {
+        withCache(of: project) { _, state, isUsable in !isUsable || state.mayHaveAnonymous } ?? false
+    }
+
+    /// Bypasses the cache.
+    func currentProfiles(of users: [[UInt8]], in project: String) async throws(ServiceError) -> Appearances {
+        try await service?.currentProfiles(of: users, in: project) ?? [:]
+    }
+
+    /// For messages that can't be recalled: current names, and "Anonymous" for those who are.
+    package func publicNames(of users: [[UInt8]], in project: String) async throws(ServiceError) -> Names {
+        try await currentProfiles(of: users, in: project).compactMapValues { ($0.isAnonymous ? .anonymous : $0).name }
     }
 
     /// For exports, which wait or fail rather than omit names.
     package func withAllNames(_ entries: [Entry], in project: String) async throws(ServiceError) -> [Entry] {
-        guard let names = try await service?.currentNames(of: entries.map(\.user), in: project) else { return entries }
-        return entries.map { $0.named(from: names) }
+        try await seen(by: nil).withAllNames(entries, in: project)
     }
 
-    /// Call this after changing names, so that this node's next read shows them.
-    package func invalidate(_ users: [[UInt8]], in project: String) {
+    /// Call this after changing profiles, so that this node's next read shows them.
+    package func invalidate(_ users: [[UInt8]], in project: String, anonymizes: Bool = false) {
         let now = clock.uptime()
-        change(project) { $0.invalidate(users, in: project, at: now) }
+        change(project) { $0.invalidate(users, in: project, at: now, anonymizes: anonymizes) }
     }
 
     /// Runs a call to the project's roster. Returns nil if the roster is known to be unreachable, or doesn't respond in
@@ -140,7 +163,7 @@ package final class NameDirectory: Sendable {
             guard isUsable, !state.isUnreachable, entries.count <= NamesQuestion.userCountMax else { return nil }
             var users: [[UInt8]] = []
             users.reserveCapacity(entries.count)
-            for index in entries.indices where cache.name(of: entries[index].user, in: state) == nil {
+            for index in entries.indices where cache.appearance(of: entries[index].user, in: state) == nil {
                 users.append(entries[index].user)
             }
             return NamesQuestion(project: project, users: users, revision: state.revision)
@@ -162,12 +185,16 @@ package final class NameDirectory: Sendable {
     func noteFailure(of project: String) { cache.withLock { $0.noteFailure(of: project, at: clock.uptime()) } }
 
     /// Returns the users who aren't cached.
-    private func addCachedNames(of users: [[UInt8]], in project: String, to names: inout Names) -> [[UInt8]] {
+    private func addCachedNames(of users: [[UInt8]], in project: String, to found: inout Appearances) -> [[UInt8]] {
         withCache(of: project) { cache, state, isUsable -> [[UInt8]] in
             guard isUsable else { return users }
             var missing: [[UInt8]] = []
             for user in users where state.hasNames {
-                if let name = cache.name(of: user, in: state) { names[user] = name } else { missing.append(user) }
+                if let known = cache.appearance(of: user, in: state) {
+                    if known.name != nil || known.details != nil { found[user] = known }
+                } else {
+                    missing.append(user)
+                }
             }
             return missing
         } ?? []
@@ -204,13 +231,5 @@ package final class NameDirectory: Sendable {
             noteFailure(of: project)
             return nil
         }
-    }
-}
-
-extension Entry {
-    package func named(from names: NameDirectory.Names) -> Entry {
-        var entry = self
-        entry.name = names[user]
-        return entry
     }
 }

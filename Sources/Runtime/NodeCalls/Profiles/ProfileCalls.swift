@@ -31,6 +31,35 @@ package struct NamingRequest: LeaderboardChange, FieldCoded {
         .flag(\.areUnique))
 }
 
+/// Changes names and details. Older nodes know only `NamingRequest`.
+package struct ProfileRequest: LeaderboardChange, FieldCoded {
+    package static let operation: PeerOperation = "set-profiles"
+    package static let countMax = NamingRequest.countMax / 2
+
+    private let project: String
+    private let changes: [ProfileChange]
+    private let source: NameSource
+    private let areUnique: Bool
+
+    package init(_ changes: [ProfileChange], in project: String, from source: NameSource, areUnique: Bool) {
+        (self.project, self.changes, self.source, self.areUnique) = (project, changes, source, areUnique)
+    }
+
+    package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
+    package var writtenPlayers: [[UInt8]] { changes.map(\.user) }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [NamingOutcome] {
+        let changes = changes.map { change -> Profiles.Change in
+            (change.user, change.setsName ? .some(change.name) : .none, change.fields)
+        }
+        return try shard.profiles.setProfiles(changes, in: project, from: source, areUnique: areUnique, into: &record)
+    }
+
+    package static let layout = Layout(
+        { Self($1, in: $0, from: $2, areUnique: $3) }, .text(\.project), .value(\.changes), .enumCase(\.source),
+        .flag(\.areUnique))
+}
+
 /// Resets a name or erases a profile. Returns whether a name was reset.
 package struct NameRemovalRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "remove-name"
@@ -142,11 +171,17 @@ extension LeaderboardService {
     /// Bypasses the node's cache.
     package func currentNames(of users: [[UInt8]], in project: String) async throws(ServiceError) -> NameDirectory.Names
     {
-        var names = NameDirectory.Names()
+        try await currentProfiles(of: users, in: project).compactMapValues(\.name)
+    }
+
+    package func currentProfiles(of users: [[UInt8]], in project: String) async throws(ServiceError)
+        -> NameDirectory.Appearances
+    {
+        var found = NameDirectory.Appearances()
         for batch in users.chunks(of: NamesQuestion.userCountMax) {
             let lookup = try await answer(NamesQuestion(project: project, users: batch, revision: .zero)).value
-            for profile in lookup.profiles { names[profile.user] = profile.name }
+            lookup.add(to: &found)
         }
-        return names
+        return found
     }
 }

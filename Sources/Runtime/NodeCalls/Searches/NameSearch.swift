@@ -19,11 +19,18 @@ package struct NameSearch: Sendable {
 
     package init() {}
 
+    /// - Parameter isPublic: whether anonymous players are left out
     package init(
         for text: String, on leaderboard: LeaderboardDescription, _ board: BoardSelector,
-        in service: any LeaderboardService
+        in service: any LeaderboardService, isPublic: Bool = false
     ) async {
         let key = leaderboard.key
+        func named(_ entries: [Entry]) async throws(ServiceError) -> [Entry] {
+            let users = entries.map(\.user)
+            let found = try await service.currentProfiles(of: users, in: key.project)
+            let shown = ShownProfiles(found, of: users, for: isPublic ? [] : nil)
+            return entries.filter { !shown.conceals($0.user) }.map { $0.named(from: shown) }
+        }
         do throws(ServiceError) {
             let isReversed = try await service.isShownReversed(leaderboard)
             if let prefix = GuestLabel.idPrefix(for: text) {
@@ -33,18 +40,13 @@ package struct NameSearch: Sendable {
                     : try await service.page(key, board, .from(offset: 0, limit: Self.scannedCountMax), ReadOptions())
                 isPartial = top.value.total > Self.scannedCountMax
                 let guests = top.value.entries.filter { $0.user.starts(with: prefix.utf8) }.prefix(Self.entryCountMax)
-                let names = try await service.currentNames(of: guests.map(\.user), in: key.project)
-                entries = guests.map { $0.named(from: names) }
+                entries = try await named(Array(guests))
                 if !entries.isEmpty { return }
             }
             let profiles = try await service.profiles(matching: text, in: key.project, limit: Self.candidateCountMax)
             if profiles.isEmpty { return }
             let found = try await service.entries(key, board, users: profiles.map(\.user), ReadOptions()).value
-            for (profile, entry) in zip(profiles, found.entries) {
-                guard var entry else { continue }
-                entry.name = profile.name
-                entries.append(isReversed ? entry.reversed(in: found.total) : entry)
-            }
+            entries = try await named(found.entries.compactMap { isReversed ? $0?.reversed(in: found.total) : $0 })
         } catch {
             isUnavailable = true
         }

@@ -7,7 +7,7 @@ package import NodeCalls
 package import ShardModel
 package import Tenancy
 
-/// Players' display names.
+/// Players' profiles.
 extension LeaderboardActions {
     /// Removes a player's name, and keeps them from using it again.
     package func resetName(of user: [UInt8], by principal: Principal) async throws {
@@ -24,7 +24,7 @@ extension LeaderboardActions {
     }
 
     /// Sets a name in spite of blocked words, and undoes the player's resets.
-    package func forceName(_ change: NameChange, by principal: Principal) async throws -> NamingOutcome? {
+    package func forceName(_ change: ProfileChange, by principal: Principal) async throws -> NamingOutcome? {
         try principal.authorizeAllLeaderboards()
         return try await audited("player.rename", nil, player: change.user, by: principal, if: { $0 == .done }) {
             try await setNames([change], in: principal.project.text, from: .moderator)[0]
@@ -56,14 +56,14 @@ extension LeaderboardActions {
             }
         }
         var current = await names.names(of: wanted.map(\.user), in: project)
-        var changes: [NameChange] = []
+        var changes: [ProfileChange] = []
         // Places in `changes`: of each player's latest, and of the one that each score depends on.
         var (latest, places) = ([[UInt8]: Int](), [Int: Int]())
         for (index, user, text) in wanted {
             do throws(NameFailure) {
                 if let name = try newName(text, replacing: current[user], in: project, by: caller) {
                     (current[user], latest[user]) = (name.text, changes.count)
-                    changes.append(NameChange(user: user, name: name))
+                    changes.append(ProfileChange(user: user, name: name))
                 }
                 places[index] = latest[user]
             } catch {
@@ -111,33 +111,47 @@ extension LeaderboardActions {
         return name
     }
 
-    /// Sets names in order, by the project's rules. After an error, some may be set. The caller checks permissions.
+    /// Changes profiles in order, by the project's rules. After an error, some may be set. The caller checks permissions.
     ///
     /// - Returns: nil for a name that the shard's owner refuses because it runs an older version
     package func setNames(
-        _ changes: [NameChange], in project: String, from source: NameSource, accountGeneration: Int? = nil,
+        _ changes: [ProfileChange], in project: String, from source: NameSource, accountGeneration: Int? = nil,
         sender: Sender? = nil
     )
         async throws(ServiceError) -> [NamingOutcome?]
     {
         let policy = gatekeeper.namePolicy(of: ProjectID(unchecked: project))
+        let hasDetails = changes.contains { !$0.fields.isEmpty || !$0.setsName }
+        // An older node would show anonymous players.
+        if hasDetails, !service.clusterSupports(revision: 3) || service.hasOlderRegions {
+            throw .refused(.objection(.olderNodes))
+        }
+        func send<Change: LeaderboardChange>(_ request: Change) async throws(ServiceError) -> Change.Answer {
+            try await service.apply(request, accountGeneration: accountGeneration, sender: sender).value
+        }
         var outcomes = [NamingOutcome?](repeating: .blocked, count: changes.count)
         let allowed = changes.indices.filter { index in
             source == .moderator || changes[index].name.map(policy.blockedWords.blocks) != true
         }
-        var pending: [[Int]] = allowed.chunks(of: NamingRequest.countMax).map { Array($0) }.reversed()
+        let countMax = hasDetails ? ProfileRequest.countMax : NamingRequest.countMax
+        var pending: [[Int]] = allowed.chunks(of: countMax).map { Array($0) }.reversed()
         while let indices = pending.popLast() {
             let batch = indices.map { changes[$0] }
-            let request = NamingRequest(batch, in: project, from: source, areUnique: policy.isUnique)
+            let renames = batch.map { NameChange(user: $0.user, name: $0.name) }
             do throws(ServiceError) {
-                let results = try await service.apply(request, accountGeneration: accountGeneration, sender: sender)
-                for (index, outcome) in zip(indices, results.value) { outcomes[index] = outcome }
+                let results =
+                    hasDetails
+                    ? try await send(ProfileRequest(batch, in: project, from: source, areUnique: policy.isUnique))
+                    : try await send(NamingRequest(renames, in: project, from: source, areUnique: policy.isUnique))
+                for (index, outcome) in zip(indices, results) { outcomes[index] = outcome }
             } catch {
                 guard error == .unreadableName else { throw error }
                 // One name fails the whole request, so each is sent alone.
                 if indices.count == 1 { outcomes[indices[0]] = nil } else { pending += indices.reversed().map { [$0] } }
             }
-            names.invalidate(indices.filter { outcomes[$0] == .done }.map { changes[$0].user }, in: project)
+            let done = indices.filter { outcomes[$0] == .done }.map { changes[$0] }
+            let anonymizes = done.contains { $0.fields.isAnonymous == true }
+            names.invalidate(done.map(\.user), in: project, anonymizes: anonymizes)
         }
         return outcomes
     }

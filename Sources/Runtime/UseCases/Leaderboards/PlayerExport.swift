@@ -18,6 +18,7 @@ package struct PlayerExport: Sendable {
     fileprivate var otherRegions: (any OtherRegions)?
     fileprivate var isBanned = false
     fileprivate var profile = ProfileData()
+    fileprivate var details: ProfileDetails?
     fileprivate var accounts: [String] = []
     fileprivate var devices: [Device] = []
     fileprivate var marks: [PlayerMark] = []
@@ -47,13 +48,14 @@ package struct PlayerExport: Sendable {
 
     fileprivate var isEmpty: Bool {
         !isBanned && leaderboards.isEmpty && deleted.isEmpty && reviews.isEmpty && profile == ProfileData()
+            && details == nil
             && accounts.isEmpty && devices.isEmpty && marks.isEmpty && linkedGuest == nil
             && lists.allSatisfy { $0.pages.allSatisfy(\.page.events.isEmpty) }
     }
 
     /// For a linked login, whether it has more than bans under its own id.
     fileprivate var hasPlayed: Bool {
-        profile.name != nil || (leaderboards + deleted).contains { $0.data.hasPlayed }
+        profile.name != nil || details != nil || (leaderboards + deleted).contains { $0.data.hasPlayed }
             || lists.contains { $0.pages.contains { $0.page.events.contains(where: \.type.isForPlayers) } }
     }
 
@@ -122,6 +124,7 @@ package struct PlayerExport: Sendable {
         writer.object {
             $0.member("user", user)
             if let name = profile.name { $0.member("name", name) }
+            if let details { $0.members(of: details) }
             if profile.resetCount > 0 { $0.member("name_resets", profile.resetCount) }
             $0.member("project", project)
             $0.member("exported_at", time)
@@ -187,6 +190,7 @@ extension LeaderboardActions {
         export.otherRegions = service.otherRegions
         export.isBanned = try await service.isBanned(user, in: project)
         export.profile = try await service.profile(of: user, in: project)
+        export.details = try await service.currentProfiles(of: [user], in: project)[user]?.details
         export.leaderboards = try await service.data(of: user, in: project)
         export.deleted = try await service.deletedData(of: user, in: project)
         var query = ReviewQuery(project: project)

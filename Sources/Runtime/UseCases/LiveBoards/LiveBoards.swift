@@ -213,7 +213,7 @@ package final class LiveBoards: Service {
             let number = state.audiences.add(seat, to: source, page)
             let audience = state.audiences[number]!
             // A rename doesn't change the position.
-            let hasNames = audience.latest.value.entries.contains { $0.name != nil }
+            let hasNames = audience.latest.value.entries.contains { $0.name != nil || $0.details != nil }
             if hasNames || visitor.lastEvent != "\(audience.latest.position)" {
                 watcher.offer(audience.event, .page, ofBoard: index)
             }

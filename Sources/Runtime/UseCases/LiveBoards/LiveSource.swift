@@ -10,7 +10,7 @@ package struct LiveSource: Sendable {
     package var write: @Sendable (Positioned<Page>) -> ByteBuffer
     /// The entries of users, in their order, as they see them. Nil for each that has none.
     package var entries: @Sendable (_ users: [[UInt8]]) async throws -> [Entry?]
-    /// Those of the users who are hidden.
+    /// Those of the users who are hidden or anonymous.
     package var hidden: @Sendable (_ users: [[UInt8]]) async throws -> [[UInt8]]
     /// For a player: the source that replaces this one once they are hidden, and still shows them.
     package var whenHidden: (@Sendable () throws -> LiveSource)?

@@ -14,11 +14,13 @@ enum PlayerView {
 extension GatewayResponder {
     /// The responder that has the caller's point of view. New routes with the scope `read` get it by default.
     func reader(for inquiry: Inquiry, _ match: Route.Match, _ query: Query) throws(Problem) -> GatewayResponder {
-        guard let player = inquiry.caller.viewer, match.route.scope == .read else { return self }
+        guard let player = inquiry.caller.viewer else { return self }
+        var plain: GatewayResponder { GatewayResponder(self, viewer: player) }
+        guard match.route.scope == .read else { return plain }
         switch match.route.playerView {
-        case .chosenByHandler: return self
-        case .exceptPlainPage: if query[.since] == nil, query[.user] == nil { return self }
-        case .exceptOwnEntry: if query[.since] == nil, try match.userName() == player { return self }
+        case .chosenByHandler: return plain
+        case .exceptPlainPage: if query[.since] == nil, query[.user] == nil { return plain }
+        case .exceptOwnEntry: if query[.since] == nil, try match.userName() == player { return plain }
         case .always: break
         }
         return GatewayResponder(self, player: player)

@@ -139,7 +139,8 @@ extension Exchange: NameReader {
     }
 
     private func addCachedNames() -> Bool {
-        names.addCachedNames(to: &read.page.value.entries, in: key.project, nameless: &board.nameless)
+        names.addCachedNames(
+            to: &read.page.value.entries, in: key.project, nameless: &board.nameless, seenBy: caller.viewer)
     }
 
     func readDidFail(_ error: ServiceError) {
@@ -161,8 +162,9 @@ extension Exchange: NameReader {
     }
 
     private func awaitNames(for page: @escaping @Sendable () async throws -> Positioned<Page>) {
+        let view = names.seen(by: caller.viewer)
         actor.run {
-            try await self.names.named(page(), in: self.project)
+            try await view.named(page(), in: self.project)
         } then: { result in
             do {
                 self.read.page = try result.get()

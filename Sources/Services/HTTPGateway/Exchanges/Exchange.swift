@@ -80,7 +80,7 @@ final class Exchange: @unchecked Sendable {
         gateway = responder.gateway
         logger = responder.logger
         hasCrossOrigin = responder.configuration.crossOrigin != nil
-        names = gateway.nameDirectory
+        names = gateway.configuration.names
         shards = gateway.service.shardService
         routing = shards?.routing
         eventLoop = actor.eventLoop

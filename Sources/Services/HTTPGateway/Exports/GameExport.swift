@@ -80,10 +80,11 @@ package struct GameExport: Sendable {
     private func writeProfiles(to output: ExportWriter) async throws {
         let key = LeaderboardKey(directoryOf: project)
         try await forEachPage(of: ScanRequest(key, PlayerData.Source(key))) { page in
-            for player in page.players where player.name != nil || !player.logins.isEmpty {
-                try await output.add(player.name == nil ? "link" : "profile") {
+            for player in page.players where player.name != nil || player.details != nil || !player.logins.isEmpty {
+                try await output.add(player.logins.isEmpty ? "profile" : "link") {
                     $0.player(player.user, named: player.name)
-                    if player.name == nil { $0.member("accounts", json: .strings(player.logins)) }
+                    if let details = player.details { $0.members(of: ProfileDetails(details)) }
+                    if !player.logins.isEmpty { $0.member("accounts", json: .strings(player.logins)) }
                 }
             }
         }

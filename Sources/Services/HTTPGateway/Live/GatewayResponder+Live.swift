@@ -85,7 +85,7 @@ extension GatewayResponder {
         return visitor
     }
 
-    /// Players share pages with everybody, unless they are hidden or follow another user, who might be.
+    /// Players share pages with everybody, unless they are hidden or anonymous, or follow another user, who might be.
     func source(_ key: LeaderboardKey, _ query: Query, of player: [UInt8]?) throws -> LiveSource {
         guard let player else { return try source(key, query) }
         let isAroundPlayer = query[.radius] != nil && query[.user] == nil && !player.isEmpty
@@ -96,7 +96,7 @@ extension GatewayResponder {
             return source
         }
         guard try query.user() ?? player == player, query[.radius] == nil else { return try own() }
-        var shared = try source(key, query)
+        var shared = try GatewayResponder(self, viewer: []).source(key, query, isShared: true)
         shared.whenHidden = own
         return shared
     }
@@ -130,8 +130,13 @@ extension GatewayResponder {
 
     /// What a query for `top` or `around` shows, to be watched.
     ///
-    /// - Parameter findsHidden: whether a hidden user who is followed has an entry
-    func source(_ key: LeaderboardKey, _ query: Query, findsHidden: Bool = true) throws(Problem) -> LiveSource {
+    /// - Parameters:
+    ///   - findsHidden: whether a hidden user who is followed has an entry
+    ///   - isShared: whether each watcher follows only themselves
+    func source(_ key: LeaderboardKey, _ query: Query, findsHidden: Bool = true, isShared: Bool = false)
+        throws(Problem) -> LiveSource
+    {
+        let followed = isShared ? configuration.names.seen(by: nil) : nameDirectory
         let board = try query.board()
         var options = try query.readOptions()
         if options.ageMax == nil { options.ageMax = Self.liveAge }
@@ -143,7 +148,7 @@ extension GatewayResponder {
         let (reader, service) = (options, service)
         return LiveSource(
             name:
-                "\(list)\n\(around.map { "\($0.radius)\($0.user)" } ?? "\(rows)")\n\(options.metadata)\(options.relaxed)\(String(describing: options.ageMax))\(findsHidden)",
+                "\(list)\n\(around.map { "\($0.radius)\($0.user)" } ?? "\(rows)")\n\(options.metadata)\(options.relaxed)\(String(describing: options.ageMax))\(findsHidden)\(isShared)\(viewer == nil)",
             page: {
                 if let around { return try await self.page(around: around, key, board, reader, query) }
                 let page =
@@ -159,9 +164,15 @@ extension GatewayResponder {
                     isOver: self.isOver(page.value), nil)
                 return writer.buffer
             },
-            entries: { users in try await self.entries(of: users, key, board, reader, query, findsHidden: findsHidden)
+            entries: { users in
+                let entries = try await self.entries(of: users, key, board, reader, query, findsHidden: findsHidden)
+                let shown = await followed.profiles(of: users, in: key.project)
+                return zip(users, entries).map { shown.conceals($0) ? nil : $1?.named(from: shown) }
             },
-            hidden: { users in try await service.hidden(among: users, in: key, reader) },
+            hidden: { users in
+                let anonymous = await followed.anonymous(among: users, in: key.project)
+                return try await service.hidden(among: users, in: key, reader) + anonymous
+            },
             writeOwn: { entry in
                 var writer = JSONWriter()
                 writer.object {
@@ -187,8 +198,9 @@ extension GatewayResponder {
         _ query: Query
     ) async throws -> Positioned<Page> {
         let isReversed = try await isReversed(key, query)
+        let user = try await findable(around.user, by: viewer, in: key.project)
         do throws(ServiceError) {
-            let page = try await service.page(key, board, .around(user: around.user, radius: around.radius), options)
+            let page = try await service.page(key, board, .around(user: user, radius: around.radius), options)
             return await nameDirectory.named(isReversed ? page.map { $0.reversed() } : page, in: key.project)
         } catch {
             guard error == .refused(.unknownUser) else { throw error }
@@ -210,8 +222,6 @@ extension GatewayResponder {
                 guard case .refused(.unknownUser) = error else { throw error }
             }
         }
-        let names = await nameDirectory.names(of: users, in: key.project)
-        if !names.isEmpty { entries = entries.map { $0?.named(from: names) } }
         return try await isReversed(key, query) ? entries.map { $0?.reversed(in: answer.total) } : entries
     }
 

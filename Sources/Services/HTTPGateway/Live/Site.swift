@@ -82,6 +82,7 @@ extension GatewayResponder {
         let wanted = query.replacing(.window, by: ranking.window.map { [(.window, $0)] } ?? [])
             .replacing(.dimension, by: ranking.dimension.map { [(.dimension, $0)] } ?? [])
             .replacing(.order, by: ranking.isReversed ? [(.order, "desc")] : [])
-        return try await watch([try source(ranking.key, wanted, findsHidden: false)], visitor)
+        let reader = GatewayResponder(self, viewer: [])
+        return try await watch([try reader.source(ranking.key, wanted, findsHidden: false)], visitor)
     }
 }

@@ -7,9 +7,26 @@ import ShardModel
 import Tenancy
 import UseCases
 
-/// Display names in the responses of other routes, and from the metadata of scores.
+/// Profiles in the responses of other routes, and names from the metadata of scores.
 extension GatewayResponder {
-    var nameDirectory: NameDirectory { configuration.names }
+    var nameDirectory: ProfileView { configuration.names.seen(by: viewer) }
+
+    /// The ID itself, or one that nobody has if the viewer must not find this player.
+    func findable(_ user: [UInt8], by viewer: [UInt8]?, in project: String) async throws -> [UInt8] {
+        let concealed = try await configuration.names.seen(by: viewer).concealed(among: [user], in: project)
+        return concealed.isEmpty ? user : ShownProfiles.alias(0)
+    }
+
+    /// Makes a read about another player who is anonymous a read about an unknown one.
+    func concealUser(_ match: inout Route.Match, _ query: inout Query, _ inquiry: Inquiry) async throws {
+        let (viewer, project) = (inquiry.caller.viewer, inquiry.project)
+        if let user = try? query.user(), case let id = try await findable(user, by: viewer, in: project), id != user {
+            query = query.replacing(.user, by: [(.user, EventDocument.text(of: id))])
+        }
+        guard match.namesUser, let user = try? match.userName() else { return }
+        let id = try await findable(user, by: viewer, in: project)
+        if id != user { match.linkedGuest = id }
+    }
 
     func named(_ page: Positioned<Page>, in project: String, isRequired: Bool) async throws -> Positioned<Page> {
         guard isRequired else { return await nameDirectory.named(page, in: project) }
@@ -60,5 +77,11 @@ extension JSONWriter {
         name("user")
         id.withUnsafeBytes { user($0) }
         if let displayName { member("name", displayName) }
+    }
+
+    mutating func player(_ id: [UInt8], in shown: ShownProfiles) {
+        let appearance = shown.appearance(of: id)
+        player(shown.id(of: id), named: appearance.name)
+        if let details = appearance.details { members(of: details) }
     }
 }

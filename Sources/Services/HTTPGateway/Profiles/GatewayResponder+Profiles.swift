@@ -1,4 +1,3 @@
-import Admission
 import ControlPlane
 import Formats
 import HTTPTypes
@@ -9,7 +8,7 @@ import ShardModel
 import Tenancy
 import UseCases
 
-/// Players' display names.
+/// Players' profiles.
 extension GatewayResponder {
     static let profileRoutes = [
         Route(.get, "/v1/players", scope: .read, query: [.prefix, .limit], playerView: .chosenByHandler) {
@@ -29,8 +28,12 @@ extension GatewayResponder {
     func profile(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let user = try match.userName()
         let directory = inquiry.caller.userName == nil ? service : service.forPlay
-        let found = try await directory.profile(of: user, in: inquiry.project)
-        return answer { $0.profile(user, found.name) }
+        let found = try await directory.currentProfiles(of: [user], in: inquiry.project)
+        let unknown = ShownProfiles.alias(0)
+        if user == unknown || ShownProfiles(found, of: [user], for: viewer).conceals(user) {
+            return answer { $0.profile(unknown, .anonymous) }
+        }
+        return answer { $0.profile(user, found[user]) }
     }
 
     func searchProfiles(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
@@ -44,31 +47,36 @@ extension GatewayResponder {
         let found = try await service.profiles(
             matching: prefix, in: inquiry.project, limit: limit, includesBanned: caller.scopes.contains(.admin),
             viewer: caller.userName ?? [])
+        let shown = await nameDirectory.profiles(of: found.map(\.user), in: inquiry.project)
         return answer {
-            $0.objects("players", found) { $0.profile($1.user, $1.name) }
+            $0.objects("players", found.filter { !shown.conceals($0.user) }) {
+                $0.profile($1.user, Appearance(name: $1.name, details: shown.appearance(of: $1.user).details))
+            }
         }
     }
 
     func setName(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let (user, caller) = (try match.userName(), inquiry.caller)
         if let player = caller.userName {
-            guard player == user else { throw Problem(.foreignUser, "Players can only set their own name.") }
+            guard player == user else { throw Problem(.foreignUser, "Players can only set their own profile.") }
         } else {
             guard caller.seesAllLeaderboards else { throw Denial.foreignLeaderboard }
             // Such a key is built into a game, and a signature wouldn't cover the user in the path.
             if caller.mustSign, !caller.scopes.contains(.admin) { throw Denial.missingScope(.admin) }
         }
         let body = try await document(of: inquiry)
-        try body.requireProfileFields(["name"])
-        let change = try nameChange(of: user, to: body["name"], by: caller)
+        let isForced = try query.flag(.force)
+        let change = try ProfileReader(gatekeeper, caller, isForced: isForced).change(body, of: user)
         let outcome =
-            try query.flag(.force)
+            try isForced
             ? await actions.forceName(change, by: inquiry.principal)
             : await actions.setNames(
                 [change], in: inquiry.project, from: .profile, accountGeneration: caller.accountGeneration,
                 sender: inquiry.caller.sender(at: inquiry.context.client))[0]
         if let problem = outcome.problem { throw problem }
-        return answer { $0.profile(user, change.name?.text) }
+        let found = try await service.currentProfiles(of: [user], in: inquiry.project)[user]
+        let name = change.setsName ? change.name?.text : found?.name
+        return answer { $0.profile(user, Appearance(name: name, details: found?.details)) }
     }
 
     func setNames(_ inquiry: Inquiry, _: Query) async throws -> Response {
@@ -84,23 +92,27 @@ extension GatewayResponder {
         guard case .boolean(let isFromMetadata) = body["from_metadata"] ?? .boolean(false) else {
             throw Problem(.wrongType, at: "from_metadata", "Expected true or false.")
         }
-        var (changes, problems) = ([NameChange](), [Int: Problem]())
+        var (changes, problems) = ([ProfileChange](), [Int: Problem]())
+        let reader = ProfileReader(gatekeeper, inquiry.caller)
         for (index, player) in players.enumerated() {
-            do { changes.append(try nameChange(player, by: inquiry.caller)) } catch { problems[index] = error }
+            do { changes.append(try reader.change(player)) } catch { problems[index] = error }
             // Normalizing a thousand names would hold up the thread's other connections.
             if index % 32 == 31 { await Task.yield() }
         }
         let guests = try await links(inquiry).guests(of: changes.map(\.user), on: nil)
-        changes = changes.map { NameChange(user: guests[$0.user] ?? $0.user, name: $0.name) }
+        for (index, change) in changes.enumerated() { changes[index].user = guests[change.user] ?? change.user }
         let outcomes = try await actions.setNames(
             changes, in: inquiry.project, from: isFromMetadata ? .metadata : .profile)
+        let found = try await service.currentProfiles(of: changes.map(\.user), in: inquiry.project)
         var results = Array(zip(changes, outcomes))[...]
         return answer {
             $0.array("results", players.indices) { writer, index in
                 if let problem = problems[index] { return writer.problemElement(problem) }
                 let (change, outcome) = results.removeFirst()
                 if let problem = outcome.problem { return writer.problemElement(problem) }
-                writer.object { $0.profile(change.user, change.name?.text) }
+                var profile = found[change.user] ?? Appearance()
+                if change.setsName { profile.name = change.name?.text }
+                writer.object { $0.profile(change.user, profile) }
             }
         }
     }
@@ -108,32 +120,6 @@ extension GatewayResponder {
     func resetName(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         try await actions.resetName(of: match.userName(), by: inquiry.principal)
         return Response(status: .noContent)
-    }
-
-    private func nameChange(_ player: JSONValue, by caller: Caller) throws(Problem) -> NameChange {
-        try player.requireProfileFields(["user", "name"])
-        guard case .string(let text)? = player["user"] else {
-            throw Problem(.wrongType, at: "user", "Expected a string.")
-        }
-        guard let user = UserName.decoded(Array(text.utf8)) else {
-            throw Problem(.invalidName, at: "user", UserName.unreadable)
-        }
-        return try nameChange(of: user, to: player["name"], by: caller)
-    }
-
-    private func nameChange(of user: [UInt8], to value: JSONValue?, by caller: Caller) throws(Problem) -> NameChange {
-        if user.contains(0) { throw Problem(.invalidName, at: "user", "An id with a zero byte can't have a name.") }
-        if value == .null { return NameChange(user: user, name: nil) }
-        guard case .string(let text)? = value else {
-            throw Problem(.wrongType, at: "name", "Expected a string or null.")
-        }
-        let name: Nickname
-        do { name = try Nickname(text) } catch { throw Problem(.invalidName, at: "name", error.message) }
-        if let filter = CallerFilter(gatekeeper, caller) {
-            try filter.check(String(decoding: user, as: UTF8.self), as: .user, at: "user")
-            for spelling in name.spellings { try filter.check(spelling, as: .user, at: "name") }
-        }
-        return NameChange(user: user, name: name)
     }
 }
 
@@ -165,8 +151,9 @@ extension NamingOutcome? {
 }
 
 extension JSONWriter {
-    fileprivate mutating func profile(_ user: [UInt8], _ name: String?) {
+    fileprivate mutating func profile(_ user: [UInt8], _ appearance: Appearance?) {
         player(user)
-        member("name", name)
+        member("name", appearance?.name)
+        if let details = appearance?.details { members(of: details) }
     }
 }

@@ -54,9 +54,12 @@ extension GatewayResponder {
         let isReversed = try await isReversed(key, query)
         if let export { return try await exportPage(export, rows, question, isReversed: isReversed, list: list) }
         var page = try await isReversed ? service.reversedPage(key, board, rows, options) : service.answer(question)
+        var moves = try await moves(of: page.value.entries, on: board, query, key)
+        let former = moves.map { moves in page.value.entries.map { moves.ranks[$0.user] } }
         page = try await named(page, in: key.project, isRequired: requiresNames)
+        // Anonymous players have other IDs now.
+        for (entry, rank) in zip(page.value.entries, former ?? []) { moves?.ranks[entry.user] = rank }
         let me = try await ownEntry(user, on: &page, isReversed, key, board, options)
-        let moves = try await moves(of: page.value.entries, on: board, query, key)
         return answer(page, list, board, options, me: me, moves)
     }
 
@@ -169,6 +172,8 @@ extension GatewayResponder {
         let guests = try await links(inquiry).guests(of: users, on: key.id, reading: options)
         let players = guests.isEmpty ? users : users.map { guests[$0] ?? $0 }
         var answers = try await service.entries(key, board, users: players, options)
+        let concealed = try await nameDirectory.concealed(among: players, in: key.project)
+        for index in players.indices where concealed.contains(players[index]) { answers.value.entries[index] = nil }
         if try await isReversed(key, query) {
             let total = answers.value.total
             answers.value.entries = answers.value.entries.map { $0?.reversed(in: total) }

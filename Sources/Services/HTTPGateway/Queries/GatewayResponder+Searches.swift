@@ -98,7 +98,7 @@ extension GatewayResponder {
     private func answer<Search: RankingSearch>(
         _ search: Search, _ inquiry: Inquiry, _ match: Route.Match, _ query: Query,
         showing entries: (Search.Finding) -> [Entry],
-        _ write: (inout JSONWriter, Search.Finding, _ frame: Page, NameDirectory.Names) -> Void
+        _ write: (inout JSONWriter, Search.Finding, _ frame: Page, ShownProfiles) -> Void
     ) async throws -> Response {
         let key = try inquiry.key(match)
         var question = try SearchQuestion(key, query.board(), query.readOptions(), search)
@@ -106,7 +106,7 @@ extension GatewayResponder {
         question.viewer = try query.user() ?? inquiry.caller.userName
         let found = try await service.answer(question)
         let frame = found.value.frame
-        let names = await nameDirectory.names(of: entries(found.value.finding).map(\.user), in: key.project)
+        let names = await nameDirectory.profiles(of: entries(found.value.finding).map(\.user), in: key.project)
         return answer(headers: question.options.headers(of: found)) {
             write(&$0, found.value.finding, frame, names)
             $0.member("total", frame.total)
@@ -117,7 +117,7 @@ extension GatewayResponder {
 }
 
 extension JSONWriter {
-    fileprivate mutating func ownTier(_ found: TierSearch.Finding, _ names: NameDirectory.Names) {
+    fileprivate mutating func ownTier(_ found: TierSearch.Finding, _ names: ShownProfiles) {
         name("me")
         guard let own = found.own?.named(from: names) else { return null() }
         let better = found.tiers.prefix { $0.reach <= found.place }

@@ -2,6 +2,7 @@ import Formats
 import Leaderboards
 import NodeCalls
 import ShardModel
+import UseCases
 
 /// The cursors of the next and the previous page; nil if there is none.
 struct PageCursors {
@@ -98,6 +99,7 @@ extension JSONWriter {
     mutating func entryMembers(_ entry: Entry, _ options: ReadOptions) {
         member("rank", entry.rank)
         player(entry.user, named: entry.name)
+        if let details = entry.details { members(of: details) }
         score(entry.score)
         if let display = entry.display { member("display", display) }
         member("updated_at", entry.updatedAt)

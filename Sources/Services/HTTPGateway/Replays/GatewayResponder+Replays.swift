@@ -58,7 +58,7 @@ extension GatewayResponder {
         let current = try await service.describe(replay.key).value.definition
         let warnings = try await actions.ruleWarnings(for: replay, from: current)
         let shown = preview.map { $0.usual.firstBefore + $0.usual.firstAfter } ?? []
-        let names = await nameDirectory.names(of: shown.map(\.user), in: inquiry.project)
+        let names = await nameDirectory.profiles(of: shown.map(\.user), in: inquiry.project)
         return answer(replay, preview, from: current, warnings: warnings, names: names)
     }
 
@@ -75,7 +75,7 @@ extension GatewayResponder {
     private func answer(
         _ replay: Replay, _ preview: DraftPreview? = nil, from current: LeaderboardDefinition? = nil,
         warnings: [String] = [], status: HTTPResponse.Status = .ok,
-        headers: HTTPFields = [:], names: NameDirectory.Names = [:]
+        headers: HTTPFields = [:], names: ShownProfiles = ShownProfiles()
     ) -> Response {
         answer(status: status, headers: headers) {
             $0.replay(replay)
@@ -122,7 +122,7 @@ extension JSONWriter {
         member("rules", json: replay.draft.json)
     }
 
-    fileprivate mutating func preview(_ preview: DraftPreview, _ names: NameDirectory.Names) {
+    fileprivate mutating func preview(_ preview: DraftPreview, _ names: ShownProfiles) {
         comparison(preview.usual, isSame: preview.isSame)
         array("entries", preview.usual.firstBefore) { $0.entry($1.named(from: names), ReadOptions()) }
         array("new_entries", preview.usual.firstAfter) { $0.entry($1.named(from: names), ReadOptions()) }

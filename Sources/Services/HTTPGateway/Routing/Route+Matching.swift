@@ -15,6 +15,8 @@ extension Route {
         /// The guest whom `{user}` stands for, if it is a linked login.
         var linkedGuest: [UInt8]?
 
+        var namesUser: Bool { variables?[PathParameter.user.rawValue] != nil }
+
         /// Whether there is a `{user}` that begins with an underscore, which may be percent-encoded.
         var mayNameLogin: Bool {
             let first = variables?[PathParameter.user.rawValue]?.utf8.first

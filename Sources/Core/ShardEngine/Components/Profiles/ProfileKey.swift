@@ -8,6 +8,8 @@ import ShardModel
 ///   0x88, the search key, 0, a reference   empty: the search index
 ///   0x89, the name's hash, a reference     empty: the uniqueness index
 ///   0x8A, the profile's key                the hashes of names that were reset
+///   0xC3, the profile's key                its `ProfileFields`
+///   0xC4, the profile's key                empty: the index of anonymous players
 ///
 /// A *reference* is the profile's key, or only its `stem` while no other key begins with that.
 struct ProfileKey {
@@ -15,6 +17,8 @@ struct ProfileKey {
 
     static let tags: Range<UInt8> = 0x80..<0x88
     static let searchTag: UInt8 = 0x88
+    static let detailsTag: UInt8 = 0xC3
+    static let anonymityTag: UInt8 = 0xC4
     private static let plainTag: UInt8 = 0x80
 
     init(bytes: [UInt8]) { self.bytes = bytes }
@@ -49,6 +53,8 @@ struct ProfileKey {
     }
 
     var resets: [UInt8] { [0x8A] + bytes }
+    var details: [UInt8] { [Self.detailsTag] + bytes }
+    var anonymity: [UInt8] { [Self.anonymityTag] + bytes }
 }
 
 /// The value of a profile's note: the name's hash, a byte 1 if it is from metadata, and the name. A 0 and the search key

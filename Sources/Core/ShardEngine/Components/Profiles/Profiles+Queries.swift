@@ -28,18 +28,25 @@ extension Profiles {
         lookup.profiles = users.compactMap { user in
             notes.storedName(ProfileKey(user: user)).map { Profile(user: user, name: $0.text) }
         }
+        guard notes.hasProfileDetails else { return lookup }
+        lookup.hasNames = true
+        lookup.hasAnonymous = notes.firstKey(from: [ProfileKey.anonymityTag])?.first == ProfileKey.anonymityTag
+        lookup.details = users.compactMap { user in
+            notes.details(ProfileKey(user: user)).map { (user, ProfileDetails($0)) }
+        }
         return lookup
     }
 
     /// The profiles whose names begin with `prefix`, then those whose ids do.
     ///
-    /// - Parameter viewer: the only banned player to include; nil includes all
+    /// - Parameter viewer: the only banned player to include; nil includes all. A player finds no other anonymous one.
     package func profiles(matching prefix: String, in project: String, limit: Int, seenBy viewer: [UInt8]?) -> [Profile]
     {
         guard limit > 0, let notes = shard.directory.leaderboard(of: project)?.members.notes else { return [] }
         var (found, seen) = ([Profile](), Set<[UInt8]>())
         /// Returns whether there is room for more.
         func add(_ user: [UInt8], _ name: StoredName) -> Bool {
+            if viewer?.isEmpty == false, user != viewer, notes[ProfileKey(user: user).anonymity] != nil { return true }
             let isHidden = viewer != nil && user != viewer && shard.bans.hasBan(on: user, in: project)
             if !isHidden, seen.insert(user).inserted { found.append(Profile(user: user, name: name.text)) }
             return found.count < limit

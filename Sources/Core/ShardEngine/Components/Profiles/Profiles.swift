@@ -57,7 +57,7 @@ package struct Profiles {
         _ user: [UInt8], from directory: Leaderboard, keepsResets: Bool, into record: inout RecordBuilder
     ) {
         let key = ProfileKey(user: user)
-        var notes = directory.members.notes.changes(naming: key, nil)
+        var notes = directory.members.notes.changes(naming: key, nil) + key.notes(storing: ProfileFields())
         if !keepsResets { notes.append(DirectoryNote(key.resets, nil)) }
         shard.directory.write(notes, to: directory, renaming: user, into: &record)
     }
@@ -125,6 +125,7 @@ extension Profiles: ShardComponent {
         [
             .notes([
                 "\u{80}": nil, "\u{81}": nil, "\u{82}": nil, "\u{83}": nil, "\u{88}": nil, "\u{89}": nil, "\u{8A}": nil,
+                "\u{C3}": ProfileFields.self, "\u{C4}": nil,
             ])
         ]
     }

@@ -23,6 +23,7 @@ package struct ClusterSettings: Sendable {
     package var logKeepSeconds = 86_400
     /// Size of the stream of events for other programs. 0: there is none.
     package var eventBytesMax = 0
+    package var publishesLevelEvents = false
     package var gossip: Settings.Address?
     package var seeds: [Settings.Address] = []
     package var keyFile: String?

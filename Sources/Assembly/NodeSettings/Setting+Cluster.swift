@@ -77,6 +77,9 @@ extension Setting {
         number(
             "cluster-events-bytes", \.cluster.eventBytesMax, 0...(1 << 44), unit: .bytes, .cluster,
             "Size of the NATS event stream for your own consumers. Drops the oldest events when full. 0 disables it."),
+        toggle(
+            "cluster-events-levels", \.cluster.publishesLevelEvents, .cluster,
+            "Adds the events of levels and standings to the NATS event stream."),
         Setting(
             key: "cluster-log-keep", kind: .duration, values: "0 to 365d: a number and s, m, h or d",
             defaultText: "24h", scope: .cluster,

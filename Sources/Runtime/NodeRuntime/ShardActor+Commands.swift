@@ -81,9 +81,15 @@ extension ShardActor {
         var (stepsLeft, hasRoom, hasMore) = (8, true, true)
         guard mayDoOwnWork, shard.hasDueWork(at: clock.now()) else { return nil }
         repeat {
-            for piece in shard.missingForDueWork(at: clock.now()) where mayDoOwnWork {
-                // One that can't be read must not keep the others waiting.
-                do throws(ServiceError) { try await load([piece]) } catch { continue }
+            // A piece can lead to others: a leaderboard to its parts, and those to their seasons.
+            for _ in 0..<8 where mayDoOwnWork {
+                let pieces = shard.missingForDueWork(at: clock.now())
+                var mayLeadOn = !pieces.isEmpty
+                for piece in pieces where mayDoOwnWork {
+                    // One that can't be read must not keep the others waiting.
+                    do throws(ServiceError) { try await load([piece]) } catch { mayLeadOn = false }
+                }
+                if !mayLeadOn { break }
             }
             if mayDoOwnWork { try await load(shard.largeSnapshots.missingForDueWork(at: clock.now())) }
             guard mayDoOwnWork else { return nil }

@@ -1,10 +1,12 @@
 package import Formats
+import Leaderboards
 package import ShardModel
 
 extension JSONWriter {
     mutating func members(of settled: SettledSeason) {
         member("window", settled.window)
         member("season", settled.season)
+        members(of: settled.scope)
         member("settled_by", settled.settlement.cause.name)
         member("players", settled.playerCount)
         name("first")
@@ -16,6 +18,16 @@ extension JSONWriter {
                 if let cohort = winner.cohort { $0.member("cohort", cohort) }
                 $0.member("reward", winner.reward)
             }
+        }
+    }
+
+    mutating func members(of scope: RewardScope) {
+        switch scope {
+        case .leaderboard: break
+        case .level(let dimension, let value):
+            member("dimension", dimension)
+            member("value", value)
+        case .standings: member("standings", true)
         }
     }
 

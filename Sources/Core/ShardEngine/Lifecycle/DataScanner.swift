@@ -142,12 +142,11 @@ package struct DataScanner {
                 let strike: PlayerScore = Note.value(validated: Array(value))
                 return player(strike.user) { $1.strikes = [strike] }
             case "s":
-                let window = String(decoding: run(), as: UTF8.self)
+                _ = run()
                 let season = String(decoding: run(), as: UTF8.self)
                 guard letter() == "c" else { return nil }
                 return player(run()) { user, data in
-                    shard.results.export(user, from: leaderboard, to: &data)
-                    data.claims.removeAll { $0.season != season || $0.claim.reward.window != window }
+                    data.claims = leaderboard.history(of: Note.value(validated: Array(value)), by: user, season: season)
                 }
             default: return nil
             }

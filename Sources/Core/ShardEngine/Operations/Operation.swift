@@ -70,6 +70,7 @@ enum OperationTag: UInt8 {
     case cleanUp = 83
     case receipt = 84
     case formerLeader = 85
+    case settleLevel = 93
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

@@ -312,8 +312,8 @@ extension EventType {
         case .entryExpired: "Entry expired"
         case .entryHidden, .userHidden: "Hidden"
         case .entryShown, .userShown: "Made visible"
-        case .rewardClaimed: "Claimed a reward"
-        case .rewardUpgraded: "Reward upgraded"
+        case .rewardClaimed, .levelRewardClaimed, .standingsRewardClaimed: "Claimed a reward"
+        case .rewardUpgraded, .levelRewardUpgraded, .standingsRewardUpgraded: "Reward upgraded"
         case .groupChanged: "Changed groups"
         default: name
         }

@@ -188,7 +188,10 @@ struct TodayPage: DashboardPage {
             guard let winner = details.winner else { return "\(board)\(details.of("season")) has ended." }
             return "\(board)\(details.of("season")) has ended. \(link(to: winner)) led at the close."
         case .seasonSettled: return "The result of \(board)\(details.of("season")) is settled."
-        case .rewardUpgraded: return "\(user) had their reward upgraded on \(board)."
+        case .levelSettled: return "The result of a level of \(board)\(details.of("season")) is settled."
+        case .standingsSettled: return "The overall standings of \(board)\(details.of("season")) are settled."
+        case .rewardUpgraded, .levelRewardUpgraded, .standingsRewardUpgraded:
+            return "\(user) had their reward upgraded on \(board)."
         case .seasonOpened: return "A new \(details.text("window") ?? "") season of \(board) has started."
         case .seasonRemoved: return "An old season of \(board) was removed."
         case .scoreStruck: return "A score by \(user) was struck from \(board)."
@@ -200,7 +203,8 @@ struct TodayPage: DashboardPage {
         case .entryShown: return "\(user) was unhidden on \(board)."
         case .userHidden: return "\(user) was hidden on all leaderboards."
         case .userShown: return "\(user) was unhidden on all leaderboards."
-        case .rewardClaimed: return "\(user) claimed a reward on \(board)."
+        case .rewardClaimed, .levelRewardClaimed, .standingsRewardClaimed:
+            return "\(user) claimed a reward on \(board)."
         case .groupChanged: return "\(user) changed their group on \(board)."
         case .userErased: return "A player’s data was erased."
         case .leaderboardCreated: return "\(board) was created."

@@ -43,6 +43,8 @@ extension Reward {
             "prize": prize?.withUnsafeBytes { try? JSONValue($0) } ?? .null,
         ]
         return json.adding("min_score", minimumScore.map { JSONValue($0) })
+            .adding("dimension", dimension.map(JSONValue.string)).adding("value", value.map(JSONValue.string))
+            .adding("standings", isForStandings ? .boolean(true) : nil)
     }
 }
 

@@ -53,6 +53,7 @@ extension ObjectReader {
             Int((min(max($0.double, 0), 101) * 10_000).rounded())
         }
         reward.league = text("league")
+        (reward.dimension, reward.value, reward.isForStandings) = (text("dimension"), text("value"), flag("standings"))
         reward.minimumScore = minimumScore(type)
         reward.prize = object("prize") { Array(JSONValue.object($0.takeRest()).description.utf8) }
         return reward

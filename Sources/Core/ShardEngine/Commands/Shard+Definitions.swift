@@ -79,7 +79,7 @@ extension Shard {
     }
 
     func requireSupport(for definition: LeaderboardDefinition) throws(Refusal) {
-        if definition.restrictsScores, !mayWrite(revision: 3) { throw .objection(.olderNodes) }
+        if definition.needsRevision3, !mayWrite(revision: 3) { throw .objection(.olderNodes) }
     }
 
     /// Numbers are never used twice. The last ones are left for what has begun already.

@@ -26,6 +26,7 @@ extension LeaderboardDefinition {
         take(\.contest.builds.isRequired)
         take(\.contest.rewards)
         take(\.contest.claimHold)
+        take(\.contest.standings)
         take(\.contest.tournament)
         if let own = contest.tournament, let new = draft.contest.tournament, let old = base.contest.tournament {
             merged.contest.tournament = own.merging(new, since: old)
@@ -45,6 +46,7 @@ extension LeaderboardDefinition {
             ("hold_claims", contest.claimHold == new.contest.claimHold),
             ("tournament", contest.tournament == new.contest.tournament),
             ("groups", contest.groups == new.contest.groups),
+            ("standings", contest.standings == new.contest.standings),
             ("expire", expiry.idleDays == new.expiry.idleDays && expiry.seasonsKept == new.expiry.seasonsKept),
         ]
         return fields.filter { !$0.isSame }.map(\.name)

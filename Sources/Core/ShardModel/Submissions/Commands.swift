@@ -192,6 +192,7 @@ package enum Objection: UInt8, ByteCodedCase {
     case noClearToUndo = 60
     /// Undoing a clear would remove later scores or rules.
     case changedSinceClear = 61
+    case noStandings = 90
 }
 
 extension Submission {

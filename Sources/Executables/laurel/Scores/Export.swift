@@ -13,6 +13,7 @@ struct Export: AsyncParsableCommand {
     @Option(help: "Default: the all-time ranking.") var window: String?
     @Option(help: "Of the window, such as 2026-W47 or previous. Default: the current one.") var season: String?
     @Option(help: "Only entries with this value, such as country:NO.") var dimension: String?
+    @Flag(help: "The overall standings across levels.") var standings = false
     @Option(help: "Of a plain sorted set: desc begins with the highest score. Default: asc.") var order: Order?
     @Option(help: "How to write it.") var format = RankingExport.Format.csv
     @Flag(help: "Add the column name even if none of the first 1,000 players has one.") var names = false
@@ -24,17 +25,18 @@ struct Export: AsyncParsableCommand {
         if board.isPlainSet, order == nil {
             Output.complain("This sorted set is ranked from its least score. --order desc begins with the highest.")
         }
-        if dimension == nil, let name = board.runDimensions.first {
+        if dimension == nil, !standings, let name = board.runDimensions.first {
             Output.complain(
                 "Each value of \(name) has its own entries. Export them with --dimension \(name):VALUE.")
         }
         let headers = [("Laurel-Names", "required"), ("Laurel-Export", UUID().uuidString)]
-        var export = RankingExport(format, columnCount: board.columns.count, withNames: names)
+        var export = RankingExport(format, columnCount: standings ? 2 : board.columns.count, withNames: names)
         var cursor: String?
         repeat {
             let query = [
                 ("window", window), ("season", season), ("dimension", dimension), ("limit", "1000"),
                 ("metadata", "true"), ("order", order?.rawValue), ("cursor", cursor),
+                ("standings", standings ? "true" : nil),
             ]
             let page = try export.take(
                 await patiently(throughOutages: true) {

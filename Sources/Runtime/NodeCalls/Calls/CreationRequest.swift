@@ -46,11 +46,11 @@ extension LeaderboardDefinition {
 }
 
 extension LeaderboardService {
-    /// Whether all nodes can read a definition that `restrictsScores`.
+    /// Whether all nodes can read a definition that `needsRevision3`.
     package var canRestrictScores: Bool { clusterSupports(revision: 3) && !hasOlderRegions }
 
     package func requireSupport(for definition: LeaderboardDefinition) throws(ServiceError) {
-        if definition.restrictsScores, !canRestrictScores { throw .refused(.objection(.olderNodes)) }
+        if definition.needsRevision3, !canRestrictScores { throw .refused(.objection(.olderNodes)) }
     }
 
     package func create(

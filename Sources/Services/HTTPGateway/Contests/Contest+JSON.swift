@@ -11,6 +11,7 @@ extension Contest {
             ("rewards", rewards.isEmpty ? nil : .array(rewards.map(\.json))),
             ("hold_claims", claimHold.map { word($0, DefinitionWords.claimHolds) }),
             ("groups", groups.isEmpty ? nil : .array(groups.map(\.json))),
+            ("standings", standings?.json),
         ]
         return all.compactMap { name, value in value.map { JSONValue.Member(name, $0) } }
     }
@@ -54,6 +55,13 @@ extension GroupRule {
             "dimension": .string(dimension), "score": word(isAverage, DefinitionWords.groupScores), "top": .count(top),
             "switching": word(switchesNextSeason, DefinitionWords.switchings),
         ]
+    }
+}
+
+extension StandingsRule {
+    fileprivate var json: JSONValue {
+        let json: JSONValue = ["dimension": .string(dimension), "by": word(points != nil, DefinitionWords.standings)]
+        return json.adding("points", points.map { .array($0.map(JSONValue.count)) })
     }
 }
 

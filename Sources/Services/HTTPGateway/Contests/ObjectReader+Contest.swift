@@ -14,6 +14,8 @@ extension ObjectReader {
         definition.contest.rewards = objects("rewards", countMax: Reward.countMax) { $0.reward(in: rewardWindow, type) }
         definition.contest.claimHold = choice("hold_claims", DefinitionWords.claimHolds)
         definition.contest.groups = objects("groups", countMax: LeaderboardDefinition.dimensionCountMax) { $0.group() }
+        let levels = definition.runDimensions.count == 1 ? definition.runDimensions.first : nil
+        definition.contest.standings = object("standings") { $0.standings(across: levels) }
         if definition.cohortWindow != nil, !definition.dimensions.contains(Tournament.cohortDimension) {
             definition.dimensions.append(Tournament.cohortDimension)
         }
@@ -65,6 +67,16 @@ extension ObjectReader {
         rule.top = integer("top")
         rule.switchesNextSeason = choice("switching", DefinitionWords.switchings) ?? false
         return rule
+    }
+
+    private func standings(across usual: String?) -> StandingsRule {
+        let dimension = text("dimension") ?? usual ?? ""
+        let points = list("points", countMax: StandingsRule.placeCountMax)?.compactMap { name, value in
+            required(integer(value, at: name), at: name)
+        }
+        let isByPoints = choice("by", DefinitionWords.standings) ?? (points != nil)
+        if !isByPoints, points != nil { problem("points", .invalidValue, "Standings by sum have no points.") }
+        return StandingsRule(dimension: dimension, points: isByPoints ? points ?? [] : nil)
     }
 
     /// In the column's type, so that `10` and `10.0` make equal definitions.

@@ -22,6 +22,8 @@ enum DefinitionWords {
     /// Whether the score is an average, and whether a switch counts from the next season on.
     static let groupScores = [("sum", false), ("average", true)]
     static let switchings = [("at_once", false), ("next_season", true)]
+    /// Whether places earn points.
+    static let standings = [("sum", false), ("points", true)]
     static let claimHolds: [(String, ClaimHold)] = [("reviews", .reviews), ("confirmation", .confirmation)]
 }
 
@@ -242,8 +244,10 @@ extension ObjectReader {
 
     /// The range of each field lies within 32 bits, and is checked by `LeaderboardDefinition.problems`. Until then, a number
     /// beyond them must not overflow anything.
-    func integer(_ name: String) -> Int? {
-        switch number(take(name), at: name) {
+    func integer(_ name: String) -> Int? { integer(take(name), at: name) }
+
+    func integer(_ value: JSONValue?, at name: String) -> Int? {
+        switch number(value, at: name) {
         case .integer(let integer): Int(Int32(clamping: integer))
         case .decimal: refuse(name, .wrongType, "Expected a whole number.")
         case nil: nil

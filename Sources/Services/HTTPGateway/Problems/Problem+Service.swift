@@ -126,6 +126,7 @@ extension Problem {
         case .copyOutdated: self.init(.versionConflict, DeletedLeaderboard.outdatedAdvice)
         case .noClearToUndo: self.init(.unknownLeaderboard, ClearCommand.noClearAdvice)
         case .changedSinceClear: self.init(.versionConflict, ClearCommand.changedAdvice)
+        case .noStandings: self.init(invalid: .standings, "The leaderboard has no standings in its definition.")
         case .unlistedValue:
             self.init(
                 .invalidValue, at: "dimensions", "The leaderboard's definition lists the values that are allowed.")

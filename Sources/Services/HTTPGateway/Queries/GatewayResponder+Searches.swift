@@ -9,12 +9,12 @@ import Tenancy
 /// Reads by score.
 extension GatewayResponder {
     static let searchRoutes = [
-        Route(.get, "/v1/leaderboards/{id}/place", scope: .read, query: Parameter.board + [.score, .radius, .atLeast]) {
-            try await $0.place($1, $2, $3)
-        },
+        Route(
+            .get, "/v1/leaderboards/{id}/place", scope: .read, query: Parameter.search + [.score, .radius, .atLeast]
+        ) { try await $0.place($1, $2, $3) },
         Route(
             .get, "/v1/leaderboards/{id}/range", scope: .read,
-            query: Parameter.board + [.scoreMin, .scoreMax, .limit, .cursor, .atLeast]
+            query: Parameter.search + [.scoreMin, .scoreMax, .limit, .cursor, .atLeast]
         ) { try await $0.range($1, $2, $3) },
         Route(
             .get, "/v1/leaderboards/{id}/histogram", scope: .read,

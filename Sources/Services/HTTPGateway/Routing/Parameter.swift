@@ -9,7 +9,7 @@ enum Parameter: String, CaseIterable {
     case at, since, type, format, state
     case ticket, force, prefix
     case match, extra, by, group, to, seconds, players, seed
-    case score, buckets, ranks, percents, scores, sorted
+    case score, buckets, ranks, percents, scores, sorted, standings
     case scoreMin = "min_score"
     case scoreMax = "max_score"
     case atLeast = "at_least"
@@ -41,10 +41,12 @@ enum Parameter: String, CaseIterable {
 
     /// The parameters that select a ranking of a leaderboard, and the details of its entries.
     static let board: [Parameter] = [
-        .window, .season, .dimension, .order, .metadata, .relaxed, .ageMax, .ageMaxOnError,
+        .window, .season, .dimension, .standings, .order, .metadata, .relaxed, .ageMax, .ageMaxOnError,
     ]
+    /// The same for reads by score, which alone doesn't order standings.
+    static let search = board.filter { $0 != .standings }
     /// The same for reads that return no entries.
-    static let statistics = board.filter { $0 != .metadata } + [.atLeast]
+    static let statistics = search.filter { $0 != .metadata } + [.atLeast]
 }
 
 /// A decoded query: each parameter at most once, and only those that the route has.
@@ -172,6 +174,12 @@ extension Query {
         if board.season == WindowDefinition.allTimeName, board.window == nil { board.season = nil }
         if board.season != nil, board.window == nil {
             throw Problem(invalid: .season, "A season needs a window: add window=…")
+        }
+        if try flag(.standings) {
+            guard self[.dimension] == nil, self[.order] == nil else {
+                throw Problem(invalid: .standings, "Standings can't be combined with dimension or order.")
+            }
+            return board.standings
         }
         guard let dimension = self[.dimension] else { return board }
         guard let colon = dimension.firstIndex(of: ":"), colon != dimension.startIndex else {

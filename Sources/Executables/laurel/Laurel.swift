@@ -34,7 +34,7 @@ struct Laurel: AsyncParsableCommand {
         Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
         Checkpoint.self, Feed.self, Boards.self, Replays.self, Seasons.self, Tournament.self, Rewards.self,
         Results.self,
-        Groups.self, Clock.self, Fill.self, Submit.self, Attachments.self, Receipt.self, Import.self,
+        LevelsCommand.self, Groups.self, Clock.self, Fill.self, Submit.self, Attachments.self, Receipt.self, Import.self,
         CopyRedis.self, Export.self,
         Sets.self, Reviews.self, Strikes.self, Players.self, DeviceKeys.self, Webhooks.self,
         Databases.self, Backup.self, Restore.self, RestorePart.self,

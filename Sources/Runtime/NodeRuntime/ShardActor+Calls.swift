@@ -84,7 +84,12 @@ extension ShardActor {
             return description.map(answer)
         }
         if let requestKey = question.lookedUpKey { try await load(requestKey: requestKey, of: question.key) }
-        return try await answer(question.key, question.board, options) { shard, now throws(Refusal) in
+        var pins: [AnyObject] = []
+        defer { withExtendedLifetime(pins) {} }
+        func parts(_ shard: Shard, _ now: Timestamp) -> [MissingPiece] {
+            question.missingParts(in: shard, at: now, pins: &pins)
+        }
+        return try await answer(question.key, question.board, options, parts: parts) { shard, now throws(Refusal) in
             let timer = OperationTimer()
             defer { timer.end(Question.operation.rawValue, project: question.key.project) }
             return try question.answer(from: shard, at: now)

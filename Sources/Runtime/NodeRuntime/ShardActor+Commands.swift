@@ -187,12 +187,15 @@ extension ShardActor {
     }
 
     /// Loads what a question needs. Returns the time for which it is answered.
-    func prepareRead(_ key: LeaderboardKey, _ board: BoardSelector) async throws(ServiceError) -> Timestamp {
+    func prepareRead(
+        _ key: LeaderboardKey, _ board: BoardSelector, parts: (Shard, Timestamp) -> [MissingPiece] = { _, _ in [] }
+    ) async throws(ServiceError) -> Timestamp {
         while true {
             await outlastHold(on: key)
             try await admitRead(of: key.project)
             let now = currentTime
-            let missing = shard.missing(for: key, board, now: now)
+            var missing = shard.missing(for: key, board, now: now)
+            if missing.isEmpty { missing = parts(shard, now) }
             if missing.isEmpty { return now }
             try await load(missing)
         }

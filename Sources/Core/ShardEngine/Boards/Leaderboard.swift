@@ -327,7 +327,7 @@ final class Leaderboard {
     var nextDue: Timestamp? {
         if kind.isInTrash { return DeletedLeaderboard(trashKey: key)?.expiresAt }
         if kind == .playerDirectory { return nextMarkSweep }
-        if !seasonsToCheck.isEmpty || levelPass != nil || isCleaningUp { return createdAt }
+        if !seasonsToCheck.isEmpty || levelPass != nil || isCleaningUp || isClearingLevel { return createdAt }
         let own = min(nextClosing ?? .never, nextExpiry ?? .never).orNil
         let real = own.map { form.definition.realTime(of: $0) }
         return min(real ?? .never, awakeMembers?.nextSettling ?? .never, draft?.state.expiresAt ?? .never).orNil

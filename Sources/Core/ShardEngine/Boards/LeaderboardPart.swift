@@ -9,7 +9,7 @@ import ShardModel
 struct LeaderboardPart: Hashable {
     private static let separator: Character = "\u{1}"
     /// Maximum number of values of a dimension of runs.
-    static let countMax = 1000
+    static let countMax = 10_000
 
     let whole: LeaderboardKey
     let dimension: String

@@ -53,6 +53,9 @@ final class Members {
     /// Nil until a leaderboard with many seasons looks one up.
     var seasonIndex: SeasonIndex?
     var parts: KnownParts?
+    var levelIndexes: [LevelIndex] = []
+    /// Increases when a note about a level changes. Not stored.
+    var levelVersion: UInt64 = 0
     /// Counts the seasons that changes of dimension values have visited. Not stored.
     var seasonWork = 0
     /// During a checkpoint: the chunks written so far, with their serials.
@@ -68,7 +71,8 @@ final class Members {
         let attachmentBytes: Int = attachments?.memoryBytes ?? 0
         let journalBytes: Int = renames?.memoryBytes ?? 0
         let indexBytes: Int = seasonIndex?.byMember?.memoryBytes ?? 0
-        let valueBytes: Int = dictionaries.reduce(0) { $0 + $1.memoryBytes }
+        let levelBytes: Int = levelIndexes.reduce(0) { $0 + $1.memoryBytes }
+        let valueBytes: Int = dictionaries.reduce(levelBytes) { $0 + $1.memoryBytes }
         return table.memoryBytes + values.memoryBytes + days.memoryBytes + withdrawn.capacity * 16 + notes.memoryBytes
             + (reviews?.memoryBytes ?? 0) + attachmentBytes + journalBytes + indexBytes + valueBytes
     }
@@ -214,6 +218,7 @@ final class Members {
         if dimension < dimensionCount { dictionaries[dimension].free(numbers, isTrimmed: withdrawn.isEmpty) }
         size.storedBytes += storedValueBytes
         (countsValues, parts) = (true, nil)
+        levelIndexes.removeAll { $0.dimension == dimension }
     }
 
     /// Call this for each new definition.

@@ -90,6 +90,7 @@ extension Leaderboard {
         self.account = account
         // The numbers were those of another shard.
         if let members = awake?.members { members.parts = nil }
+        if let members = awake?.members { members.levelIndexes = [] }
         share(account.shared(form))
         enlist()
     }

@@ -16,6 +16,7 @@ extension Shard {
     package var groups: Groups { Groups(shard: self) }
     package var idempotencyKeys: IdempotencyKeys { IdempotencyKeys(shard: self) }
     package var largeSnapshots: LargeSnapshots { LargeSnapshots(shard: self) }
+    package var levels: Levels { Levels(shard: self) }
     package var profiles: Profiles { Profiles(shard: self) }
     package var results: Results { Results(shard: self) }
     package var reviews: Reviews { Reviews(shard: self) }
@@ -31,6 +32,7 @@ extension Shard {
     package var clearing: Clearing { Clearing(shard: self) }
     package var directory: PlayerDirectory { PlayerDirectory(shard: self) }
     package var keyspace: Keyspace { Keyspace(shard: self) }
+    package var levelClearing: LevelClearing { LevelClearing(shard: self) }
     package var partialRestore: PartialRestore { PartialRestore(shard: self) }
     package var quotas: Quotas { Quotas(shard: self) }
 
@@ -38,6 +40,7 @@ extension Shard {
     /// keeps a player's places in results before it removes their reviews.
     static let componentTypes: [any ShardComponent.Type] = [
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
+        Levels.self,
         Tournaments.self, Groups.self, Strikes.self, Results.self, Reviews.self, Attachments.self, Drafts.self,
         AtomicSubmissions.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self, ErasureLog.self,
         Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,

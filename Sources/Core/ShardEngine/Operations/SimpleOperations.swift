@@ -17,6 +17,7 @@ struct NoteOperation: SimpleOperation {
     func apply(to leaderboard: Leaderboard) {
         leaderboard.changeNotes { if value == nil { $0.removeAll(withPrefix: key) } else { $0[key] = value } }
         if key.starts(with: Note.promises.bytes) { leaderboard.findNextSettling() }
+        if leaderboard.form.hasParts { leaderboard.noteLevelChange(key) }
     }
 }
 

@@ -34,7 +34,8 @@ struct StorageShare {
             let pool = values(of: whole, used: whole.members.usedValueCount(dimension: index))
             guard let bound = account.ledger.bound(on: 1, in: pool, for: sender),
                 whole.form.definition.allowedValues[dimension] == nil,
-                newParts(of: operation, in: whole).contains(where: { $0.dimension == dimension })
+                let part = newParts(of: operation, in: whole).first(where: { $0.dimension == dimension }),
+                !whole.isDeclared(part.value.utf8, dimension: index)
             else { continue }
             throw bound.refusal(Refusal.shareUsed, "values of dimension \(dimension)")
         }

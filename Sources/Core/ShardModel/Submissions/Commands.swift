@@ -192,6 +192,10 @@ package enum Objection: UInt8, ByteCodedCase {
     case noClearToUndo = 60
     /// Undoing a clear would remove later scores or rules.
     case changedSinceClear = 61
+    case levelRetired = 96
+    /// The score is older than the last clear of its level.
+    case levelCleared = 97
+    case unknownLevel = 98
     case noStandings = 90
 }
 

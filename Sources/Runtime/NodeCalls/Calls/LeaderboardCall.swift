@@ -37,6 +37,11 @@ package protocol LeaderboardQuestion: LeaderboardCall {
     /// The request key that it looks up: this is in memory when it runs. By default none.
     var lookedUpKey: [UInt8]? { get }
 
+    /// What else must be loaded once `board` is. By default nothing. Such a question can't be `isForFollowers`.
+    ///
+    /// - Parameter pins: objects to keep alive until it has run
+    func missingParts(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece]
+
     /// Whether a follower of a hot shard may answer it. By default only the owner does.
     static var isForFollowers: Bool { get }
     /// Makes the answer out of a leaderboard's description alone, so that one on disk need not be loaded. Nil if that's not enough,
@@ -52,6 +57,7 @@ extension LeaderboardQuestion {
     package var options: ReadOptions { ReadOptions() }
     package var cost: Int { 1 }
     package var lookedUpKey: [UInt8]? { nil }
+    package func missingParts(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] { [] }
     package static var isForFollowers: Bool { false }
     package static var answerFromDescription: (@Sendable (LeaderboardDescription) -> Answer)? { nil }
 

@@ -12,6 +12,7 @@ package enum LeaderboardCalls {
         NamesQuestion.self, ExportQuestion.self,
         CreationRequest.self, UpdateRequest.self, DeletionRequest.self, VersionDeletionRequest.self,
         TrashQuestion.self, UndeletionRequest.self, TrashPurgeRequest.self, TrashErasureRequest.self,
+        LevelsQuestion.self, LevelSettingsRequest.self, LevelClearRequest.self,
         ClearRequest.self, ClearedCopiesQuestion.self,
         AbsencesQuestion.self, RestoreStepRequest.self, SelfErasureListing.self, ErasedPlacesQuestion.self,
         AttachmentQuestion.self, PlayerQuestion<AttachmentQuestion>.self, AttachmentExportRequest.self,

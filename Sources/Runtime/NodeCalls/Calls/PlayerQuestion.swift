@@ -16,6 +16,10 @@ package struct PlayerQuestion<Question: LeaderboardQuestion>: LeaderboardQuestio
     package var options: ReadOptions { question.options }
     package var cost: Int { question.cost }
 
+    package func missingParts(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] {
+        question.missingParts(in: shard, at: now, pins: &pins)
+    }
+
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> Answer {
         try shard.read(key, board, as: player, now: now) { () throws(Refusal) in
             try question.answer(from: shard, at: now)

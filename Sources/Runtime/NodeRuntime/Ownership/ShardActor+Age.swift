@@ -26,12 +26,15 @@ extension ShardActor {
     /// Answers a question from memory if the client accepts its age, and otherwise as fresh as possible.
     func answer<Value: Sendable>(
         _ key: LeaderboardKey, _ board: BoardSelector, _ options: ReadOptions,
+        parts: (Shard, Timestamp) -> [MissingPiece] = { _, _ in [] },
         _ body: (Shard, Timestamp) throws(Refusal) -> Value
     ) async throws(ServiceError) -> Positioned<Value> {
-        if let bound = options.ageMax, let old = try await old(key, board, within: bound, body) { return old }
+        if let bound = options.ageMax, let old = try await old(key, board, within: bound, parts: parts, body) {
+            return old
+        }
         do {
             while true {
-                let now = try await prepareRead(key, board)
+                let now = try await prepareRead(key, board, parts: parts)
                 let patience = options.ageMaxOnError == nil ? nil : Self.logPatience
                 let answer = try await read(key, relaxed: options.relaxed, patience) { shard throws(Refusal) in
                     try body(shard, now)
@@ -42,7 +45,7 @@ extension ShardActor {
             if case .refused = error { throw error }
             // A node that isn't the owner says so first: the owner may have an answer.
             guard let bound = options.ageMaxOnError, !error.isRouted,
-                let old = try await old(key, board, within: bound, body)
+                let old = try await old(key, board, within: bound, parts: parts, body)
             else { throw error }
             return old
         }
@@ -55,6 +58,7 @@ extension ShardActor {
     /// better.
     func old<Value: Sendable>(
         _ key: LeaderboardKey, _ board: BoardSelector, within bound: Duration,
+        parts: (Shard, Timestamp) -> [MissingPiece] = { _, _ in [] },
         _ body: (Shard, Timestamp) throws(Refusal) -> Value
     ) async throws(ServiceError) -> Positioned<Value>? {
         while let age = age ?? (role == .follower ? ReadOptions.anyAge : nil), age <= bound, isReadable(key) {
@@ -64,7 +68,8 @@ extension ShardActor {
             }
             do throws(ServiceError) { try expect(key) } catch { return nil }
             let now = currentTime
-            let missing = shard.missing(for: key, board, now: now)
+            var missing = shard.missing(for: key, board, now: now)
+            if missing.isEmpty { missing = parts(shard, now) }
             if !missing.isEmpty {
                 guard try await bring(missing, for: key.project) else { return nil }
                 continue

@@ -47,6 +47,8 @@ struct ImportSummary: View {
         case .timeInFuture: "Its time is in the future."
         case .seasonClosed(_, let season): "The season \(season) has closed."
         case .score: "The score or its sum is outside the leaderboard’s bounds."
+        case .objection(.levelRetired): "The level is retired."
+        case .objection(.levelCleared): "The score is older than the last clear of its level."
         case .objection(.scoreStruck): "A moderator has struck this score."
         case .objection(.buildRefused): "This leaderboard requires a build with each score."
         case .objection(.notJoined): "The player hasn’t joined the tournament."

@@ -89,7 +89,7 @@ extension ObjectReader {
     }
 
     /// The lowest or highest value of a column. Like a score it may be a string, and a decimal column rounds it.
-    func bound(_ name: String, _ type: Column.ValueType) -> Column.Value? {
+    func bound(_ name: String, _ type: Column.ValueType?) -> Column.Value? {
         let value = take(name)
         let bound: Column.Value?
         if case .string(let text)? = value {

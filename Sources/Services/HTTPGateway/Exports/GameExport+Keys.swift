@@ -47,6 +47,7 @@ extension GameExport {
         }
         let rankings = try await writePlayers(request, first: first, of: board)
         guard deletedAt == nil else { return }
+        for name in description.definition.runDimensions.sorted() { try await writeLevels(by: name, of: board) }
         for rule in description.definition.contest.groups {
             for var ranking in rankings {
                 ranking.dimension = rule.dimension
@@ -74,6 +75,21 @@ extension GameExport {
         }
         for source in sources { _ = try await writePlayers(ScanRequest(board.key, source), of: board) }
         return rankings + sources.map(\.board).filter { $0.window != nil }
+    }
+
+    private func writeLevels(by dimension: String, of board: Board) async throws {
+        var query = LevelQuery(limit: LevelQuery.limitMax)
+        (query.dimension, query.readsRankings) = (dimension, false)
+        while service.supportsLevels, let page = try await answer(LevelsQuestion(board.key, query)) {
+            for row in page.rows where row.level.settings != nil || row.level.clearedAt != nil {
+                try await board.add("level") {
+                    $0.member("by", dimension)
+                    $0.members(of: row.level)
+                }
+            }
+            guard page.hasMore else { return }
+            query.after = page.rows.last?.level.value
+        }
     }
 
     /// The entries don't add up to these scores if members were erased or the rules have changed.

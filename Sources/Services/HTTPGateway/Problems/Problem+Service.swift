@@ -98,6 +98,9 @@ extension Problem {
                 StrikeWarning.missingScores.message + " Force the change to use those that are known.")
         case .scoreStruck:
             self.init(.scoreStruck, "A moderator has struck this user's score with the same value and time.")
+        case .levelRetired: self.init(.levelRetired, "It can be read, but takes no more scores.")
+        case .levelCleared: self.init(.levelCleared, "The score is older than the last clear of its level.")
+        case .unknownLevel: self.init(.unknownLevel, "The level isn't declared, and has no scores.")
         case .noTournament: self.init(.noTournament, "Add tournament to the leaderboard's definition.")
         case .notJoined: self.init(.notJoined, "The user has to join this season of the tournament first.")
         case .joiningClosed: self.init(.joiningClosed, "The time for joining this season is over.")
@@ -121,7 +124,8 @@ extension Problem {
         case .clockGoesBack: self.init(.clockGoesBack, "A clock goes back only while its leaderboard is empty.")
         case .busy:
             self.init(
-                .unavailable, "An erasure or atomic submission is in the way, or took too long. Nothing was changed.",
+                .unavailable,
+                "An erasure, clear or atomic submission is in the way, or took too long. Nothing was changed.",
                 retryAfter: 1)
         case .copyOutdated: self.init(.versionConflict, DeletedLeaderboard.outdatedAdvice)
         case .noClearToUndo: self.init(.unknownLeaderboard, ClearCommand.noClearAdvice)

@@ -66,6 +66,9 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case unknownScore = "unknown_score"
     case historyIncomplete = "history_incomplete"
     case scoreStruck = "score_struck"
+    case levelRetired = "level_retired"
+    case levelCleared = "level_cleared"
+    case unknownLevel = "unknown_level"
     case unknownReview = "unknown_review"
     case unknownReplay = "unknown_replay"
     case replayFailed = "replay_failed"
@@ -180,6 +183,9 @@ extension ProblemCode {
         case .unknownScore: (404, "There is no such score")
         case .historyIncomplete: (409, "The remaining scores are unknown")
         case .scoreStruck: (409, "The score was struck")
+        case .levelRetired: (409, "The level is retired")
+        case .levelCleared: (409, "The level was cleared")
+        case .unknownLevel: (404, "There is no such level")
         case .unknownReview: (404, "There is no such review")
         case .unknownReplay: (404, "There is no such replay")
         case .replayFailed: (409, "The replay has failed")

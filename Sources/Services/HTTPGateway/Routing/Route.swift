@@ -84,6 +84,6 @@ extension GatewayResponder {
         searchRoutes, liveRoutes, siteRoutes, eventRoutes, moderationRoutes, reviewRoutes, replayRoutes, atomicRoutes,
         receiptRoutes, [attachmentRoute], tournamentRoutes, rewardRoutes, resultRoutes, groupRoutes, profileRoutes,
         strikeRoutes, playerExportRoutes, testingRoutes, trashRoutes, adoptionRoutes, deviceRoutes, blockRoutes,
-        clearRoutes,
+        clearRoutes, levelRoutes,
     ].flatMap { $0 }
 }

@@ -16,6 +16,7 @@ extension Route {
         "GET /v1/leaderboards/{id}/distribution",
         "GET /v1/leaderboards/{id}/seasons",
         "GET /v1/leaderboards/{id}/resets",
+        "GET /v1/leaderboards/{id}/levels",
         "GET /v1/leaderboards/{id}/groups",
         "GET /v1/leaderboards/{id}/groups/{group}",
         "GET /v1/leaderboards/{id}/entries/{user}/attachment",

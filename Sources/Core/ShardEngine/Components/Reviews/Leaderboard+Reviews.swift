@@ -37,7 +37,9 @@ extension Leaderboard {
     var openReviewCount: Int { reviewIndex?.openCount ?? 0 }
 
     /// The rules have the lowest key.
-    var hasNotesBesideRules: Bool { hasNotes && members.notes.firstKey(from: ReviewNote.reviews) != nil }
+    var hasNotesBesideRules: Bool {
+        hasNotes && members.notes.firstKey(from: ReviewNote.reviews).map(LevelID.isNote) == false
+    }
 
     var reviewSummary: ReviewSummary? {
         reviewIndex.map {

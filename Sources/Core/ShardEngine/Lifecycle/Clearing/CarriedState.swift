@@ -26,6 +26,7 @@ struct CarriedState {
         // A copy in the trash has rules of its own, and the trash marks its paid seasons.
         guard next == nil else { return }
         rules = whole.members.notes.reviewRules
+        notes += whole.carriedLevels
         addClosedSeasons(of: whole, at: whole.time(at: now))
     }
 

@@ -105,6 +105,7 @@ package struct Clearing {
         let isChanged =
             whole.hasPlayers || whole.definition != next.definition
             || whole.members.notes.reviewRules != next.members.notes.reviewRules
+            || !whole.carriedLevels.elementsEqual(next.carriedLevels, by: ==)
         if isChanged, !undo.isForced { throw .objection(.changedSinceClear) }
         if isChanged { try requireRoom(for: whole, inPlaceOf: wanted, at: record.time) }
         let carried = CarriedState(from: whole, to: next, at: record.time)

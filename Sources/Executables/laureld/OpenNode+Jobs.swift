@@ -62,7 +62,8 @@ extension OpenNode {
                 })
         }
         if let stream = history.stream {
-            let publisher = EventPublisher(history.store, to: stream, logger: context.logger)
+            let withLevels = context.settings.cluster.publishesLevelEvents
+            let publisher = EventPublisher(history.store, to: stream, withLevels: withLevels, logger: context.logger)
             jobs.append(publisher.job(wokenBy: history.store.observeChanges(), when: isResponsible))
         }
         if peers != nil {

@@ -12,6 +12,7 @@ package struct EventPublisher: Sendable {
 
     private let history: any History
     private let outlet: any EventOutlet
+    private let types: Set<EventType>
     private let logger: Logger
     private let bulkhead: Bulkhead
 
@@ -20,7 +21,8 @@ package struct EventPublisher: Sendable {
     /// A project that still has more after this many pages in a row has a backlog.
     private static let backlogPageCount = 4
 
-    package init(_ history: any History, to outlet: any EventOutlet, logger: Logger) {
+    package init(_ history: any History, to outlet: any EventOutlet, withLevels: Bool = false, logger: Logger) {
+        types = Set(EventType.listed.filter { withLevels || !$0.isOptIn })
         self.history = history
         self.outlet = outlet
         self.logger = logger
@@ -106,7 +108,7 @@ package struct EventPublisher: Sendable {
         for isAhead in hasBacklog ? [true, false] : [false] {
             var query = EventQuery(project: project)
             (query.after, query.limit) = (isAhead ? place.rare : place.all, limit)
-            if isAhead { query.types = Set(EventType.listed).subtracting(EventType.bulk) }
+            query.types = isAhead ? types.subtracting(EventType.bulk) : types
             let page = try await history.events(query)
             let events = place.remaining(in: page).map(\.event)
             (place, hasMore) = (place.advanced(to: page.end, isAhead: isAhead), page.hasMore)

@@ -79,7 +79,7 @@ extension ShardActor {
         }
         leaderSearches[project]?.leaderboards[key] = nil
         do throws(ServiceError) {
-            try expect(key)
+            try expect(shard.bans.placingKey(of: key))
             _ = try await write("announce leaders", project: project) { shard, record throws(Refusal) in
                 try shard.bans.announceLeaders(of: key, sinceBans: former, into: &record)
             }

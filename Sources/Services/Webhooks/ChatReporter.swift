@@ -53,7 +53,8 @@ struct ChatReporter {
         let announcement = Announcement(type: delivery.type, data: data, on: definition)
         var verdict = Verdict.post(announcement)
         switch delivery.type {
-        case EventType.leaderChanged.name, TopEntry.type: verdict = try await checkRank(announcement, definition)
+        case EventType.leaderChanged.name, EventType.levelLeaderChanged.name, TopEntry.type, TopEntry.levelType:
+            verdict = try await checkRank(announcement, definition)
         case EventType.seasonClosed.name, EventType.seasonSettled.name:
             return try await checkResult(announcement, definition)
         default: break
@@ -73,12 +74,15 @@ struct ChatReporter {
         let end = board.season.flatMap { calendar?.season(withID: $0)?.end }
         let over = Verdict.skip(reason: "the season has ended")
         if let end, end <= definition.time(at: clock.now()) { return over }
-        let rankMax = delivery.type == TopEntry.type ? chat.topCount : 1
+        let rankMax = TopEntry.types.contains(delivery.type) ? chat.topCount : 1
         let request = PageRequest.from(offset: 0, limit: max(rankMax, Self.rowCountMax))
         var (announcement, lastTotal, pausesLeft) = (announcement, Int?.none, 1)
+        let ranking = BoardSelector(
+            window: board.window, dimension: data.string(at: "dimension"), value: data.string(at: "value"))
+        var former = data["previous_leader"]?.string(at: "user")
         for _ in 0..<Self.pauseCountMax {
             let page = try await unlessRefused {
-                try await leaderboards.page(key, BoardSelector(window: board.window), request, ReadOptions())
+                try await leaderboards.page(key, ranking, request, ReadOptions())
             }
             guard let page, page.season == board.season else { return over }
             guard let index = page.entries.firstIndex(where: { EventDocument.text(of: $0.user) == delivery.user }),
@@ -90,6 +94,9 @@ struct ChatReporter {
             } else if try await isInBatch() {
                 pausesLeft = Self.quietCountMin
             }
+            // In an import, the former leader is only an earlier row.
+            if pausesLeft > 1 { former = nil }
+            announcement.namesFormerLeader = page.entries.contains { EventDocument.text(of: $0.user) == former }
             if pausesLeft == 0 { break }
             // A backlog has waited long enough.
             if delivery.queuedAt.advanced(by: Self.pause * Self.pauseCountMax) < clock.now() { break }
@@ -101,7 +108,8 @@ struct ChatReporter {
 
     private func isInBatch() async throws -> Bool {
         var query = EventQuery(project: key.project)
-        (query.leaderboard, query.types, query.limit) = (key.id, [.scoreChanged], Self.batchCountMin)
+        let type: EventType = data["value"] == nil ? .scoreChanged : .levelScoreChanged
+        (query.leaderboard, query.types, query.limit) = (key.id, [type], Self.batchCountMin)
         query.since = time.advanced(by: .zero - Self.batchSpread)
         let end = time.advanced(by: Self.batchSpread)
         return try await history.events(query).events.count { $0.at <= end } >= Self.batchCountMin
@@ -116,7 +124,9 @@ struct ChatReporter {
         for _ in 0..<Self.historyPageCountMax {
             let page = try await history.events(query)
             let rankings = page.events.flatMap { event -> [JSONValue?] in
-                guard event.type.isScore else { return [event.parsedDetails] }
+                let details = event.parsedDetails
+                guard ["dimension", "value"].allSatisfy({ details?[$0] == data[$0] }) else { return [] }
+                guard event.type.isOutcome else { return [details] }
                 return TopEntry.all(in: event, count: chat.topCount, withRecords: true).map(\.ranking)
             }
             if rankings.contains(where: { $0?["window"] == data["window"] && $0?["season"] == data["season"] }) {

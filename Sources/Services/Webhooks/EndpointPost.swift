@@ -271,12 +271,12 @@ extension EventHistory {
             }
             return EventMessage.body(id: delivery.event, type: delivery.type, at: delivery.queuedAt, data: data)
         }
-        let isEntry = delivery.type == TopEntry.type
+        let isEntry = TopEntry.types.contains(delivery.type)
         let id = isEntry ? TopEntry.scoreID(in: delivery.event) : delivery.event
         guard let place = delivery.place else { return nil }
         var query = EventQuery(project: delivery.endpoint.project)
         // A rare event is found without reading any scores.
-        query.types = isEntry ? [.scoreChanged] : EventType.behind(messageTypes: [])
+        query.types = EventType.behind(messageTypes: [delivery.type])
         (query.after, query.limit) = (EventPlace(turn: place.turn, number: place.number - 1), 1)
         guard let stored = try await events(query).events.first, stored.id == id else { return nil }
         let event = await named(stored)

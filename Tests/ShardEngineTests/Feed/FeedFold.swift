@@ -33,6 +33,7 @@ struct FeedFold {
         ids.insert(event.id.description)
         events.append(event)
         switch event.content {
+        case .score(let run) where run.level != nil: break
         case .score(let run):
             if run.outcome.status == .accepted { boards[event.key]!.entries[run.user] = run.outcome.score }
         case .removal(let removal): boards[event.key]!.entries[removal.user] = nil

@@ -25,7 +25,7 @@ struct EventBatch: Sendable {
             number += 1
             let stream = streams.stream(of: event.key.project, isReserve: isReserve)
             if !isReserve { stream.lastNumber = number }
-            if let packer = stream.packer, event.type.isScore, case .score(let run) = event.content {
+            if let packer = stream.packer, event.type.isOutcome, case .score(let run) = event.content {
                 return packer.add(event, run, number: number)
             }
             let document = EventDocument(event)
@@ -110,7 +110,7 @@ private struct Streams {
 
     /// The number of a project's scores decides the size of its blocks. Indices avoid a copy of each event.
     mutating func countScores(in events: [FeedEvent], isReserve: Bool, compresses: Bool) {
-        for index in events.indices where events[index].id.type.isScore {
+        for index in events.indices where events[index].id.type.isOutcome {
             guard case .score = events[index].content else { continue }
             let stream = stream(of: events[index].key.project, isReserve: isReserve)
             if stream.packer == nil { stream.packer = ScorePacker(for: events[index], compresses: compresses) }

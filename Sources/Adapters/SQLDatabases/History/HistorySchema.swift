@@ -197,7 +197,13 @@ enum HistorySchema {
     static let isNews = "type NOT IN ('\(EventType.scoreChanged.rawValue)', '\(EventType.scoreKept.rawValue)')"
 
     /// Whether a row may list the first places of a season. Queries repeat it too.
-    static let isEnding = "type IN ('e', 'f')"
+    static let isEnding = "type IN ('e', 'f', 'F', 'G')"
+
+    /// Whether a row may name a former leader. Queries repeat it too.
+    static let isLead = "type IN ('l', 'L')"
+
+    /// The end of a text. Every `EventDocument.ending(withFormerLeader:)` is at least as long.
+    static func tail(of text: String) -> String { "substr(\(text), length(\(text)) - 29)" }
 
     /// The statements that make a volume.
     static func volume(_ number: Int64) -> [String] {
@@ -222,8 +228,12 @@ enum HistorySchema {
             """,
             // What isn't a score is rare, and is looked for by itself.
             "CREATE INDEX history_news_\(number) ON history_events_\(number) (project, turn, number) WHERE \(isNews)",
-            // Each erasure searches these. Volumes of 0.2.0 lack this index, and use the one above.
+            // Each erasure searches these. Volumes of 0.2.0 lack both indexes, and use the one above.
             "CREATE INDEX history_endings_\(number) ON history_events_\(number) (project, at) WHERE \(isEnding)",
+            """
+            CREATE INDEX history_leads_\(number) ON history_events_\(number) (project, \(tail(of: "details")))
+                WHERE \(isLead)
+            """,
         ]
     }
 }

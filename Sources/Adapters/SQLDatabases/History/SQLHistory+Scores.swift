@@ -32,7 +32,7 @@ extension SQLHistory: PlayerScoreStore {
                     guard let scores = try connection.scores(of: project, in: volume) else { continue }
                     let range = ScoreRange(of: [user], before: end)
                     found += try scores.events(range, backwards: true, limit: limit) {
-                        $0.isOn(key.id) && times.contains($0.at.milliseconds)
+                        $0.id.type.isScore && $0.isOn(key.id) && times.contains($0.at.milliseconds)
                     }
                 }
             }
@@ -54,7 +54,7 @@ extension SQLHistory: PlayerScoreStore {
                         let range = ScoreRange(of: user.map { [$0] })
                         let (found, _) = try scores.search(range, backwards: true, limit: 1, budget: &budget) {
                             ($0.id.record == record || $0.id.identity != 0) && $0.id.description == id
-                                && $0.isOn(key.id)
+                                && $0.id.type.isScore && $0.isOn(key.id)
                         }
                         if let first = found.first { return first.event }
                         left = max(0, min(left, budget))

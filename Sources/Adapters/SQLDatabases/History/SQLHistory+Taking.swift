@@ -195,7 +195,7 @@ extension SQLConnection {
         }
     }
 
-    /// Removes a person from the first places of ended seasons.
+    /// Removes a person from the first places of ended seasons, and from their successors' events.
     private func forget(_ user: ErasedUser, in volume: Int64) throws(SQLError) {
         let name = EventDocument.text(of: user.name)
         let rows = try run(
@@ -203,7 +203,12 @@ extension SQLConnection {
                 + " WHERE project = $1 AND \(HistorySchema.isEnding) AND \(HistorySchema.isNews)"
                 + " AND details LIKE $2 ESCAPE '\\' AND at <= $3",
             .text(user.project), .text(user.mentionPattern), user.timeLimit)
-        for var row in rows {
+        let leads = try run(
+            "SELECT turn, number, details FROM history_events_\(volume)"
+                + " WHERE project = $1 AND \(HistorySchema.isLead) AND \(HistorySchema.isNews)"
+                + " AND \(HistorySchema.tail(of: "details")) = \(HistorySchema.tail(of: "CAST($2 AS TEXT)")) AND at <= $3",
+            .text(user.project), .text(EventDocument.ending(withFormerLeader: name)), user.timeLimit)
+        for var row in rows + leads {
             let place: [SQLValue] = [.integer(try row.integer()), .integer(try row.integer())]
             guard let details = EventDocument.details(try row.text(), without: name) else { continue }
             try run(

@@ -56,6 +56,7 @@ package final class SQLHistory: FeedReader {
         try await SizeSchema.migrator.migrate(database)
         let isPostgres = (database as? GuardedDatabase)?.isPostgres ?? (database is PostgresDatabase)
         if isPostgres { try await TurnSchema.migrator.migrate(database) }
+        if isPostgres { try await HistorySchema.levelMigrator.migrate(database) }
     }
 
     /// A file, created if missing.

@@ -1,6 +1,7 @@
 internal import EventHistories
 internal import Events
 internal import Leaderboards
+internal import ShardModel
 
 /// Reads the events of many players, volume by volume: first their rows, then each block that has one of them, once.
 struct SQLPlayerScan: PlayerEventScan {
@@ -123,7 +124,7 @@ struct SQLPlayerScan: PlayerEventScan {
                 guard keys.contains(decoder.member.key), let player = players[decoder.member], player < playerCount
                 else { continue }
                 let score = decoder.score
-                guard score.isOn(key.id), erasures?.covers(score) != true else { continue }
+                guard score.id.type.isScore, score.isOn(key.id), erasures?.covers(score) != true else { continue }
                 found.append(PlayerEvent(score.document, at: score.place, of: player))
             }
         }

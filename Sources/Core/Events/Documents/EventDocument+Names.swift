@@ -3,8 +3,8 @@ internal import ShardModel
 
 // The history stores no display names. They are added on the way out, so that a reset or an erasure covers old events.
 extension EventDocument {
-    /// The event's user, or a season's first places.
-    package var mentionedUsers: [[UInt8]] { (user.map { [$0] } ?? placedUsers).compactMap(Self.name(of:)) }
+    /// The event's user and former leader, or a season's first places.
+    package var mentionedUsers: [[UInt8]] { ((user.map { [$0] } ?? []) + placedUsers).compactMap(Self.name(of:)) }
 
     /// The event with `name` after each `user` who has one.
     package func named(from names: [[UInt8]: String]) -> EventDocument {
@@ -31,7 +31,8 @@ extension EventDocument {
     }
 
     private var placedUsers: [String] {
-        guard type == .seasonClosed || type == .seasonSettled else { return [] }
+        if type.isLead { return (parsedDetails?["previous_leader"]?.string(at: "user")).map { [$0] } ?? [] }
+        guard [.seasonClosed, .seasonSettled, .levelSettled, .standingsSettled].contains(type) else { return [] }
         // Building a tree of the details would cost more than reading and sending the event.
         var object = "{\(details)}"
         return object.withUTF8 { text -> [String] in

@@ -6,9 +6,12 @@ extension EventType {
         switch self {
         case .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .rewardClaimed, .groupChanged: true
         case .rewardUpgraded: true
+        case .levelRewardClaimed, .levelRewardUpgraded, .standingsRewardClaimed, .standingsRewardUpgraded: true
+        case .levelSettled, .standingsSettled: false
         case .scoreStruck, .scoreRestored, .seasonSettled, .reviewOpened: false
         // A hidden player never becomes the leader, and would notice that the event is missing.
-        case .leaderChanged: false
+        case .leaderChanged, .levelLeaderChanged: false
+        case .levelScoreChanged: true
         case .entryHidden, .entryShown, .userHidden, .userShown, .userErased, .seasonOpened, .seasonClosed,
             .seasonRemoved, .leaderboardCreated, .leaderboardChanged, .leaderboardReplaced, .leaderboardDeleted:
             false

@@ -71,8 +71,17 @@ extension EventDocument {
     /// The text that `details` contains if they mention a user, as `text(of:)` writes the name.
     package static func mention(of user: String) -> String { "\"user\":\(JSONValue.string(user))" }
 
-    /// `details` of the end of a season without a user. Nil if they don't mention them.
+    /// How the stored details of a change of leader end if a user led before. A history finds them by that.
+    package static func ending(withFormerLeader user: String) -> String {
+        ",\"previous_leader\":{\(mention(of: user))}"
+    }
+
+    /// `details` of the end of a season or a change of leader without a user. Nil if they don't mention them.
     package static func details(_ details: String, without user: String) -> String? {
+        let ending = ending(withFormerLeader: user).utf8
+        if details.utf8.suffix(ending.count).elementsEqual(ending) {
+            return String(decoding: details.utf8.dropLast(ending.count), as: UTF8.self)
+        }
         let document = Array("{\(details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
         guard case .object(var members)? = document, let index = members.firstIndex(where: { $0.name == "first" }),
             case .array(let first) = members[index].value
@@ -118,6 +127,11 @@ extension JSONWriter {
                 member("season", season)
             }
             score(lead.score)
+            if let level = lead.level { members(ofLevel: level) }
+            if let former = lead.former {
+                name("previous_leader")
+                json(Array("{\(EventDocument.mention(of: EventDocument.text(of: former)))}".utf8))
+            }
         case .review(let review):
             member("review", review.id)
             member("rule", review.rule.kind.rawValue)
@@ -179,6 +193,7 @@ extension JSONWriter {
     }
 
     package mutating func members(of claim: Claim) {
+        members(of: claim.reward.scope)
         member("reward", claim.reward.name)
         member("rank", claim.rank)
         name("prize")
@@ -209,6 +224,12 @@ extension JSONWriter {
         }
         if !run.dimensions.isEmpty { member("dimensions", run.dimensions) }
         if let dimensions = run.runDimensions { member("run_dimensions", dimensions) }
+        if let level = run.level { members(ofLevel: level) }
         metadata(run.metadata)
+    }
+
+    private mutating func members(ofLevel level: FeedEvent.Dimension) {
+        member("dimension", level.name)
+        member("value", level.value)
     }
 }

@@ -39,12 +39,17 @@ extension Shard {
             updateHiding(of: user, isBanned: isHidden, in: leaderboard, &record)
         }
         if leaderboard.form.hasParts { try reserveRoom(toHide: isHidden, user, in: leaderboard, &record) }
-        let leaders = leaders(of: leaderboard, watching: user)
-        user.withUnsafeBytes { user in
-            for number in [leaderboard.number] + partNumbers(of: leaderboard) {
-                hide(isHidden, user, on: residentLeaderboard(number), into: &record)
-            }
+        for number in [leaderboard.number] + partNumbers(of: leaderboard) {
+            setBan(isHidden, user, on: residentLeaderboard(number), into: &record)
         }
+    }
+
+    private func setBan(
+        _ isBanned: Bool, _ user: [UInt8], on leaderboard: Leaderboard, into record: inout RecordBuilder
+    ) {
+        guard user.withUnsafeBytes({ leaderboard.banDiffers(from: isBanned, of: $0) }) else { return }
+        let leaders = leaders(of: leaderboard, watching: user)
+        user.withUnsafeBytes { hide(isBanned, $0, on: leaderboard, into: &record) }
         announceLeaders(since: leaders, into: &record)
     }
 
@@ -60,7 +65,7 @@ extension Shard {
             record.measure(MarkOperation(leaderboard: .max, user: name, mark: 0))
         }
         try spread(over: parts, each: each, rest: each, &record) { part, record in
-            user.withUnsafeBytes { hide(isHidden, $0, on: part, into: &record) }
+            setBan(isHidden, user, on: part, into: &record)
         }
     }
 
@@ -82,8 +87,12 @@ extension Shard {
         if let seasons = leaderboard.seasonsByMember {
             record.work += seasons.crowded.count / 16 + (leaders?.rankings.count ?? 0)
         }
+        let parts = hasParts ? partNumbers(of: leaderboard).map(residentLeaderboard) : []
+        let levels = self.leaders(among: parts, having: user)
+        record.work += levels.count
         setMarks(marks, of: user, on: leaderboard, includingParts: hasParts, into: &record)
         announceLeaders(since: leaders, into: &record)
+        for leaders in levels { announceLeaders(since: leaders, into: &record) }
     }
 
     /// Sets all reasons but the project's.
@@ -103,7 +112,7 @@ extension Shard {
     func copyMarks(
         _ marks: UInt8, of user: UnsafeRawBufferPointer, to part: Leaderboard, into record: inout RecordBuilder
     ) {
-        if marks == HidingReason.leaderboard.rawValue {
+        if marks == HidingReason.leaderboard.rawValue, part.findMember(user) != nil {
             hide(true, user, on: part, into: &record)
         } else {
             setMarks(marks, of: Array(user), on: part, into: &record)

@@ -9,7 +9,8 @@ extension Shard {
     ///
     /// Precondition: `requireParts` didn't throw.
     func submitToParts(
-        _ operation: SubmissionOperation, of whole: Leaderboard, into record: inout RecordBuilder
+        _ operation: SubmissionOperation, of whole: Leaderboard, levels: inout [LevelOutcome],
+        into record: inout RecordBuilder
     ) throws(Refusal) {
         var outcome = SubmissionOutcome(status: .unchanged)
         for part in whole.parts(of: operation.attributes) {
@@ -22,9 +23,15 @@ extension Shard {
             copy.version = leaderboard.definition.version
             copy.attributes = UnsafeRawBufferPointer(start: nil, count: 0)
             copy.requestKey = UnsafeRawBufferPointer(start: nil, count: 0)
-            try enter(copy, into: leaderboard, outcome: &outcome, &record)
+            copy.hasLevelEvents = mayWrite(revision: 3)
+            // First, so that the outcome and its events know that the player is hidden.
             if let member = whole.members.table.find(operation.user), whole.members.isHiddenHere(member) {
                 copyMarks(whole.members.localMarks(of: member), of: operation.user, to: leaderboard, into: &record)
+            }
+            try enter(copy, into: leaderboard, outcome: &outcome, &record)
+            if copy.hasLevelEvents {
+                if outcome.changesLead { announceLeaders(after: outcome, of: copy.user, in: leaderboard, &record) }
+                levels.append(LevelOutcome(dimension: part.dimension, value: part.value, outcome: outcome))
             }
         }
     }
@@ -51,7 +58,7 @@ extension Shard {
     func requireRoom(toCreate part: LeaderboardPart, of whole: Leaderboard, besides others: [LeaderboardPart] = [])
         throws(Refusal)
     {
-        let count = whole.members.usedValueCount(dimension: whole.definition.dimensions.firstIndex(of: part.dimension)!)
+        let count = whole.levelCount(besides: part)
         if count + others.count(where: { $0.dimension == part.dimension }) >= settings.partCountMax {
             if dimensionValues.mayFreeParts(of: whole) { throw .objection(.busy) }
             throw .limitReached(what: "values of dimension \(part.dimension)", limit: settings.partCountMax)

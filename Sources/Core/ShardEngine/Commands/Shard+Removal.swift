@@ -41,7 +41,7 @@ extension Shard {
     ) -> Bool {
         guard let member = leaderboard.findMember(user) else { return false }
         let leaders = leaders(of: leaderboard, watching: user)
-        defer { announceLeaders(since: leaders, into: &record) }
+        defer { announceLeaders(since: leaders, isErasure: reach == .person, into: &record) }
         let operation = WithdrawalOperation(
             leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), reach)
         return apply(log(operation, into: &record))
@@ -77,7 +77,7 @@ extension Shard {
             }
             let lastDay = Int64(leaderboard.members.days[Int(member)])
             setCause(EventCause(.expiry, in: leaderboard, number: lastDay, name: name), &record)
-            if leading.contains(member) { leadersCause = record.cause }
+            if leading.contains(name) { leadersCause = record.cause }
             name.withUnsafeBytes { user in
                 let operation = WithdrawalOperation(
                     leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), .expired)

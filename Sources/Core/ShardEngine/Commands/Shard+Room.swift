@@ -37,6 +37,10 @@ extension Shard {
             let isLate = batch.offlineSecondsMax != nil && at < now
             let score = byteCount(of: submission, in: batch, seasons, isLate: isLate, whole, &record)
             count += score * (1 + parts.count + (whole.draft == nil ? 0 : 1))
+            if whole.form.hasParts, !submission.requestKey.isEmpty {
+                // Its receipt repeats the outcomes.
+                count += (score - Int(submission.metadata.count)) * (1 + parts.count)
+            }
             count += whole.noteCountMax(partCount: parts.count) * (Int(submission.user.count) + Self.noteByteCount)
             for key in [whole.key] + parts.map(\.key) {
                 let own = inMemory(key)
@@ -103,9 +107,11 @@ extension Shard {
     ///
     /// If the record is too short, the player leaves some parts and the command is put off. The whole comes last, so a
     /// moderator still sees the player if the node fails in between.
-    func reserveRoom(toWithdraw user: [UInt8], from whole: Leaderboard, extra: Int = 0, _ record: inout RecordBuilder)
-        throws(Refusal)
-    {
+    func reserveRoom(
+        toWithdraw user: [UInt8], from whole: Leaderboard, in erasure: PlayerErasure? = nil,
+        _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        let extra = erasure?.byteCount(in: &record) ?? 0
         var score = Score()
         for type in whole.form.columnTypes { score.append(bits: 0, type: type) }
         let loss = WithdrawalOperation.Loss(score: score, rank: Rank(Int(UInt32.max)))
@@ -115,7 +121,9 @@ extension Shard {
         let parts = partNumbers(of: whole).map(residentLeaderboard).filter { part in
             user.withUnsafeBytes { part.findMember($0) } != nil
         }
-        try spread(over: parts, each: each, rest: extra + each, &record) { part, record in
+        let kept = erasure?.byteCount(inEachOf: parts) ?? 0
+        try spread(over: parts, each: each + kept, rest: extra + each, &record) { part, record in
+            if let erasure { return erasure.run(inPart: part, &record) }
             // The part forgets the name, so the next attempt skips it. A later score brings the whole's marks back.
             _ = user.withUnsafeBytes { erase($0, from: part, into: &record) }
         }

@@ -164,8 +164,9 @@ extension Shard {
         operation.attachmentByteCount = Int(submission.attachment.count)
         operation.network = network
         if !operation.attributes.isEmpty {
-            try check(operation.attributes, leaderboard.form, passage)
+            try check(operation.attributes, leaderboard, passage)
             if leaderboard.form.hasParts, passage.isChecked {
+                try levels.admit(operation, to: leaderboard, at: record.time)
                 dimensionValues.makeRoom(for: operation.attributes, in: leaderboard, into: &record)
             }
         }
@@ -308,14 +309,24 @@ extension Shard {
         let work: Int? = operation.attributes.isEmpty ? nil : leaderboard.members.seasonWork
         defer { if let work { record.work += leaderboard.members.seasonWork &- work } }
         if !operation.attributes.isEmpty { try groups.changeGroups(before: operation, in: leaderboard, into: &record) }
+        // The receipt follows the parts, so that a retry gets their outcomes too.
+        let defersReceipt = hasParts && !operation.requestKey.isEmpty && mayWrite(revision: 3)
+        let requestKey = operation.requestKey
+        if defersReceipt { operation.requestKey = UnsafeRawBufferPointer(start: nil, count: 0) }
         if mayHaveNotes, !leaderboard.kind.isPart, let checker = leaderboard.members.reviews?.checker {
             try reviews.enter(
                 operation, checkedBy: checker, into: leaderboard, known: known, outcome: &outcome, &record)
         } else {
             try enter(operation, into: leaderboard, known: known, outcome: &outcome, &record)
         }
-        if outcome.losesLead { announceLeaders(after: outcome, in: leaderboard, &record) }
-        if hasParts { try submitToParts(operation, of: leaderboard, into: &record) }
+        if outcome.changesLead { announceLeaders(after: outcome, of: operation.user, in: leaderboard, &record) }
+        if hasParts {
+            operation.requestKey = requestKey
+            defer {
+                if defersReceipt { idempotencyKeys.logReceipt(outcome, of: operation, in: leaderboard, into: &record) }
+            }
+            try submitToParts(operation, of: leaderboard, levels: &outcome.levels, into: &record)
+        }
         if leaderboard.draft != nil { drafts.enterIntoDraft(operation, outcome, of: leaderboard, into: &record) }
         if !operation.attributes.isEmpty { dimensionValues.startCounting(in: leaderboard, into: &record) }
     }
@@ -375,6 +386,7 @@ extension Shard {
         outcome: inout SubmissionOutcome, _ writer: inout ByteWriter
     ) throws(ScoreError) {
         try leaderboard.apply(operation, known: known, outcome: &outcome)
+        if !outcome.levels.isEmpty { outcome.levels.removeAll() }
         advanceTime(to: recordTime)
         leaderboard.noteScore(of: operation.user, at: time)
         if leaderboard.kind.isPart {
@@ -389,20 +401,24 @@ extension Shard {
         outcome.write(to: &writer, windowNames: leaderboard.form.windowNames)
         if !operation.requestKey.isEmpty {
             writer.withBytes {
-                idempotencyKeys.remember(UnsafeRawBufferPointer(rebasing: $0[start...]), of: operation, in: leaderboard)
+                let receipt = ReceiptOperation(operation, outcome: UnsafeRawBufferPointer(rebasing: $0[start...]))
+                idempotencyKeys.remember(receipt, in: leaderboard)
             }
         }
         if operation.goesByTime { leaderboard.writeValues(of: operation.user, to: &writer) }
         if !strikes.watches.isEmpty { strikes.addToWatches(operation, outcome, of: leaderboard) }
     }
 
-    private func check(_ attributes: UnsafeRawBufferPointer, _ form: LeaderboardForm, _ passage: Passage)
+    private func check(_ attributes: UnsafeRawBufferPointer, _ leaderboard: Leaderboard, _ passage: Passage)
         throws(Refusal)
     {
+        let form = leaderboard.form
         var (isUnknown, isUnlisted) = (false, false)
         let isWellFormed = forEachAttribute(in: attributes) { name, value in
             if let dimension = form.dimension(named: name) {
-                if !form.allows(value, dimension: dimension) { isUnlisted = true }
+                if !form.allows(value, dimension: dimension), !leaderboard.isDeclared(value, dimension: dimension) {
+                    isUnlisted = true
+                }
             } else {
                 isUnknown = true
             }

@@ -22,7 +22,7 @@ struct EventCause: Hashable, Sendable, ByteCoded {
     /// - Parameters:
     ///   - number: with `name`, tells the work from all other work of its kind on the leaderboard
     init?(_ kind: Kind, in leaderboard: Leaderboard, number: Int64, name: [UInt8] = []) {
-        guard leaderboard.kind.mayOwnParts else { return nil }
+        guard leaderboard.kind.mayOwnParts || kind == .expiry && leaderboard.kind == .part else { return nil }
         var writer = ByteWriter()
         writer.write(kind.rawValue)
         writer.write(leaderboard.incarnation)
@@ -83,6 +83,7 @@ struct CauseTracker: Sendable {
         if cause == .absent { return }
         var names = [event.key.project, event.key.id]
         if case .leader(let lead) = event.content { names += [lead.window ?? "", lead.season ?? ""] }
+        if let level = event.level { names += [level.name, level.value] }
         if case .membership(let membership) = event.content { names.append(membership.dimension ?? "") }
         var writer = ByteWriter()
         cause.write(to: &writer)

@@ -9,7 +9,7 @@ package struct EventDecoder: Sendable {
     private let record: LogRecord
     private let chain: UInt32
     /// Which scores of a project become events.
-    private let choice: @Sendable (_ project: String) -> HistoryChoice
+    let choice: @Sendable (_ project: String) -> HistoryChoice
     package var scope = EventScope.all
     /// False if scores are only wanted as plays.
     package var makesScoreEvents = true
@@ -22,6 +22,8 @@ package struct EventDecoder: Sendable {
     private var frequentCounts: [String: Int] = [:]
     private var offset = 0
     private var operation = 0
+    /// The index of the first event that a `FormerLeaderOperation` can refer to.
+    var recentStart = 0
     var causes = CauseTracker()
     package internal(set) var events: [FeedEvent] = []
     package internal(set) var plays: [Play] = []
@@ -79,6 +81,7 @@ package struct EventDecoder: Sendable {
             do {
                 let tag: UInt8 = try reader.read()
                 guard let tag = OperationTag(rawValue: tag) else { throw ReplayError.unknownOperation(tag) }
+                if tag != .formerLeader { recentStart = countBefore }
                 try decode(tag, from: &reader, &boards)
             } catch {
                 if error is ReplayError { events.removeSubrange(countBefore...) }
@@ -160,11 +163,9 @@ package struct EventDecoder: Sendable {
             let logged = try ReviewOperation(from: &reader)
             guard logged.change == .open else { return }
             try addFrequent(.reviewOpened, on: logged.leaderboard, .review(logged.review), boards)
-        case .leader:
-            let logged = try LeaderOperation(from: &reader)
-            guard let scored = try scored(logged.leaderboard, boards), countScore(on: scored) else { return }
-            let ranking = logged.lead.window.map { place(of: $0, in: scored.board) } ?? 0
-            events.append(event(.leaderChanged, board: ranking, of: scored.board.key, .leader(logged.lead)))
+        case .leader: try read(try LeaderOperation(from: &reader), boards)
+        case .formerLeader: read(try FormerLeaderOperation(from: &reader))
+        case .receipt: _ = try ReceiptOperation(from: &reader)
         case .dropSnapshot, .dropSeason:
             let drop = try DropSeasonOperation(from: &reader, tag)
             guard let board = try boards.board(drop.leaderboard) else { return }
@@ -204,14 +205,21 @@ package struct EventDecoder: Sendable {
             let settling = try SettleOperation(from: &reader)
             guard let board = try boards.board(settling.leaderboard) else { return }
             add(.seasonSettled, of: board, .seasonSettled(settling.settled), identity: settling.identity)
+        case .settleLevel:
+            let settling = try SettleLevelOperation(from: &reader)
+            guard let board = try boards.board(settling.leaderboard) else { return }
+            let type = settling.settled.scope.eventTypes.settled
+            add(type, of: board, .seasonSettled(settling.settled), identity: settling.identity)
         case .upgradeClaim:
             let change = try UpgradeOperation(from: &reader)
             guard let board = try boards.board(change.leaderboard) else { return }
-            add(.rewardUpgraded, of: board, .upgrade(user: change.user, season: change.season, change.upgrade))
+            let type = change.upgrade.claim.reward.scope.eventTypes.upgraded
+            add(type, of: board, .upgrade(user: change.user, season: change.season, change.upgrade))
         case .claim:
             let claimed = try ClaimOperation(from: &reader)
             guard let board = try boards.board(claimed.leaderboard) else { return }
-            add(.rewardClaimed, of: board, .claim(user: claimed.user, season: claimed.season, claimed.claim))
+            let type = claimed.claim.reward.scope.eventTypes.claimed
+            add(type, of: board, .claim(user: claimed.user, season: claimed.season, claimed.claim))
         case .strike:
             let strike = try StrikeOperation(from: &reader)
             guard let board = try boards.board(strike.leaderboard) else { return }
@@ -361,7 +369,7 @@ extension EventDecoder {
     }
 
     /// A window that was removed from the definition still has seasons to be closed.
-    private func place(of window: String, in board: FeedBoard) -> Int {
+    func place(of window: String, in board: FeedBoard) -> Int {
         (board.definition.windows.firstIndex { $0.name == window } ?? 254) + 1
     }
 }
@@ -371,7 +379,7 @@ extension EventDecoder {
     private static let plainSetTypes = LeaderboardDefinition.plainSet.columns.map(\.type)
 
     /// Nil for a plain sorted set.
-    private mutating func scored(_ number: UInt32, _ boards: FeedBoards) throws(ReplayError) -> ScoredBoard? {
+    mutating func scored(_ number: UInt32, _ boards: FeedBoards) throws(ReplayError) -> ScoredBoard? {
         if let lastScored, lastScored.number == number { return lastScored }
         guard let board = try boards.board(number) else { return nil }
         lastScored = scored(number, board)
@@ -427,6 +435,7 @@ extension EventDecoder {
             return
         }
         if submission.version != scored.version { hasOtherVersion = true }
+        if submission.hasLevelEvents { return try readOutcome(of: submission, onLevel: scored, from: &reader) }
         if causes.cause != .absent, scored.board.hasEvents { causes.countScore() }
         guard countScore(on: scored), let at else {
             try SubmissionOutcome.skip(in: &reader, columnCount: scored.types.count)
@@ -452,32 +461,13 @@ extension EventDecoder {
         var run = FeedEvent.Run(
             user: user, submitted: submission.score, reachedAt: submission.at, outcome: outcome,
             metadata: Array(submission.metadata), dimensions: dimensions)
-        if !submission.terms.isEmpty {
-            let terms = SubmissionTerms(checked: submission.terms)
-            (run.build, run.override) = (terms.build, terms.override)
-        }
-        (run.deviceAt, run.runDimensions) = (submission.deviceTime, runDimensions)
+        run.addTerms(of: submission)
+        run.runDimensions = runDimensions
         let event = event(isChange ? .scoreChanged : .scoreKept, of: scored.board.key, .score(run))
         if isEvent { events.append(event) } else { reserve.append(event) }
         // Nobody else sees the place of a hidden member.
         if isChange, !outcome.isHidden { addLeads(of: run, on: scored.board) }
     }
-
-    mutating func addLeads(of run: FeedEvent.Run, on board: FeedBoard) {
-        let outcome = run.outcome
-        if leads(outcome.rank, outcome.previousRank) {
-            let lead = FeedEvent.Lead(user: run.user, score: outcome.score)
-            events.append(event(.leaderChanged, of: board.key, .leader(lead)))
-        }
-        for window in outcome.windows where leads(window.rank, window.previousRank) {
-            let lead = FeedEvent.Lead(
-                user: run.user, score: window.score, window: window.window, season: window.season)
-            let ranking = place(of: window.window, in: board)
-            events.append(event(.leaderChanged, board: ranking, of: board.key, .leader(lead)))
-        }
-    }
-
-    private func leads(_ rank: Rank?, _ previous: Rank?) -> Bool { rank?.number == 1 && previous?.number != 1 }
 }
 
 extension FeedBoards {

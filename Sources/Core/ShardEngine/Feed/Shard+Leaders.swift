@@ -6,7 +6,7 @@ package import ShardModel
 struct Leaders {
     fileprivate let leaderboard: Leaderboard
     fileprivate let user: [UInt8]
-    fileprivate(set) var rankings: [(board: Board, first: UInt32?, wasLedByUser: Bool)] = []
+    fileprivate(set) var rankings: [(board: Board, first: [UInt8]?, wasLedByUser: Bool)] = []
 }
 
 // A submission's outcome shows when its own player takes the lead. Every other change of the lead is logged here.
@@ -16,7 +16,7 @@ extension Shard {
     func leaders(of leaderboard: Leaderboard, watching user: some Sequence<UInt8> = [UInt8](), mayEnter: Bool = false)
         -> Leaders?
     {
-        guard leaderboard.kind.policy.events == .always else { return nil }
+        guard announcesLeaders(of: leaderboard) else { return nil }
         var leaders = Leaders(leaderboard: leaderboard, user: Array(user))
         var slots: [Leaderboard.SeasonSlot] = []
         if mayEnter || leaders.user.isEmpty {
@@ -25,67 +25,102 @@ extension Shard {
             slots = leaderboard.slots(withEntryOf: member)
         }
         for board in [leaderboard.allTime] + slots.compactMap({ $0.isDraft ? nil : $0.board }) {
-            leaders.rankings.append((board, board.firstSlot, board.leadingSlot(of: leaders.user) != nil))
+            leaders.rankings.append((board, board.firstUser, board.leadingSlot(of: leaders.user) != nil))
         }
         return leaders
     }
 
-    func announceLeaders(since leaders: Leaders?, into record: inout RecordBuilder) {
+    /// - Parameter isErasure: whether no event may name the user
+    func announceLeaders(since leaders: Leaders?, isErasure: Bool = false, into record: inout RecordBuilder) {
         guard let leaders else { return }
         for (board, first, wasLedByUser) in leaders.rankings {
             let own = board.leadingSlot(of: leaders.user)
-            guard wasLedByUser ? own == nil : own != nil || board.firstSlot != first else { continue }
-            announce(own ?? board.firstSlot, in: board, of: leaders.leaderboard, &record)
+            guard wasLedByUser ? own == nil : own != nil || board.firstUser != first else { continue }
+            let former = !wasLedByUser ? first : isErasure ? nil : leaders.user
+            announce(own ?? board.firstSlot, replacing: former, in: board, of: leaders.leaderboard, &record)
         }
     }
 
-    /// Announces the new leaders where a score has cost its player the lead.
-    func announceLeaders(after outcome: SubmissionOutcome, in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        guard !outcome.isHidden, leaderboard.kind.policy.events == .always else { return }
-        if isFall(from: outcome.previousRank, to: outcome.rank) {
-            announce(leaderboard.allTime.firstSlot, in: leaderboard.allTime, of: leaderboard, &record)
+    /// Names the former leaders where a score has taken the lead, and announces the new ones where it has lost it.
+    ///
+    /// Precondition: the score is the record's last operation.
+    @inline(never)
+    func announceLeaders(
+        after outcome: SubmissionOutcome, of user: UnsafeRawBufferPointer, in leaderboard: Leaderboard,
+        _ record: inout RecordBuilder
+    ) {
+        guard !outcome.isHidden, announcesLeaders(of: leaderboard) else { return }
+        var changes: [(board: Board, isTaken: Bool)] = []
+        if isChangeOfLead(from: outcome.previousRank, to: outcome.rank) {
+            changes.append((leaderboard.allTime, outcome.rank?.number == 1))
         }
-        for window in outcome.windows where isFall(from: window.previousRank, to: window.rank) {
+        for window in outcome.windows where isChangeOfLead(from: window.previousRank, to: window.rank) {
             guard let index = leaderboard.index(ofSeason: window.season, window: window.window),
                 let board = leaderboard.seasons[index].board
             else { continue }
-            announce(board.firstSlot, in: board, of: leaderboard, &record)
+            changes.append((board, window.rank?.number == 1))
+        }
+        let user = Array(user)
+        for (board, isTaken) in changes where isTaken {
+            // Somebody else is first if the rank is shared.
+            let first = board.firstUser
+            nameFormerLeader(first == user ? board.visibleUser(at: 1) : first, window: board.window, &record)
+        }
+        for (board, isTaken) in changes where !isTaken {
+            announce(board.firstSlot, replacing: user, in: board, of: leaderboard, &record)
         }
     }
 
     /// The first member of each open ranking, before a replay replaces the boards.
-    func leadingMembers(of leaderboard: Leaderboard) -> [SeasonName?: UInt32] {
-        var members: [SeasonName?: UInt32] = [:]
+    func leadingMembers(of leaderboard: Leaderboard) -> [SeasonName?: [UInt8]] {
+        var members: [SeasonName?: [UInt8]] = [:]
         for (board, first, _) in leaders(of: leaderboard)?.rankings ?? [] {
-            members[board.name] = first.map(board.member)
+            members[board.name] = first
         }
         return members
     }
 
     func announceLeaders(
-        replacing former: [SeasonName?: UInt32], in leaderboard: Leaderboard, _ record: inout RecordBuilder
+        replacing former: [SeasonName?: [UInt8]], in leaderboard: Leaderboard, _ record: inout RecordBuilder
     ) {
-        for (board, first, _) in leaders(of: leaderboard)?.rankings ?? []
-        where first.map(board.member) != former[board.name] {
-            announce(first, in: board, of: leaderboard, &record)
+        for (board, first, _) in leaders(of: leaderboard)?.rankings ?? [] where first != former[board.name] {
+            announce(board.firstSlot, replacing: former[board.name], in: board, of: leaderboard, &record)
         }
     }
 
-    /// The leaders of the project's leaderboards in memory that have the user.
+    /// The leaders of the project's leaderboards and levels in memory that have the user.
     func leaders(ofProject project: String, watching user: [UInt8]) -> [Leaders] {
-        var found: [Leaders] = []
+        var found: [Leaderboard] = []
         for case .resident(let leaderboard) in leaderboards.values
-        where leaderboard.kind.policy.events == .always && leaderboard.key.project == project
-            && !moves.isAway(leaderboard.key)
-        {
-            guard user.withUnsafeBytes({ leaderboard.findMember($0) }) != nil else { continue }
-            if let leaders = leaders(of: leaderboard, watching: user) { found.append(leaders) }
+        where !leaderboard.isPlainSet && leaderboard.key.project == project {
+            found.append(leaderboard)
         }
-        return found.sorted { $0.leaderboard.number < $1.leaderboard.number }
+        return leaders(among: found, having: user).filter { !moves.isAway(whole(of: $0.leaderboard.key)) }
+            .sorted { $0.leaderboard.number < $1.leaderboard.number }
     }
 
-    private func announce(_ slot: UInt32?, in board: Board, of leaderboard: Leaderboard, _ record: inout RecordBuilder)
-    {
+    func leaders(among leaderboards: [Leaderboard], having user: [UInt8]) -> [Leaders] {
+        leaderboards.compactMap { leaderboard in
+            user.withUnsafeBytes(leaderboard.findMember) == nil ? nil : leaders(of: leaderboard, watching: user)
+        }
+    }
+
+    /// Completes the change of leader that was just logged.
+    func nameFormerLeader(_ user: [UInt8]?, window: String?, _ record: inout RecordBuilder) {
+        guard let user, mayWrite(revision: 3), record.hasSpareRoom else { return }
+        begin(.formerLeader, in: &record)
+        FormerLeaderOperation(user: user, window: window).write(to: &record.writer)
+    }
+
+    private func announcesLeaders(of leaderboard: Leaderboard) -> Bool {
+        guard leaderboard.kind == .part else { return leaderboard.kind.policy.events == .always }
+        return mayWrite(revision: 3) && leaderboard.key.announcedLevel != nil
+    }
+
+    private func announce(
+        _ slot: UInt32?, replacing former: [UInt8]?, in board: Board, of leaderboard: Leaderboard,
+        _ record: inout RecordBuilder
+    ) {
         // One command can remove thousands of leaders in turn.
         guard let slot, record.hasSpareRoom else { return }
         let lead = FeedEvent.Lead(
@@ -93,23 +128,31 @@ extension Shard {
             window: board.window, season: board.isAllTime ? nil : board.season.id)
         begin(.leader, in: &record)
         LeaderOperation(leaderboard: leaderboard.number, lead: lead).write(to: &record.writer)
+        if let former, let member = leaderboard.members.find(former), leaderboard.members.isHidden(member) { return }
+        nameFormerLeader(former, window: board.window, &record)
     }
 }
 
 @inline(__always)
-private func isFall(from previous: Rank?, to rank: Rank?) -> Bool { previous?.number == 1 && rank?.number != 1 }
+private func isChangeOfLead(from old: Rank?, to new: Rank?) -> Bool { (old?.number == 1) != (new?.number == 1) }
 
 extension SubmissionOutcome {
     @inline(__always)
-    var losesLead: Bool {
-        if isFall(from: previousRank, to: rank) { return true }
-        return windows.indices.contains { isFall(from: windows[$0].previousRank, to: windows[$0].rank) }
+    var changesLead: Bool {
+        if isChangeOfLead(from: previousRank, to: rank) { return true }
+        return windows.indices.contains { isChangeOfLead(from: windows[$0].previousRank, to: windows[$0].rank) }
     }
 }
 
 extension Board {
     fileprivate var name: SeasonName? { window.map { SeasonName(window: $0, id: season.id) } }
     fileprivate var firstSlot: UInt32? { visibleCount == 0 ? nil : ranking.entry(at: 0, in: 0)?.slot }
+    fileprivate var firstUser: [UInt8]? { visibleUser(at: 0) }
+
+    fileprivate func visibleUser(at index: Int) -> [UInt8]? {
+        guard index < visibleCount, let slot = ranking.entry(at: index, in: 0)?.slot else { return nil }
+        return members.name(of: member(of: slot))
+    }
 
     /// Nil unless the user is visible at rank 1.
     fileprivate func leadingSlot(of user: [UInt8]) -> UInt32? {
@@ -124,6 +167,15 @@ struct LeaderOperation: FieldCoded {
     let lead: FeedEvent.Lead
 
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .value(\.lead))
+}
+
+/// Operation 85, which only adds the former leader to an event of the last operation of another kind: run user, optional
+/// window.
+struct FormerLeaderOperation: FieldCoded {
+    let user: [UInt8]
+    let window: String?
+
+    static let layout = Layout(Self.init, .bytes(\.user), .optionalText(\.window))
 }
 
 extension FeedEvent.Lead: FieldCoded {

@@ -25,7 +25,7 @@ extension Shard {
             let wasThere = user.withUnsafeBytes {
                 removeFromOpenBoards($0, of: leaderboard, isAnnounced: false, into: &record)
             }
-            adoptions.announceLeader(of: leaderboard, replacing: leader, &record)
+            adoptions.announceLeader(of: leaderboard, replacing: leader == user ? nil : leader, &record)
             if wasThere, leaderboard.allTime.count == 0 { delete(SortedSet(leaderboard: leaderboard), into: &record) }
             return wasThere
         }
@@ -39,7 +39,7 @@ extension Shard {
         // Erasing it would end its holds and lift its ban.
         if leaderboard.members.isPseudonym(user) { return false }
         let erasure = PlayerErasure(of: user, from: leaderboard, kind, in: self, &record)
-        try reserveRoom(toWithdraw: user, from: leaderboard, extra: erasure.byteCount(in: &record), &record)
+        try reserveRoom(toWithdraw: user, from: leaderboard, in: erasure, &record)
         if kind == .complete { return erasure.run(&record) }
         let member = leaderboard.members.find(user)
         let hadEntry = member.flatMap { leaderboard.allTime.slot(of: $0) } != nil

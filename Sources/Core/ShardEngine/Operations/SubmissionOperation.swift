@@ -7,7 +7,7 @@ import ShardModel
 //   varint  leaderboard number
 //   varint  definition version at that time
 //   i64     time of the score, milliseconds since 1970
-//   u8      flags: 1 metadata, 2 attributes, 4 request key, 8 terms, 16 late seasons
+//   u8      flags: 1 metadata, 2 attributes, 4 request key, 8 terms, 16 late seasons, 32 `hasLevelEvents`
 //   run     user
 //   u8      columns, then 8 bytes each: the submitted value in the column's type
 //   run     metadata, if flagged
@@ -36,6 +36,8 @@ struct SubmissionOperation {
     /// Whether the score's time decides about its place and about `latest` columns, and only accepted runs change the
     /// member's dimensions.
     var goesByTime = false
+    /// Whether a submission to a part makes events. Older logs have none.
+    var hasLevelEvents = false
     /// Then no limit refuses it any more. Not logged.
     var hasPassedTrial = false
     /// Only for the limits that a trial checks, and not logged.
@@ -64,7 +66,7 @@ struct SubmissionOperation {
         let flags: UInt8 =
             (metadata.isEmpty ? 0 : 1) | (attributes.isEmpty ? 0 : 2) | (requestKey.isEmpty ? 0 : 4)
         let rareFlags: UInt8 = (terms.isEmpty ? 0 : 8) | (lateSeasons.isEmpty ? 0 : 16)
-        writer.write(flags | rareFlags)
+        writer.write(flags | rareFlags | (hasLevelEvents ? 32 : 0))
         writer.writeRun(user)
         writer.write(UInt8(score.count))
         for index in 0..<score.count { writer.write(score[index]) }
@@ -109,6 +111,7 @@ extension SubmissionOperation {
                 terms = try reader.readRun()
                 _ = try SubmissionTerms.decode(Array(terms))
             }
+            hasLevelEvents = flags & 32 != 0
             if flags & 16 != 0 { lateSeasons = try reader.readRun() }
         } catch {
             throw ReplayError(error)

@@ -3,7 +3,7 @@ import ShardModel
 
 // The outcome of a submission, inside a record and in the request table:
 //
-//   u8      status: 0 unchanged, 1 accepted; 2 more if the member is hidden
+//   u8      status: 0 unchanged, 1 accepted; 2 more if the member is hidden; 4 more with levels
 //   u8      columns, then 8 bytes each: the all-time score after
 //   u8      1 if there was a score before, then 8 bytes for each column
 //   varint  rank after, 0 if none
@@ -14,13 +14,15 @@ import ShardModel
 //             u8      1 if the season's entry changed
 //             8 bytes for each column: the season's score after
 //             varint  rank after, varint rank before
+//   u8      levels, if flagged, then for each: run dimension, run value, its outcome. Only receipts have them
 extension SubmissionOutcome {
     func write(to writer: inout ByteWriter, windows: [WindowDefinition]) {
         write(to: &writer, windowNames: windows.map(\.name))
     }
 
     func write(to writer: inout ByteWriter, windowNames names: [String]) {
-        writer.write(UInt8((isAccepted ? 1 : 0) | (isHidden ? 2 : 0)))
+        let flags: UInt8 = (isAccepted ? 1 : 0) | (isHidden ? 2 : 0)
+        writer.write(levels.isEmpty ? flags : flags | 4)
         writer.write(UInt8(score.count))
         for index in 0..<score.count { writer.write(score[index]) }
         writer.write(UInt8(previousScore == nil ? 0 : 1))
@@ -39,9 +41,16 @@ extension SubmissionOutcome {
             writer.writeVarint(UInt64(windows[place].rank?.number ?? 0))
             writer.writeVarint(UInt64(windows[place].previousRank?.number ?? 0))
         }
+        if levels.isEmpty { return }
+        writer.write(UInt8(levels.count))
+        for level in levels {
+            writer.writeRun(level.dimension)
+            writer.writeRun(level.value)
+            level.outcome.write(to: &writer, windowNames: names)
+        }
     }
 
-    /// Passes over an outcome without allocating.
+    /// Passes over the outcome in a submission without allocating.
     static func skip(in reader: inout ByteReader, columnCount: Int) throws(ByteReader.Problem) {
         guard try reader.readBytes(2 + 8 * columnCount)[1] == columnCount else { throw .invalid("column count") }
         if try reader.read(UInt8.self) == 1 { _ = try reader.readBytes(8 * columnCount) }
@@ -90,6 +99,12 @@ extension SubmissionOutcome {
                 WindowOutcome(
                     window: windowName(place), season: season, accepted: accepted,
                     score: try readScore(&reader), rank: try readRank(&reader), previousRank: try readRank(&reader)))
+        }
+        guard status & 4 != 0 else { return }
+        for _ in 0..<(try reader.read(UInt8.self)) {
+            let (dimension, value) = (try reader.readString(), try reader.readString())
+            let outcome = try SubmissionOutcome(from: &reader, types: types, windowName: windowName)
+            levels.append(LevelOutcome(dimension: dimension, value: value, outcome: outcome))
         }
     }
 }

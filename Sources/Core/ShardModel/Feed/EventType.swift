@@ -6,6 +6,9 @@ package enum EventType: Character, CaseIterable, Sendable {
     case scoreKept = "k"
     /// A member came to the first place of a ranking.
     case leaderChanged = "l"
+    /// A score changed an entry on a level. The score itself is in a `scoreChanged` or `scoreKept`.
+    case levelScoreChanged = "C"
+    case levelLeaderChanged = "L"
     case entryRemoved = "r"
     /// A member sent no score for long.
     case entryExpired = "i"
@@ -29,6 +32,13 @@ package enum EventType: Character, CaseIterable, Sendable {
     case leaderboardDeleted = "d"
     case rewardClaimed = "w"
     case rewardUpgraded = "j"
+    /// Settlements, claims and upgrades on a level, and in the overall standings.
+    case levelSettled = "F"
+    case levelRewardClaimed = "W"
+    case levelRewardUpgraded = "J"
+    case standingsSettled = "G"
+    case standingsRewardClaimed = "X"
+    case standingsRewardUpgraded = "K"
     /// A user joined or left a group without a score.
     case groupChanged = "m"
     /// A score broke a review rule.
@@ -44,6 +54,8 @@ package enum EventType: Character, CaseIterable, Sendable {
         case .scoreStruck: "score.struck"
         case .scoreRestored: "score.restored"
         case .leaderChanged: "leader.changed"
+        case .levelScoreChanged: "level.score_changed"
+        case .levelLeaderChanged: "level.leader_changed"
         case .entryRemoved: "entry.removed"
         case .entryExpired: "entry.expired"
         case .entryHidden: "entry.hidden"
@@ -61,6 +73,12 @@ package enum EventType: Character, CaseIterable, Sendable {
         case .leaderboardDeleted: "leaderboard.deleted"
         case .rewardClaimed: "reward.claimed"
         case .rewardUpgraded: "reward.upgraded"
+        case .levelSettled: "level.settled"
+        case .levelRewardClaimed: "level.reward_claimed"
+        case .levelRewardUpgraded: "level.reward_upgraded"
+        case .standingsSettled: "standings.settled"
+        case .standingsRewardClaimed: "standings.reward_claimed"
+        case .standingsRewardUpgraded: "standings.reward_upgraded"
         case .groupChanged: "group.changed"
         case .reviewOpened: "review.opened"
         }
@@ -69,7 +87,15 @@ package enum EventType: Character, CaseIterable, Sendable {
     /// The types in event lists. Reviews go only to webhooks, because reading them needs the `admin` scope.
     package static let listed = allCases.filter { $0 != .reviewOpened }
 
-    /// There are far more of these than of all others.
+    /// Subscribers get the events of levels and standings only if they ask for them. These have capital letters.
+    package var isOptIn: Bool { rawValue.isUppercase }
+
+    package var isLead: Bool { self == .leaderChanged || self == .levelLeaderChanged }
+
+    /// Whether it has the outcome of a score. There are far more of these than of all others.
+    package var isOutcome: Bool { isScore || self == .levelScoreChanged }
+
+    /// Each submission has at most one of these.
     package var isScore: Bool { self == .scoreChanged || self == .scoreKept }
 
     package init?(name: some StringProtocol) {

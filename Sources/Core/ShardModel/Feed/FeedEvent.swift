@@ -61,6 +61,8 @@ package struct FeedEvent: Hashable, Sendable {
         package var dimensions: [Dimension]
         /// The values of run dimensions. Nil if the leaderboard has none.
         package var runDimensions: [Dimension]?
+        /// The level that the outcome is for. Nil for the whole leaderboard.
+        package var level: Dimension?
         package var build: String?
         package var override: SubmissionTerms.Override?
 
@@ -94,6 +96,9 @@ package struct FeedEvent: Hashable, Sendable {
         /// Nil for all-time.
         package var window: String?
         package var season: String?
+        package var level: Dimension?
+        /// Who led before. Nil if nobody did, if they are hidden or erased, and in older records.
+        package var former: [UInt8]?
 
         package init(user: [UInt8], score: Score, window: String? = nil, season: String? = nil) {
             self.user = user
@@ -163,8 +168,17 @@ package struct FeedEvent: Hashable, Sendable {
 }
 
 extension FeedEvent {
+    /// The level of a score or a change of leader.
+    package var level: Dimension? {
+        if case .score(let run) = content { return run.level }
+        return if case .leader(let lead) = content { lead.level } else { nil }
+    }
+
+    package var formerLeader: [UInt8]? { if case .leader(let lead) = content { lead.former } else { nil } }
+
     /// Everybody whose name it has.
     package var people: [[UInt8]] {
+        if let formerLeader, let user { return [user, formerLeader] }
         if case .seasonClosed(let end) = content { return (end.first ?? []).map(\.user) }
         if case .seasonSettled(let settled) = content { return settled.first.map(\.user) }
         return user.map { [$0] } ?? []
@@ -179,6 +193,10 @@ extension FeedEvent {
         if case .seasonSettled(var settled) = content {
             settled.first.removeAll { $0.user == name }
             content = .seasonSettled(settled)
+        }
+        if case .leader(var lead) = content, lead.former == name {
+            lead.former = nil
+            content = .leader(lead)
         }
         return user == name
     }

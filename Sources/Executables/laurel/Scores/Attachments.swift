@@ -24,6 +24,7 @@ struct Attachments: AsyncParsableCommand {
             let body = JSONValue.object(members + [JSONValue.Member("attachment", .string(text))])
             let answer = try await project.client().send(.post, "scores/update", body: body, requestKey: idempotencyKey)
             try show(answer, text: Table(["leaderboard", "user", "accepted", "score", "rank"], [answer]).text)
+            if !json { Output.levels(of: [answer]) }
         }
 
         private func content() throws -> Data {

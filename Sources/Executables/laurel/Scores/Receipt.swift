@@ -9,5 +9,6 @@ struct Receipt: AsyncParsableCommand {
     func run() async throws {
         let receipt = try await board.ask(.get, "receipts/\(escaped(idempotencyKey))")
         try board.show(receipt, "accepted", "score", "rank", "previous_rank")
+        if !board.json { Output.levels(of: [receipt]) }
     }
 }

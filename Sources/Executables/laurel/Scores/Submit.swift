@@ -19,5 +19,16 @@ struct Submit: AsyncParsableCommand, OutputOptions {
         let answer = try await project.client().send(.post, "scores/atomic", body: body, requestKey: idempotencyKey)
         let columns: [Column] = ["leaderboard", "user", "accepted", "score", "rank", "previous_rank"]
         try show(answer, text: Table(columns, answer[list: "results"]).text)
+        if !json { Output.levels(of: answer[list: "results"]) }
+    }
+}
+
+extension Output {
+    /// Prints a second table if the results have outcomes on levels.
+    static func levels(of results: [JSONValue]) {
+        let rows = results.flatMap { result in result[list: "levels"].map { $0.setting("user", to: result["user"]) } }
+        guard let first = rows.first else { return }
+        let columns: [Column] = ["dimension", "value", "accepted", "score", "rank", "previous_rank"]
+        Output.say("\n" + Table(first[field: "user"] == .null ? columns : ["user"] + columns, rows).text)
     }
 }

@@ -50,7 +50,7 @@ package struct Delivery: Hashable, Sendable {
 
 extension Delivery {
     /// The message types that come of `EventType.bulk`.
-    package static let bulkTypes = [TopEntry.type] + EventType.bulk.filter { !$0.isScore }.map(\.name).sorted()
+    package static let bulkTypes = TopEntry.types + EventType.bulk.filter { !$0.isOutcome }.map(\.name).sorted()
 
     package var isBulk: Bool { Self.bulkTypes.contains(type) }
 
@@ -59,8 +59,8 @@ extension Delivery {
         of event: EventDocument, at place: EventPlace, topCount: Int, to endpoint: EndpointKey, queuedAt: Timestamp
     ) -> [Delivery] {
         let messages =
-            event.type.isScore
-            ? TopEntry.all(in: event, count: topCount).map { ($0.id, TopEntry.type) } : [(event.id, event.type.name)]
+            event.type.isOutcome
+            ? TopEntry.all(in: event, count: topCount).map { ($0.id, $0.type) } : [(event.id, event.type.name)]
         return messages.map { id, type in
             Delivery(
                 of: id, type, about: event.leaderboard, user: event.user, to: endpoint, at: place, queuedAt: queuedAt)

@@ -93,7 +93,7 @@ extension WebhookEndpoint {
     fileprivate var summary: String {
         var parts = [shownURL, types.isEmpty ? "all types" : types.joined(separator: "+")]
         if let leaderboards { parts.append("leaderboards \(leaderboards.joined(separator: " "))") }
-        if types.contains(TopEntry.type) { parts.append("top \(topCount)") }
+        if types.contains(where: TopEntry.types.contains) { parts.append("top \(topCount)") }
         if format != .standard { parts.append("for \(format.rawValue)") }
         if !isOrdered { parts.append("in any order") }
         return parts.joined(separator: ", ")

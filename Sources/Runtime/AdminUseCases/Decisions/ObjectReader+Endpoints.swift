@@ -6,7 +6,7 @@ package import UseCases
 
 extension EndpointEdit {
     package static let typeNames =
-        EventType.listed.filter { !$0.isScore }.map(\.name) + [TopEntry.type] + Notice.Kind.allCases.map(\.rawValue)
+        EventType.listed.filter { !$0.isOutcome }.map(\.name) + TopEntry.types + Notice.Kind.allCases.map(\.rawValue)
 }
 
 extension ObjectReader {
@@ -14,7 +14,7 @@ extension ObjectReader {
         let names = EndpointEdit.typeNames
         return texts("types", countMax: names.count) { text in
             if names.contains(text) { return nil }
-            if EventType(name: text)?.isScore == true {
+            if EventType(name: text)?.isOutcome == true {
                 return "Scores aren't sent, since there are so many. Programs read them from GET /v1/events."
             }
             return "One of \(names.joined(separator: ", ")) is allowed."

@@ -24,7 +24,8 @@ extension SubmissionAnswer: PeerMessage {
 //   varint  rank after, varint rank before: 0 for none
 //   varint  windows, then for each:
 //             run window, run season, u8 whether the season's entry changed, its score, varint rank after, varint rank before
-//   u8      1 if it is an answer given before
+//   u8      1 if it is an answer given before; 2 more with levels, which need `LogRevision` 3
+//   varint  levels, if flagged, then for each: run dimension, run value, its outcome
 extension SubmissionOutcome: PeerMessage {
     package func write(to writer: inout ByteWriter) {
         switch status {
@@ -46,10 +47,21 @@ extension SubmissionOutcome: PeerMessage {
             writer.writeOptional(window.rank)
             writer.writeOptional(window.previousRank)
         }
-        writer.write(flag: isReplay)
+        if levels.isEmpty { return writer.write(flag: isReplay) }
+        writer.write(UInt8(isReplay ? 3 : 2))
+        writer.writeCount(levels.count)
+        for level in levels {
+            writer.writeRun(level.dimension)
+            writer.writeRun(level.value)
+            level.outcome.write(to: &writer)
+        }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        try self.init(from: &reader, mayHaveLevels: true)
+    }
+
+    private init(from reader: inout ByteReader, mayHaveLevels: Bool) throws(ByteReader.Problem) {
         switch try reader.read(UInt8.self) {
         case 0: self.init(status: .unchanged)
         case 1: self.init(status: .accepted)
@@ -67,6 +79,14 @@ extension SubmissionOutcome: PeerMessage {
                     score: try Score(from: &reader), rank: try reader.readOptionalRank(),
                     previousRank: try reader.readOptionalRank()))
         }
-        isReplay = try reader.readFlag()
+        let flags: UInt8 = try reader.read()
+        guard flags < (mayHaveLevels ? 4 : 2) else { throw .invalid("flag") }
+        isReplay = flags & 1 != 0
+        guard flags & 2 != 0 else { return }
+        for _ in 0..<(try reader.readCount(atMost: LeaderboardDefinition.dimensionCountMax)) {
+            let (dimension, value) = (try reader.readString(), try reader.readString())
+            let outcome = try SubmissionOutcome(from: &reader, mayHaveLevels: false)
+            levels.append(LevelOutcome(dimension: dimension, value: value, outcome: outcome))
+        }
     }
 }

@@ -123,6 +123,10 @@ struct ShardBacklogs {
             return (erasure.record, erasure.operation) > (record, operation)
         }
         scores.events.removeAll { isErased($0.user, of: $0.key.project, after: $0.id.operation) }
+        for (index, event) in scores.events.enumerated()
+        where isErased(event.formerLeader, of: event.key.project, after: event.id.operation) {
+            _ = scores.events[index].forget(event.formerLeader ?? [])
+        }
         scores.reserve.removeAll { isErased($0.user, of: $0.key.project, after: $0.id.operation) }
         for (index, play) in scores.plays.enumerated() where isErased(play.user, of: play.key.project, after: 0) {
             // Like an import of the past, the score counts and leaves no trace of its player.

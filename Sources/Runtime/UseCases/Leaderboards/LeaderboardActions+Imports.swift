@@ -22,6 +22,7 @@ package struct ImportTally: Sendable {
         switch outcome.status {
         case _ where outcome.isReplay: return skipped += 1
         case .accepted: entered += 1
+        case .unchanged where outcome.isAcceptedOnLevel: entered += 1
         case .unchanged: unchanged += 1
         case .refused(let refusal): refused.append((Int(line), ServiceError.refused(refusal)))
         }

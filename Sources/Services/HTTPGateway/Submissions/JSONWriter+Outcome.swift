@@ -28,6 +28,7 @@ extension JSONWriter {
     mutating func brief(_ outcome: SubmissionOutcome, _ nameFailure: SubmissionAnswer.NameFailure?) {
         object {
             $0.member("accepted", outcome.isAccepted)
+            if !outcome.levels.isEmpty { $0.array("levels", outcome.levels) { $0.brief($1.outcome, nil) } }
             if !outcome.windows.isEmpty { $0.array("windows", outcome.windows) { $0.window($1) } }
             if outcome.isReplay { $0.member("replayed", true) }
             if let nameFailure { $0.member("name_error", nameFailure.rawValue) }
@@ -36,6 +37,20 @@ extension JSONWriter {
 
     @inline(__always)
     mutating func members(of outcome: SubmissionOutcome) {
+        rankings(of: outcome)
+        if !outcome.levels.isEmpty { levels(outcome.levels) }
+    }
+
+    private mutating func levels(_ levels: [LevelOutcome]) {
+        objects("levels", levels) { writer, level in
+            writer.member("dimension", level.dimension)
+            writer.member("value", level.value)
+            writer.rankings(of: level.outcome)
+        }
+    }
+
+    @inline(__always)
+    private mutating func rankings(of outcome: SubmissionOutcome) {
         member("accepted", outcome.isAccepted)
         score(outcome.score)
         previousScore(outcome.previousScore, columnCount: outcome.score.count)

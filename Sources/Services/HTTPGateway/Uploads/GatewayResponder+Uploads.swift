@@ -77,10 +77,11 @@ extension GatewayResponder {
 
     private func interrupted(_ interruption: (problem: Problem, line: UInt64), _ tally: UploadTally) -> Problem {
         var problem = tally.qualified(interruption.problem)
-        let counts = [
+        var counts = [
             ("resume_from_line", Int(interruption.line)), ("accepted", tally.accepted),
             ("unchanged", tally.unchanged), ("rejected", tally.rejected), ("skipped", tally.skipped),
         ]
+        if tally.acceptedOnLevels > 0 { counts.append(("levels_accepted", tally.acceptedOnLevels)) }
         problem.counts = counts.map { Problem.Count($0, $1) } + problem.counts
         return problem
     }

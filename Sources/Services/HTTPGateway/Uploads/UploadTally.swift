@@ -10,6 +10,8 @@ struct UploadTally {
     private(set) var lastLine: UInt64 = 0
     private(set) var accepted = 0
     private(set) var unchanged = 0
+    /// Accepted or unchanged lines that changed the all-time entry of a level.
+    private(set) var acceptedOnLevels = 0
     private(set) var rejected = 0
     /// Lines that an earlier attempt of the same upload entered.
     private(set) var skipped = 0
@@ -31,6 +33,7 @@ struct UploadTally {
             switch answer.outcome {
             case .success(let outcome):
                 if outcome.windows.contains(where: \.isLate) { late += 1 }
+                if outcome.isAcceptedOnLevel { acceptedOnLevels += 1 }
                 switch outcome.status {
                 case .accepted: accepted += 1
                 case .unchanged: unchanged += 1
@@ -101,6 +104,7 @@ extension JSONWriter {
         member("unchanged", tally.unchanged)
         member("rejected", tally.rejected)
         member("skipped", tally.skipped)
+        if tally.acceptedOnLevels > 0 { member("levels_accepted", tally.acceptedOnLevels) }
         if tally.late > 0 { member("late", tally.late) }
         if tally.failedNames > 0 { member("names_failed", tally.failedNames) }
         member("position", tally.position)

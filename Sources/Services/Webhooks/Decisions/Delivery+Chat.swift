@@ -19,12 +19,13 @@ extension Delivery {
         func delivery(_ id: String, _ type: String) -> Delivery {
             Delivery(of: id, type, about: event.leaderboard, user: event.user, to: key, at: place, queuedAt: queuedAt)
         }
-        guard event.type.isScore else {
+        guard event.type.isOutcome else {
             return event.parsedDetails.flatMap(Announcement.reasonToSkip) == nil
                 ? [delivery(event.id, event.type.name)] : []
         }
-        let hasLeads = endpoint.types.contains(EventType.leaderChanged.name)
+        let lead: EventType = event.type.isScore ? .leaderChanged : .levelLeaderChanged
+        let hasLeads = endpoint.types.contains(lead.name)
         return TopEntry.all(in: event, count: endpoint.topCount, withRecords: true)
-            .filter { !(hasLeads && $0.takesLead) }.map { delivery($0.id, TopEntry.type) }
+            .filter { !(hasLeads && $0.takesLead) }.map { delivery($0.id, $0.type) }
     }
 }

@@ -36,7 +36,7 @@ struct BatchResult {
         return results
     }
 
-    /// Reads the result, or one of its windows.
+    /// Reads the result, or one of its windows or levels.
     private mutating func read(_ scanner: inout JSONScanner) throws {
         let start = scanner.offset
         var (isFirst, isLate) = (true, false)
@@ -50,7 +50,7 @@ struct BatchResult {
             case _ where name.equals("status"):
                 if case .integer(let status) = try scanner.number() { isTransient = status >= 500 }
             case _ where name.equals("detail"): reason = Self.withoutIndex(try scanner.string().string)
-            case _ where name.equals("windows"):
+            case _ where name.equals("windows") || name.equals("levels"):
                 var isFirstWindow = true
                 try scanner.beginArray()
                 while try scanner.nextElement(&isFirstWindow) { try read(&scanner) }

@@ -37,6 +37,12 @@ extension HistorySchema {
     /// For operators who query Postgres. Unlike a view, a function doesn't keep a volume from being dropped.
     static let scoreFunctions = [unpackFunction, dataFunction, scoresFunction]
 
+    /// Makes `history_unpack` skip the outcomes on levels, so that SQL has each score once. Older versions ignore it.
+    static let levelMigrator = Migrator(
+        [Migrator.Step("levels", [], postgres: [unpackFunction.replacing("RETURN NEXT;", with: scoresOnly)])],
+        notedIn: "history_levels_version")
+    private static let scoresOnly = "IF header[10] < 2 THEN RETURN NEXT; END IF;"
+
     /// Postgres's JSON operators reject NUL and unpaired surrogates anywhere in a document, so those become U+FFFD.
     private static let dataFunction = #"""
         CREATE OR REPLACE FUNCTION history_data(details TEXT) RETURNS JSON

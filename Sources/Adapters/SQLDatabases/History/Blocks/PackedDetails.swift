@@ -97,7 +97,7 @@ extension UnsafeRawBufferPointer {
 
     @inline(__always)
     fileprivate func hasSuffixName(at start: Int) -> Bool {
-        unsafe has(#""dimensions""#, at: start) || has(#""run_"#, at: start) || has(#""metadata""#, at: start)
+        unsafe has(#""dimension"#, at: start) || has(#""run_"#, at: start) || has(#""metadata""#, at: start)
     }
 
     @inline(__always)

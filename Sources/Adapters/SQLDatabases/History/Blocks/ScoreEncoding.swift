@@ -9,7 +9,7 @@ internal import ShardModel
 //
 // 1. The header, a list of 13 fields. A changed field is stored as the XOR with that of the previous score.
 //      0 turns before the block's last   1 number   2 operation   3 time   4 record   5 chain   6 template
-//      7 shard   8 identity   9 whether it is `score.kept`   10 leaderboard   11 member's length   12 suffix's length
+//      7 shard   8 identity   9 index in `packedTypes`   10 leaderboard   11 member's length   12 suffix's length
 // 2. Leaderboard and template are indices into one dictionary. For each that is new, its length and its text.
 // 3. The texts of member and suffix.
 // 4. The template's values, a list that is compared with the template's previous use. A changed value is stored as the
@@ -17,6 +17,7 @@ internal import ShardModel
 //
 // A list is stored in groups of seven: a bit mask of the changed elements, then those. All elements start at zero.
 
+private let packedTypes: [EventType] = [.scoreChanged, .scoreKept, .levelScoreChanged]
 private let headerCount = 13
 private let referenceCount = 32
 
@@ -44,11 +45,12 @@ struct ScoreEncoder: ~Copyable {
         let known = dictionary.count
         let leaderboard = index(of: score.leaderboard)
         let template = index(of: score.details.template)
+        let type: UInt64 = score.id.type == .scoreChanged ? 0 : score.id.type == .scoreKept ? 1 : 2
         let fields: InlineArray<13, UInt64> = [
             UInt64(lastTurn - score.place.turn), UInt64(score.place.number),
             UInt64(truncatingIfNeeded: score.id.operation), UInt64(bitPattern: score.at.milliseconds), score.id.record,
             UInt64(score.id.chain), UInt64(template), UInt64(score.id.shard.number), score.id.identity,
-            score.id.type == .scoreKept ? 1 : 0, UInt64(leaderboard), UInt64(score.member.bytes.count),
+            type, UInt64(leaderboard), UInt64(score.member.bytes.count),
             UInt64(score.details.suffix.count),
         ]
         let previous = exchange(&header, with: fields)
@@ -128,7 +130,7 @@ struct ScoreDecoder {
         let template = dictionary[Int(header[6])]
         var id = EventID(
             shard: ShardID(UInt16(truncatingIfNeeded: header[7])), record: header[4],
-            operation: Int(truncatingIfNeeded: header[2]), type: header[9] == 1 ? .scoreKept : .scoreChanged,
+            operation: Int(truncatingIfNeeded: header[2]), type: packedTypes[Int(header[9])],
             board: 0, chain: UInt32(truncatingIfNeeded: header[5]))
         id.identity = header[8]
         return PackedScore(
@@ -145,7 +147,7 @@ struct ScoreDecoder {
             mask = try index % 7 == 0 ? number() : mask >> 1
             if mask & 1 == 1 { header[index] ^= try number() }
         }
-        guard header[0] <= lastTurn, header[1] <= Int64.max else { throw Self.damaged }
+        guard header[0] <= lastTurn, header[1] <= Int64.max, header[9] < packedTypes.count else { throw Self.damaged }
         while max(header[6], header[10]) >= dictionary.count {
             dictionary.append(DictionaryEntry(Array(texts[try text(length: try number())])))
         }

@@ -79,7 +79,7 @@ extension ScoreBlock {
 extension SQLConnection {
     /// The events besides scores that a device can cause at will.
     private var repeatedRows: String {
-        "type IN ('\(EventType.leaderChanged.rawValue)', '\(EventType.groupChanged.rawValue)')"
+        "(\(HistorySchema.isLead) OR type = '\(EventType.groupChanged.rawValue)')"
     }
 
     private func scoresAndReserve(of project: String, in volume: Int64) throws(SQLError) -> [ProjectScores] {

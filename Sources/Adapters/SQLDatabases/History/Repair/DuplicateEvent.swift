@@ -72,7 +72,7 @@ extension SQLConnection {
         }
         let ids = Set(suspects.map(\.event.id))
         let range = ScoreRange(of: suspects.compactMap(\.event.user), after: from, before: page.end)
-        for volume in volumes where suspects.contains(where: \.event.type.isScore) {
+        for volume in volumes where suspects.contains(where: \.event.type.isOutcome) {
             let copies = try scores(of: project, in: volume)?.events(range, limit: .max) {
                 ids.contains($0.id.description)
             }

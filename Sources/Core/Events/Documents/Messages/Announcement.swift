@@ -5,8 +5,9 @@ package import ShardModel
 /// An event as plain text for a chat channel: "Mona took the lead with 1:23.456 on Harbour GP."
 package struct Announcement {
     package static let defaultTypes = ["leader.changed", "season.closed"]
+    private static let levelTypes = ["level.leader_changed", TopEntry.levelType]
     /// The types that have a sentence. Bans have none, since players read these channels.
-    package static let types = defaultTypes + ["season.settled", TopEntry.type, "review.opened"]
+    package static let types = defaultTypes + levelTypes + ["season.settled", TopEntry.type, "review.opened"]
 
     /// What follows the heading of a season's end.
     package enum Podium {
@@ -31,6 +32,10 @@ package struct Announcement {
     package var podium = Podium.players
     /// Whether another player had the same rank first.
     package var isTied = false
+    /// Whether the former leader is known to be still visible.
+    package var namesFormerLeader = false
+    /// Replaces the value of the event's level.
+    package var levelTitle: String?
     private let type: String
     private let data: JSONValue
     private let definition: LeaderboardDefinition
@@ -49,13 +54,17 @@ package struct Announcement {
 
     /// Nil for other types than `types`.
     package var text: String? {
-        let title = definition.title ?? Self.inert(data.string(at: "leaderboard") ?? "")
+        var title = definition.title ?? Self.inert(data.string(at: "leaderboard") ?? "")
+        if let value = data.string(at: "value") { title += ", \(levelTitle ?? Self.inert(value))" }
         let season = data.string(at: "season") ?? ""
         let ranking = season.isEmpty ? title : "\(title) (\(season))"
         func feat(_ words: String) -> String { "\(player(data)) \(words) with \(score(data)) on \(ranking)." }
         switch type {
-        case "leader.changed": return feat("\(isTied ? "tied for" : "took") the \(scope)lead")
-        case TopEntry.type:
+        case "leader.changed", "level.leader_changed":
+            if isTied { return feat("tied for the \(scope)lead") }
+            guard namesFormerLeader, let former = data["previous_leader"] else { return feat("took the \(scope)lead") }
+            return feat("took the \(scope)lead from \(player(former))")
+        case TopEntry.type, TopEntry.levelType:
             guard case .integer(let rank)? = data["rank"] else { return nil }
             if data["previous_rank"] == .integer(1) {
                 return feat(definition.columns.first?.operator == .best ? "set a new record" : "kept the \(scope)lead")

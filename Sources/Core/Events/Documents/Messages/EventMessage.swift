@@ -60,13 +60,13 @@ extension EventDocument {
 
 extension EventType {
     /// The events of which messages of some types are made. Without any types: all but scores, which would be thousands
-    /// of requests a second.
+    /// of requests a second, and those that must be asked for.
     ///
     /// - Parameter forChat: a channel gets a season's podium from its closing or its settlement, so it needs both
     package static func behind(messageTypes names: [String], forChat: Bool = false) -> Set<EventType> {
         let ends = [seasonClosed.name, seasonSettled.name]
         let names = forChat && names.contains(where: ends.contains) ? names + ends : names
-        let named = allCases.filter { !$0.isScore && (names.isEmpty || names.contains($0.name)) }
-        return Set(named + (names.contains(TopEntry.type) ? [.scoreChanged] : []))
+        let named = allCases.filter { !$0.isOutcome && (names.isEmpty ? !$0.isOptIn : names.contains($0.name)) }
+        return Set(named + names.compactMap(TopEntry.source))
     }
 }

@@ -1,14 +1,22 @@
 package import Formats
-internal import ShardModel
+package import ShardModel
 
 /// A player has come among the first places of a ranking.
 ///
 /// Each endpoint chooses how many places those are. So no history stores it: it is made of the score's event.
 package struct TopEntry: Hashable, Sendable {
     package static let type = "top.entered"
+    package static let levelType = "level.top_entered"
+    package static let types = [type, levelType]
+
+    /// The events that a type of message is made of. Nil unless it is one of `types`.
+    package static func source(of name: String) -> EventType? {
+        name == type ? .scoreChanged : name == levelType ? .levelScoreChanged : nil
+    }
 
     /// That of the score's event, then `_t` and the ranking: 0 for all-time, else the window's place in the event.
     package let id: String
+    package let type: String
     /// Members in JSON, without braces.
     package let data: String
     /// The score's outcome in the ranking, as in its event.
@@ -42,11 +50,15 @@ package struct TopEntry: Hashable, Sendable {
 
     private init(_ event: EventDocument, _ place: Int, _ ranking: JSONValue) {
         id = "\(event.id)_t\(place)"
+        type = event.type == .levelScoreChanged ? Self.levelType : Self.type
         self.ranking = ranking
         var members = [
             JSONValue.Member("leaderboard", .string(event.leaderboard)), .init("user", .optional(event.user)),
         ]
-        if let name = Self.rankings(of: event).first?["name"] { members.append(JSONValue.Member("name", name)) }
+        let details = event.parsedDetails
+        for name in ["name", "dimension", "value"] {
+            if let value = details?[name] { members.append(JSONValue.Member(name, value)) }
+        }
         for name in ["window", "season", "score", "scores", "rank", "previous_rank"] {
             if let value = ranking[name] { members.append(JSONValue.Member(name, value)) }
         }
@@ -55,9 +67,9 @@ package struct TopEntry: Hashable, Sendable {
 
     /// None of a hidden player, whose place nobody else sees.
     private static func rankings(of event: EventDocument) -> [JSONValue] {
-        guard event.type == .scoreChanged, let details = event.parsedDetails, details["hidden"] == nil else {
-            return []
-        }
+        guard event.type == .scoreChanged || event.type == .levelScoreChanged, let details = event.parsedDetails,
+            details["hidden"] == nil
+        else { return [] }
         guard case .array(let windows)? = details["windows"] else { return [details] }
         return [details] + windows
     }

@@ -60,7 +60,8 @@ extension Adoptions {
         _ record: inout RecordBuilder
     ) {
         let (key, new) = (record.namedSet == set.number ? nil : set.key, set.adoptedStanding(of: member))
-        let defersLeader = new?.leads == true && old?.leads != true && isDeferringLeader(of: set.key)
+        let takesLead = new?.leads == true && old?.leads != true
+        let defersLeader = takesLead && isDeferringLeader(of: set.key)
         shard.begin(.adoptedEntry, in: &record)
         AdoptedEntryOperation(
             leaderboard: set.number, member: member, key: key, old: old, new: new, defersLeader: defersLeader
@@ -77,7 +78,13 @@ extension Adoptions {
             }
         }
         if old?.leads == true, new?.leads != true { announceLeader(of: set, replacing: Array(member), &record) }
-        if defersLeader { announceLeader(of: set, replacing: set.adopted?.entry(at: 1)?.user, &record) }
+        guard takesLead else { return }
+        let former = set.adopted?.entry(at: 1)?.user
+        if defersLeader {
+            announceLeader(of: set, replacing: former, &record)
+        } else if former?.isPlayer == true {
+            shard.nameFormerLeader(former, window: nil, &record)
+        }
     }
 
     /// Opens reviews for the rules that a new score breaks.

@@ -84,7 +84,12 @@ extension Adoptions {
     private func announce(
         _ lead: FeedEvent.Lead?, of key: LeaderboardKey, replacing former: [UInt8]?, _ record: inout RecordBuilder
     ) {
-        if let lead, lead.user != former, lead.user.isPlayer { announce(.leader(lead), of: key, &record) }
+        guard let lead, lead.user != former, lead.user.isPlayer else { return }
+        let count = record.operationCount
+        announce(.leader(lead), of: key, &record)
+        guard record.operationCount > count, let former, former.isPlayer else { return }
+        let standing = former.withUnsafeBytes { shard.inMemory(key)?.adopted?.standing(of: $0, in: .ascending) }
+        if standing?.isHidden != true { shard.nameFormerLeader(former, window: nil, &record) }
     }
 
     private func leader(of key: LeaderboardKey, at now: Timestamp) -> FeedEvent.Lead? {

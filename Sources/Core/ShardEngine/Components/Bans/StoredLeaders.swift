@@ -50,16 +50,19 @@ extension LeaderboardLoader {
 }
 
 extension Bans {
-    /// The project's leaderboards on disk, the last one stored first. None if the user's ban wouldn't change.
+    /// The project's leaderboards and then its levels on disk, the last one stored first. None if the user's ban wouldn't change.
     package func storedLeaderboards(of project: String, beforeSetting isBanned: Bool, for user: [UInt8])
         -> [StoredLeaderboard]
     {
         guard shard.hasStored, hasBan(on: user, in: project) != isBanned else { return [] }
         let found = shard.leaderboards.values.lazy.compactMap(\.stored).filter {
-            $0.key.project == project && $0.size.entries > 0 && shard.whole(of: $0.key) == $0.key
+            $0.key.project == project && $0.size.entries > 0 && ($0.kind == .part || shard.whole(of: $0.key) == $0.key)
         }
-        return found.sorted { $0.manifest > $1.manifest }
+        return found.sorted { ($0.kind == .part ? 0 : 1, $0.manifest) > ($1.kind == .part ? 0 : 1, $1.manifest) }
     }
+
+    /// The key that decides which shard and region one of the `storedLeaderboards` is in.
+    package func placingKey(of key: LeaderboardKey) -> LeaderboardKey { shard.whole(of: key) }
 
     /// Whether banning the user, or lifting their ban, may change one of the leaders.
     package func mayChange(_ leaders: StoredLeaders, of project: String, byBanOf user: [UInt8]) -> Bool {

@@ -50,12 +50,11 @@ extension IdempotencyKeys {
         }
     }
 
-    /// - Parameter outcome: encoded
-    func remember(_ outcome: UnsafeRawBufferPointer, of operation: SubmissionOperation, in leaderboard: Leaderboard) {
+    func remember(_ operation: ReceiptOperation, in leaderboard: Leaderboard) {
         let (key, archive, place) = (operation.requestKey, archive, PlayerScope.separatorIndex)
         let isShared = key.count > place && key[place] == PlayerScope.sharingSeparator
         guard archive.byteCountMax > 0 else {
-            return rememberInTable(outcome, of: operation, isShared: isShared, project: leaderboard.key.project)
+            return rememberInTable(operation, isShared: isShared, project: leaderboard.key.project)
         }
         let digests = digester.digests(of: key, separator: isShared ? key[place] : PlayerScope.separator)
         let origin = RequestPage.Origin(
@@ -65,18 +64,16 @@ extension IdempotencyKeys {
             fingerprint: operation.fingerprint, player: isShared ? digests.player : 0)
         let archived = archive.requests(of: leaderboard.key.project, horizon: shard.settings.requestHorizon)
         if archived.append(
-            receipt, outcome: outcome, byteCountMax: archive.byteCountMax,
+            receipt, outcome: operation.outcome, byteCountMax: archive.byteCountMax,
             retiring: &shard.checkpoints.pendingRetirements)
         {
             archive.nextExpiry = min(archive.nextExpiry, archived.nextExpiry)
         }
     }
 
-    private func rememberInTable(
-        _ outcome: UnsafeRawBufferPointer, of operation: SubmissionOperation, isShared: Bool, project: String
-    ) {
+    private func rememberInTable(_ operation: ReceiptOperation, isShared: Bool, project: String) {
         let answer = RequestTable.Answer(
-            fingerprint: operation.fingerprint, leaderboard: operation.leaderboard, outcome: Array(outcome))
+            fingerprint: operation.fingerprint, leaderboard: operation.leaderboard, outcome: Array(operation.outcome))
         var keys = [Array(operation.requestKey)]
         if isShared {
             keys[0][PlayerScope.separatorIndex] = PlayerScope.separator

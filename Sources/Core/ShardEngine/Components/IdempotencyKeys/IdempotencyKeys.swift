@@ -118,7 +118,7 @@ package struct IdempotencyKeys {
         }
         // The submission has counted. Without an outcome, a retry would count again.
         guard var outcome else { throw .objection(.busy) }
-        if names != current { outcome.windows.removeAll { !current.contains($0.window) } }
+        if names != current { outcome.keepWindows(current) }
         outcome.isReplay = true
         return outcome
     }

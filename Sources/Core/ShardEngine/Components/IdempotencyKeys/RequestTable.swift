@@ -125,7 +125,7 @@ struct RequestTable: ~Copyable {
                 return try? SubmissionOutcome(from: &reader, types: types, windows: old)
             }
             guard var outcome else { return nil }
-            outcome.windows.removeAll { window in !new.contains { $0.name == window.window } }
+            outcome.keepWindows(new.map(\.name))
             var writer = ByteWriter(capacity: 128)
             outcome.write(to: &writer, windows: new)
             return writer.bytes

@@ -190,6 +190,7 @@ final class ShardHarness {
             case .leaderboard(let stored): shard.install(try store.loader.load(stored))
             case .requests(let lookup): shard.idempotencyKeys.install(try store.loader.fetch(lookup))
             case .hold: throw Lost()
+            case .standings(let number): shard.overall.resume(number)
             case .snapshot: while shard.largeSnapshots.continueCopy(of: piece) {}
             case .season(let number, let window, let season):
                 if let sealed = shard.season(season, of: window, leaderboard: number) {

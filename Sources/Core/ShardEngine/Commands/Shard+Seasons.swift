@@ -30,6 +30,7 @@ extension Shard {
             (operation.isBackfill, operation.identity) = (isBackfill, leaderboard.identity(of: slot))
         }
         apply(log(operation, into: &record))
+        overall.fixTerms(of: slot, in: leaderboard, into: &record)
         if !isBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) {
             results.storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
         } else if isBackfill, leaderboard.reviewCount > 0 {

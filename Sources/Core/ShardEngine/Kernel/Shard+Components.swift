@@ -17,6 +17,7 @@ extension Shard {
     package var idempotencyKeys: IdempotencyKeys { IdempotencyKeys(shard: self) }
     package var largeSnapshots: LargeSnapshots { LargeSnapshots(shard: self) }
     package var levels: Levels { Levels(shard: self) }
+    package var overall: OverallStandings { OverallStandings(shard: self) }
     package var profiles: Profiles { Profiles(shard: self) }
     package var results: Results { Results(shard: self) }
     package var reviews: Reviews { Reviews(shard: self) }
@@ -42,6 +43,7 @@ extension Shard {
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
         Levels.self,
         Tournaments.self, Groups.self, Strikes.self, Results.self, Reviews.self, Attachments.self, Drafts.self,
+        OverallStandings.self,
         AtomicSubmissions.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self, ErasureLog.self,
         Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
     ]
@@ -78,6 +80,7 @@ struct ComponentStates: ~Copyable {
     var exports: [FrozenRanking] = []
     var fences = ErasureFences.State()
     var largeSnapshots = LargeSnapshots.State()
+    var overall = OverallStandings.State()
     var reviews = Reviews.State()
     var adoptions = Adoptions.State()
     var atomicSubmissions = AtomicSubmissions.State()

@@ -9,6 +9,8 @@ package enum MissingPiece: Hashable, Sendable {
     case season(leaderboard: UInt32, window: String, season: String)
     /// A large snapshot that is due. It isn't loaded, but copied by `continueCopy(of:)`.
     case snapshot(leaderboard: UInt32, window: String, season: String)
+    /// Standings that need more steps. Others get a turn, and `OverallStandings.resume` allows the next step.
+    case standings(leaderboard: UInt32)
     /// A transaction has yet to decide about a user's entries. There is nothing to load, only to wait for.
     case hold(leaderboard: UInt32, user: [UInt8])
     /// Pages or indexes of request keys.
@@ -110,8 +112,9 @@ extension Shard {
 
     /// The pieces to load for a query.
     package func missing(for key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp) -> [MissingPiece] {
-        if !hasStored, selector.window == nil { return [] }
+        if !hasStored, selector.window == nil, !selector.isStandings { return [] }
         guard let whole = inMemory(key) else { return missingWhole(key).map { [$0] } ?? [] }
+        if selector.isStandings, let piece = overall.missing(for: selector, of: whole, now: now) { return [piece] }
         let now = whole.time(at: now)
         guard let part = partNumber(of: selector, in: whole) else { return whole.missingSeason(selector, now: now) }
         switch leaderboards[part] {

@@ -187,6 +187,7 @@ package final class Shard {
         leaderboard.settle()
         if leaderboard.isPlainSet { return }
         dimensionValues.noteChange(of: leaderboard)
+        if leaderboard.kind.isPart { overall.noteChange(ofPart: leaderboard.number) }
         if leaderboard.changeCount % 256 == 0 { largeSnapshots.watch(leaderboard) }
     }
 

@@ -77,6 +77,7 @@ extension Shard {
         switch piece {
         case .leaderboard(let stored): return leaderboards[stored.number]?.stored == stored
         case .season(let number, let window, let id): return season(id, of: window, leaderboard: number) != nil
+        case .standings(let number): return overall.hasTables(number)
         case .snapshot: return largeSnapshots.isUncopied(piece)
         case .requests(let lookup): return idempotencyKeys.isCurrent(lookup)
         case .hold(let number, let user):

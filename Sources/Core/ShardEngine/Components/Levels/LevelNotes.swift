@@ -1,0 +1,105 @@
+import Leaderboards
+import ShardModel
+
+/// The note about a level that was declared or cleared. The whole has it, so it outlives the level's part.
+struct StoredLevel: Hashable, FieldCoded {
+    struct Clear: Hashable, FieldCoded {
+        /// The real time. The clear covers the scores that had arrived by then.
+        let arrivedBy: Timestamp
+        /// The same moment by the leaderboard's clock.
+        let at: Timestamp
+        /// Of its idempotency key.
+        let request: IDHash?
+
+        static let layout = Layout(Self.init, .time(\.arrivedBy), .time(\.at), .optional(\.request))
+    }
+
+    static let clearCountMax = 100
+
+    var settings: LevelSettings?
+    /// The latest last. Earlier ones tell which closed seasons a score counted in.
+    var clears: [Clear] = []
+
+    static let layout = Layout(Self.init(settings:clears:), .optional(\.settings), .value(\.clears))
+}
+
+/// A level of a known leaderboard. The keys of its notes are a letter, u8 the dimension's index and the value as a run.
+struct LevelID {
+    let dimension: Int
+    let value: [UInt8]
+
+    var note: [UInt8] { key(Note.levels) }
+    /// An empty note that exists until a clear has removed all entries.
+    var clearingNote: [UInt8] { key(Note.clearingLevels) }
+
+    private func key(_ letter: [UInt8]) -> [UInt8] {
+        var key: [UInt8] = []
+        key.reserveCapacity(3 + value.count)
+        key.append(letter[0])
+        key.append(UInt8(dimension))
+        key.append(UInt8(clamping: value.count))
+        key += value
+        return key
+    }
+}
+
+extension LevelID {
+    static func isNote(_ key: [UInt8]) -> Bool { key.starts(with: Note.levels) }
+
+    init(note key: some Collection<UInt8>) {
+        self.init(dimension: Int(key.dropFirst().first ?? 0), value: Array(key.dropFirst(3)))
+    }
+}
+
+extension Note {
+    static let levels: [UInt8] = [0xBF]
+    static let clearingLevels: [UInt8] = [0xC0]
+}
+
+extension Leaderboard {
+    /// Whether any level was declared or cleared.
+    var hasManagedLevels: Bool { form.hasParts && hasNotes && members.notes.contains(prefix: Note.levels) }
+    var isClearingLevel: Bool { form.hasParts && hasNotes && members.notes.contains(prefix: Note.clearingLevels) }
+
+    func storedLevel(_ id: LevelID) -> StoredLevel? { hasNotes ? members.notes.decoded(id.note) : nil }
+
+    func storedLevel(_ value: String, of dimension: String) -> StoredLevel? {
+        guard hasNotes, let index = form.dimension(named: dimension.utf8) else { return nil }
+        return storedLevel(LevelID(dimension: index, value: Array(value.utf8)))
+    }
+
+    func isRetired(_ value: [UInt8], dimension: Int) -> Bool {
+        storedLevel(LevelID(dimension: dimension, value: value))?.settings?.isRetired == true
+    }
+
+    func isDeclared(_ value: some Collection<UInt8>, dimension: Int) -> Bool {
+        storedLevel(LevelID(dimension: dimension, value: Array(value)))?.settings != nil
+    }
+
+    /// When a clear took a score out of the open rankings, by the leaderboard's clock. Nil if none did.
+    func clearTime(ofRunOn levels: [FeedEvent.Dimension], receivedAt: Timestamp) -> Timestamp? {
+        guard hasNotes else { return nil }
+        return levels.compactMap { level in
+            storedLevel(level.value, of: level.name)?.clears.first { receivedAt <= $0.arrivedBy }?.at
+        }.min()
+    }
+
+    func describeLevel(_ id: LevelID) -> Level {
+        let stored = storedLevel(id)
+        let clearedAt = stored?.clears.last?.at
+        return Level(
+            value: String(decoding: id.value, as: UTF8.self), settings: stored?.settings, clearedAt: clearedAt,
+            isClearing: clearedAt != nil && members.notes[id.clearingNote] != nil)
+    }
+
+    /// The notes for an empty copy, which has no closed seasons and so needs only the last clear of each level.
+    var carriedLevels: [(key: [UInt8], value: [UInt8])] {
+        var notes: [(key: [UInt8], value: [UInt8])] = []
+        members.notes.forEachNote(withPrefix: Note.levels) { key, value in
+            var level: StoredLevel = Note.value(validated: Array(value))
+            level.clears = level.clears.suffix(1)
+            notes.append((Array(key), level.encoded))
+        }
+        return notes
+    }
+}

@@ -1,0 +1,155 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+/// Takes a level's scores out of all open rankings, a few players in each step (docs/internals/shards.md).
+///
+/// A note marks the level until its part is empty. The caller takes the steps, and due work does if the caller is gone.
+/// Players leave from the last place up, so nobody is promoted along the way.
+package struct LevelClearing {
+    let shard: Shard
+
+    /// Begins a clear, and takes its first step. Precondition: all parts are in memory.
+    package func begin(_ name: LevelName, in key: LeaderboardKey, requestKey: String?, into record: inout RecordBuilder)
+        throws(Refusal) -> LevelChange
+    {
+        let whole = try shard.defined(key, at: record.time)
+        let id = try shard.levels.changeable(name, of: whole)
+        var level = whole.storedLevel(id) ?? StoredLevel()
+        let request = requestKey.map { IDHash(of: Array($0.utf8)) }
+        if request != nil, level.clears.contains(where: { $0.request == request }) {
+            return shard.levels.change(of: id, in: whole, isChange: false)
+        }
+        guard !level.clears.isEmpty || whole.levelIndex(of: id.dimension).contains(id.value) else {
+            throw .objection(.unknownLevel)
+        }
+        guard whole.promises.isEmpty else { throw .objection(.busy) }
+        try shard.takeDueSnapshots(of: whole, closingOthers: true, into: &record)
+        level.clears = level.clears.suffix(StoredLevel.clearCountMax - 1)
+        level.clears.append(.init(arrivedBy: record.time, at: whole.time(at: record.time), request: request))
+        try shard.levels.store(level, as: id, in: whole, &record)
+        shard.setNote(id.clearingNote, [], in: whole, &record)
+        // The clear has begun, so a step without room is left to `proceed`.
+        try? step(id, of: whole, workMax: RecordBuilder.Work.stepMax, &record)
+        return shard.levels.change(of: id, in: whole, isChange: true)
+    }
+
+    /// Takes the next step, if the level is still being cleared. Precondition: all parts are in memory.
+    package func proceed(_ name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal)
+        -> LevelChange
+    {
+        let whole = try shard.defined(key, at: record.time)
+        let id = try shard.levels.changeable(name, of: whole)
+        if whole.members.notes[id.clearingNote] != nil {
+            try step(id, of: whole, workMax: RecordBuilder.Work.stepMax, &record)
+        }
+        return shard.levels.change(of: id, in: whole, isChange: false)
+    }
+
+    /// Returns 1 if a clear was under way, otherwise 0.
+    func doDueWork(in whole: Leaderboard, into record: inout RecordBuilder) -> Int {
+        guard whole.isClearingLevel, let note = whole.members.notes.firstKey(from: Note.clearingLevels),
+            shard.missingParts(of: whole).isEmpty
+        else { return 0 }
+        if record.hasRoomForDueWork { try? step(LevelID(note: note), of: whole, workMax: Shard.dueWorkMax, &record) }
+        return 1
+    }
+
+    private func step(_ id: LevelID, of whole: Leaderboard, workMax: Int, _ record: inout RecordBuilder) throws(Refusal)
+    {
+        // Its rankings have the old scores, which adopting or undoing it would bring back.
+        if whole.draft != nil {
+            try record.reserve(shard.drafts.byteCount(toRemoveDraftOf: whole, &record))
+            shard.drafts.removeDraft(of: whole, into: &record)
+        }
+        let level = LeaderboardPart(
+            whole: whole.key, dimension: whole.form.definition.dimensions[id.dimension],
+            value: String(decoding: id.value, as: UTF8.self))
+        if let part = shard.number(of: level, in: whole).map(shard.residentLeaderboard) {
+            try shard.takeDueSnapshots(of: whole, closingOthers: true, into: &record)
+            try catchUp(part, with: whole, &record)
+            try removePlayers(of: part, level, from: whole, workMax: workMax, &record)
+            if part.allTime.count > 0 { return }
+        }
+        shard.setNote(id.clearingNote, nil, in: whole, &record)
+    }
+
+    /// Closes the seasons of a part that must not change any more.
+    private func catchUp(_ part: Leaderboard, with whole: Leaderboard, _ record: inout RecordBuilder) throws(Refusal) {
+        try record.requireRoomForClosing()
+        shard.results.closeLaggingSeasons(of: part, in: whole, into: &record)
+        try shard.takeDueSnapshots(of: part, into: &record)
+    }
+
+    private func removePlayers(
+        of part: Leaderboard, _ level: LeaderboardPart, from whole: Leaderboard, workMax: Int,
+        _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        let prefix = LeaderboardPart(whole: whole.key, dimension: level.dimension, value: "").key.id.utf8
+        var (siblings, crossing) = ([Leaderboard](), [Leaderboard]())
+        let hasOneDimension = whole.form.definition.runDimensions.count == 1
+        for other in shard.partNumbers(of: whole).map(shard.residentLeaderboard)
+        where other !== part && other.kind == .part {
+            let isSibling = hasOneDimension || other.key.id.utf8.starts(with: prefix)
+            if isSibling { siblings.append(other) } else { crossing.append(other) }
+        }
+        let (leaders, remainder) = (shard.leadingMembers(of: whole), LevelRemainder(whole.definition))
+        defer { shard.announceLeaders(replacing: leaders, in: whole, &record) }
+        let (end, workEnd) = (record.batchEnd, record.work + workMax)
+        while record.isBefore(end), record.work < workEnd, part.allTime.count > 0,
+            let last = part.allTime.ranking.forest.entry(at: part.allTime.count - 1, in: 0)
+        {
+            let user = part.members.name(of: part.allTime.member(of: last.slot))
+            let lost = part.openEntries(of: user)
+            for other in crossing.having(user, &record) {
+                try catchUp(other, with: whole, &record)
+                let former = shard.leadingMembers(of: other)
+                let changes = remainder.withoutCopies(of: lost, among: other.openEntries(of: user))
+                try rewrite(changes, of: user, in: other, &record)
+                shard.announceLeaders(replacing: former, in: other, &record)
+            }
+            let changes = remainder.changes(of: whole.openEntries(of: user), without: lost) {
+                siblings.having(user, &record).map { $0.openEntries(of: user) }
+            }
+            try rewrite(changes, of: user, in: whole, &record)
+            _ = user.withUnsafeBytes { name in
+                shard.apply(shard.log(RemovalOperation(leaderboard: part.number, user: name), into: &record))
+            }
+            // Readers of a part wait for the whole's last record.
+            shard.changed(whole)
+            record.work += 1 + lost.count + 2 * changes.count
+        }
+    }
+
+    private func rewrite(
+        _ changes: [LevelRemainder.Change], of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        // With room for the removal from the part, and for the end of the clear.
+        var count = 1024
+        for (season, entry) in changes {
+            count += record.measure(
+                RewriteOperation(
+                    leaderboard: 0, season: season, user: user, entry: entry, earlierTieCount: nil, content: .zero))
+        }
+        try record.reserve(count)
+        for (season, entry) in changes {
+            shard.rewriteEntry(of: user, in: season, of: leaderboard, to: entry, into: &record)
+        }
+    }
+}
+
+extension [Leaderboard] {
+    fileprivate func having(_ user: [UInt8], _ record: inout RecordBuilder) -> [Leaderboard] {
+        let found = filter { part in user.withUnsafeBytes { part.findMember($0) } != nil }
+        record.work += count / 32 + found.count
+        return found
+    }
+}
+
+extension Leaderboard {
+    fileprivate func openEntries(of user: [UInt8]) -> LevelRemainder.Entries {
+        guard let member = members.find(user) else { return [] }
+        let seasons: [SeasonName?] = slots(withEntryOf: member).filter { !$0.isDraft }.map { $0.name }
+        return (seasons + [nil]).compactMap { season in storedEntry(of: user, in: season).map { (season, $0) } }
+    }
+}

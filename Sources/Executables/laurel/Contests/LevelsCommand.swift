@@ -1,0 +1,99 @@
+import ArgumentParser
+import Formats
+
+struct LevelsCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "levels", abstract: "The levels or tracks of a leaderboard: list, set, unset, clear.",
+        subcommands: [List.self, Change.self, Unset.self, Clear.self])
+
+    struct Kind: ParsableArguments {
+        @Option(help: "The run dimension of the levels. Default: the first.") var by: String?
+    }
+
+    struct Target: ParsableArguments {
+        @OptionGroup var board: BoardOptions
+        @Argument(help: "The level's value.") var level: String
+        @OptionGroup var kind: Kind
+
+        var path: String { "levels/\(escaped(level))" }
+        var query: [(String, String?)] { [("by", kind.by)] }
+    }
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Show all levels with their record holders.")
+        @OptionGroup var board: BoardOptions
+        @OptionGroup var kind: Kind
+        @Option(help: "Add this player's rank and score.") var user: String?
+        @Option(help: "Default: the all-time ranking.") var window: String?
+        @Option(help: "Of the window, such as 2026-W47 or previous. Default: the current one.") var season: String?
+        @Option(help: "Only levels whose values begin with this.") var prefix: String?
+
+        func run() async throws {
+            let query: [(String, String?)] = [
+                ("by", kind.by), ("user", user), ("window", window), ("season", season), ("prefix", prefix),
+                ("limit", "1000"),
+            ]
+            var page = try await board.ask(.get, "levels", query)
+            var levels = page[list: "levels"]
+            while case .string(let cursor)? = page["next"] {
+                page = try await board.ask(.get, "levels", query + [("cursor", cursor)])
+                levels += page[list: "levels"]
+            }
+            var columns: [Column] = ["value", "title", "players", "holder", "best", "min", "max", "retired"]
+            if user != nil { columns += ["rank", "score"] }
+            try board.show(["levels": .array(levels)], text: Table(columns, levels.map(Self.row)).text)
+        }
+
+        private static func row(_ level: JSONValue) -> JSONValue {
+            func score(_ entry: JSONValue?) -> JSONValue? { entry?["display"] ?? entry?["score"] }
+            let (record, own) = (level["record"], level["me"])
+            return level.adding("holder", record?["user"]).adding("best", score(record))
+                .adding("rank", own?["rank"]).adding("score", score(own))
+        }
+    }
+
+    struct Change: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "set", abstract: "Declare a level, or change its settings. An empty value removes a setting.")
+        @OptionGroup var target: Target
+        @Option(help: "The name that players see.") var title: String?
+        @Option(parsing: .unconditional, help: "The lowest believable score.") var min: String?
+        @Option(parsing: .unconditional, help: "The highest believable score.") var max: String?
+        @Flag(inversion: .prefixedNo, help: "Whether the level refuses scores.") var retired: Bool?
+
+        func run() async throws {
+            let board = target.board
+            let found = try await board.ask(.get, "levels", target.query + [("prefix", target.level), ("limit", "1")])
+            let current = found[list: "levels"].first { $0["value"] == .string(target.level) }
+            var body = JSONValue.object([]).adding("retired", retired.map { .boolean($0) } ?? current?["retired"])
+            for (name, text) in [("title", title), ("min", min), ("max", max)] where text != "" {
+                body = body.adding(name, text.map { .string($0) } ?? current?[name])
+            }
+            let level = try await board.project.client().send(
+                .put, "leaderboards/\(escaped(board.id))/\(target.path)", query: target.query, body: body)
+            try board.show(level, "value", "title", "min", "max", "retired")
+        }
+    }
+
+    struct Unset: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Remove a level's declaration. Its scores stay.")
+        @OptionGroup var target: Target
+
+        func run() async throws { _ = try await target.board.ask(.delete, target.path, target.query) }
+    }
+
+    struct Clear: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Remove a level's scores. Closed seasons keep them.")
+        @OptionGroup var target: Target
+        @Option(help: "Makes it safe to run the command again.") var idempotencyKey: String?
+        @OptionGroup var confirmation: Confirmation
+
+        func run() async throws {
+            try confirmation.check("This removes the scores of \(target.level), and can't be undone.")
+            let level = try await target.board.ask(
+                .post, "\(target.path)/clear", target.query, requestKey: idempotencyKey)
+            let state = level["clearing"] == nil ? "is cleared" : "is being cleared in the background"
+            try target.board.show(level, text: "\(target.level) \(state).")
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package import Leaderboards
+package import ShardEngine
+package import ShardModel
+
+/// Asks for a page of levels. Like the other calls here, it needs `supportsLevels`.
+package struct LevelsQuestion: LeaderboardQuestion, Hashable, FieldCoded {
+    package static let operation: PeerOperation = "levels"
+
+    package var key: LeaderboardKey
+    package var query: LevelQuery
+    package var options: ReadOptions
+
+    package init(_ key: LeaderboardKey, _ query: LevelQuery, _ options: ReadOptions = ReadOptions()) {
+        (self.key, self.query, self.options) = (key, query, options)
+    }
+
+    package var cost: Int { 1 + query.limit / 8 }
+
+    package func missingParts(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] {
+        shard.levels.missing(for: query, of: key, now: now, pins: &pins)
+    }
+
+    package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> LevelPage {
+        try shard.levels.page(query, of: key, metadata: options.metadata, now: now)
+    }
+
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.query), .value(\.options))
+}
+
+/// Replaces or removes a level's settings.
+package struct LevelSettingsRequest: LeaderboardChange, Hashable, FieldCoded {
+    package static let operation: PeerOperation = "set-level"
+
+    package var key: LeaderboardKey
+    package var level: LevelName
+    package var settings: LevelSettings?
+
+    package init(_ key: LeaderboardKey, _ level: LevelName, _ settings: LevelSettings?) {
+        (self.key, self.level, self.settings) = (key, level, settings)
+    }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.missing(for: key, withParts: false)
+    }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> LevelChange {
+        try shard.levels.set(settings, of: level, in: key, into: &record)
+    }
+
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.level), .optional(\.settings))
+}
+
+/// Takes one step of clearing a level.
+package struct LevelClearRequest: LeaderboardChange, Hashable, FieldCoded {
+    package static let operation: PeerOperation = "clear-level"
+
+    package var key: LeaderboardKey
+    package var level: LevelName
+    package var requestKey: String?
+    package var isFirstStep = true
+
+    package init(_ key: LeaderboardKey, _ level: LevelName, requestKey: String?) {
+        (self.key, self.level, self.requestKey) = (key, level, requestKey)
+    }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> LevelChange {
+        guard isFirstStep else { return try shard.levelClearing.proceed(level, in: key, into: &record) }
+        return try shard.levelClearing.begin(level, in: key, requestKey: requestKey, into: &record)
+    }
+
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.level), .optionalText(\.requestKey))
+        .then(.flag(\.isFirstStep))
+}
+
+extension LeaderboardService {
+    package var supportsLevels: Bool { clusterSupports(revision: 3) && !hasOlderRegions }
+}

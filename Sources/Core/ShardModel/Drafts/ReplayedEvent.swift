@@ -36,7 +36,7 @@ package struct ReplayedEvent: Hashable, FieldCoded {
     package var metadata: [UInt8] = []
     package var build: String?
     package var override: SubmissionTerms.Override?
-    /// The player's dimensions: names and values alternate.
+    /// The player's dimensions and the run's levels: names and values alternate.
     package var dimensions: [String] = []
     /// Whether the player had no all-time entry.
     package var isFirst = false

@@ -13,6 +13,9 @@ package struct ReviewRule: Hashable, Sendable {
         /// Better by a factor than what it takes to be in the best tenth.
         case outlier
 
+        /// Whether it compares a score with others.
+        package var compares: Bool { self == .jump || self == .outlier }
+
         /// The JSON field that has the rule's number.
         package var field: String {
             switch self {

@@ -35,6 +35,8 @@ package struct ScoreReview: Hashable, Sendable {
     package var score: Column.Value
     /// As for `ReviewRule.isBroken`.
     package var reference = Column.Value.integer(0)
+    /// The score's values of run dimensions. A pace is counted across levels, so its review has none.
+    package var levels: [FeedEvent.Dimension] = []
     package var state = State.open
     package var decision: Decision?
     /// A moderator has unhidden the player without deciding the review.
@@ -103,8 +105,9 @@ extension LeaderboardKey {
 //   varint  state
 //   u8      1 and the decision (i64 time, run moderator, run note), or 0
 //   2 × u8  isLifted, outlivedBan
-//   u8      1 for isStruck, plus 2 if it covers other breaches
+//   u8      1 for isStruck, plus 2 if it covers other breaches, plus 4 if it has levels
 //   varint  succession
+//   the levels, if it has any
 //   varint  coveredCount, then f64 coveredTotal, if it covers any
 extension ScoreReview: ByteCoded {
     package func write(to writer: inout ByteWriter) {
@@ -120,8 +123,9 @@ extension ScoreReview: ByteCoded {
         state.write(to: &writer)
         writer.writeOptional(value: decision)
         for flag in [isLifted, outlivedBan] { writer.write(flag: flag) }
-        writer.writeCount((isStruck ? 1 : 0) + (coveredCount > 0 ? 2 : 0))
+        writer.writeCount((isStruck ? 1 : 0) + (coveredCount > 0 ? 2 : 0) + (levels.isEmpty ? 0 : 4))
         writer.writeCount(succession)
+        if !levels.isEmpty { levels.write(to: &writer) }
         guard coveredCount > 0 else { return }
         writer.writeCount(coveredCount)
         writer.write(coveredTotal.bitPattern)
@@ -147,9 +151,10 @@ extension ScoreReview: ByteCoded {
         decision = try reader.readOptionalValue()
         isLifted = try reader.readFlag()
         outlivedBan = try reader.readFlag()
-        let flags = try reader.readCount(atMost: 3)
+        let flags = try reader.readCount(atMost: 7)
         isStruck = flags & 1 != 0
         succession = try reader.readCount()
+        if flags & 4 != 0 { levels = try reader.readValue() }
         guard flags & 2 != 0 else { return }
         coveredCount = try reader.readCount()
         coveredTotal = Double(bitPattern: try reader.read())

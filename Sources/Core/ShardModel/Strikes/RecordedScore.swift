@@ -28,6 +28,9 @@ package struct RecordedScore: Hashable, FieldCoded {
         (self.id, self.receivedAt, self.at, self.score) = (id, receivedAt, at, score)
     }
 
+    /// Sorted by dimension, as in a review.
+    package var levels: [FeedEvent.Dimension] { (runDimensions ?? []).sorted { $0.name < $1.name } }
+
     /// - Parameter time: nil for a removal from sealed seasons too
     package mutating func noteRemoval(at time: Timestamp?) {
         let time = time ?? Timestamp(milliseconds: .min)

@@ -36,7 +36,8 @@ struct Laurel: AsyncParsableCommand {
         Results.self,
         LevelsCommand.self, Groups.self, Clock.self, Fill.self, Submit.self, Attachments.self, Receipt.self, Import.self,
         CopyRedis.self, Export.self,
-        Sets.self, Reviews.self, Strikes.self, Players.self, DeviceKeys.self, Webhooks.self,
+        Sets.self, Reviews.self, Strikes.self, Players.self, FriendsCommand.self, CirclesCommand.self,
+        DeviceKeys.self, Webhooks.self,
         Databases.self, Backup.self, Restore.self, RestorePart.self,
         Migrate.self, Dashboard.self, OwnToken.self, Health.self, Doctor.self, SlowLog.self, Size.self,
     ]

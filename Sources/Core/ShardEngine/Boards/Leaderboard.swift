@@ -326,7 +326,7 @@ final class Leaderboard {
     /// The real time at which a season may be sealed, an entry expires, a promise is overdue or a result may settle.
     var nextDue: Timestamp? {
         if kind.isInTrash { return DeletedLeaderboard(trashKey: key)?.expiresAt }
-        if kind == .playerDirectory { return nextMarkSweep }
+        if kind == .playerDirectory { return hasRetiredNumbers ? createdAt : nextMarkSweep }
         if !seasonsToCheck.isEmpty || levelPass != nil || isCleaningUp || isClearingLevel { return createdAt }
         let own = min(nextClosing ?? .never, nextExpiry ?? .never).orNil
         let real = own.map { form.definition.realTime(of: $0) }

@@ -8,11 +8,13 @@ extension Shard {
     package var atomicSubmissions: AtomicSubmissions { AtomicSubmissions(shard: self) }
     package var attachments: Attachments { Attachments(shard: self) }
     package var bans: Bans { Bans(shard: self) }
+    package var circles: Circles { Circles(shard: self) }
     package var dimensionValues: DimensionValues { DimensionValues(shard: self) }
     package var drafts: Drafts { Drafts(shard: self) }
     var erasureLog: ErasureLog { ErasureLog(shard: self) }
     package var exports: Exports { Exports(shard: self) }
     package var fences: ErasureFences { ErasureFences(shard: self) }
+    package var follows: Follows { Follows(shard: self) }
     package var groups: Groups { Groups(shard: self) }
     package var idempotencyKeys: IdempotencyKeys { IdempotencyKeys(shard: self) }
     package var largeSnapshots: LargeSnapshots { LargeSnapshots(shard: self) }
@@ -46,6 +48,7 @@ extension Shard {
         OverallStandings.self,
         AtomicSubmissions.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self, ErasureLog.self,
         Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
+        Follows.self, Circles.self,
     ]
 
     var components: [any ShardComponent] { Self.componentTypes.map { $0.init(shard: self) } }

@@ -147,6 +147,7 @@ extension Shard {
         case .strike: apply(try prepare(StrikeOperation(from: &reader), load))
         case .postponeExpiry: apply(try prepare(PostponeExpiryOperation(from: &reader), load))
         case .cleanUp: apply(try prepare(CleanupOperation(from: &reader), load))
+        case .contacts: apply(try prepare(ContactsOperation(from: &reader), load))
         case .freeValues: apply(try prepare(FreeValuesOperation(from: &reader), load))
         case .feedBarrier: break
         case .attach:

@@ -71,6 +71,7 @@ enum OperationTag: UInt8 {
     case receipt = 84
     case formerLeader = 85
     case settleLevel = 93
+    case contacts = 102
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

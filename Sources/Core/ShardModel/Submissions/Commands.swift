@@ -197,6 +197,8 @@ package enum Objection: UInt8, ByteCodedCase {
     case levelCleared = 97
     case unknownLevel = 98
     case noStandings = 90
+    case followRefused = 102
+    case unknownContact, invalidCode, unknownCircle, notCircleOwner
 }
 
 extension Submission {

@@ -100,6 +100,10 @@ struct LinkRequest: LeaderboardChange, FieldCoded {
         if shard.accounts.accountState(of: login, in: project) == expected {
             try shard.accounts.link(login: login, to: guest, isVacant: true, in: project, into: &record)
         }
+        if shard.accounts.guest(linkedTo: login, in: project) == guest {
+            shard.follows.merge(login, into: guest, in: project, into: &record)
+            shard.circles.merge(login, into: guest, in: project, into: &record)
+        }
         return Answer(wasEverBanned: !bans.ids.isEmpty, account: shard.accounts.accountState(of: login, in: project))
     }
 

@@ -20,6 +20,7 @@ package struct PlayerExport: Sendable {
     fileprivate var profile = ProfileData()
     fileprivate var details: ProfileDetails?
     fileprivate var accounts: [String] = []
+    fileprivate var friends = FriendExport()
     fileprivate var devices: [Device] = []
     fileprivate var marks: [PlayerMark] = []
     fileprivate var linkedGuest: [UInt8]?
@@ -48,7 +49,7 @@ package struct PlayerExport: Sendable {
 
     fileprivate var isEmpty: Bool {
         !isBanned && leaderboards.isEmpty && deleted.isEmpty && reviews.isEmpty && profile == ProfileData()
-            && details == nil
+            && details == nil && friends == FriendExport()
             && accounts.isEmpty && devices.isEmpty && marks.isEmpty && linkedGuest == nil
             && lists.allSatisfy { $0.pages.allSatisfy(\.page.events.isEmpty) }
     }
@@ -131,6 +132,7 @@ package struct PlayerExport: Sendable {
             if let linkedGuest { $0.member("linked_to", EventDocument.text(of: linkedGuest)) }
             if !accounts.isEmpty { $0.member("accounts", json: .strings(accounts)) }
             if !devices.isEmpty { $0.devices(devices) }
+            friends.write(to: &$0, of: user)
             for mark in marks {
                 $0.object(mark.kind == .block ? "block" : "source") { writer in
                     if mark.kind == .source { writer.member("hash", mark.hashes.first.map { String($0, radix: 16) }) }
@@ -206,6 +208,7 @@ extension LeaderboardActions {
         export.linkedGuest = try await accounts(of: principal).guest(linkedTo: user)
         export.accounts = try await accounts(of: principal).links(of: user)
         export.devices = try await accounts(of: principal).devices(of: user)
+        export.friends = try await FriendExport(of: user, in: project, viewer: isForPlayer ? user : nil, from: service)
         export.marks = try await service.marks(of: .player, user, in: project)
         if isForPlayer, let caller = principal.caller { export.restrict(to: caller) }
         export.attachments = AttachmentExport(of: export.leaderboards + export.deleted, in: project, from: service)

@@ -34,6 +34,7 @@ package struct GameExport: Sendable {
         return { output in
             try await writeKeys(to: output)
             try await writeProfiles(to: output)
+            try await writeFriends(to: output)
             try await writeBans(to: output)
             try await writeReviews(to: output)
             for region in [nil] + regions.map(Optional.some) {

@@ -134,6 +134,11 @@ extension Problem {
         case .unlistedValue:
             self.init(
                 .invalidValue, at: "dimensions", "The leaderboard's definition lists the values that are allowed.")
+        case .followRefused: self.init(.followRefused, "They are the same player, or one has blocked the other.")
+        case .unknownContact: self.init(.unknownUser, "This anonymous player isn't in the list.")
+        case .invalidCode: self.init(.invalidCode, "The code is mistyped, used up or replaced.")
+        case .unknownCircle: self.init(.unknownCircle, "The circle doesn't exist, or the player isn't a member.")
+        case .notCircleOwner: self.init(.notCircleOwner, "Other members can only read the circle and leave it.")
         case .mustDecide: self.init(.tooMany, "An atomic submission may be for one tournament at most.")
         case .plainSet: self.init(.invalidValue, "This needs a leaderboard with a definition, not a plain sorted set.")
         case .olderNodes: self.init(.invalidValue, "This is possible after all nodes have been upgraded.")

@@ -91,6 +91,10 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case idempotencyKeyForgotten = "idempotency_key_forgotten"
     case limitReached = "limit_reached"
     case alreadyUploaded = "already_uploaded"
+    case followRefused = "follow_refused"
+    case invalidCode = "invalid_code"
+    case unknownCircle = "unknown_circle"
+    case notCircleOwner = "not_circle_owner"
     case nameTaken = "name_taken"
     case nameBlocked = "name_blocked"
 
@@ -208,6 +212,10 @@ extension ProblemCode {
         case .idempotencyKeyForgotten: (409, "The idempotency key may have been forgotten")
         case .limitReached: (409, "A limit is reached")
         case .alreadyUploaded: (409, "The line was uploaded before")
+        case .followRefused: (409, "The player can't be followed")
+        case .invalidCode: (404, "The code is not valid")
+        case .unknownCircle: (404, "There is no such circle")
+        case .notCircleOwner: (403, "Only the circle's owner may do this")
         case .nameTaken: (409, "The name is taken")
         case .nameBlocked: (422, "The name is blocked")
         case .conditionFailed: (409, "The entry isn't as the condition says")

@@ -30,7 +30,7 @@ struct Route: Hashable, @unchecked Sendable {
     private static let count = Atomic(0)
     private let declaration: UnsafePointer<Declaration>
 
-    /// - Parameter template: the path, which may have `{id}` and one `PathParameter` as segments
+    /// - Parameter template: the path, which may have `{id}` and `PathParameter`s as segments
     init(
         _ method: HTTPRequest.Method, _ template: String, scope: Scopes, query: [Parameter] = [],
         playerView: PlayerView = .always, handler: @escaping Handler
@@ -84,6 +84,6 @@ extension GatewayResponder {
         searchRoutes, liveRoutes, siteRoutes, eventRoutes, moderationRoutes, reviewRoutes, replayRoutes, atomicRoutes,
         receiptRoutes, [attachmentRoute], tournamentRoutes, rewardRoutes, resultRoutes, groupRoutes, profileRoutes,
         strikeRoutes, playerExportRoutes, testingRoutes, trashRoutes, adoptionRoutes, deviceRoutes, blockRoutes,
-        clearRoutes, levelRoutes,
+        clearRoutes, followingRoutes, circleRoutes, levelRoutes,
     ].flatMap { $0 }
 }

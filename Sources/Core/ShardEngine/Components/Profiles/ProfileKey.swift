@@ -90,6 +90,12 @@ extension StoredName {
             searchKey: name.endIndex == bytes.count ? Self.impliedSearchKey(of: text) : Array(searchKey))
     }
 
+    /// Only the name, without a copy.
+    static func text(in bytes: Notes.Bytes) -> Notes.Bytes {
+        let rest = bytes.dropFirst(IndexedName.hashByteCount)
+        return Notes.Bytes(rebasing: rest.dropFirst(rest.first == 1 ? 1 : 0).prefix { $0 != 0 })
+    }
+
     /// Nil if today's rules refuse the name.
     var nickname: Nickname? { try? Nickname(text) }
 }

@@ -137,6 +137,7 @@ extension JSONWriter {
             member("rule", review.rule.kind.rawValue)
             member("reason", review.finding.reason)
             member("hidden", review.hides)
+            levels(of: review.finding)
         case .removal(let removal):
             if let score = removal.score { self.score(score) }
             if let rank = removal.rank { member("rank", rank) }

@@ -46,7 +46,7 @@ extension ReplayedEvent {
                 var isFirst = true
                 try scanner.beginArray()
                 while try scanner.nextElement(&isFirst) { placements.append(try scanner.placement()) }
-            } else if name.equals("dimensions") {
+            } else if name.equals("dimensions") || name.equals("run_dimensions") {
                 var isFirst = true
                 try scanner.beginObject()
                 while let name = try scanner.nextName(&isFirst) {

@@ -135,6 +135,7 @@ struct ReplayPage: SimplePage {
     private var changedWinners: [HTML] {
         (preview?.rankings ?? []).compactMap { ranking, comparison -> HTML? in
             guard let season = ranking.season, !comparison.rewardChanges.isEmpty else { return nil }
+            let level: String = ranking.level.map { " on \($0.name) \($0.value)" } ?? ""
             let rows: [HTML] = comparison.rewardChanges.map { change in
                 let before: String = (change.before ?? "none") + (change.hasClaimed ? ", has claimed" : "")
                 let after: String = change.after ?? "none"
@@ -145,14 +146,17 @@ struct ReplayPage: SimplePage {
                 rows.count < DraftComparison.moveCountMax
                 ? nil : "<p class=\"small\">Showing the first \(rows.count).</p>"
             return """
-                <section><h2>Winners of \(season.window) \(season.id) that would change</h2>\(dataTable(rows, "Player", "Reward now", "Reward then", kind: "list tight"))\(more)</section>
+                <section><h2>Winners of \(season.window) \(season.id)\(level) that would change</h2>\(dataTable(rows, "Player", "Reward now", "Reward then", kind: "list tight"))\(more)</section>
                 """
         }
     }
 
     private var changedRankings: HTML? {
+        let count: Int = preview?.unlistedCount ?? 0
+        let more: HTML? = count == 0 ? nil : "<p class=\"small\">\(count) more rankings of levels may change.</p>"
         let rows: [HTML] = (preview?.rankings ?? []).filter { !$0.comparison.isSame }.map { ranking, comparison in
-            let name = ranking.season.map { "\($0.window) \($0.id)" } ?? "All time"
+            let season: String = ranking.season.map { "\($0.window) \($0.id)" } ?? "All time"
+            let name: String = ranking.level.map { "\(season), \($0.name) \($0.value)" } ?? season
             let state: HTML = ranking.hasResult ? "<strong>Final result</strong>" : ranking.isClosed ? "Closed" : "Open"
             let counts: [HTML] = [comparison.movedCount, comparison.totalAfter].map {
                 "<td class=\"num\">\(Words.number($0))</td>"
@@ -161,7 +165,7 @@ struct ReplayPage: SimplePage {
         }
         if rows.isEmpty { return nil }
         return """
-            <section><h2>Rankings that would change</h2>\(dataTable(rows, "Ranking", "State", .number("Moved"), .number("Players after"), kind: "list tight"))</section>
+            <section><h2>Rankings that would change</h2>\(dataTable(rows, "Ranking", "State", .number("Moved"), .number("Players after"), kind: "list tight"))\(more)</section>
             """
     }
 

@@ -15,6 +15,7 @@ package struct ScoreJudge: Sendable {
         package var reason: String
         /// As JSON writes it.
         package var score: String
+        package var levels: [FeedEvent.Dimension] = []
 
         package init(event: String, user: String, at: Timestamp, rule: ReviewRule, reason: String, score: String) {
             self.event = event
@@ -31,6 +32,11 @@ package struct ScoreJudge: Sendable {
     private let column: Column
     /// The score that it takes to be in the best tenth. Nil if there are too few to say.
     package var bestTenth: Double?
+    package var hasLevels = false
+    /// `bestTenth` for each level, or 0.
+    package var levelCutoffs: [FeedEvent.Dimension: Double] = [:]
+    /// Each player's entry on each level, as the scores so far imply it. Events have only the overall one.
+    private var levelEntries: [String: [FeedEvent.Dimension: Double]] = [:]
     /// The times of each player's last scores, as far as `pace` looks back.
     private var times: [String: [Int64]] = [:]
     /// Players who need no other review for a rule.
@@ -60,7 +66,19 @@ package struct ScoreJudge: Sendable {
         let isIncrement = column.operator != .sum && details?["operator"] == .string("sum")
         let source = isIncrement ? details : details?["submitted"] ?? details
         guard let written = source?.first("score"), let score = written.number else { return [] }
-        return rules.compactMap { rule in
+        let levels = hasLevels ? Self.levels(of: event) : []
+        if levelEntries.count >= Self.playerCountMax { levelEntries = [:] }
+        let entries = levels.map { levelEntries[user]?[$0] }
+        let sent = details?["submitted"]?.first("score")?.number ?? score
+        let values = entries.map { isIncrement ? ($0 ?? 0) + sent : score }
+        for index in levels.indices {
+            levelEntries[user, default: [:]][levels[index]] = entry(isIncrement ? nil : entries[index], values[index])
+        }
+        return rules.compactMap { rule -> Finding? in
+            if rule.kind.compares, !levels.isEmpty {
+                let references = rule.kind == .jump ? entries : levels.map { levelCutoffs[$0] }
+                return finding(rule, values, references.map { $0 ?? 0 }, of: user, in: event)?.naming(levels)
+            }
             let reference: Double? =
                 switch rule.kind {
                 case .beyond: 0
@@ -73,7 +91,41 @@ package struct ScoreJudge: Sendable {
             else { return nil }
             let reason = rule.reason(written.description, Column.Value.decimal(reference).text)
             return Finding(
-                event: event.id, user: user, at: event.at, rule: rule, reason: reason, score: written.description)
+                event: event.id, user: user, at: event.at, rule: rule, reason: reason, score: written.description
+            ).naming(rule.kind == .pace ? [] : levels)
+        }
+    }
+
+    /// Sorted by dimension.
+    package static func levels(of event: EventDocument) -> [FeedEvent.Dimension] {
+        guard case .object(let members)? = event.parsedDetails?["run_dimensions"] else { return [] }
+        return members.sorted { $0.name < $1.name }.compactMap {
+            guard case .string(let value) = $0.value else { return nil }
+            return FeedEvent.Dimension(name: $0.name, value: value)
+        }
+    }
+
+    /// Nil unless the score breaks the rule in each of its levels.
+    private func finding(
+        _ rule: ReviewRule, _ values: [Double], _ references: [Double], of user: String, in event: EventDocument
+    ) -> Finding? {
+        let isAscending = column.order == .ascending
+        guard rule.applies(to: column), !settled.contains(Settled(user: user, kind: rule.kind)), values[0].isFinite,
+            zip(values, references).allSatisfy({ rule.isBroken(by: $0, reference: $1, isAscending: isAscending) })
+        else { return nil }
+        let score = Column.Value.decimal(values[0]).text
+        let reason = rule.reason(score, Column.Value.decimal(references[0]).text)
+        return Finding(event: event.id, user: user, at: event.at, rule: rule, reason: reason, score: score)
+    }
+
+    private func entry(_ old: Double?, _ score: Double) -> Double {
+        guard let old else { return score }
+        switch column.operator {
+        case .best: return column.order == .ascending ? min(old, score) : max(old, score)
+        case .min: return min(old, score)
+        case .max: return max(old, score)
+        case .sum, .count: return old + score
+        case .latest: return score
         }
     }
 

@@ -1,4 +1,4 @@
-internal import Formats
+package import Formats
 package import Leaderboards
 package import ShardModel
 
@@ -12,7 +12,8 @@ extension ScoreReview {
             reason += coveredTotal == 0 ? "." : ", worth \(Column.Value.decimal(coveredTotal).text) in total."
         }
         return ScoreJudge.Finding(
-            event: scoreID, user: EventDocument.text(of: user), at: at, rule: rule, reason: reason, score: score.text)
+            event: scoreID, user: EventDocument.text(of: user), at: at, rule: rule, reason: reason, score: score.text
+        ).naming(levels)
     }
 
     /// A review from the history database. Nil if the user or score is unreadable.
@@ -21,6 +22,22 @@ extension ScoreReview {
         self.init(
             .history(event: finding.event, reason: finding.reason), user: user, at: finding.at, rule: finding.rule,
             score: Int64(finding.score).map { .integer($0) } ?? .decimal(number))
+    }
+}
+
+extension ScoreJudge.Finding {
+    func naming(_ levels: [FeedEvent.Dimension]) -> Self {
+        if levels.isEmpty { return self }
+        var finding = self
+        finding.levels = levels
+        finding.reason += " The score is for \(levels.map { "\($0.name) \($0.value)" }.joined(separator: ", "))."
+        return finding
+    }
+}
+
+extension JSONWriter {
+    package mutating func levels(of finding: ScoreJudge.Finding) {
+        if !finding.levels.isEmpty { member("run_dimensions", finding.levels) }
     }
 }
 

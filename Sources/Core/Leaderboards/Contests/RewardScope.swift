@@ -3,6 +3,16 @@ package enum RewardScope: Hashable, Sendable {
     case leaderboard
     case level(dimension: String, value: String)
     case standings
+
+    /// Values are equal only if their bytes are, like those of levels.
+    package static func == (left: Self, right: Self) -> Bool {
+        switch (left, right) {
+        case (.leaderboard, .leaderboard), (.standings, .standings): true
+        case (.level(let name, let value), .level(let otherName, let other)):
+            name == otherName && value.utf8.elementsEqual(other.utf8)
+        default: false
+        }
+    }
 }
 
 extension Reward {
@@ -37,6 +47,9 @@ extension Reward {
         }
         guard isForStandings else { return }
         if dimension != nil { check.fail(field, "invalid_value", "Give either dimension or standings.") }
+        if definition.contest.standings == nil {
+            check.fail("\(field).standings", "invalid_value", "This leaderboard has no overall standings.")
+        }
         if minimumScore != nil {
             check.fail("\(field).min_score", "invalid_value", "A reward for the standings can't have a min_score.")
         }

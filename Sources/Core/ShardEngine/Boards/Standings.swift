@@ -44,35 +44,50 @@ final class Standings {
     private let index: Int
     private let season: Leaderboard.SeasonSlot
     private let board: Board
+    private let scope: RewardScope
     private let cohortDimension: Int?
     private let ranking: Ranking
     private var keptByTree: [UInt32: Kept] = [:]
 
-    private(set) lazy var rewards = leaderboard.rewards(of: season)
+    private(set) lazy var rewards = leaderboard.rewards(of: season).won(in: scope)
     private(set) lazy var ladder =
         cohortDimension == nil ? nil : leaderboard.formerLadder(ofSeasonAt: index) ?? leaderboard.ladder
 
     /// Nil unless the season is in memory.
     ///
     /// - Parameter draft: entries to use instead of the season's own
-    init?(ofSeasonAt index: Int, in leaderboard: Leaderboard, draft: Board? = nil) {
+    convenience init?(ofSeasonAt index: Int, in leaderboard: Leaderboard, draft: Board? = nil) {
+        guard let board = draft ?? leaderboard.seasons[index].board else { return nil }
+        self.init(board, as: .leaderboard, ofSeasonAt: index, in: leaderboard)
+    }
+
+    /// A level or the overall standings bring only their entries. Rules, reviews and claims are the leaderboard's.
+    init(_ board: Board, as scope: RewardScope, ofSeasonAt index: Int, in leaderboard: Leaderboard) {
         var slot = leaderboard.seasons[index]
-        guard let board = draft ?? slot.board else { return nil }
+        self.scope = scope
         slot.board = board
         (self.leaderboard, self.index, self.board, season) = (leaderboard, index, board, slot)
         cohortDimension =
-            season.window == leaderboard.form.definition.cohortWindow
+            scope == .leaderboard && slot.window == leaderboard.form.definition.cohortWindow
             ? leaderboard.form.definition.dimensions.firstIndex(of: Tournament.cohortDimension) : nil
         ranking = cohortDimension.map { board.slices[$0] } ?? board.ranking
     }
 
     var visibleCount: Int { board.visibleCount }
-    var playerCount: Int { visibleCount + leaderboard.keptSlots(in: 0, of: board.ranking, season).count }
+    var playerCount: Int { visibleCount + keptSlots(in: 0, of: board.ranking).count }
 
     /// The visible players at some offsets of the whole ranking.
     func users(at offsets: Range<Int>) -> [[UInt8]] {
         let view = BoardView(board: board, season: nil, sharesRanks: false)
         return view.entries(offsets.clamped(to: 0..<visibleCount), metadata: false).map(\.user)
+    }
+
+    func settled(_ settlement: Settlement) -> SettledSeason {
+        var settled = SettledSeason(
+            window: season.window, season: season.season.id, settlement, playerCount: playerCount,
+            first: users(at: 0..<FeedEvent.End.firstCountMax).compactMap(place))
+        settled.scope = scope
+        return settled
     }
 
     /// The first 100 claims of the best 10,000 hidden players, who have no place to show them with.
@@ -82,7 +97,7 @@ final class Standings {
         var (winners, count) = ([RewardPage.Winner](), 0)
         hidden.forest.forEach(in: 0) { entry in
             let user = board.members.name(of: board.member(of: entry.slot))
-            if let claim = leaderboard.claim(of: user, in: season) { winners.append(.init(user: user, claim: claim)) }
+            if let claim = claim(of: user) { winners.append(.init(user: user, claim: claim)) }
             count += 1
             return winners.count < 100 && count < 10_000
         }
@@ -93,15 +108,22 @@ final class Standings {
         var (page, count) = (ErasedPlaces(), 0)
         guard let hidden = board.ranking.hidden, hidden.forest.count(in: 0) > 0 else { return page }
         var slots: [UInt32] = []
+        // The overall standings list erased players by their pseudonyms.
+        let listed = scope == .standings ? Set(leaderboard.members.pseudonyms) : nil
+        func pseudonym(at slot: UInt32) -> [UInt8]? {
+            guard let listed else { return board.members.pseudonym(of: board.member(of: slot)) }
+            let name = board.members.name(of: board.member(of: slot))
+            return listed.contains(name) ? name : nil
+        }
         hidden.forest.forEach(in: 0) { entry in
-            guard board.members.keepsPlaces(board.member(of: entry.slot)) else { return true }
+            guard pseudonym(at: entry.slot) != nil else { return true }
             if offsets.contains(count) { slots.append(entry.slot) }
             count += 1
             return count <= offsets.upperBound
         }
         if count > offsets.upperBound { page.next = offsets.upperBound }
         page.places = slots.compactMap { slot in
-            guard let name = board.members.pseudonym(of: board.member(of: slot)) else { return nil }
+            guard let name = pseudonym(at: slot) else { return nil }
             var place = ErasedPlaces.Place(pseudonym: name, score: board.score(of: slot))
             place.cohort = ranking.forest.tree(of: slot).flatMap(cohort)?.number
             (place.rank, place.isHidden) = (position(of: slot)?.rank, leaderboard.localMarks(of: name) != 0)
@@ -119,7 +141,7 @@ final class Standings {
             let next = takenRung(of: user, after: rung) ?? self.rung(after: rung, at: position, leagues)
             place.nextLeague = leagues.name(of: next)
         }
-        place.claim = leaderboard.claim(of: user, in: season)
+        place.claim = claim(of: user)
         let earned = rewards.firstIndex {
             $0.reaches(Rank(position.rank), ahead: position.ahead, of: position.total, league: place.league)
                 && reaches($0.minimumScore, position)
@@ -158,7 +180,13 @@ final class Standings {
         board.rules.first.value(position.score.value(0), reaches: minimum)
     }
 
+    private func claim(of user: [UInt8]) -> Claim? { leaderboard.claim(of: user, in: season, scope) }
+
     // MARK: Counting kept places
+
+    private func keptSlots(in tree: UInt32, of ranking: Ranking) -> [UInt32] {
+        board.keptTotals ?? leaderboard.keptSlots(in: tree, of: ranking, season)
+    }
 
     private func slot(of user: [UInt8]) -> UInt32? {
         board.members.find(user).flatMap(board.slot)
@@ -181,7 +209,8 @@ final class Standings {
 
     private func kept(in tree: UInt32) -> Kept {
         if let kept = keptByTree[tree] { return kept }
-        let kept = season.isClosed && cohortDimension == nil ? keptInWholeRanking() : findKept(in: tree)
+        let isCached = season.isClosed && cohortDimension == nil && scope == .leaderboard
+        let kept = isCached ? keptInWholeRanking() : findKept(in: tree)
         keptByTree[tree] = kept
         return kept
     }
@@ -198,10 +227,11 @@ final class Standings {
     }
 
     private func findKept(in tree: UInt32) -> Kept {
-        let slots = leaderboard.keptSlots(in: tree, of: ranking, season)
+        let slots = keptSlots(in: tree, of: ranking)
         var ranked = slots
         if board.rules.tie == .sharedDense {
-            ranked = slots.indices.filter { $0 == 0 || !shareRank(slots[$0 - 1], slots[$0]) }.map { slots[$0] }
+            ranked = slots.indices.filter { $0 == 0 || !board.sharesRank(slots[$0 - 1], with: slots[$0]) }
+                .map { slots[$0] }
             ranked.removeAll { ranking.hasVisibleEqual(of: $0, in: board) }
         }
         return Kept(slots: slots, ranked: ranked)
@@ -209,18 +239,18 @@ final class Standings {
 
     private func count(of slots: [UInt32], aheadOf slot: UInt32) -> Int {
         slots.partitioningIndex {
-            ranking.forest.rank(of: $0)! >= ranking.forest.rank(of: slot)! || shareRank($0, slot)
+            ranking.forest.rank(of: $0)! >= ranking.forest.rank(of: slot)! || board.sharesRank($0, with: slot)
         }
-    }
-
-    private func shareRank(_ one: UInt32, _ other: UInt32) -> Bool {
-        !board.rules.ranksAreUnique && ranking.forest.key(of: one) == ranking.forest.key(of: other)
-            && board.compareFurther(one, other) == 0
     }
 }
 
 extension Leaderboard {
     func keepsPlaces(in slot: SeasonSlot) -> Bool {
-        slot.isClosed && (hasResult(slot) || groupScoring(by: nil, in: slot) != nil)
+        slot.isClosed && (hasResult(slot) || groupScoring(by: nil, in: slot) != nil || keepsLevelPlaces(in: slot))
+    }
+
+    /// Whether rewards or overall standings depend on the levels of a closed season.
+    func keepsLevelPlaces(in slot: SeasonSlot) -> Bool {
+        form.hasParts && slot.isClosed && (self[slot.note.result]?.levels != nil || standingsRule(in: slot) != nil)
     }
 }

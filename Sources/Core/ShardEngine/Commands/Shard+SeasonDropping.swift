@@ -22,8 +22,8 @@ struct ClosingRun {
 }
 
 extension Shard {
-    /// Removes the sealed seasons of a window that are too many, the oldest first, and returns their names. One whose
-    /// claims are held stays. Those that the record has no room for go with the next closing.
+    /// Removes the sealed seasons of a window that are too many, the oldest first, and returns their names. One that a
+    /// result needs stays. Those that the record has no room for go with the next closing.
     func dropSeasons(
         after closed: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, _ run: inout ClosingRun,
         into record: inout RecordBuilder
@@ -41,7 +41,7 @@ extension Shard {
             holder = owner
         }
         for slot in leaderboard.surplus(after: closed, keeping: kept, includingEarlier: isFirst)
-        where record.hasSpareRoom && !holder.isHeld(slot) {
+        where record.hasSpareRoom && !holder.needs(slot, ofPart: holder !== leaderboard) {
             let (key, end) = (Note.lastDropped(of: slot.window), slot.season.end ?? .never)
             if leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true {
                 note(key, Milestone(reviewCount: leaderboard.reviewCount, at: end), in: leaderboard, &record)

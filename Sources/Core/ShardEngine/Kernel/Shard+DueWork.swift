@@ -40,14 +40,16 @@ extension Shard {
     /// The pieces to load for the next call of `doDueWork`.
     package func missingForDueWork(at now: Timestamp) -> [MissingPiece] {
         findDueWork(at: now)
-        return usage.residents.dueQueue.nextStep.compactMap { number in
+        return usage.residents.dueQueue.nextStep.flatMap { number -> [MissingPiece] in
             switch leaderboards[number] {
-            case .stored(let stored): .leaderboard(stored)
+            case .stored(let stored): return [.leaderboard(stored)]
             case .resident(let leaderboard):
-                leaderboard.missingSeasonToCheck
-                    ?? (leaderboard.form.expires || leaderboard.form.definition.expiry.seasonsKept != nil
-                        ? missingWhole(whole(of: leaderboard.key)) : nil)
-            case nil: nil
+                if let season = leaderboard.missingSeasonToCheck { return [season] }
+                if leaderboard.isClearingLevel { return missingParts(of: leaderboard) }
+                let expires = leaderboard.form.expires || leaderboard.form.definition.expiry.seasonsKept != nil
+                if expires, let whole = missingWhole(whole(of: leaderboard.key)) { return [whole] }
+                return leaderboard.kind.isInTrash ? [] : results.missingForLevelPass(of: leaderboard, at: now)
+            case nil: return []
             }
         }
     }
@@ -91,7 +93,10 @@ extension Shard {
             discard(leaderboard.number, into: &record)
             return 1
         }
-        if leaderboard.kind == .playerDirectory { return accounts.removeExpiredMarks(from: leaderboard, into: &record) }
+        if leaderboard.kind == .playerDirectory {
+            let count = accounts.removeExpiredMarks(from: leaderboard, into: &record)
+            return count + follows.continueRetiring(in: leaderboard, into: &record)
+        }
         if leaderboard.draft?.state.expiresAt ?? .never <= record.time {
             let count = drafts.byteCount(toRemoveDraftOf: leaderboard, &record)
             if record.hasRoom(for: count) { drafts.removeDraft(of: leaderboard, into: &record) }
@@ -105,6 +110,8 @@ extension Shard {
             close(slot, of: leaderboard, &run, into: &record)
             count += 1
         }
+        count += results.continueLevelPasses(of: leaderboard, into: &record)
+        count += levelClearing.doDueWork(in: leaderboard, into: &record)
         count += removeExpired(from: leaderboard, into: &record)
         return count + continueCleanup(of: leaderboard, into: &record)
     }

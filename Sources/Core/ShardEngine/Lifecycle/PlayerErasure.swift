@@ -9,6 +9,8 @@ final class PlayerErasure {
     let kind: ErasureKind
     /// Together they may log as much as one score. They must not capture the plan.
     var changes: [DeferredChange] = []
+    /// Set if the player keeps their places in the closed seasons of levels.
+    var keptInParts: ErasedMember?
     private var removals: [NoteOperation] = []
     private var lastChanges: [(byteCount: Int, run: DeferredChange)] = []
     private let shard: Shard
@@ -42,12 +44,24 @@ final class PlayerErasure {
         let count = record.operationCount
         for change in changes { change(&record) }
         for removal in removals { shard.carryOut(removal, into: &record) }
-        for number in [leaderboard.number] + shard.partNumbers(of: leaderboard) {
-            _ = user.withUnsafeBytes { shard.erase($0, from: shard.residentLeaderboard(number), into: &record) }
-        }
+        let parts = shard.partNumbers(of: leaderboard)
+        _ = user.withUnsafeBytes { shard.erase($0, from: leaderboard, into: &record) }
+        for number in parts { run(inPart: shard.residentLeaderboard(number), &record) }
         let wasKnown = record.operationCount > count
         for change in lastChanges { change.run(&record) }
         return wasKnown
+    }
+
+    /// An upper bound for what `run(inPart:)` logs in any one of some parts, besides the withdrawal.
+    func byteCount(inEachOf parts: [Leaderboard]) -> Int {
+        keptInParts == nil ? 0 : parts.map { shard.results.byteCount(toKeepPlacesIn: $0, of: leaderboard) }.max() ?? 0
+    }
+
+    func run(inPart part: Leaderboard, _ record: inout RecordBuilder) {
+        if let keptInParts, user.withUnsafeBytes(part.findMember) != nil {
+            shard.results.keepPlaces(as: keptInParts, in: part, of: leaderboard, &record)
+        }
+        _ = user.withUnsafeBytes { shard.erase($0, from: part, into: &record) }
     }
 }
 

@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// The reward of one player in one season. Stored when it is claimed, and then never changed.
+/// The reward of one player in one ranking of a season. Stored when it is claimed, and then never changed.
 package struct Claim: Hashable, FieldCoded {
     package var reward: Reward
     /// In their cohort, if there is one.

@@ -43,9 +43,12 @@ package struct SettledSeason: Hashable, FieldCoded {
     package var settlement: Settlement
     package var playerCount: Int
     package var first: [Winner]
+    /// Not part of the layout.
+    package var scope = RewardScope.leaderboard
 
     package static let layout = Layout(
-        Self.init, .text(\.window), .text(\.season), .value(\.settlement), .count(\.playerCount), .value(\.first))
+        { Self(window: $0, season: $1, settlement: $2, playerCount: $3, first: $4) },
+        .text(\.window), .text(\.season), .value(\.settlement), .count(\.playerCount), .value(\.first))
 }
 
 extension SettledSeason {

@@ -5,7 +5,7 @@ package import Leaderboards
 //
 //   contest     flag of the tournament, plus twice the claim hold, plus 8 if standings follow the groups
 //   tournament  flag for joining, plus 2 if it closes after its duration
-//   reward      flag of the league, plus 2 if a minimum score follows the prize
+//   reward      flag of the league, plus 2 if a minimum score follows the prize, plus 4 if a scope comes last
 //   leagues     have no flag: with a minimum score, they begin with an empty list of names and that score
 
 extension Contest: ByteCoded {
@@ -80,20 +80,29 @@ extension Reward: ByteCoded {
         writer.writeRun(window)
         writer.writeOptional(count: rank)
         writer.writeOptional(count: millionths)
-        writer.write(flag: league != nil, option: minimumScore == nil ? 0 : 1)
+        let hasScope = scope != .leaderboard || value != nil
+        writer.write(flag: league != nil, option: (minimumScore == nil ? 0 : 1) | (hasScope ? 2 : 0))
         if let league { writer.writeRun(league) }
         writer.writeOptional(prize)
         if let minimumScore { writer.write(minimum: minimumScore) }
+        guard hasScope else { return }
+        writer.writeOptional(dimension)
+        writer.writeOptional(value)
+        writer.write(flag: isForStandings)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init(name: try reader.readString(), window: try reader.readString())
         rank = try reader.readOptionalCount()
         millionths = try reader.readOptionalCount()
-        let (hasLeague, option) = try reader.readFlag(optionMax: 1)
+        let (hasLeague, option) = try reader.readFlag(optionMax: 3)
         if hasLeague { league = try reader.readString() }
         prize = try reader.readOptionalArray()
-        if option == 1 { minimumScore = try reader.readMinimum() }
+        if option & 1 != 0 { minimumScore = try reader.readMinimum() }
+        guard option & 2 != 0 else { return }
+        dimension = try reader.readOptionalString()
+        value = try reader.readOptionalString()
+        isForStandings = try reader.readFlag()
     }
 }
 

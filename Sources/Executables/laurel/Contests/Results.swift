@@ -10,6 +10,7 @@ struct Results: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show a season's state, and its top places with their rewards and promotions.")
         @OptionGroup var board: BoardOptions
+        @OptionGroup var ranking: RewardedRanking
         @Option(help: "The window's name.") var window: String
         @Option(help: "Such as 2026-W47, or current.") var season = "previous"
         @Option(help: "Only this user.") var user: String?
@@ -21,7 +22,8 @@ struct Results: AsyncParsableCommand {
 
         func run() async throws {
             let page = try await allPages(of: "places", "hidden_claims", countMax: limit) { cursor, count in
-                let query = [("window", window), ("season", season), ("user", user), ("cursor", cursor)]
+                let query =
+                    ranking.query + [("window", window), ("season", season), ("user", user), ("cursor", cursor)]
                 return try await patiently { try await board.ask(.get, "result", query + [("limit", count)]) }
             }
             if board.json { return try Output.json(page) }
@@ -44,6 +46,7 @@ struct Results: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "List the places of erased players, with their pseudonyms.")
         @OptionGroup var board: BoardOptions
+        @OptionGroup var ranking: RewardedRanking
         @Option(help: "The window's name.") var window: String
         @Option(help: "Such as 2026-W47.") var season = "previous"
 
@@ -56,7 +59,7 @@ struct Results: AsyncParsableCommand {
         func fetch() async throws -> JSONValue {
             try await allPages(of: "places") { cursor, count in
                 let query = [("window", window), ("season", season), ("cursor", cursor), ("limit", count)]
-                return try await patiently { try await board.ask(.get, "result/erased", query) }
+                return try await patiently { try await board.ask(.get, "result/erased", query + ranking.query) }
             }
         }
     }

@@ -7,13 +7,15 @@ struct Rewards: AsyncParsableCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List all winners, and who has claimed.")
         @OptionGroup var board: BoardOptions
+        @OptionGroup var ranking: RewardedRanking
         @Option(help: "The window's name.") var window: String
         @Option(help: "Such as 2026-W47, or current for the winners if it ended now.") var season = "previous"
         @Option(help: "Only this user.") var user: String?
 
         func run() async throws {
             let all = try await allPages(of: "winners") { cursor, limit in
-                let query = [("window", window), ("season", season), ("user", user), ("cursor", cursor)]
+                let query =
+                    ranking.query + [("window", window), ("season", season), ("user", user), ("cursor", cursor)]
                 return try await patiently { try await board.ask(.get, "rewards", query + [("limit", limit)]) }
             }
             try board.show("winners", of: all, "rank", "user", "reward", "claimed_at", "prize")
@@ -25,6 +27,7 @@ struct Rewards: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Mark the reward of a user as claimed. It fails if it was claimed before.")
         @OptionGroup var board: BoardOptions
+        @OptionGroup var ranking: RewardedRanking
         @Argument(help: "The user.") var user: String
         @Option(help: "The window's name.") var window: String
         @Option(help: "The season's id, such as 2026-W47.") var season: String
@@ -32,7 +35,7 @@ struct Rewards: AsyncParsableCommand {
 
         func run() async throws {
             let claim = try await board.ask(
-                .post, "rewards/\(escaped(user))/claim", [("window", window), ("season", season)],
+                .post, "rewards/\(escaped(user))/claim", [("window", window), ("season", season)] + ranking.query,
                 requestKey: idempotencyKey)
             try board.show(claim, "season", "user", "rank", "reward", "prize", "claimed_at")
         }
@@ -42,6 +45,7 @@ struct Rewards: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Replace a user's claim with the better reward that their place earns now.")
         @OptionGroup var board: BoardOptions
+        @OptionGroup var ranking: RewardedRanking
         @Argument(help: "The user.") var user: String
         @Option(help: "The window's name.") var window: String
         @Option(help: "The season's id, such as 2026-W47.") var season: String
@@ -49,9 +53,17 @@ struct Rewards: AsyncParsableCommand {
 
         func run() async throws {
             let claim = try await board.ask(
-                .post, "rewards/\(escaped(user))/upgrade", [("window", window), ("season", season)],
+                .post, "rewards/\(escaped(user))/upgrade", [("window", window), ("season", season)] + ranking.query,
                 requestKey: idempotencyKey)
             try board.show(claim, "season", "user", "rank", "reward", "prize", "claimed_at", "replaces")
         }
     }
+}
+
+/// Selects a level or the overall standings instead of the leaderboard's own ranking.
+struct RewardedRanking: ParsableArguments {
+    @Option(help: "On one level, such as track:alps.") var dimension: String?
+    @Flag(help: "In the overall standings.") var standings = false
+
+    var query: [(String, String?)] { [("dimension", dimension), ("standings", standings ? "true" : nil)] }
 }

@@ -9,16 +9,16 @@ import UseCases
 
 extension GatewayResponder {
     static let resultRoutes = [
-        Route(.get, "/v1/leaderboards/{id}/result", scope: .admin, query: [.window, .season, .user, .limit, .cursor]) {
+        Route(.get, "/v1/leaderboards/{id}/result", scope: .admin, query: rewardedRanking + [.user, .limit, .cursor]) {
             try await $0.result($1, $2, $3)
         },
-        Route(.get, "/v1/leaderboards/{id}/result/erased", scope: .admin, query: [.window, .season, .limit, .cursor]) {
+        Route(.get, "/v1/leaderboards/{id}/result/erased", scope: .admin, query: rewardedRanking + [.limit, .cursor]) {
             try await $0.erasedPlaces($1, $2, $3)
         },
         Route(.post, "/v1/leaderboards/{id}/result/confirm", scope: .admin, query: [.window, .season]) {
             try await $0.confirmResult($1, $2, $3)
         },
-        Route(.post, "/v1/leaderboards/{id}/rewards/{user}/upgrade", scope: .admin, query: [.window, .season]) {
+        Route(.post, "/v1/leaderboards/{id}/rewards/{user}/upgrade", scope: .admin, query: rewardedRanking) {
             try await $0.upgradeClaim($1, $2, $3)
         },
     ]
@@ -27,7 +27,13 @@ extension GatewayResponder {
         let (page, list) = try seasonPage(of: inquiry.key(match), query, named: "result")
         let found = try await service.answer(
             ResultQuestion(page.key, page.board, user: page.user, offset: page.offset, limit: page.limit))
-        let result = found.value
+        var result = found.value
+        if page.board.rewardScope != .leaderboard, let season = result.season {
+            // Reviews hold the whole season, whose own ranking may have been on disk.
+            let whole = ResultQuestion(
+                page.key, BoardSelector(window: page.board.window, season: season), offset: 0, limit: 0)
+            result.openReviewCount = try await service.answer(whole).value.openReviewCount
+        }
         let users = result.places.map(\.user) + result.hiddenClaims.map(\.user)
         let names = await nameDirectory.names(of: users, in: inquiry.project)
         return answer(at: found.position) {
@@ -67,7 +73,7 @@ extension GatewayResponder {
     }
 
     func upgradeClaim(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let board = try BoardSelector(window: query.required(.window), season: query.seasonID())
+        let board = try rewardedBoard(query, season: query.seasonID())
         let (user, requestKey) = (try match.userName(), try idempotencyKey(inquiry.request.headers))
         let found = try await actions.upgradeClaim(
             of: user, in: board, on: inquiry.key(match).id, requestKey: requestKey.map { Array($0.utf8) },

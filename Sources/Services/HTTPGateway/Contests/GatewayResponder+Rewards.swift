@@ -8,21 +8,31 @@ import ShardModel
 import Tenancy
 
 extension GatewayResponder {
+    static let rewardedRanking: [Parameter] = [.window, .season, .dimension, .standings]
+
     static let rewardRoutes = [
         Route(
-            .get, "/v1/leaderboards/{id}/rewards", scope: .read, query: [.window, .season, .user, .limit, .cursor],
+            .get, "/v1/leaderboards/{id}/rewards", scope: .read, query: rewardedRanking + [.user, .limit, .cursor],
             playerView: .chosenByHandler
         ) { try await $0.rewards($1, $2, $3) },
-        Route(.post, "/v1/leaderboards/{id}/rewards/{user}/claim", scope: .write, query: [.window, .season]) {
+        Route(.post, "/v1/leaderboards/{id}/rewards/{user}/claim", scope: .write, query: rewardedRanking) {
             try await $0.claim($1, $2, $3)
         },
     ]
 
+    func rewardedBoard(_ query: Query, season: @autoclosure () throws -> String) throws -> BoardSelector {
+        let board = try BoardSelector(window: query.required(.window), season: season())
+        guard query[.dimension] != nil || query[.standings] != nil else { return board }
+        let scope = try query.board().rewardScope
+        // An older owner would ignore the level, and pay the leaderboard's own reward.
+        if scope != .leaderboard, !service.canRestrictScores { throw ServiceError.refused(.objection(.olderNodes)) }
+        return board.selecting(scope)
+    }
+
     /// Reads which places of which season a request asks for, and the name of the list for its cursors.
     func seasonPage(of key: LeaderboardKey, _ query: Query, named name: String) throws -> (RewardQuestion, list: String)
     {
-        var board = BoardSelector(
-            window: try query.required(.window), season: query[.season] ?? BoardSelector.previousSeason)
+        var board = try rewardedBoard(query, season: query[.season] ?? BoardSelector.previousSeason)
         let list = listName(key, board, query) + "\n" + name
         var offset = 0
         if let cursor = try query.cursor(in: list) {
@@ -44,23 +54,28 @@ extension GatewayResponder {
         }
         if try await isHidden(question.user, from: inquiry, in: key) { found.value.winners = [] }
         let page = found.value
-        let names = await nameDirectory.names(of: page.winners.map(\.user), in: key.project)
+        let shown = await nameDirectory.profiles(of: page.winners.map(\.user), in: key.project)
         return answer(at: found.position) {
             $0.member("season", page.season)
             $0.member("final", page.isFinal)
-            $0.objects("winners", page.winners) { $0.members(of: $1, names[$1.user]) }
+            $0.objects("winners", page.winners) { writer, winner in
+                writer.player(winner.user, in: shown)
+                writer.members(of: winner.claim)
+            }
             $0.member("next", page.next.map { Cursor(.forward(offset: $0), season: page.season).encoded(for: list) })
         }
     }
 
     func claim(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let board = try BoardSelector(window: query.required(.window), season: query.seasonID())
+        let board = try rewardedBoard(query, season: query.seasonID())
         let requestKey = try idempotencyKey(inquiry.request.headers).map { Array($0.utf8) }
         let found = try await service.apply(
             ClaimRequest(inquiry.key(match), board, user: player(inquiry, match), requestKey: requestKey))
         return answer(at: found.position) {
             $0.member("season", found.value.season)
-            if let winner = found.value.winners.first { $0.members(of: winner) }
+            guard let winner = found.value.winners.first else { return }
+            $0.player(winner.user)
+            $0.members(of: winner.claim)
         }
     }
 }
@@ -73,12 +88,5 @@ extension Query {
             throw Problem(invalid: .season, "Give the season's id, so that a retry means the same season.")
         }
         return season
-    }
-}
-
-extension JSONWriter {
-    fileprivate mutating func members(of winner: RewardPage.Winner, _ displayName: String? = nil) {
-        player(winner.user, named: displayName)
-        members(of: winner.claim)
     }
 }

@@ -40,6 +40,9 @@ extension Results {
             return erasure.changes.append { shard.setNote(Note.forfeit(of: pseudonym), [], in: leaderboard, &$0) }
         }
         erasure.changes.append { shard.note(key, ErasedMember(generation: pseudonym.generation), in: leaderboard, &$0) }
+        if closed.contains(where: leaderboard.keepsLevelPlaces) {
+            erasure.keptInParts = ErasedMember(generation: pseudonym.generation)
+        }
         if reviews.isEmpty { return }
         for index in reviews.indices { reviews[index].user = pseudonym.name }
         erasure.finish(logging: reviews.reduce(64) { $0 + 8 + $1.encoded.count }) { record in
@@ -47,6 +50,19 @@ extension Results {
             let marks = leaderboard.marks(of: pseudonym.name, isBanned: isBanned ? true : nil)
             if marks != 0 { shard.hideSilently(pseudonym.name, marks: marks, on: leaderboard, into: &record) }
         }
+    }
+
+    /// Call this right before a player is erased from a part. It has its whole's seed, and so the same pseudonyms.
+    func keepPlaces(as erased: ErasedMember, in part: Leaderboard, of whole: Leaderboard, _ record: inout RecordBuilder)
+    {
+        closeLaggingSeasons(of: part, in: whole, into: &record)
+        guard part.hasClosedSeasons else { return }
+        shard.note(Note.erasedMember(named: part.members.nextPlaceholder), erased, in: part, &record)
+    }
+
+    /// An upper bound for what `keepPlaces` logs in a part: a note, and its closings.
+    func byteCount(toKeepPlacesIn part: Leaderboard, of whole: Leaderboard) -> Int {
+        32 + 256 * whole.laggingSeasons(of: part).count
     }
 
     /// Keeps a partial restore from giving places to a player whom a moderator has removed.
@@ -64,26 +80,35 @@ extension Results {
 }
 
 extension Leaderboard {
+    /// The hidden rows of a part's season that keep their places, once this leaderboard has closed the season.
+    func keptSlots(ofLevel part: Leaderboard, _ own: SeasonSlot) -> [UInt32] {
+        guard let board = own.board, let index = index(ofSeason: own.season.id, window: own.window) else { return [] }
+        var slot = seasons[index]
+        slot.board = board
+        return keptSlots(in: 0, of: board.ranking, slot)
+    }
+
     /// The hidden rows of one tree that keep their places, in order. O(hidden rows of the tree).
     func keptSlots(in tree: UInt32, of ranking: Ranking, _ season: SeasonSlot) -> [UInt32] {
         guard season.isClosed, let board = season.board, let hidden = ranking.hidden, hidden.forest.count(in: tree) > 0
         else { return [] }
         let closing = self[season.note.closing]
         func isLate(_ hiding: Milestone) -> Bool { isAfter(closing, of: season, hiding) }
-        func isKept(_ member: UInt32) -> Bool {
-            guard let erased = members.erasureNote(of: member) else {
-                return hidingByOpenReviews(of: member).map(isLate) == true
+        func isKept(_ member: UInt32, of owner: Members) -> Bool {
+            guard let erased = owner.erasureNote(of: member) else {
+                let own = owner === members ? member : members.find(owner.name(of: member))
+                return own.flatMap(hidingByOpenReviews).map(isLate) == true
             }
             if erased.hiddenSince.map(isLate) == false { return false }
-            guard members.hasMarks || account?.banCount != nil, let name = members.pseudonym(of: member) else {
+            guard members.hasMarks || account?.banCount != nil, let name = owner.pseudonym(of: member) else {
                 return true
             }
-            if let standIn = members.find(name), members.isHidden(standIn) { return isKept(standIn) }
+            if let standIn = members.find(name), members.isHidden(standIn) { return isKept(standIn, of: members) }
             return name.withUnsafeBytes { account?.hasBan(on: $0) != true }
         }
         var kept: [UInt32] = []
         hidden.forest.forEach(in: tree) { entry in
-            if isKept(board.member(of: entry.slot)) { kept.append(entry.slot) }
+            if isKept(board.member(of: entry.slot), of: board.members) { kept.append(entry.slot) }
             return true
         }
         return kept

@@ -21,6 +21,7 @@ extension Reconciliation {
                     withdrawRewards(of: season.name, &record)
                     continue
                 }
+                shard.results.sealLevels(of: slot, in: whole, &record)
                 let sum = whole.paidSeason(slot)?.claimsChecksum
                 payouts.append(Payout(season: season, copy: copy, claimsChecksumBeforeErasures: sum))
             }
@@ -52,13 +53,17 @@ extension Reconciliation {
         let hasAllClaims =
             payout.copy.notes != nil || paid.claimsChecksum == own.claimsChecksum
             || paid.claimsChecksum == payout.claimsChecksumBeforeErasures
-        guard hasAllClaims, own.content == paid.content, own.rewardsChecksum == paid.rewardsChecksum,
-            holdTheirPlaces(claimants, inSeasonAt: index, as: payout.copy)
+        // A level's ranking can lack a score that didn't change the leaderboard's own.
+        let levels = paid.result?.levels
+        let hasLevels = levels?.stage == .sealing || levels?.checksum == own.result?.levels?.checksum
+        guard hasAllClaims, hasLevels, own.content == paid.content, own.rewardsChecksum == paid.rewardsChecksum,
+            claimants.allSatisfy({ holdTheirPlaces($1, in: $0, seasonAt: index, as: payout.copy) })
         else { return withdrawRewards(of: slot.name, &record) }
         shard.note(slot.note.result, paid.result, in: whole, &record)
         let waits = paid.result?.settlement == nil && paid.result?.hold == .reviews
         let wait: ReviewWait? = waits ? ReviewWait(window: slot.window, season: slot.season.id) : nil
         shard.note(Note.reviewWait(of: slot.note), wait, in: whole, &record)
+        shard.results.restartLevelPass(of: slot, in: whole, &record)
     }
 
     /// Claims stay, and so do the promotions of leagues.
@@ -95,23 +100,27 @@ extension Reconciliation {
 
     /// Returns the players whose claims are new.
     private func copyClaims(of slot: Leaderboard.SeasonSlot, from copy: Copy, _ record: inout RecordBuilder)
-        -> [[UInt8]]
+        -> [RewardScope: [[UInt8]]]
     {
-        var players: [[UInt8]] = []
+        var players: [RewardScope: [[UInt8]]] = [:]
         for prefix in slot.note.claimPrefixes {
             copy.notes?.forEachNote(withPrefix: prefix) { key, value in
                 let operation = NoteOperation(leaderboard: whole.number, key: Array(key), value: Array(value))
                 guard whole.members.notes[operation.key] != operation.value else { return }
                 shard.carryOut(operation, into: &record)
-                if let player = Note.player(inKey: key) { players.append(Array(player)) }
+                guard let player = Note.player(inKey: key).map({ Array($0) }) else { return }
+                players[slot.note.scope(inKey: key, of: player), default: []].append(player)
             }
         }
         return players
     }
 
     /// False if somebody else could now claim a place that one of these players was paid for.
-    private func holdTheirPlaces(_ players: [[UInt8]], inSeasonAt index: Int, as copy: Copy) -> Bool {
-        guard let standings = Standings(ofSeasonAt: index, in: whole) else { return false }
+    private func holdTheirPlaces(_ players: [[UInt8]], in scope: RewardScope, seasonAt index: Int, as copy: Copy)
+        -> Bool
+    {
+        guard let standings = shard.results.standings(of: scope, inSeasonAt: index, of: whole, at: shard.time)
+        else { return false }
         // A moderator has freed their places.
         let banned = Set((copy.commitments.bannedNames ?? []) + projectBans)
         return players.allSatisfy { user in

@@ -4,13 +4,58 @@ import ShardModel
 // The notes of results.
 
 /// The state of a closed season's result. Its places are in the sealed ranking, and its rewards in a note of their own.
-struct StoredResult: FieldCoded {
+struct StoredResult {
     /// By the leaderboard's clock.
     var closedAt: Timestamp
     var hold: ClaimHold?
     var settlement: Settlement?
+    /// Nil unless the levels close with the season, as they do if rewards are won in them.
+    var levels: LevelResults?
+}
 
-    static let layout = Layout(Self.init, .time(\.closedAt), .optional(\.hold), .optional(\.settlement))
+/// The flag of the hold has 2 added if `levels` follows the settlement.
+extension StoredResult: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.write(closedAt.milliseconds)
+        writer.write(UInt8((hold == nil ? 0 : 1) | (levels == nil ? 0 : 2)))
+        hold?.write(to: &writer)
+        writer.writeOptional(value: settlement)
+        levels?.write(to: &writer)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        closedAt = Timestamp(milliseconds: try reader.read())
+        let flags: UInt8 = try reader.read()
+        guard flags <= 3 else { throw .invalid("flag") }
+        if flags & 1 != 0 { hold = try ClaimHold(from: &reader) }
+        settlement = try reader.readOptionalValue()
+        if flags & 2 != 0 { levels = try LevelResults(from: &reader) }
+    }
+}
+
+/// How far the levels have followed their leaderboard's closing and settlement.
+struct LevelResults: FieldCoded {
+    enum Stage: UInt8, ByteCodedCase {
+        case sealing, sealed, announced
+    }
+
+    var stage: Stage
+    /// Of the levels' rankings when they were sealed. Tells a partial restore whether its backup has all their scores.
+    var checksum: UInt64
+
+    static let layout = Layout(Self.init, .value(\.stage), .fixed(\.checksum))
+}
+
+/// A pass over the levels of a closed season, which seals them or announces their winners.
+struct LevelPass: FieldCoded {
+    var season: SeasonName
+    /// The next level: the index of its dimension, and that of its value.
+    var dimension = 0
+    var value = 0
+    /// `LevelResults.checksum` so far.
+    var checksum: UInt64 = 0
+
+    static let layout = Layout(Self.init, .value(\.season), .count(\.dimension), .count(\.value), .fixed(\.checksum))
 }
 
 /// A point in a leaderboard's history.
@@ -61,6 +106,8 @@ extension Note {
     static let forfeits = NoteKey<Never>("Z").bytes
     static func reviewWait(of season: SeasonNote) -> NoteKey<ReviewWait> { NoteKey("J", season.prefix) }
     static let reviewWaits = NoteKey<ReviewWait>("J").bytes
+    static let levelPasses: [UInt8] = [0xB9]
+    static func levelPass(of season: SeasonNote) -> [UInt8] { levelPasses + season.prefix }
     /// The end of the window's latest season that had a result and isn't kept any longer.
     static func lastDropped(of window: String) -> NoteKey<Milestone> { NoteKey("G", Array(window.utf8)) }
 }
@@ -72,9 +119,22 @@ extension SeasonNote {
     var identity: [UInt8] { NoteKey<Never>(in: prefix, "Y").bytes }
     /// The rewards as they were when the season was sealed.
     var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
-    func claim(of user: [UInt8]) -> NoteKey<Claim> { NoteKey(in: prefix, "c", user) }
-    func upgrades(of user: [UInt8]) -> NoteKey<[ClaimUpgrade]> { NoteKey(in: prefix, "I", user) }
+    /// The key for the leaderboard's own ranking is the prefix of all the player's claims.
+    func claim(of user: [UInt8], in scope: RewardScope = .leaderboard) -> NoteKey<Claim> { key("c", user, scope) }
+    func upgrades(of user: [UInt8], in scope: RewardScope = .leaderboard) -> NoteKey<[ClaimUpgrade]> {
+        key("I", user, scope)
+    }
     var result: NoteKey<StoredResult> { NoteKey(in: prefix, "F") }
     /// Missing if the leaderboard had never had a review when the season closed.
     var closing: NoteKey<Milestone> { NoteKey(in: prefix, "G") }
+
+    /// The ranking that the key of a player's claim or upgrades names.
+    func scope(inKey key: UnsafeRawBufferPointer, of user: [UInt8]) -> RewardScope {
+        var reader = ByteReader(UnsafeRawBufferPointer(rebasing: key.dropFirst(claim(of: user).bytes.count)))
+        return (try? RewardScope.decode(reader.readArray())) ?? .leaderboard
+    }
+
+    private func key<Value>(_ letter: Unicode.Scalar, _ user: [UInt8], _ scope: RewardScope) -> NoteKey<Value> {
+        scope == .leaderboard ? NoteKey(in: prefix, letter, user) : NoteKey(in: prefix, letter, user, scope.encoded)
+    }
 }

@@ -19,6 +19,20 @@ struct SettleOperation: SimpleOperation, FieldCoded {
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.identity), .value(\.settled))
 }
 
+/// Operation 93, announces the winners of a level or of the overall standings. It changes no state.
+struct SettleLevelOperation: SimpleOperation, FieldCoded {
+    var tag: OperationTag { .settleLevel }
+
+    let leaderboard: UInt32
+    let identity: String
+    var settled: SettledSeason
+
+    func apply(to leaderboard: Leaderboard) {}
+
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.identity), .value(\.settled))
+        .then(.value(\.settled.scope))
+}
+
 /// Operation 45, upgrades a claim.
 struct UpgradeOperation: SimpleOperation, FieldCoded {
     var tag: OperationTag { .upgradeClaim }
@@ -29,7 +43,8 @@ struct UpgradeOperation: SimpleOperation, FieldCoded {
     let upgrade: ClaimUpgrade
 
     func apply(to leaderboard: Leaderboard) {
-        let key = SeasonNote(window: upgrade.claim.reward.window, season: season).upgrades(of: user)
+        let reward = upgrade.claim.reward
+        let key = SeasonNote(window: reward.window, season: season).upgrades(of: user, in: reward.scope)
         let upgrades = (leaderboard[key] ?? []) + [upgrade]
         leaderboard.changeNotes { $0[key.bytes] = upgrades.encoded }
     }
@@ -47,7 +62,7 @@ struct ClaimOperation: SimpleOperation, FieldCoded {
     let claim: Claim
 
     func apply(to leaderboard: Leaderboard) {
-        let key = SeasonNote(window: claim.reward.window, season: season).claim(of: user)
+        let key = SeasonNote(window: claim.reward.window, season: season).claim(of: user, in: claim.reward.scope)
         leaderboard.changeNotes { $0[key.bytes] = claim.encoded }
     }
 

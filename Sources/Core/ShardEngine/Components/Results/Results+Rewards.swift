@@ -12,15 +12,17 @@ extension Results {
         let leaderboard = selected.leaderboard
         var page = RewardPage()
         (page.season, page.isFinal) = (selected.season?.id, selected.state == .settled)
-        guard let slot = selected.slot, let standings = selected.standings else { return page }
-        let users = user.map { [$0] } ?? standings.users(at: places)
+        guard let slot = selected.slot else { return page }
+        let (standings, scope) = (selected.standings, selected.scope)
+        let users = user.map { [$0] } ?? standings?.users(at: places) ?? []
         page.winners = users.compactMap { user in
-            let claim = leaderboard.claim(of: user, in: slot) ?? standings.place(of: user)?.earnedClaim
+            let claim = leaderboard.claim(of: user, in: slot, scope) ?? standings?.place(of: user)?.earnedClaim
             return claim.map { RewardPage.Winner(user: user, claim: $0) }
         }
         // Without cohorts, nobody wins after somebody who doesn't.
-        let mayGoOn = page.winners.last?.user == users.last || slot.window == leaderboard.definition.cohortWindow
-        if user == nil, places.upperBound < standings.visibleCount, mayGoOn { page.next = places.upperBound }
+        let hasCohorts = scope == .leaderboard && slot.window == leaderboard.definition.cohortWindow
+        let mayGoOn = page.winners.last?.user == users.last || hasCohorts
+        if user == nil, places.upperBound < standings?.visibleCount ?? 0, mayGoOn { page.next = places.upperBound }
         return page
     }
 
@@ -33,7 +35,7 @@ extension Results {
         let slot = try selected.settledSlot()
         var page = RewardPage()
         (page.season, page.isFinal) = (slot.season.id, true)
-        if let claim = selected.leaderboard[slot.note.claim(of: user)] {
+        if let claim = selected.leaderboard[slot.note.claim(of: user, in: selected.scope)] {
             guard requestKey != nil, claim.requestKey == requestKey else { throw .objection(.alreadyClaimed) }
             page.winners = [RewardPage.Winner(user: user, claim: claim)]
             return page
@@ -57,9 +59,8 @@ extension Results {
     ) throws(Refusal) -> (upgrade: ClaimUpgrade, isNew: Bool) {
         let selected = try select(key, selector, now: record.time)
         let (leaderboard, slot) = (selected.leaderboard, try selected.settledSlot())
-        if let requestKey,
-            let earlier = leaderboard[slot.note.upgrades(of: user)]?.first(where: { $0.claim.requestKey == requestKey })
-        {
+        let upgrades = leaderboard[slot.note.upgrades(of: user, in: selected.scope)]
+        if let requestKey, let earlier = upgrades?.first(where: { $0.claim.requestKey == requestKey }) {
             return (earlier, false)
         }
         guard let place = selected.standings?.place(of: user), let replaced = place.claim, var claim = place.earnedClaim
@@ -85,8 +86,15 @@ extension Leaderboard {
     }
 
     /// The player's claim, after any upgrades.
-    func claim(of user: [UInt8], in slot: SeasonSlot) -> Claim? {
-        self[slot.note.claim(of: user)].map { self[slot.note.upgrades(of: user)]?.last?.claim ?? $0 }
+    func claim(of user: [UInt8], in slot: SeasonSlot, _ scope: RewardScope = .leaderboard) -> Claim? {
+        guard let first = self[slot.note.claim(of: user, in: scope)] else { return nil }
+        return self[slot.note.upgrades(of: user, in: scope)]?.last?.claim ?? first
+    }
+
+    /// A stored claim, followed by its upgrades.
+    func history(of claim: Claim, by user: [UInt8], season: String) -> [PlayerData.SeasonClaim] {
+        let key = SeasonNote(window: claim.reward.window, season: season).upgrades(of: user, in: claim.reward.scope)
+        return ([claim] + (self[key] ?? []).map(\.claim)).map { PlayerData.SeasonClaim(season: season, $0) }
     }
 }
 
@@ -101,5 +109,5 @@ extension SelectedSeason {
 }
 
 extension SeasonResult.Place {
-    fileprivate var earnedClaim: Claim? { reward.map { Claim(reward: $0, rank: rank) } }
+    var earnedClaim: Claim? { reward.map { Claim(reward: $0, rank: rank) } }
 }

@@ -9,7 +9,7 @@ extension Results {
     package func confirmResult(_ key: LeaderboardKey, _ selector: BoardSelector, into record: inout RecordBuilder)
         throws(Refusal) -> Bool
     {
-        let selected = try select(key, selector, now: record.time)
+        let selected = try select(key, selector.selecting(.leaderboard), now: record.time)
         if selected.state == .open { throw .objection(.seasonNotFinal) }
         guard let index = selected.index else { throw .unknownSeason }
         guard selected.state == .held else { return false }
@@ -51,16 +51,15 @@ extension Results {
         guard let standings = Standings(ofSeasonAt: index, in: leaderboard) else {
             preconditionFailure("the season must be loaded first")
         }
-        let settled = SettledSeason(
-            window: slot.window, season: slot.season.id,
-            Settlement(at: leaderboard.time(at: record.time), cause: cause),
-            playerCount: standings.playerCount,
-            first: standings.users(at: 0..<FeedEvent.End.firstCountMax).compactMap(standings.place))
+        let settled = standings.settled(Settlement(at: leaderboard.time(at: record.time), cause: cause))
         shard.carryOut(
             SettleOperation(
                 leaderboard: leaderboard.number, identity: leaderboard.identity(of: slot), settled: settled),
             into: &record)
         shard.note(Note.reviewWait(of: slot.note), nil, in: leaderboard, &record)
+        if leaderboard[slot.note.result]?.levels?.stage == .sealed {
+            restartLevelPass(of: slot, in: leaderboard, &record)
+        }
     }
 }
 

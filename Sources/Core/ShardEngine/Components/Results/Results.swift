@@ -19,16 +19,18 @@ package struct Results {
             .map(\.season.id)
         if result.state == .open {
             result.hold = leaderboard.claimHold(of: selected.window)
-            result.rewards = leaderboard.rewards(of: selected.window)
-            result.leagues = contest.tournament?.window == selected.window ? contest.tournament?.leagues : nil
+            result.rewards = leaderboard.rewards(of: selected.window).won(in: selected.scope)
+            let hasLeagues = contest.tournament?.window == selected.window && selected.scope == .leaderboard
+            result.leagues = hasLeagues ? contest.tournament?.leagues : nil
         }
-        guard let slot = selected.slot, let standings = selected.standings else { return result }
+        guard let slot = selected.slot else { return result }
         if let stored = leaderboard[slot.note.result] {
             (result.closedAt, result.hold, result.settlement) = (stored.closedAt, stored.hold, stored.settlement)
         }
-        (result.rewards, result.leagues) = (standings.rewards, standings.ladder?.leagues)
-        result.playerCount = standings.playerCount
+        result.rewards = leaderboard.rewards(of: slot).won(in: selected.scope)
         result.openReviewCount = leaderboard.countOpenReviews(of: slot)
+        guard let standings = selected.standings else { return result }
+        (result.leagues, result.playerCount) = (standings.ladder?.leagues, standings.playerCount)
         result.places = (user.map { [$0] } ?? standings.users(at: offsets)).compactMap(standings.place)
         if user == nil, offsets.contains(0) { result.hiddenClaims = standings.hiddenClaims }
         if user == nil, offsets.upperBound < standings.visibleCount { result.next = offsets.upperBound }
@@ -51,7 +53,13 @@ package struct Results {
         }
         let closesEarly = leaderboard.earlyClosing(of: slot.season, window: slot.window) != nil
         guard hold != nil || closesEarly || leaderboard.hasResult(slot) else { return }
-        shard.note(slot.note.result, StoredResult(closedAt: now, hold: hold), in: leaderboard, &record)
+        var result = StoredResult(closedAt: now, hold: hold)
+        // Parts don't know that a tournament closes early.
+        if rewards.involveLevels || closesEarly && leaderboard.form.definition.contest.standings != nil {
+            result.levels = LevelResults(stage: .sealing, checksum: 0)
+        }
+        shard.note(slot.note.result, result, in: leaderboard, &record)
+        restartLevelPass(of: slot, in: leaderboard, &record)
         switch hold {
         case nil: settleResult(ofSeasonAt: index, by: .closing, in: leaderboard, into: &record)
         case .reviews?: settleUnlessReviewsAreOpen(seasonAt: index, by: .closing, in: leaderboard, into: &record)
@@ -63,9 +71,14 @@ package struct Results {
         let leaderboard = try shard.resident(key, at: now)
         leaderboard.lastUse = max(now, shard.time)
         guard let window = selector.window else { throw .unknownWindow }
-        let season = try shard.view(of: leaderboard, selector, now: now).season
+        let scope = selector.rewardScope
+        if case .level(let dimension, _) = scope, !leaderboard.form.definition.runDimensions.contains(dimension) {
+            throw .unknownDimension
+        }
+        let view = try shard.view(of: leaderboard, selector, now: now)
+        let season = view.season
         return SelectedSeason(
-            leaderboard: leaderboard, window: window, season: season,
+            leaderboard: leaderboard, scope: scope, board: view.board, window: window, season: season,
             index: season.flatMap { leaderboard.index(ofSeason: $0.id, window: window) }, now: leaderboard.time(at: now)
         )
     }
@@ -74,6 +87,8 @@ package struct Results {
 /// The season that a request for rewards or a result names.
 struct SelectedSeason {
     let leaderboard: Leaderboard
+    let scope: RewardScope
+    let board: Board?
     let window: String
     let season: Season?
     /// Nil if the season has no scores.
@@ -82,10 +97,15 @@ struct SelectedSeason {
     let now: Timestamp
 
     var slot: Leaderboard.SeasonSlot? { index.map { leaderboard.seasons[$0] } }
-    var standings: Standings? { index.flatMap { Standings(ofSeasonAt: $0, in: leaderboard) } }
+    var standings: Standings? {
+        guard let index else { return nil }
+        if scope == .leaderboard { return Standings(ofSeasonAt: index, in: leaderboard) }
+        return board.map { Standings($0, as: scope, ofSeasonAt: index, in: leaderboard) }
+    }
 
     var state: SeasonResult.State {
         if let slot {
+            if scope != .leaderboard, leaderboard[slot.note.result]?.levels?.stage == .sealing { return .open }
             // A backfill was final before it had scores.
             return leaderboard.isHeld(slot) ? .held : slot.isClosed || leaderboard.isBackfill(slot) ? .settled : .open
         }
@@ -124,6 +144,10 @@ extension Leaderboard {
         return Array(SHA256.digest(of: writer.bytes).bytes.prefix(16)).hexadecimal
     }
 
+    func identity(of scope: RewardScope, in slot: SeasonSlot) -> String {
+        Array(SHA256.digest(of: Array(identity(of: slot).utf8) + scope.encoded).bytes.prefix(16)).hexadecimal
+    }
+
     /// When a season closes because its tournament's duration is over. Nil if the window's schedule decides.
     func earlyClosing(of season: Season, window: String) -> Timestamp? {
         guard form.isTournament, !kind.isPart, let rules = form.definition.contest.tournament,
@@ -149,6 +173,7 @@ extension Results: ShardComponent {
             .notes([
                 "F": StoredResult.self, "G": Milestone.self, "H": ErasedMember.self, "I": [ClaimUpgrade].self,
                 "J": ReviewWait.self, "c": Claim.self, "r": [Reward].self, "V": nil, "Y": nil, "Z": nil,
+                "\u{B9}": LevelPass.self,
             ])
         ]
     }
@@ -175,10 +200,10 @@ extension Results: ShardComponent {
     }
 
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
-        for slot in leaderboard.seasons {
-            guard let claim = leaderboard[slot.note.claim(of: user)] else { continue }
-            let claims = [claim] + (leaderboard[slot.note.upgrades(of: user)] ?? []).map(\.claim)
-            data.claims += claims.map { PlayerData.SeasonClaim(season: slot.season.id, $0) }
+        for slot in leaderboard.seasons where leaderboard.hasNotes {
+            for bytes in leaderboard.members.notes.values(withPrefix: slot.note.claim(of: user).bytes) {
+                data.claims += leaderboard.history(of: Note.value(validated: bytes), by: user, season: slot.season.id)
+            }
         }
     }
 }

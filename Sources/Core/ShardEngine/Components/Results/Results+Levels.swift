@@ -1,0 +1,208 @@
+import Leaderboards
+import ShardModel
+
+// Levels and overall standings share their leaderboard's result. There can be thousands, some of them on disk, so due work
+// passes over them in steps: after the closing to seal them, and after the settlement to announce their winners.
+extension Results {
+    /// How many levels one step visits.
+    private static let stepCountMax = 32
+
+    /// Starts the pass that a result is waiting for, or removes the last one.
+    func restartLevelPass(of slot: Leaderboard.SeasonSlot, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        let (key, result) = (Note.levelPass(of: slot.note), whole[slot.note.result])
+        let stage = result?.levels?.stage
+        if stage == .sealing || stage == .sealed && result?.settlement != nil {
+            shard.setNote(key, LevelPass(season: slot.name).encoded, in: whole, &record)
+        } else {
+            shard.removeNotes(key, of: whole, &record)
+        }
+    }
+
+    /// The pieces to load for the next step of `continueLevelPasses`.
+    func missingForLevelPass(of whole: Leaderboard, at now: Timestamp) -> [MissingPiece] {
+        guard var pass = whole.levelPass, let index = whole.index(ofSeason: pass.season.id, window: pass.season.window)
+        else { return [] }
+        let season = PassedSeason(at: index, in: whole)
+        var pieces: [MissingPiece] = []
+        for _ in 0..<Self.stepCountMax {
+            guard let scope = pass.next(in: whole) else { break }
+            pieces += missing(toVisit: scope, season, at: now).prefix(Self.stepCountMax)
+        }
+        return pieces
+    }
+
+    /// Takes a step. Returns the number of logged operations.
+    func continueLevelPasses(of whole: Leaderboard, into record: inout RecordBuilder) -> Int {
+        let count = record.operationCount
+        var budget = Self.stepCountMax
+        while let pass = whole.levelPass, record.hasRoomForDueWork {
+            let isComplete = advance(pass, in: whole, &record) { record in
+                budget -= 1
+                record.work += Shard.dueWorkMax / Self.stepCountMax
+                return budget >= 0 && record.hasRoomForDueWork
+            }
+            if !isComplete { break }
+        }
+        return record.operationCount - count
+    }
+
+    /// Finishes sealing at once. Precondition: all parts are in memory.
+    func sealLevels(of slot: Leaderboard.SeasonSlot, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        guard whole[slot.note.result]?.levels?.stage == .sealing else { return }
+        _ = advance(LevelPass(season: slot.name), in: whole, &record) { _ in true }
+    }
+
+    /// Closes the seasons of a part that its whole has closed, so that a change of open seasons leaves them alone.
+    ///
+    /// - Parameter whole: required in the trash
+    func closeLaggingSeasons(of part: Leaderboard, in whole: Leaderboard? = nil, into record: inout RecordBuilder) {
+        for slot in (whole ?? shard.inMemory(shard.whole(of: part.key)))?.laggingSeasons(of: part) ?? [] {
+            guard part.kind.isInTrash else {
+                shard.close(slot, of: part, into: &record)
+                continue
+            }
+            let closing = CloseSeasonOperation(
+                leaderboard: part.number, window: slot.window, season: slot.season.id,
+                entryCount: slot.board?.count ?? 0, content: slot.board?.content ?? .zero)
+            shard.apply(shard.log(closing, into: &record))
+        }
+    }
+
+    /// Nil if the ranking has no entries in the season. Precondition: its pieces are loaded.
+    func standings(of scope: RewardScope, inSeasonAt index: Int, of whole: Leaderboard, at now: Timestamp) -> Standings?
+    {
+        let slot = whole.seasons[index]
+        let board =
+            scope == .leaderboard ? slot.board : try? shard.view(of: whole, slot.selector(scope), now: now).board
+        return board.map { Standings($0, as: scope, ofSeasonAt: index, in: whole) }
+    }
+
+    /// Returns whether the pass is complete.
+    private func advance(
+        _ start: LevelPass, in whole: Leaderboard, _ record: inout RecordBuilder,
+        mayVisit: (inout RecordBuilder) -> Bool
+    ) -> Bool {
+        let note = SeasonNote(window: start.season.window, season: start.season.id)
+        guard let index = whole.index(ofSeason: start.season.id, window: start.season.window),
+            var result = whole[note.result]
+        else {
+            shard.removeNotes(Note.levelPass(of: note), of: whole, &record)
+            return true
+        }
+        let season = PassedSeason(at: index, in: whole)
+        var (pass, visited) = (start, LevelPass?.none)
+        while let scope = pass.next(in: whole) {
+            guard missing(toVisit: scope, season, at: record.time).isEmpty, mayVisit(&record) else {
+                if let visited { shard.setNote(Note.levelPass(of: note), visited.encoded, in: whole, &record) }
+                return false
+            }
+            if season.isSealing {
+                pass.checksum &+= seal(scope, season, &record)
+            } else if let settlement = result.settlement, season.hasRewards(in: scope),
+                let standings = standings(of: scope, inSeasonAt: index, of: whole, at: record.time)
+            {
+                let (identity, settled) = (whole.identity(of: scope, in: season.slot), standings.settled(settlement))
+                shard.carryOut(
+                    SettleLevelOperation(leaderboard: whole.number, identity: identity, settled: settled), into: &record
+                )
+            }
+            visited = pass
+        }
+        result.levels?.stage = season.isSealing ? .sealed : .announced
+        if season.isSealing { result.levels?.checksum = pass.checksum }
+        shard.note(note.result, result, in: whole, &record)
+        restartLevelPass(of: season.slot, in: whole, &record)
+        return true
+    }
+
+    private func missing(toVisit scope: RewardScope, _ season: PassedSeason, at now: Timestamp) -> [MissingPiece] {
+        if season.isSealing {
+            return partNumber(of: scope, season).flatMap(shard.missing(numbered:)).map { [$0] } ?? []
+        }
+        guard season.hasRewards(in: scope) else { return [] }
+        return shard.missing(for: season.whole.key, season.slot.selector(scope), now: now)
+    }
+
+    /// Returns the level's share of `LevelResults.checksum`.
+    private func seal(_ scope: RewardScope, _ season: PassedSeason, _ record: inout RecordBuilder) -> UInt64 {
+        guard let part = partNumber(of: scope, season).map(shard.residentLeaderboard) else { return 0 }
+        func own() -> Leaderboard.SeasonSlot? {
+            part.index(ofSeason: season.slot.season.id, window: season.slot.window).map { part.seasons[$0] }
+        }
+        if let open = own(), !open.isClosed { shard.close(open, of: part, into: &record) }
+        guard let sealed = own(), sealed.entryCount > 0 else { return 0 }
+        return IDHash(of: scope.encoded + sealed.content.encoded).value
+    }
+
+    private func partNumber(of scope: RewardScope, _ season: PassedSeason) -> UInt32? {
+        scope == .standings ? nil : shard.partNumber(of: season.slot.selector(scope), in: season.whole)
+    }
+}
+
+/// The season of a `LevelPass`, with its notes decoded once for a step.
+private struct PassedSeason {
+    let whole: Leaderboard
+    let slot: Leaderboard.SeasonSlot
+    let isSealing: Bool
+    private let rewards: [Reward]
+
+    init(at index: Int, in whole: Leaderboard) {
+        (self.whole, slot) = (whole, whole.seasons[index])
+        isSealing = whole[slot.note.result]?.levels?.stage == .sealing
+        rewards = whole.rewards(of: slot)
+    }
+
+    func hasRewards(in scope: RewardScope) -> Bool { rewards.contains { $0.applies(to: scope) } }
+}
+
+extension LevelPass {
+    /// Each level, and then the standings. Values keep their numbers, and a new level has no closed season.
+    fileprivate mutating func next(in whole: Leaderboard) -> RewardScope? {
+        let (names, members) = (whole.form.definition.dimensions, whole.members)
+        while dimension < names.count {
+            let isOfRun = whole.form.definition.runDimensions.contains(names[dimension])
+            while isOfRun, value < members.valueCount(dimension: dimension) {
+                value += 1
+                let name = members.valueName(UInt32(value), dimension: dimension)
+                if name.isEmpty { continue }
+                return .level(dimension: names[dimension], value: String(decoding: name, as: UTF8.self))
+            }
+            (dimension, value) = (dimension + 1, 0)
+        }
+        defer { value = 1 }
+        return value == 0 ? .standings : nil
+    }
+}
+
+extension Leaderboard {
+    /// The first unfinished pass.
+    var levelPass: LevelPass? {
+        guard form.hasParts, hasNotes, let key = members.notes.firstKey(from: Note.levelPasses),
+            key.starts(with: Note.levelPasses)
+        else { return nil }
+        return members.notes.decoded(key)
+    }
+
+    /// The open seasons of a part that are closed here, except snapshots.
+    func laggingSeasons(of part: Leaderboard) -> [SeasonSlot] {
+        part.seasons.filter { own in
+            !own.isClosed && !own.isDraft && !showsAllTime(own.window)
+                && index(ofSeason: own.season.id, window: own.window).map { seasons[$0].isClosed } == true
+        }
+    }
+
+    /// Whether a surplus season of this leaderboard, or of one of its parts, must stay for the sake of a result.
+    func needs(_ slot: SeasonSlot, ofPart isPart: Bool) -> Bool {
+        if isHeld(slot) { return true }
+        guard form.hasParts else { return false }
+        guard isPart else { return members.notes[Note.levelPass(of: slot.note)] != nil }
+        guard let own = index(ofSeason: slot.season.id, window: slot.window).map({ seasons[$0] }) else { return false }
+        return own.isClosed ? keepsLevelPlaces(in: own) : pendingRewards(of: own).involveLevels
+    }
+}
+
+extension Leaderboard.SeasonSlot {
+    func selector(_ scope: RewardScope) -> BoardSelector {
+        BoardSelector(window: window, season: season.id).selecting(scope)
+    }
+}

@@ -50,7 +50,8 @@ extension ShardActor {
         let timer = OperationTimer()
         defer { timer.end("evict leaderboards") }
         shard.evictSealedSeasons()
-        return shard.evict(byteCount: byteCount)
+        let freed = shard.overall.evict(at: environment.clock.now())
+        return freed + shard.evict(byteCount: byteCount - freed)
     }
 
     var memoryBytes: Int { state.isLent ? 0 : shard.memoryBytes }

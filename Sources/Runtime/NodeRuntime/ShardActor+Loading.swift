@@ -69,6 +69,10 @@ extension ShardActor {
             let fetched = try await onThread { () throws(LoadError) in try loader.fetch(lookup) }
             if role == .owner, !state.isLent { shard.idempotencyKeys.install(fetched) }
         case .hold: break
+        case .standings(let leaderboard):
+            // A follower has borrowed the shard for this.
+            if role == .follower || !state.isLent { shard.overall.resume(leaderboard) }
+            await giveWay()
         case .snapshot:
             while role == .owner, !state.isLent, shard.largeSnapshots.continueCopy(of: piece) { await giveWay() }
         case .season(let leaderboard, let window, let season):

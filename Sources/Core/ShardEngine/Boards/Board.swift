@@ -50,6 +50,10 @@ final class Board {
     var keptCache: Standings.KeptCache?
     /// Copies of this board for due snapshots, by window. Only a cache.
     var copies: [String: BoardCopy] = [:]
+    /// Nil unless standings are derived from it.
+    var observers: [SlotQueue]?
+    /// Nil unless it holds standings, whose scores and order these decide.
+    var totals: PlayerTotals?
     private var freeSlots: [UInt32] = []
     private var metadataBytes = 0
 
@@ -91,6 +95,7 @@ final class Board {
 
     @inline(__always)
     func score(of slot: UInt32, key: UInt64) -> Score {
+        if !rules.hasOneColumn, let totals { return totals.score(of: slot) }
         var score = Score()
         score.append(bits: rules.coding.bits(ofKey: key), type: rules.first.type)
         for index in 1..<max(rules.columns.count, 1) {
@@ -162,6 +167,7 @@ final class Board {
             countRow()
         }
         overlay?.noteChange(of: placed.slot)
+        notifyObservers(of: placed.slot)
         if rules.keepsTimes {
             updatedAt[Int(placed.slot)] = content.at.milliseconds
             latestTime = max(latestTime, content.at.milliseconds)
@@ -273,6 +279,7 @@ final class Board {
     func setHidden(_ isHidden: Bool, _ member: UInt32) {
         guard let slot = slot(of: member) else { return }
         edgeVersion &+= 1
+        notifyObservers(of: slot)
         for ranking in [ranking] + slices {
             if isHidden { ranking.hide(slot, in: self) } else { ranking.show(slot, in: self) }
         }
@@ -354,6 +361,7 @@ final class Board {
     /// Compares the columns after the first. Two entries with the same key may differ in them.
     func compareFurther(_ left: UInt32, _ right: UInt32) -> Int {
         if rules.hasOneColumn { return 0 }
+        if let totals { return totals.compare(left, right) }
         for index in 1..<rules.columns.count {
             let leftKey = rules.columns[index].key(ofBits: further[furtherIndex(left, index)])
             let rightKey = rules.columns[index].key(ofBits: further[furtherIndex(right, index)])

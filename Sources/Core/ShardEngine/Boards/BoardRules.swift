@@ -24,7 +24,7 @@ final class BoardRules: Sendable {
     /// Stored bytes counted for an entry without metadata.
     let entryBytes: Int
 
-    init(_ definition: LeaderboardDefinition, limits: RankForest.Limits) {
+    init(_ definition: LeaderboardDefinition, limits: RankForest.Limits, keepsTimes: Bool = true) {
         columns = definition.columns
         tie = definition.tie
         dimensionCount = definition.dimensions.count
@@ -32,8 +32,8 @@ final class BoardRules: Sendable {
         hasOneColumn = columns.count == 1
         first = columns[0]
         coding = first.coding
-        keepsTimes = !definition.isPlainSet
-        ordersByTime = keepsTimes && tie != .member
+        self.keepsTimes = keepsTimes && !definition.isPlainSet
+        ordersByTime = self.keepsTimes && tie != .member
         ranksAreUnique = !definition.sharesRanks
         entryBytes = StoredBytes.ofEntry(columns: columns.count, dimensions: dimensionCount)
         placement = !hasOneColumn || tie == .member ? nil : tie == .last ? .beforeEqual : .afterEqual

@@ -70,6 +70,7 @@ final class Ranking {
     }
 
     func remove(_ slot: UInt32, in board: Board) {
+        board.notifyObservers(of: slot)
         groups?.count(slot, isLeaving: true, in: self)
         if isHidden(slot) {
             removeHidden(slot)

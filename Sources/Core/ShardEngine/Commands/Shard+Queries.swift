@@ -51,7 +51,8 @@ extension Shard {
         let hasTestClock = leaderboard.form.definition.clockOffsetMilliseconds != 0
         page.isOverByTestClock = hasTestClock ? isOverByTestClock(view.season, of: key, now: now) : nil
         view.fill(&page.entries, range, metadata: metadata)
-        leaderboard.addDisplay(to: &page.entries)
+        guard let column = view.standingsColumn else { return leaderboard.addDisplay(to: &page.entries) }
+        page.columns = [column, "levels"]
     }
 
     /// The entries of some users; nil for users without one, and for hidden ones.
@@ -67,7 +68,7 @@ extension Shard {
             var entry = BoardView.entry(
                 slot, rank: view.ranking(in: board).rank(of: slot, in: board), metadata, in: board)
             if view.isDueSnapshot { entry.reduceToSnapshot() }
-            entry.display = leaderboard.form.definition.display(of: entry.score)
+            if board.totals == nil { entry.display = leaderboard.form.definition.display(of: entry.score) }
             return entry
         }
         return (entries, view.total, view.season)
@@ -79,6 +80,7 @@ extension Shard {
         if selector.isDefault {
             return BoardView(board: whole.allTime, season: nil, sharesRanks: !whole.form.rules.ranksAreUnique)
         }
+        if selector.isStandings { return try overall.view(of: whole, selector, now: now) }
         let now = whole.time(at: now)
         var view = try view(of: whole, in: whole, selector, now: now)
         guard let dimension = selector.dimension else { return view }
@@ -96,7 +98,7 @@ extension Shard {
     }
 
     /// The selected board of `owner`, which is the whole or one of its parts. The whole decides about windows.
-    private func view(
+    func view(
         of whole: Leaderboard, in owner: Leaderboard?, _ selector: BoardSelector, now: Timestamp
     ) throws(Refusal) -> BoardView {
         let sharesRanks = !whole.form.rules.ranksAreUnique
@@ -132,6 +134,8 @@ struct BoardView {
     let sharesRanks: Bool
     /// The all-time board stands in for a snapshot, which has no metadata or attachments.
     var isDueSnapshot = false
+    /// The name of the first column, if it shows standings.
+    var standingsColumn: String?
     var dimension: Int?
     /// The number of the dimension's value. A value that no member has leads to an empty tree.
     var tree: UInt32 = 0
@@ -222,6 +226,7 @@ extension Board {
         entry.name = nil
         if entry.details != nil { entry.details = nil }
         if entry.display != nil { entry.display = nil }
+        if let totals { entry.display = totals.formatter?.text(entry.score.value(0)) }
         entry.metadata = hasMetadata ? metadata(of: slot) : nil
         entry.attachmentByteCount = members.attachments == nil ? nil : attachmentLink(at: slot)?.byteCount
     }

@@ -7,13 +7,14 @@ extension Shard {
         idempotencyKeys.requestMemoryBytes + deadlines.memoryBytes + usage.memoryBytes + usage.residents.memoryBytes
             + numbers.memoryBytes
             + leaderboards.capacity * (MemoryLayout<UInt32>.stride + MemoryLayout<Residency>.stride)
-            + bookkeeping.storedCount * StoredLeaderboard.memoryBytes + reviews.evictedPaceBytes
+            + bookkeeping.storedCount * StoredLeaderboard.memoryBytes + reviews.evictedPaceBytes + overall.memoryBytes
     }
 
     /// Folds small leaderboards that haven't been used for a second, and measures the others.
     package func settleDown(at now: Timestamp) {
         usage.residents.lookAtUnused(since: max(now, time).advanced(by: .seconds(-1)))
         reviews.dropIdleCheckers(at: max(now, time))
+        overall.dropUnused(at: max(now, time))
     }
 
     /// Folds all small leaderboards. Call this after a checkpoint, during which those in use stay unfolded.
@@ -30,7 +31,7 @@ extension Shard {
         }
         candidates.sort { ($0.lastUse, $0.number) < ($1.lastUse, $1.number) }
         var freed = 0
-        for leaderboard in candidates where freed < byteCount {
+        for leaderboard in candidates where freed < byteCount && !overall.hasTables(leaderboard.number) {
             let kept = StoredLeaderboard.memoryBytes + reviews.keepChecker(ofEvicted: leaderboard)
             freed += max(leaderboard.memoryBytes - kept, 1)
             leaderboards[leaderboard.number] = .stored(leaderboard.entry(manifest: leaderboard.stored!.manifest))

@@ -73,6 +73,7 @@ package struct Exports {
         result.page.offset = export.nextOffset - rows.count
         (result.page.total, result.page.entries) = (export.total, rows.map(\.entry))
         if export.isOfSnapshot { for index in rows.indices { result.page.entries[index].reduceToSnapshot() } }
+        if selector.isStandings { return result }
         leaderboard.addDisplay(to: &result.page.entries)
         result.addDimensions(of: rows, selector, in: leaderboard)
         return result

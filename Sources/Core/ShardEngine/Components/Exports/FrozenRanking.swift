@@ -9,7 +9,7 @@ import ShardModel
 /// Invariant: each slot of `order` is in `preserved`, or has the same entry in the board except for its key.
 final class FrozenRanking {
     /// An entry, with its value of each dimension. Numbers of values could be reused meanwhile.
-    typealias Row = (entry: Entry, values: [[UInt8]])
+    typealias Row = (entry: Entry, values: [[UInt8]], totals: PlayerTotals.Row?)
 
     let project: String
     let request: ExportRequest.Identity
@@ -23,7 +23,7 @@ final class FrozenRanking {
     /// The slots of players who were erased meanwhile. Their ranks stay vacant.
     private var omitted: Set<UInt32> = []
     private(set) var nextOffset = 0
-    private var previous: (rank: Rank, score: Score)?
+    private var previous: (rank: Rank, score: Score, totals: PlayerTotals.Row?)?
     /// Kept for a retry.
     private var last: (offset: Int, rows: [Row]) = (0, [])
 
@@ -58,13 +58,13 @@ final class FrozenRanking {
         while nextOffset < total, rows.count < limit {
             let index = nextOffset
             guard var row = preserved[order[index].slot] ?? board.row(at: order[index].slot) else { return nil }
-            row.entry.score[0] = board.rules.coding.bits(ofKey: order[index].key)
+            if row.totals == nil { row.entry.score[0] = board.rules.coding.bits(ofKey: order[index].key) }
             row.entry.rank = Rank(index: index)
             if !board.rules.ranksAreUnique, let previous {
                 if board.rules.tie == .sharedDense { row.entry.rank = Rank(previous.rank.number + 1) }
-                if previous.score == row.entry.score { row.entry.rank = previous.rank }
+                if previous.score == row.entry.score, previous.totals == row.totals { row.entry.rank = previous.rank }
             }
-            (nextOffset, previous) = (index + 1, (row.entry.rank, row.entry.score))
+            (nextOffset, previous) = (index + 1, (row.entry.rank, row.entry.score, row.totals))
             if !omitted.contains(order[index].slot) { rows.append(row) }
         }
         last = (offset, rows)
@@ -99,6 +99,6 @@ extension Board {
     fileprivate func row(at slot: UInt32) -> FrozenRanking.Row? {
         guard ranking.forest.contains(slot) else { return nil }
         let values = slices.indices.map { members.valueName(slices[$0].forest.tree(of: slot) ?? 0, dimension: $0) }
-        return (BoardView.entry(slot, rank: Rank(0), true, in: self), values)
+        return (BoardView.entry(slot, rank: Rank(0), true, in: self), values, totals?.row(of: slot))
     }
 }

@@ -5,7 +5,7 @@ import Leaderboards
 /// Decimals are an expansion after Shewchuk, "Adaptive Precision Floating-Point Arithmetic" (1997): doubles whose bits don't
 /// overlap, the smallest first.
 struct ExactSum {
-    private var integer: Int128 = 0
+    private(set) var integer: Int128 = 0
     private var parts: [Double] = []
 
     /// Keeps the sum of 2^32 of the largest doubles finite. Only values below 1e-296 lose digits.

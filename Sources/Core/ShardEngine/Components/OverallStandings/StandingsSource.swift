@@ -1,0 +1,71 @@
+import Leaderboards
+import ShardModel
+
+/// Finds the levels and boards that count in the selected standings. Valid for one step of the shard.
+struct StandingsSource {
+    let shard: Shard
+    let whole: Leaderboard
+    /// The season of the whole. Nil for all-time, and for a snapshot that isn't taken yet.
+    let slot: Leaderboard.SeasonSlot?
+    let terms: StandingsTerms?
+    let rule: StandingsRule
+    private let selector: BoardSelector
+    /// By the leaderboard's clock.
+    private let now: Timestamp
+
+    /// Nil for a season without scores.
+    init?(_ selected: BoardSelector, of whole: Leaderboard, in shard: Shard, now: Timestamp) throws(Refusal) {
+        (self.shard, self.whole, self.now) = (shard, whole, now)
+        let isAllTime = try shard.view(of: whole, in: whole, selected, now: now).board?.isAllTime == true
+        let slot = isAllTime ? nil : try whole.index(of: selected, now: now).map { whole.seasons[$0] }
+        let terms = whole.standingsTerms(of: slot)
+        guard let rule = terms?.rule ?? whole.form.definition.contest.standings else { throw .objection(.noStandings) }
+        guard isAllTime || slot != nil else { return nil }
+        (self.slot, self.terms, self.rule) = (slot, terms, rule)
+        selector = BoardSelector(window: slot?.window, season: slot?.season.id)
+    }
+
+    var basis: StandingsTable.Basis {
+        var column = Column(name: rule.columnName, type: .integer, order: .descending, operator: .sum)
+        if rule.points == nil {
+            let first = (slot.map { whole.rules(window: $0.window, season: $0.season.id) } ?? whole.rules).first
+            (column.type, column.order, column.decimals) = (first.type, first.order, first.decimals)
+        }
+        return .init(rule: rule, column: column)
+    }
+
+    /// Whether a part exists, belongs to the rule's dimension and isn't retired.
+    func counts(_ part: UInt32) -> Bool {
+        let prefix = LeaderboardPart(whole: whole.key, dimension: rule.dimension, value: "").key.id.utf8
+        guard let id = shard.leaderboards[part]?.key.id.utf8, id.starts(with: prefix),
+            let dimension = whole.form.dimension(named: rule.dimension.utf8)
+        else { return false }
+        let value = Array(id.dropFirst(prefix.count))
+        guard let terms else { return !whole.isRetired(value, dimension: dimension) }
+        return whole.members.number(of: value, dimension: dimension).map(terms.isRetired) == false
+    }
+
+    /// Doesn't unfold the part.
+    func mayHidePlayers(_ part: UInt32) -> Bool {
+        guard case .resident(let leaderboard)? = shard.leaderboards[part] else { return true }
+        return leaderboard.awake?.members.hasMarks == true
+    }
+
+    /// Nil if the part has no such season, or if its all-time board stands in for it.
+    func slot(in part: Leaderboard) -> Leaderboard.SeasonSlot? {
+        guard slot != nil, board(of: part)?.isAllTime != true else { return nil }
+        return (try? part.index(of: selector, now: now)).map { part.seasons[$0] }
+    }
+
+    func board(of part: Leaderboard) -> Board? { try? shard.view(of: whole, in: part, selector, now: now).board }
+
+    func keptSlots(of board: Board) -> [UInt32] {
+        guard var slot else { return [] }
+        slot.board = board
+        return whole.keptSlots(in: 0, of: board.ranking, slot)
+    }
+}
+
+extension StandingsRule {
+    var columnName: String { points == nil ? "total" : "points" }
+}

@@ -1,0 +1,168 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+/// The standings of one season, or of all time. Derived from the boards of the levels, and never stored.
+///
+/// A change of a level only marks it as stale. The next read catches up, in steps if much has changed.
+/// Invariant: if `isCurrent`, `board` is the same as one that is built anew.
+final class StandingsTable {
+    /// What a table is built for. If any of it changes, a new one is built.
+    struct Basis: Equatable {
+        let rule: StandingsRule
+        /// Of the totals.
+        let column: Column
+    }
+
+    /// What can change the shares of a level without a change of its part.
+    private struct Conditions: Equatable {
+        var definition: UInt32 = 0
+        var levels: UInt64 = 0
+        var isClosed = false
+    }
+
+    /// The entries to read in one step: about a millisecond.
+    private static let stepBudget = 4096
+
+    let basis: Basis
+    let board: Board
+    let totals: PlayerTotals
+    var lastUse = Timestamp(milliseconds: .min)
+    /// It has used up a step, and others get a turn before the next.
+    var isWaiting = false
+
+    /// By the number of the part.
+    private var levels: [UInt32: LevelShares] = [:]
+    private var parts: [UInt32] = []
+    private var stale: Set<UInt32> = []
+    /// The same, with the next one last.
+    private var staleInOrder: [UInt32] = []
+    /// The shares of boards that were replaced, or don't count any more.
+    private var leaving: [LevelShares] = []
+    private var conditions = Conditions()
+    private var (banVersion, hidingVersion): (UInt64?, UInt64?)
+    /// Changes of parts since the last step, which the next must outpace.
+    private var changeCount = 0
+    /// Keeps the part whose season is being loaded from being folded, which would drop that season again.
+    private var pinned: Members?
+
+    init(_ basis: Basis, of whole: Leaderboard) {
+        self.basis = basis
+        totals = PlayerTotals(points: basis.rule.points, column: basis.column, seed: whole.seed)
+        let levels = Column(name: "levels", type: .integer, order: .descending, operator: .sum)
+        let definition = LeaderboardDefinition(columns: [basis.column, levels], tie: .sharedWithGap, version: 1)
+        let rules = BoardRules(definition, limits: whole.rules.limits, keepsTimes: false)
+        board = Board(window: nil, season: .allTime, closesAt: .never, rules: rules, members: totals.members)
+        board.totals = totals
+    }
+
+    var isCurrent: Bool { stale.isEmpty && leaving.isEmpty && totals.isSettled }
+
+    var memoryBytes: Int {
+        let own: Int = 2048 + board.memoryBytes + totals.memoryBytes
+        return levels.values.reduce(leaving.reduce(own) { $0 + $1.memoryBytes }) { $0 + $1.memoryBytes }
+    }
+
+    func noteChanges(_ count: Int, of parts: [UInt32]) {
+        changeCount += count
+        for part in parts { markStale(part) }
+    }
+
+    func discard() {
+        for level in levels.values { level.stopObserving() }
+        for export in board.exports ?? [] { export.discard() }
+        if memoryBytes >= Allocator.largeByteCount { Allocator.free(self) }
+    }
+
+    /// Finds the levels that are stale although their parts haven't changed.
+    func review(_ source: StandingsSource, parts present: [UInt32]) {
+        let (whole, isClosed) = (source.whole, source.slot?.isClosed == true)
+        if present != parts {
+            for part in Set(present).symmetricDifference(parts) { markStale(part) }
+        }
+        parts = present
+        let new = Conditions(
+            definition: whole.form.definition.version, levels: source.terms == nil ? whole.members.levelVersion : 0,
+            isClosed: isClosed)
+        if new != conditions { for part in parts { invalidate(part) } }
+        conditions = new
+        // A part on disk follows the project's bans only when it is loaded, and reviews decide which places are kept.
+        let (bans, hiding) = (whole.account?.banned?.version, isClosed ? whole.members.hidingVersion : nil)
+        guard bans != banVersion || hiding != hidingVersion else { return }
+        for (part, level) in levels {
+            if level.hasHiddenRows {
+                invalidate(part)
+            } else if bans != banVersion, source.mayHidePlayers(part) {
+                markStale(part)
+            }
+        }
+        (banVersion, hidingVersion) = (bans, hiding)
+    }
+
+    /// Takes one step. Returns a piece to load, if it can't go on without.
+    func advance(_ source: StandingsSource) -> MissingPiece? {
+        var budget = Self.stepBudget + 32 * min(changeCount, 1024)
+        changeCount = 0
+        while budget > 0, let part = staleInOrder.last {
+            budget -= 4
+            if let piece = update(part, source, budget: &budget) { return piece }
+            if levels[part]?.isCurrent != false { stale.remove(staleInOrder.removeLast()) }
+        }
+        while budget > 0, leaving.last?.withdraw(budget: &budget) == true { leaving.removeLast() }
+        totals.settle(board, budget: &budget)
+        if stale.isEmpty { pinned = nil }
+        return nil
+    }
+
+    private func markStale(_ part: UInt32) {
+        if stale.insert(part).inserted { staleInOrder.append(part) }
+    }
+
+    private func invalidate(_ part: UInt32) {
+        levels[part]?.seal = nil
+        markStale(part)
+    }
+
+    private func update(_ number: UInt32, _ source: StandingsSource, budget: inout Int) -> MissingPiece? {
+        guard source.counts(number) else {
+            remove(number)
+            return nil
+        }
+        if let piece = source.shard.missing(numbered: number) { return piece }
+        let part = source.shard.residentLeaderboard(number)
+        if part.isResting { budget -= 32 }
+        let own = source.slot(in: part)
+        let seal = own.flatMap(part.seal)
+        if seal != nil, let level = levels[number], level.seal == seal, level.isCurrent { return nil }
+        if let own, own.board == nil {
+            pinned = part.members
+            return .season(leaderboard: number, window: own.window, season: own.season.id)
+        }
+        guard let board = source.board(of: part) else {
+            remove(number)
+            return nil
+        }
+        if levels[number]?.observes(board) == false { remove(number) }
+        let level = levels[number] ?? LevelShares(of: board, in: totals)
+        levels[number] = level
+        if source.slot?.isClosed == true, seal == nil || level.seal != seal {
+            level.keep(source.keptSlots(of: board), in: board)
+            budget -= board.count - board.visibleCount
+        }
+        level.seal = seal
+        level.update(from: board, budget: &budget)
+        return nil
+    }
+
+    private func remove(_ part: UInt32) {
+        guard let level = levels.removeValue(forKey: part) else { return }
+        level.stopObserving()
+        leaving.append(level)
+    }
+}
+
+extension Leaderboard {
+    fileprivate func seal(of slot: SeasonSlot) -> LevelShares.Seal? {
+        slot.isClosed ? .init(sum: slot.closing, marks: members.marks, withdrawn: members.withdrawn) : nil
+    }
+}

@@ -33,6 +33,12 @@ package struct PlayerDirectory {
         return directory
     }
 
+    /// Creates it if necessary.
+    func open(for project: String, into record: inout RecordBuilder) throws(Refusal) -> Leaderboard {
+        if let directory = leaderboard(of: project) { return directory }
+        return try create(for: project, into: &record)
+    }
+
     func create(for project: String, into record: inout RecordBuilder) throws(Refusal) -> Leaderboard {
         try shard.requireUnusedNumber()
         // FLUSHALL would delete a plain set.
@@ -45,10 +51,17 @@ package struct PlayerDirectory {
     func write(
         _ notes: [DirectoryNote], to directory: Leaderboard, renaming user: [UInt8]?, into record: inout RecordBuilder
     ) {
-        let before = directory.members.notes.content
-        for note in notes where note.value != nil || directory.members.notes[note.key] != nil {
-            shard.setNote(note.key, note.value, in: directory, &record)
+        change(directory, renaming: user) {
+            for note in notes where note.value != nil || directory.members.notes[note.key] != nil {
+                shard.setNote(note.key, note.value, in: directory, &record)
+            }
         }
+    }
+
+    /// Runs a change of notes, and keeps the caches of names valid.
+    func change(_ directory: Leaderboard, renaming user: [UInt8]?, _ body: () -> Void) {
+        let before = directory.members.notes.content
+        body()
         let journal = directory.members.renames ?? RenameJournal()
         directory.members.renames = journal
         journal.add(user.map(Profile.cacheKey(of:)), from: before, to: directory.members.notes.content)

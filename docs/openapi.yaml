@@ -353,6 +353,7 @@ paths:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
         - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_metadata"
         - $ref: "#/components/parameters/query_relaxed"
@@ -377,6 +378,7 @@ paths:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
         - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_metadata"
         - $ref: "#/components/parameters/query_relaxed"
@@ -411,6 +413,7 @@ paths:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
         - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_metadata"
         - $ref: "#/components/parameters/query_relaxed"
@@ -431,6 +434,7 @@ paths:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
         - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_metadata"
         - $ref: "#/components/parameters/query_relaxed"
@@ -541,6 +545,7 @@ paths:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
         - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_metadata"
         - $ref: "#/components/parameters/query_relaxed"
@@ -565,6 +570,7 @@ paths:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
         - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_metadata"
         - $ref: "#/components/parameters/query_relaxed"
@@ -1516,6 +1522,7 @@ components:
     query_radius: {name: radius, in: query, description: The number of entries on each side., schema: {type: integer, minimum: 0, maximum: 100, default: 5}}
     query_window: {name: window, in: query, description: The window name. Defaults to the all-time ranking., schema: {type: string}}
     query_season: {name: season, in: query, description: "A season ID, `current` or `previous`. Defaults to the current season, or the last one if the window has ended.", schema: {type: string}}
+    query_standings: {name: standings, in: query, description: "Selects the overall standings across levels, whose `scores` are a total and a number of levels. Not with `dimension` or `order`.", schema: {type: boolean, default: false}}
     query_dimension: {name: dimension, in: query, description: "A dimension and its value, for example `country:NO`.", schema: {type: string}}
     query_order: {name: order, in: query, description: "The sort order for a plain Redis sorted set: `asc` for lowest first or `desc` for highest first. Leaderboards use the order in their definition.", schema: {enum: [asc, desc], default: asc}}
     query_metadata: {name: metadata, in: query, description: Whether to include each entry's metadata., schema: {type: boolean, default: false}}
@@ -1719,7 +1726,7 @@ components:
         started_at: {type: string, format: date-time}
         kept_until: {type: string, format: date-time}
         rules: {$ref: "#/components/schemas/Definition", description: "The definition of the inactive ranking, which players don't see."}
-        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, rewards, hold_claims, tournament, groups, expire]}, description: What the next adopt or undo changes besides rankings.}
+        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, rewards, hold_claims, tournament, groups, standings, expire]}, description: What the next adopt or undo changes besides rankings.}
         rule_warnings: {type: array, items: {type: string}, description: The review rules that the next adopt or undo would invert or disable.}
         comparison: {$ref: "#/components/schemas/Comparison", description: "Available once the replay is ready. It compares the first window's current season, or else all-time."}
     RankChanges:
@@ -2594,6 +2601,7 @@ components:
         tournament: {$ref: "#/components/schemas/Tournament"}
         rewards: {type: [array, "null"], maxItems: 64, items: {$ref: "#/components/schemas/Reward"}, description: Each player receives the first reward that they qualify for.}
         groups: {type: [array, "null"], maxItems: 4, items: {$ref: "#/components/schemas/GroupRule"}, description: At most one rule per dimension.}
+        standings: {$ref: "#/components/schemas/StandingsRule"}
         hold_claims: {enum: [reviews, confirmation, null], description: "Holds a closed season's claims until its open reviews are decided, or until a moderator confirms the result."}
         max_attachment_bytes: {type: [integer, "null"], minimum: 0, maximum: 1048576, description: "The largest attachment that a score may have. 0 allows none, and null 1 MiB."}
     Builds:
@@ -2643,6 +2651,14 @@ components:
         league: {type: [string, "null"], description: Restricts the reward to cohorts in this league.}
         min_score: {type: [number, string, "null"], description: Players qualify only if their first column is at least this good.}
         prize: {type: [object, "null"], description: "Data for your game to interpret, at most 512 bytes."}
+    StandingsRule:
+      type: [object, "null"]
+      description: Ranks players across the levels of a run dimension.
+      additionalProperties: false
+      properties:
+        dimension: {type: string, description: A run dimension. Optional if there is only one.}
+        by: {enum: [sum, points], description: "With `sum`, players with more levels rank first. With `points`, countback breaks ties. The default is `points` if any are listed."}
+        points: {type: [array, "null"], minItems: 1, maxItems: 100, items: {type: integer, minimum: 0, maximum: 1000000}, description: "For each place on a level, from the first. None may be higher than the one before."}
     GroupRule:
       type: object
       description: Ranks the values of a dimension, such as clans or countries, by their members' scores in the first column.

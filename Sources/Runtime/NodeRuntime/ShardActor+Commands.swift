@@ -82,19 +82,19 @@ extension ShardActor {
         guard mayDoOwnWork, shard.hasDueWork(at: clock.now()) else { return nil }
         repeat {
             // A piece can lead to others: a leaderboard to its parts, and those to their seasons.
-            for _ in 0..<8 where mayDoOwnWork {
+            var mayLeadOn = true
+            for _ in 0..<8 where mayLeadOn && mayDoOwnWork {
                 let pieces = shard.missingForDueWork(at: clock.now())
-                var mayLeadOn = !pieces.isEmpty
+                mayLeadOn = !pieces.isEmpty
                 for piece in pieces where mayDoOwnWork {
                     // One that can't be read must not keep the others waiting.
                     do throws(ServiceError) { try await load([piece]) } catch { mayLeadOn = false }
                 }
-                if !mayLeadOn { break }
             }
             if mayDoOwnWork { try await load(shard.largeSnapshots.missingForDueWork(at: clock.now())) }
             guard mayDoOwnWork else { return nil }
             let record = step("close seasons") { record in
-                hasMore = shard.doDueWork(into: &record) > 0 && shard.hasDueWork(at: record.time)
+                hasMore = (shard.doDueWork(into: &record) > 0 || mayLeadOn) && shard.hasDueWork(at: record.time)
                 hasRoom = record.hasRoomForDueWork
             }
             let overdue = exchange(&shard.atomicSubmissions.overdue, with: [])

@@ -19,6 +19,8 @@ enum Parameter: String, CaseIterable {
     case boardID = "board"
     /// Likewise. Its value is itself a query.
     case subscription
+    /// A visitor's choice on a public page.
+    case level
     case lastEvent = "last_event_id"
     case ageMax = "max_age_ms"
     case ageMaxOnError = "stale_if_error_ms"

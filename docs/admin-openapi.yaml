@@ -1915,7 +1915,7 @@ components:
           properties: {key: {type: string, description: The secret key. It is returned only once.}}
     EventID: {type: string, pattern: "^evt_[A-Za-z0-9_]+$", maxLength: 200}
     EndpointTypes:
-      description: The event types to send. If empty, all types are sent except score events and `top.entered`.
+      description: The event types to send. If empty, all types are sent except score events, `top.entered`, and those of levels and standings.
       type: array
       items: {type: string}
     NewEndpoint:

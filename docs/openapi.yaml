@@ -1597,7 +1597,7 @@ components:
       required: [id, type, timestamp, data]
       properties:
         id: {type: string, pattern: "^evt_[0-9a-z_]+$", description: A stable ID that is the same wherever the event appears.}
-        type: {enum: [score.changed, score.kept, score.struck, score.restored, leader.changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.settled, season.removed, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted, reward.claimed, reward.upgraded, group.changed]}
+        type: {enum: [score.changed, score.kept, score.struck, score.restored, leader.changed, level.score_changed, level.leader_changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.settled, season.removed, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted, reward.claimed, reward.upgraded, group.changed]}
         timestamp: {type: string, format: date-time}
         data: {$ref: "#/components/schemas/EventData"}
     EventData:
@@ -1624,6 +1624,13 @@ components:
             reached_at: {type: string, format: date-time}
             device_at: {type: string, format: date-time, description: "The time submitted with a player token, if it exceeded the maximum offline age."}
             run_dimensions: {type: object, additionalProperties: {type: string}}
+            previous_leader:
+              type: object
+              description: In a change of leader, the player who led before. Omitted if nobody did, or if they are hidden or erased.
+              required: [user]
+              properties:
+                user: {$ref: "#/components/schemas/User"}
+                name: {type: string}
             score_id: {type: string, description: The ID of the score that was struck or restored.}
             exact: {type: boolean}
             dimensions: {type: object, additionalProperties: {type: string}}
@@ -1837,7 +1844,25 @@ components:
             rank: {type: [integer, "null"]}
             previous_rank: {type: [integer, "null"]}
             windows: {type: array, items: {$ref: "#/components/schemas/WindowOutcome"}}
+            levels: {type: array, maxItems: 4, items: {$ref: "#/components/schemas/LevelOutcome"}, description: "The result on each level that the score names. Omitted if it names none."}
             position: {$ref: "#/components/schemas/Position"}
+    LevelOutcome:
+      description: A score's result in the rankings of one value of a run dimension.
+      allOf:
+        - $ref: "#/components/schemas/ScoreMembers"
+        - type: object
+          required: [dimension, value, accepted, rank, previous_rank, windows]
+          properties:
+            dimension: {type: string}
+            value: {type: string}
+            accepted: {type: boolean, description: Whether the player's all-time entry on the level changed.}
+            previous_score: {type: [number, string, "null"]}
+            previous_score_string: {type: string}
+            previous_scores: {type: [array, "null"], items: {type: number}}
+            previous_score_strings: {type: array, items: {type: string}}
+            rank: {type: [integer, "null"]}
+            previous_rank: {type: [integer, "null"]}
+            windows: {type: array, items: {$ref: "#/components/schemas/WindowOutcome"}}
     Outcome:
       allOf:
         - $ref: "#/components/schemas/Receipt"
@@ -1855,6 +1880,15 @@ components:
       properties:
         accepted: {type: boolean, description: Whether the entry changed.}
         windows: {type: array, items: {$ref: "#/components/schemas/WindowOutcome"}}
+        levels:
+          type: array
+          description: In the order of the score's run dimensions.
+          items:
+            type: object
+            required: [accepted]
+            properties:
+              accepted: {type: boolean}
+              windows: {type: array, items: {$ref: "#/components/schemas/WindowOutcome"}}
         replayed: {type: boolean}
         name_error: {type: string}
     Season:
@@ -2527,6 +2561,7 @@ components:
         unchanged: {type: integer}
         rejected: {type: integer}
         skipped: {type: integer, description: The number of lines already covered by an earlier part of the upload.}
+        levels_accepted: {type: integer, description: "The number of accepted or unchanged lines that changed an all-time entry on a level. Omitted if 0."}
         late: {type: integer, description: The number of accepted or unchanged lines whose season was closed. Omitted if 0.}
         names_failed: {type: integer, description: "The number of names from `metadata.name` that may not have been stored, although their scores count. Omitted if 0."}
         position: {$ref: "#/components/schemas/Position"}

@@ -11,6 +11,8 @@ struct DueQueue {
     private var searchedAt = Timestamp.never
     /// When a leaderboard that isn't queued becomes due.
     private var nextDue = Timestamp.never
+    /// Keeps leaderboards unfolded until the next step, because folding drops the seasons that were loaded for it.
+    var pinned: [Members] = []
 
     init() {}
 

@@ -40,6 +40,8 @@ extension Shard {
     /// The pieces to load for the next call of `doDueWork`.
     package func missingForDueWork(at now: Timestamp) -> [MissingPiece] {
         findDueWork(at: now)
+        var pinned: [Members] = []
+        defer { usage.residents.dueQueue.pinned = pinned }
         return usage.residents.dueQueue.nextStep.flatMap { number -> [MissingPiece] in
             switch leaderboards[number] {
             case .stored(let stored): return [.leaderboard(stored)]
@@ -48,7 +50,7 @@ extension Shard {
                 if leaderboard.isClearingLevel { return missingParts(of: leaderboard) }
                 let expires = leaderboard.form.expires || leaderboard.form.definition.expiry.seasonsKept != nil
                 if expires, let whole = missingWhole(whole(of: leaderboard.key)) { return [whole] }
-                return leaderboard.kind.isInTrash ? [] : results.missingForLevelPass(of: leaderboard, at: now)
+                return results.missingForLevelPass(of: leaderboard, at: now, pinning: &pinned)
             case nil: return []
             }
         }
@@ -71,6 +73,7 @@ extension Shard {
     @discardableResult
     package func doDueWork(into record: inout RecordBuilder) -> Int {
         findDueWork(at: record.time)
+        defer { usage.residents.dueQueue.pinned = [] }
         var count = 0
         let workEnd = record.work + Self.dueWorkMax
         for number in usage.residents.dueQueue.nextStep {

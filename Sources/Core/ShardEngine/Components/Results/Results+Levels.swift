@@ -19,14 +19,20 @@ extension Results {
     }
 
     /// The pieces to load for the next step of `continueLevelPasses`.
-    func missingForLevelPass(of whole: Leaderboard, at now: Timestamp) -> [MissingPiece] {
-        guard var pass = whole.levelPass, let index = whole.index(ofSeason: pass.season.id, window: pass.season.window)
+    func missingForLevelPass(of whole: Leaderboard, at now: Timestamp, pinning pinned: inout [Members])
+        -> [MissingPiece]
+    {
+        guard !whole.kind.isInTrash, var pass = whole.levelPass,
+            let index = whole.index(ofSeason: pass.season.id, window: pass.season.window)
         else { return [] }
         let season = PassedSeason(at: index, in: whole)
         var pieces: [MissingPiece] = []
         for _ in 0..<Self.stepCountMax {
             guard let scope = pass.next(in: whole) else { break }
-            pieces += missing(toVisit: scope, season, at: now).prefix(Self.stepCountMax)
+            if let number = partNumber(of: scope, season), case .resident(let part)? = shard.leaderboards[number] {
+                pinned.append(part.members)
+            }
+            pieces += missing(toVisit: scope, season, at: now)
         }
         return pieces
     }

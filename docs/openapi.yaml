@@ -1276,6 +1276,8 @@ paths:
         - {$ref: "#/components/parameters/query_user", description: Returns only this user.}
         - {$ref: "#/components/parameters/query_limit", description: The number of entries to scan. Defaults to 100.}
         - $ref: "#/components/parameters/query_cursor"
+        - {$ref: "#/components/parameters/query_dimension", description: "Selects the rewards of a level, for example `track:alps`."}
+        - {$ref: "#/components/parameters/query_standings", description: Selects the rewards of the overall standings.}
       responses:
         "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/Winners"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1291,6 +1293,8 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - {$ref: "#/components/parameters/query_window", description: Required. The window name.}
         - {$ref: "#/components/parameters/query_season", description: Required. A season ID. `current` and `previous` aren't accepted.}
+        - {$ref: "#/components/parameters/query_dimension", description: "Selects the rewards of a level, for example `track:alps`."}
+        - {$ref: "#/components/parameters/query_standings", description: Selects the rewards of the overall standings.}
       responses:
         "200": {description: "The reward.", content: {application/json: {schema: {$ref: "#/components/schemas/Claim"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1306,6 +1310,8 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - {$ref: "#/components/parameters/query_window", description: "Required. The window name."}
         - {$ref: "#/components/parameters/query_season", description: "Required. A season ID. `current` and `previous` aren't accepted."}
+        - {$ref: "#/components/parameters/query_dimension", description: "Selects the rewards of a level, for example `track:alps`."}
+        - {$ref: "#/components/parameters/query_standings", description: Selects the rewards of the overall standings.}
       responses:
         "200": {description: "The new claim and the one that it replaces.", content: {application/json: {schema: {$ref: "#/components/schemas/Upgrade"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1322,6 +1328,8 @@ paths:
         - {$ref: "#/components/parameters/query_user", description: "Returns only this user."}
         - {$ref: "#/components/parameters/query_limit", description: "The page size. Defaults to 100."}
         - $ref: "#/components/parameters/query_cursor"
+        - {$ref: "#/components/parameters/query_dimension", description: "Selects the rewards of a level, for example `track:alps`."}
+        - {$ref: "#/components/parameters/query_standings", description: Selects the rewards of the overall standings.}
       responses:
         "200": {description: "The result and a page of its places.", content: {application/json: {schema: {$ref: "#/components/schemas/ResultPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1337,6 +1345,8 @@ paths:
         - {$ref: "#/components/parameters/query_season", description: "A season ID or `previous`. Defaults to `previous`."}
         - {$ref: "#/components/parameters/query_limit", description: "The page size. Defaults to 100."}
         - $ref: "#/components/parameters/query_cursor"
+        - {$ref: "#/components/parameters/query_dimension", description: "Selects the rewards of a level, for example `track:alps`."}
+        - {$ref: "#/components/parameters/query_standings", description: Selects the rewards of the overall standings.}
       responses:
         "200": {description: "A page of places.", content: {application/json: {schema: {$ref: "#/components/schemas/ErasedPlacePage"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1597,7 +1607,7 @@ components:
       required: [id, type, timestamp, data]
       properties:
         id: {type: string, pattern: "^evt_[0-9a-z_]+$", description: A stable ID that is the same wherever the event appears.}
-        type: {enum: [score.changed, score.kept, score.struck, score.restored, leader.changed, level.score_changed, level.leader_changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.settled, season.removed, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted, reward.claimed, reward.upgraded, group.changed]}
+        type: {enum: [score.changed, score.kept, score.struck, score.restored, leader.changed, level.score_changed, level.leader_changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.settled, season.removed, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted, reward.claimed, reward.upgraded, level.settled, level.reward_claimed, level.reward_upgraded, standings.settled, standings.reward_claimed, standings.reward_upgraded, group.changed]}
         timestamp: {type: string, format: date-time}
         data: {$ref: "#/components/schemas/EventData"}
     EventData:
@@ -1643,6 +1653,8 @@ components:
             entries: {type: integer, minimum: 0, description: "In `season.closed`, the number of entries including hidden users. It can exceed the ranking's total."}
             hash: {type: string}
             settled_by: {enum: [closing, reviews, moderator]}
+            standings: {type: boolean, description: Present in events of the overall standings.}
+            value: {type: string, description: The level of `dimension`.}
             players: {type: integer, minimum: 0}
             first: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/FinalEntry"}}
             version: {type: integer}
@@ -1665,7 +1677,7 @@ components:
             user: {$ref: "#/components/schemas/User"}
             name: {type: string, description: "The player's current display name, if any."}
             cohort: {type: integer, description: Only in `season.settled`.}
-            reward: {type: [string, "null"], description: Only in `season.settled`.}
+            reward: {type: [string, "null"], description: Only in the `settled` events.}
     RuleList:
       type: array
       maxItems: 4
@@ -2083,6 +2095,9 @@ components:
         reward: {type: string, description: The reward's name.}
         rank: {type: integer, minimum: 1, description: "The user's rank, within their cohort if there are cohorts."}
         prize: {type: [object, "null"]}
+        dimension: {type: string, description: "The level's dimension, if the reward was won on a level."}
+        value: {type: string, description: The level.}
+        standings: {type: boolean, description: Present if the reward was won in the overall standings.}
         claimed_at: {type: [string, "null"], format: date-time}
     Winners:
       type: object
@@ -2107,6 +2122,9 @@ components:
       properties:
         reward: {type: string, description: The reward's name.}
         rank: {type: integer, minimum: 1, description: The user's rank when they claimed.}
+        dimension: {type: string, description: "The level's dimension, if the reward was won on a level."}
+        value: {type: string, description: The level.}
+        standings: {type: boolean, description: Present if the reward was won in the overall standings.}
         prize: {type: [object, "null"]}
         claimed_at: {type: string, format: date-time}
     Upgrade:
@@ -2684,6 +2702,9 @@ components:
         rank: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The last rank that qualifies.}
         percent: {type: [number, "null"], minimum: 0.0001, maximum: 100, description: The percentage of players who qualify. Their number is rounded up.}
         league: {type: [string, "null"], description: Restricts the reward to cohorts in this league.}
+        dimension: {type: [string, "null"], description: A run dimension. The reward is won on each of its levels.}
+        value: {type: [string, "null"], description: Restricts the reward to one level of `dimension`.}
+        standings: {type: boolean, description: "The reward is won in the overall standings. Not with `dimension`, `league` or `min_score`."}
         min_score: {type: [number, string, "null"], description: Players qualify only if their first column is at least this good.}
         prize: {type: [object, "null"], description: "Data for your game to interpret, at most 512 bytes."}
     StandingsRule:

@@ -70,7 +70,7 @@ extension RedisValues: SampledComponent {
 }
 
 extension Results: SampledComponent {
-    static var samples: [any StateSample] { [ResultSample()] }
+    static var samples: [any StateSample] { [ResultSample(), LevelRewardSample()] }
 }
 
 extension Reviews: SampledComponent {

@@ -50,7 +50,8 @@ struct ChatReporter {
             return .skip(reason: "the leaderboard was deleted")
         }
         let definition = description.definition
-        let announcement = Announcement(type: delivery.type, data: data, on: definition)
+        var announcement = Announcement(type: delivery.type, data: data, on: definition)
+        announcement.levelTitle = try await levelTitle()
         var verdict = Verdict.post(announcement)
         switch delivery.type {
         case EventType.leaderChanged.name, EventType.levelLeaderChanged.name, TopEntry.type, TopEntry.levelType:
@@ -61,6 +62,14 @@ struct ChatReporter {
         }
         guard case .post = verdict, try await isFromOtherCopy(than: description) else { return verdict }
         return .skip(reason: "its score was cleared or deleted")
+    }
+
+    private func levelTitle() async throws -> String? {
+        guard let value = data.string(at: "value"), leaderboards.supportsLevels else { return nil }
+        var query = LevelQuery(limit: 1)
+        (query.dimension, query.prefix, query.readsRankings) = (data.string(at: "dimension"), value, false)
+        let page = try await unlessRefused { try await leaderboards.answer(LevelsQuestion(key, query)) }
+        return page?.rows.first { $0.level.value == value }?.level.settings?.title
     }
 
     private func isFromOtherCopy(than served: LeaderboardDescription) async throws -> Bool {
@@ -158,7 +167,7 @@ struct ChatReporter {
             }
         }
         if let result, !isTest, result.places.allSatisfy({ $0.cohort == nil }) {
-            let found = await names.names(of: result.places.map(\.user), in: key.project, within: .seconds(5))
+            let found = try await names.publicNames(of: result.places.map(\.user), in: key.project)
             announcement.podium = .places(result.places, names: found, isComplete: result.next == nil)
         }
         if let rule = definition.contest.groups.first {
@@ -169,7 +178,7 @@ struct ChatReporter {
             }
         } else if let result, result.places.contains(where: { $0.cohort != nil }) {
             let winners = result.places.filter { $0.rank == 1 }
-            let found = await names.names(of: winners.map(\.user), in: key.project, within: .seconds(5))
+            let found = try await names.publicNames(of: winners.map(\.user), in: key.project)
             announcement.podium = .cohorts(winners: winners, names: found, isComplete: result.next == nil)
         }
         return .post(announcement)

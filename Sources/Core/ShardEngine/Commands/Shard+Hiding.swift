@@ -64,7 +64,7 @@ extension Shard {
         let each = user.withUnsafeBytes { name in
             record.measure(MarkOperation(leaderboard: .max, user: name, mark: 0))
         }
-        try spread(over: parts, each: each, rest: each, &record) { part, record in
+        try spread(over: parts, of: user, each: each, rest: each, &record) { part, record in
             setBan(isHidden, user, on: part, into: &record)
         }
     }

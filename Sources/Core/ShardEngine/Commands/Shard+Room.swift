@@ -122,7 +122,7 @@ extension Shard {
             user.withUnsafeBytes { part.findMember($0) } != nil
         }
         let kept = erasure?.byteCount(inEachOf: parts) ?? 0
-        try spread(over: parts, each: each + kept, rest: extra + each, &record) { part, record in
+        try spread(over: parts, of: user, each: each + kept, rest: extra + each, &record) { part, record in
             if let erasure { return erasure.run(inPart: part, &record) }
             // The part forgets the name, so the next attempt skips it. A later score brings the whole's marks back.
             _ = user.withUnsafeBytes { erase($0, from: part, into: &record) }
@@ -132,14 +132,22 @@ extension Shard {
     /// Reserves `each` bytes for every part, and `rest` besides. If they don't fit, it changes some parts and puts the
     /// command off. At least one part is left, so that the last attempt still finds something to do.
     func spread(
-        over parts: [Leaderboard], each: Int, rest: Int, _ record: inout RecordBuilder,
+        over parts: [Leaderboard], of user: [UInt8], each: Int, rest: Int, _ record: inout RecordBuilder,
         _ change: (Leaderboard, inout RecordBuilder) -> Void
     ) throws(Refusal) {
         try record.requireCapacity(rest + each)
         let count = rest + each * parts.count
-        if record.hasRoom(for: count) { return try record.reserve(count) }
+        // A full record would leave out the events of new leaders.
+        let announced = parts.map { byteCount(toReplace: user, in: $0) }
+        let (total, full) = (announced.reduce(0, +), record.room.fullByteCount)
+        if record.hasRoom(for: count), total == 0 || parts.count == 1 || record.byteCount + 2 * count + total < full {
+            return try record.reserve(count)
+        }
         let end = record.batchEnd
-        for part in parts.dropLast() where record.isBefore(end) && !record.isFull { change(part, &record) }
+        for (part, bytes) in zip(parts.dropLast(), announced)
+        where record.isBefore(end) && record.byteCount + min(bytes, full / 2) <= full {
+            change(part, &record)
+        }
         throw record.putOff()
     }
 }

@@ -105,6 +105,14 @@ extension Shard {
         }
     }
 
+    /// An upper bound for the changes of leader that hiding, showing or removing a user logs.
+    func byteCount(toReplace user: [UInt8], in leaderboard: Leaderboard) -> Int {
+        guard let member = user.withUnsafeBytes(leaderboard.findMember) else { return 0 }
+        let boards = [leaderboard.allTime] + leaderboard.slots(withEntryOf: member).compactMap(\.board)
+        let count = boards.count { board in board.slot(of: member).map { board.rank(of: $0).number } == 1 }
+        return count * (2 * LeaderboardDefinition.userByteCountMax + 256)
+    }
+
     /// Completes the change of leader that was just logged.
     func nameFormerLeader(_ user: [UInt8]?, window: String?, _ record: inout RecordBuilder) {
         guard let user, mayWrite(revision: 3), record.hasSpareRoom else { return }

@@ -29,10 +29,12 @@ package struct EventID: Hashable, Sendable, CustomStringConvertible {
     }
 
     package var description: String {
-        if let seasonIdentity { return "evt_\(type.rawValue)_\(seasonIdentity)" }
-        if identity != 0 { return "evt_\(type.rawValue)_\(zeroPadded(identity, 16, radix: 16))" }
+        // Ids are in lower case. No type has the letter q.
+        let code = type.isOptIn ? "q" + type.rawValue.lowercased() : String(type.rawValue)
+        if let seasonIdentity { return "evt_\(code)_\(seasonIdentity)" }
+        if identity != 0 { return "evt_\(code)_\(zeroPadded(identity, 16, radix: 16))" }
         let digits = zeroPadded(UInt64(chain), 8, radix: 16)
-        return "evt_\(shard)_\(record)_\(operation)_\(type.rawValue)\(board)_\(digits)"
+        return "evt_\(shard)_\(record)_\(operation)_\(code)\(board)_\(digits)"
     }
 
     /// The operation, if `identity` takes its place in the description.

@@ -88,7 +88,7 @@ package enum EventType: Character, CaseIterable, Sendable {
     package static let listed = allCases.filter { $0 != .reviewOpened }
 
     /// Subscribers get the events of levels and standings only if they ask for them. These have capital letters.
-    package var isOptIn: Bool { rawValue.isUppercase }
+    package var isOptIn: Bool { rawValue < "a" }
 
     package var isLead: Bool { self == .leaderChanged || self == .levelLeaderChanged }
 

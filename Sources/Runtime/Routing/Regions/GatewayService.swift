@@ -21,7 +21,7 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
 
     package func answer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
         let answer = await currentAnswer(operation, request)
-        return regions.hasOlder ? answer.map(operation.removingLevels) : answer
+        return regions.mayHaveOlder ? answer.map(operation.removingLevels) : answer
     }
 
     private func currentAnswer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {

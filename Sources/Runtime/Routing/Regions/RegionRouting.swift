@@ -15,7 +15,7 @@ package final class RegionRouting: Sendable {
     /// Exceptions from the map.
     package let moved: MovedHomes
     private let newest: Mutex<(epoch: UInt64, region: String)?> = Mutex(nil)
-    private let older = Mutex<Set<String>>([])
+    private let older = Mutex<[String: Bool]>([:])
     private let contacts = Mutex<[String: RegionContact]>([:])
 
     /// Precondition: `me` is one of the map's regions.
@@ -36,10 +36,16 @@ package final class RegionRouting: Sendable {
 
     /// Notes whether a region has nodes of an earlier `LogRevision`.
     func note(isOlder: Bool, _ region: String) {
-        older.withLock { if isOlder { $0.insert(region) } else { $0.remove(region) } }
+        older.withLock { $0[region] = isOlder }
     }
 
-    var hasOlder: Bool { older.withLock { !$0.isEmpty } }
+    var hasOlder: Bool { older.withLock { $0.values.contains(true) } }
+
+    /// Also true between a region's first greeting and this node's check of it.
+    var mayHaveOlder: Bool {
+        let known = older.withLock { $0 }
+        return hasOlder || contacts.withLock { $0.contains { $0.value.greetedAt != nil && known[$0.key] == nil } }
+    }
 
     func contact(with region: String) -> RegionContact { contacts.withLock { $0[region] } ?? RegionContact() }
 

@@ -1,0 +1,62 @@
+package import Leaderboards
+package import ShardEngine
+package import ShardModel
+
+/// Reads one step of a player's inbox on a leaderboard.
+package struct InboxQuestion: LeaderboardQuestion, FieldCoded {
+    package static let operation: PeerOperation = "inbox"
+
+    package let key: LeaderboardKey
+    private let user: [UInt8]
+    private let friends: [[UInt8]]
+    private let start: InboxNews.Place
+
+    package init(_ key: LeaderboardKey, user: [UInt8], following friends: [[UInt8]], from start: InboxNews.Place) {
+        (self.key, self.user, self.friends, self.start) = (key, user, friends, start)
+    }
+
+    package var cost: Int { 16 + 2 * friends.count }
+
+    package func missingParts(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] {
+        shard.inboxes.missing(forNewsOf: user, key, from: start, now: now, pins: &pins)
+    }
+
+    package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> InboxNews {
+        try shard.inboxes.news(of: user, following: friends, key, from: start, now: max(now, shard.time))
+    }
+
+    package static let layout = Layout(
+        Self.init, .value(\.key), .bytes(\.user), .list(\.friends, of: .bytes(\.self), atMost: 1 << 10),
+        .value(\.start))
+}
+
+extension InboxNews: FieldCoded {
+    package static let layout = Layout(Self.init).then(
+        .value(\.overtakings), .value(\.rewards), .value(\.updates), .optional(\.next))
+}
+
+/// Marks the news of one step as read. Repeating it changes nothing.
+package struct InboxReadRequest: LeaderboardChange, FieldCoded {
+    package static let operation: PeerOperation = "inbox-read"
+
+    package let key: LeaderboardKey
+    private let user: [UInt8]
+    private let updates: [InboxNews.Update]
+
+    package init(_ key: LeaderboardKey, user: [UInt8], _ updates: [InboxNews.Update]) {
+        (self.key, self.user, self.updates) = (key, user, updates)
+    }
+
+    package var writtenPlayers: [[UInt8]] { [user] }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.missing(for: key, BoardSelector(), now: now)
+    }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
+        try shard.inboxes.markRead(updates, by: user, key, into: &record)
+        return PeerNothing()
+    }
+
+    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user), .value(\.updates))
+}

@@ -63,6 +63,7 @@ extension Shard {
         let cover = leaderboard.overlay?.cover()
         defer { cover?.lift() }
         let view = try view(of: leaderboard, selector, now: now)
+        view.prefetch(users)
         let entries = users.map { user -> Entry? in
             guard let slot = view.slot(of: user), let board = view.board, !view.isHidden(slot) else { return nil }
             var entry = BoardView.entry(

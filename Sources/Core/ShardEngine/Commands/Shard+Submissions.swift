@@ -328,6 +328,7 @@ extension Shard {
             try submitToParts(operation, of: leaderboard, levels: &outcome.levels, into: &record)
         }
         if leaderboard.draft != nil { drafts.enterIntoDraft(operation, outcome, of: leaderboard, into: &record) }
+        if mayHaveNotes { inboxes.noteLeaders(after: outcome, of: operation.user, in: leaderboard, &record) }
         if !operation.attributes.isEmpty { dimensionValues.startCounting(in: leaderboard, into: &record) }
     }
 

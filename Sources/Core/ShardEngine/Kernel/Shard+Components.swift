@@ -17,6 +17,7 @@ extension Shard {
     package var follows: Follows { Follows(shard: self) }
     package var groups: Groups { Groups(shard: self) }
     package var idempotencyKeys: IdempotencyKeys { IdempotencyKeys(shard: self) }
+    package var inboxes: Inboxes { Inboxes(shard: self) }
     package var largeSnapshots: LargeSnapshots { LargeSnapshots(shard: self) }
     package var levels: Levels { Levels(shard: self) }
     package var overall: OverallStandings { OverallStandings(shard: self) }
@@ -49,6 +50,7 @@ extension Shard {
         AtomicSubmissions.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self, ErasureLog.self,
         Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
         Follows.self, Circles.self,
+        Inboxes.self,
     ]
 
     var components: [any ShardComponent] { Self.componentTypes.map { $0.init(shard: self) } }

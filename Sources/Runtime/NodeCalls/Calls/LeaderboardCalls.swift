@@ -14,6 +14,7 @@ package enum LeaderboardCalls {
         TrashQuestion.self, UndeletionRequest.self, TrashPurgeRequest.self, TrashErasureRequest.self,
         LevelsQuestion.self, LevelSettingsRequest.self, LevelClearRequest.self,
         ClearRequest.self, ClearedCopiesQuestion.self,
+        CompanionsQuestion.self, InboxQuestion.self, InboxReadRequest.self, SessionChange<InboxReadRequest>.self,
         AbsencesQuestion.self, RestoreStepRequest.self, SelfErasureListing.self, ErasedPlacesQuestion.self,
         AttachmentQuestion.self, PlayerQuestion<AttachmentQuestion>.self, AttachmentExportRequest.self,
         RemovalRequest.self, ReviewRulesQuestion.self, ReviewRulesRequest.self, ReviewsQuestion.self,

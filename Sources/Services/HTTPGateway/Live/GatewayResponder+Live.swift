@@ -14,13 +14,14 @@ import UseCases
 extension GatewayResponder {
     private static let combinedLiveRoute = Route(
         .get, "/v1/live", scope: .read,
-        query: Parameter.board + [.boardID, .subscription, .limit, .fromRank, .radius, .user, .ticket],
+        query: Parameter.board + [.boardID, .subscription, .limit, .fromRank, .radius, .user, .ticket]
+            + [.friends, .circle],
         playerView: .chosenByHandler
     ) { try await $3[.subscription] == nil ? $0.liveBoards($1, $3) : $0.subscribe($1, $2, $3) }
     static let liveRoutes = [
         Route(
             .get, "/v1/leaderboards/{id}/live", scope: .read,
-            query: Parameter.board + [.limit, .fromRank, .radius, .user, .ticket, .lastEvent],
+            query: Parameter.board + [.limit, .fromRank, .radius, .user, .ticket, .lastEvent, .friends, .circle],
             playerView: .chosenByHandler
         ) { try await $0.live($1, $3, [$1.key($2)]) },
         combinedLiveRoute,
@@ -54,8 +55,10 @@ extension GatewayResponder {
 
     private func live(_ inquiry: Inquiry, _ query: Query, _ keys: [LeaderboardKey]) async throws -> Response {
         var visitor = try await visitor(inquiry, query, of: keys.map(\.id))
-        // Positions of several boards can't be compared.
-        if keys.count == 1 { visitor.lastEvent = inquiry.request.headers.value(of: .lastEventID) ?? query[.lastEvent] }
+        // Positions of several boards can't be compared, and a list of friends changes without one.
+        if keys.count == 1, query[.friends] == nil, query[.circle] == nil {
+            visitor.lastEvent = inquiry.request.headers.value(of: .lastEventID) ?? query[.lastEvent]
+        }
         return try await watch(keys.map { try source($0, query, of: inquiry.caller.viewer) }, visitor)
     }
 
@@ -87,6 +90,7 @@ extension GatewayResponder {
 
     /// Players share pages with everybody, unless they are hidden or anonymous, or follow another user, who might be.
     func source(_ key: LeaderboardKey, _ query: Query, of player: [UInt8]?) throws -> LiveSource {
+        if let source = try friendSource(key, query) { return source }
         guard let player else { return try source(key, query) }
         let isAroundPlayer = query[.radius] != nil && query[.user] == nil && !player.isEmpty
         let query = isAroundPlayer ? query.replacing(.user, by: [(.user, EventDocument.text(of: player))]) : query

@@ -7,6 +7,7 @@ import ShardModel
 enum Parameter: String, CaseIterable {
     case leaderboard, decimal, limit, cursor, user, radius, window, season, dimension, order, metadata, relaxed
     case at, since, type, format, state
+    case friends, circle
     case ticket, force, prefix
     case match, extra, by, group, to, seconds, players, seed
     case score, buckets, ranks, percents, scores, sorted, standings

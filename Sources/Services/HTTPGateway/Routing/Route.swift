@@ -79,8 +79,8 @@ struct Route: Hashable, @unchecked Sendable {
 extension GatewayResponder {
     /// All routes, in the order in which they are matched: the most frequent first.
     static let routes: [Route] = [
-        rankingRoutes, [updateRoute], sessionRoutes, healthRoutes, uploadRoutes, leaderboardRoutes, seasonRoutes,
-        distributionRoutes,
+        rankingRoutes, [updateRoute, friendRankingRoute], sessionRoutes, healthRoutes, uploadRoutes, leaderboardRoutes,
+        seasonRoutes, distributionRoutes, inboxRoutes,
         searchRoutes, liveRoutes, siteRoutes, eventRoutes, moderationRoutes, reviewRoutes, replayRoutes, atomicRoutes,
         receiptRoutes, [attachmentRoute], tournamentRoutes, rewardRoutes, resultRoutes, groupRoutes, profileRoutes,
         strikeRoutes, playerExportRoutes, testingRoutes, trashRoutes, adoptionRoutes, deviceRoutes, blockRoutes,

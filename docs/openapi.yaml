@@ -1634,6 +1634,7 @@ components:
             reached_at: {type: string, format: date-time}
             device_at: {type: string, format: date-time, description: "The time submitted with a player token, if it exceeded the maximum offline age."}
             run_dimensions: {type: object, additionalProperties: {type: string}}
+            value: {type: string, description: "In the events of a level, the value of its `dimension`."}
             previous_leader:
               type: object
               description: In a change of leader, the player who led before. Omitted if nobody did, or if they are hidden or erased.
@@ -2790,6 +2791,7 @@ components:
           properties:
             resume_from_line: {type: integer}
             accepted: {type: integer}
+            levels_accepted: {type: integer}
             unchanged: {type: integer}
             rejected: {type: integer}
             skipped: {type: integer}

@@ -9,7 +9,9 @@ from typing import Any
 import test_chat
 import test_display
 import test_outlets
-from stage import PATIENCE, Document, eventually
+from configured import ConfiguredTest
+from stage import PATIENCE, Document, eventually, run
+from twin.client import Client
 
 TRIAL = {"id": "trial", "columns": [{"name": "time", "type": "integer", "order": "asc"}], "dimensions": [{"name": "track", "of": "run"}]}
 WINDOWS = [{"name": name, "from": "2020-01-01T00:00:00Z", "until": "2120-01-01T00:00:00Z"} for name in ("cup", "tour")]
@@ -38,9 +40,9 @@ class LevelOutcomes(test_display.DisplayTest):
     def drive(self, user: str, track: str, score: int, key: str = "") -> Any:
         return self.send("POST", "/v1/scores/update", lap(user, track, score), key)
 
-    def crash(self, *settings: str) -> None:
+    def crash(self) -> None:
         self.running.close()
-        self.start(*settings)
+        self.start()
 
     def events(self, kind: str, count: int) -> list[Document]:
         def read() -> list[Document]:
@@ -78,7 +80,7 @@ class LevelOutcomes(test_display.DisplayTest):
         self.drive("ann", "alps", 92)
         self.assertEqual([data["score"] for data in self.events("level.score_changed&leaderboard=trial", 10)], [1, *range(100, 91, -1)])
         self.assertEqual(len(self.events("score.changed&leaderboard=trial", 1)), 1)
-        self.assertEqual(len(self.do("GET", f"{BOARD}/entries/ann/scores")["scores"]), 13)
+        self.assertEqual(len(self.do("GET", f"{BOARD}/scores/ann")["scores"]), 13)
 
     def test_a_retry_gets_the_first_outcome_after_restarts_and_a_change_of_windows(self) -> None:
         def check() -> None:
@@ -115,9 +117,9 @@ class LevelOutcomes(test_display.DisplayTest):
         # The level is on disk during the ban.
         self.node.stop()
         self.start()
-        self.send("PUT", "/v1/users/bob/hidden")
+        self.send("PUT", "/v1/hidden/bob")
         self.assertEqual(self.leads(7)[6:], [("a", None)])
-        self.send("DELETE", "/v1/users/bob/hidden")
+        self.send("DELETE", "/v1/hidden/bob")
         self.assertEqual(self.leads(8)[7:], [("bob", "a")])
         for user in ("a", "bob"):
             self.send("DELETE", f"/v1/users/{user}")
@@ -174,3 +176,46 @@ class LevelOutcomes(test_display.DisplayTest):
             for score in (9002, 9001):
                 self.drive("ann", "alps", score)
                 self.assertTrue(any(b'"score":%d' % score in stream.readline() for _ in range(20)))
+
+
+class Publishing(test_outlets.Publishing):
+    levels = "off"
+
+    def settings(self, index: int) -> Document:
+        return super().settings(index) | {"cluster-events-levels": self.levels}
+
+    def subjects(self) -> str:
+        return str(self.stream("INFO.LRL-twin0-events", {"subjects_filter": ">"})["state"])
+
+
+class InACluster(ConfiguredTest):
+    def test_any_node_reports_levels_and_existing_consumers_see_nothing_new(self) -> None:
+        def connect() -> list[Client]:
+            return [self.enterContext(contextlib.closing(Client(port, key))) for port in cluster.ports]
+
+        def submit(client: Client, user: str, score: int) -> Any:
+            return eventually(lambda: client.ask("POST /v1/scores/update", lap(user, "alps", score), once=str(score)).get("levels"))
+
+        cluster = self.enterContext(contextlib.closing(Publishing(self.folder)))
+        cluster.open()
+        key = cluster.administer("POST /projects/default/keys", {"name": "test", "scopes": ["admin", "write", "read"]})["key"]
+        clients = connect()
+        eventually(lambda: "code" not in clients[0].ask("POST /v1/leaderboards", TRIAL))
+        submit(clients[0], "ann", 100)
+        for score, client in zip((99, 98), clients, strict=True):
+            self.assertEqual(submit(client, "ann", score), record(score, score + 1))
+        submit(clients[0], "bob", 50)
+        eventually(lambda: "previous_leader" in str(clients[0].ask("GET /v1/events?type=level.leader_changed")))
+        count = run(cluster.tools / "psql", "-XAtqc", "SELECT count(*) FROM history_scores('default')", cluster.settings(0)["history"])
+        self.assertEqual(count.strip(), "4")
+        clients[0].ask("DELETE /v1/users/ann")
+        eventually(lambda: '"ann"' not in json.dumps(clients[0].ask("GET /v1/events")["events"]))
+        eventually(lambda: "user.erased" in cluster.subjects())
+        self.assertNotIn("level.", cluster.subjects())
+        submit(clients[0], "bob", 49)
+        cluster.levels = "on"
+        cluster.restart()
+        for client in connect():
+            self.assertEqual(submit(client, "bob", 49), record(49, 50))
+            self.assertEqual(submit(client, "bob", 48), record(48, 49))
+        eventually(lambda: "level.score_changed" in cluster.subjects())

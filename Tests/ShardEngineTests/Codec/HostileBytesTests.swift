@@ -73,6 +73,8 @@ struct HostileBytesTests {
             _ = try harness.submit(SubmissionBatch([plain]))
             harness.commit()
             let records = harness.payloads.count
+            // Otherwise a former leader could follow the outcome.
+            harness.shard.limitWrites(toRevision: 2)
             guard try harness.submit(SubmissionBatch([plain]))[0].rank != nil else { continue }
             harness.commit()
             // With some operators the second submission changes nothing, which is logged all the same.

@@ -29,6 +29,11 @@ struct RecordDump {
                 _ = try reader.read(UInt64.self)
                 continue
             }
+            // A former leader only completes an event.
+            if tag == 85 {
+                _ = try (reader.readRun(), reader.readOptionalString())
+                continue
+            }
             lines.append("  " + (try operation(tag, &reader)))
         }
         return lines.joined(separator: "\n")

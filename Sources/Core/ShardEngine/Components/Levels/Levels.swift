@@ -136,9 +136,8 @@ extension Levels: ShardComponent {
     static var storage: [ComponentStorage] { [.notes(["\u{BF}": StoredLevel.self, "\u{C0}": nil])] }
     static let payer = Payer.project
 
-    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
-        case .reranking(let whole, _): if whole.isClearingLevel { throw .objection(.busy) }
         // The index remembers record holders.
         case .erasure(let erasure), .selfErasure(let erasure):
             for index in erasure.leaderboard.members.levelIndexes {
@@ -146,7 +145,7 @@ extension Levels: ShardComponent {
             }
         // Levels return as the backup has them, which is how a mistaken clear is undone.
         case .partialRestore: break
-        case .creation, .redefinition, .deletion, .undeletion, .projectErasure, .purge: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge: break
         }
     }
 

@@ -25,6 +25,8 @@ package struct LevelClearing {
         }
         guard whole.promises.isEmpty else { throw .objection(.busy) }
         try shard.takeDueSnapshots(of: whole, closingOthers: true, into: &record)
+        // It has the old scores, which adopting or undoing it would bring back. None can start during the clear.
+        try shard.drafts.dropDraft(of: key, into: &record)
         level.clears = level.clears.suffix(StoredLevel.clearCountMax - 1)
         level.clears.append(.init(arrivedBy: record.time, at: whole.time(at: record.time), request: request))
         try shard.levels.store(level, as: id, in: whole, &record)
@@ -57,11 +59,6 @@ package struct LevelClearing {
 
     private func step(_ id: LevelID, of whole: Leaderboard, workMax: Int, _ record: inout RecordBuilder) throws(Refusal)
     {
-        // Its rankings have the old scores, which adopting or undoing it would bring back.
-        if whole.draft != nil {
-            try record.reserve(shard.drafts.byteCount(toRemoveDraftOf: whole, &record))
-            shard.drafts.removeDraft(of: whole, into: &record)
-        }
         let level = LeaderboardPart(
             whole: whole.key, dimension: whole.form.definition.dimensions[id.dimension],
             value: String(decoding: id.value, as: UTF8.self))

@@ -1417,6 +1417,68 @@ paths:
       responses:
         "200": {description: "The score and the entries that changed.", content: {application/json: {schema: {$ref: "#/components/schemas/StrikeOutcome"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/levels:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: listLevels
+      summary: Get a page of levels, with each record holder and one player's entries.
+      parameters:
+        - $ref: "#/components/parameters/query_by-levels"
+        - {$ref: "#/components/parameters/query_user", description: "Adds this player's entry on each level as `me`."}
+        - $ref: "#/components/parameters/query_window"
+        - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_prefix-levels"
+        - {$ref: "#/components/parameters/query_limit", description: "The page size: 1 to 1000 levels (default 100)."}
+        - $ref: "#/components/parameters/query_cursor"
+        - $ref: "#/components/parameters/query_metadata"
+        - $ref: "#/components/parameters/query_relaxed"
+        - $ref: "#/components/parameters/query_max_age_ms"
+        - $ref: "#/components/parameters/query_stale_if_error_ms"
+      responses:
+        "200": {description: "The levels, sorted by value.", content: {application/json: {schema: {$ref: "#/components/schemas/LevelPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/levels/{level}:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/level"
+    put:
+      operationId: setLevel
+      summary: Declare a level, or replace its title, bounds and retirement.
+      description: Requires the `admin` scope. A declared level counts as an allowed value of its dimension.
+      parameters:
+        - $ref: "#/components/parameters/query_by-levels"
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/LevelSettings"}}
+      responses:
+        "200": {description: "The level.", content: {application/json: {schema: {$ref: "#/components/schemas/ChangedLevel"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: unsetLevel
+      summary: Remove a level's declaration. Its scores stay.
+      description: Requires the `admin` scope.
+      parameters:
+        - $ref: "#/components/parameters/query_by-levels"
+      responses:
+        "204": {description: The level has no settings.}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/levels/{level}/clear:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/level"
+    post:
+      operationId: clearLevel
+      summary: Remove a level's scores from all open rankings. This can't be undone.
+      description: Requires the `admin` scope. Closed seasons, claims and bans stay. Scores dated earlier are then refused with `level_cleared`.
+      parameters:
+        - $ref: "#/components/parameters/query_by-levels"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200": {description: "The level was cleared.", content: {application/json: {schema: {$ref: "#/components/schemas/ChangedLevel"}}}}
+        "202": {description: "The clear continues in the background.", content: {application/json: {schema: {$ref: "#/components/schemas/ChangedLevel"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/groups:
     parameters:
       - $ref: "#/components/parameters/id"
@@ -1572,6 +1634,9 @@ components:
     query_match: {name: match, in: query, description: The user's value for the tournament's matchmaking dimension. Defaults to their current value., schema: {type: string, minLength: 1, maxLength: 64}}
     query_extra: {name: extra, in: query, required: true, description: The number of attempts in addition to the standard allowance. Replaces any previous value., schema: {type: integer, minimum: 0, maximum: 1000000}}
     query_by: {name: by, in: query, description: The dimension to group by. Defaults to the first in the definition's `groups`., schema: {type: string}}
+    level: {name: level, in: path, required: true, description: A value of the run dimension., schema: {type: string, minLength: 1, maxLength: 64}}
+    query_by-levels: {name: by, in: query, description: The run dimension. Defaults to the first., schema: {type: string}}
+    query_prefix-levels: {name: prefix, in: query, description: Lists only levels whose values begin with this., schema: {type: string}}
     query_group: {name: group, in: query, required: true, description: The group name., schema: {type: string, minLength: 1, maxLength: 64}}
     query_to: {name: to, in: query, description: "The time to set, in the years 1970 to 2099.", schema: {type: string, format: date-time}}
     query_seconds: {name: seconds, in: query, description: "The number of seconds to advance, applied after `to`.", schema: {type: integer, minimum: 0, maximum: 1000000000}}
@@ -2571,6 +2636,52 @@ components:
             next: {type: [string, "null"]}
             prev: {type: [string, "null"]}
             moved_since: {type: [string, "null"], format: date-time, description: The time of the snapshot used for `since`.}
+    LevelSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        title: {type: [string, "null"], minLength: 1, maxLength: 128}
+        min: {type: [number, string, "null"], description: The lowest believable value of the first column.}
+        max: {type: [number, string, "null"], description: The highest believable value of the first column.}
+        retired: {type: [boolean, "null"], description: "If true, the level refuses scores and leaves the open standings."}
+    Level:
+      type: object
+      required: [value, title, declared, retired]
+      properties:
+        value: {type: string}
+        title: {type: [string, "null"]}
+        declared: {type: boolean}
+        retired: {type: boolean}
+        min: {type: number}
+        max: {type: number}
+        cleared_at: {type: string, format: date-time}
+        clearing: {type: boolean, description: Present while a clear is removing entries.}
+    ChangedLevel:
+      allOf:
+        - $ref: "#/components/schemas/Level"
+        - type: object
+          required: [by, position]
+          properties:
+            by: {type: string}
+            position: {$ref: "#/components/schemas/Position"}
+    ListedLevel:
+      allOf:
+        - $ref: "#/components/schemas/Level"
+        - type: object
+          required: [players, record]
+          properties:
+            players: {type: integer, minimum: 0}
+            record: {oneOf: [{$ref: "#/components/schemas/Entry"}, {type: "null"}]}
+            me: {oneOf: [{$ref: "#/components/schemas/Entry"}, {type: "null"}]}
+    LevelPage:
+      allOf:
+        - $ref: "#/components/schemas/Context"
+        - type: object
+          required: [by, levels, next]
+          properties:
+            by: {type: string}
+            levels: {type: array, items: {$ref: "#/components/schemas/ListedLevel"}}
+            next: {type: [string, "null"]}
     UploadProgress:
       type: object
       required: [accepted, unchanged, rejected, skipped, position]

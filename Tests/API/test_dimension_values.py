@@ -16,7 +16,9 @@ class DimensionValues(Stage):
 
     def invent(self, dimension: str, count: int) -> None:
         updates = [{"leaderboard": "race", "user": "cheat", "score": 1, "dimensions": {dimension: f"junk-{n}"}} for n in range(count)]
-        self.assertEqual({result.get("code") for result in self.ask("POST", "/v1/scores/update", {"updates": updates})["results"]}, {None})
+        for first in range(0, count, 1000):
+            results = self.ask("POST", "/v1/scores/update", {"updates": updates[first:first + 1000]})["results"]
+            self.assertEqual({result.get("code") for result in results}, {None})
 
     def stored_bytes(self) -> int:
         return int(self.administer("GET", "/projects/default/usage")["now"]["stored_bytes"])
@@ -46,7 +48,7 @@ class DimensionValues(Stage):
 
     def test_removing_a_player_frees_their_tracks_at_once(self) -> None:
         self.create("race", {"dimensions": [TRACK]})
-        self.invent("track", 1000)
+        self.invent("track", 10_000)
         self.send(dimensions={"track": "junk-7"})
         self.assertEqual(self.send(dimensions={"track": "desert"}), "limit_reached")
         self.ask("PUT", "/v1/leaderboards/race/hidden/cheat")

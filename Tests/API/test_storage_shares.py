@@ -52,7 +52,8 @@ class StorageShares(NodeTest):
     def flood(self, host: int, user: str, tracks: Iterable[object], metadata: Document | None = None) -> int:
         """Returns how many scores of a batch have counted."""
         scores = [lap(user, track) | ({"score": 2, "metadata": metadata} if metadata else {}) for track in tracks]
-        return sum("accepted" in result for result in self.act(host, user, "POST /scores/update", {"updates": scores})["results"])
+        return sum("accepted" in result for first in range(0, len(scores), 1000)
+                   for result in self.act(host, user, "POST /scores/update", {"updates": scores[first:first + 1000]})["results"])
 
     def until_refused(self, attempt: Callable[[int], Document], code: str, words: str) -> int:
         for count in range(400):
@@ -69,16 +70,20 @@ class StorageShares(NodeTest):
 
     def test_twenty_addresses_leave_tracks_for_a_classroom(self) -> None:
         self.game()
-        self.assertEqual(self.flood(1, "first", range(300)), 250)
+        self.assertEqual(self.flood(1, "first", range(3000)), 2500)
         for host in range(2, 21):
-            self.assertEqual([self.flood(host, f"v{host}-{n}", (f"{host}-{n}-{t}" for t in range(14))) for n in range(3)], [12, 12, 1])
-        self.assertEqual(self.until_refused(lambda n: self.play(CLASSROOM, lap(f"p{n}", f"new-{n}")), "plan_limit", "one address"), 25)
+            self.assertEqual([self.flood(host, f"v{host}-{n}", (f"{host}-{n}-{t}" for t in range(130))) for n in range(3)], [125, 125, 0])
+        self.assertEqual(self.until_refused(lambda n: self.play(CLASSROOM, lap(f"p{n}", f"new-{n}")), "plan_limit", "one address"), 250)
         self.assertEqual(self.retry_after, "600")
         self.assertNotIn("code", self.play(1, lap("classmate", "coast")))
         self.assertNotIn("code", self.play(1, lap("first", "coast")))
 
     def test_listed_values_and_projects_without_shares_are_exempt(self) -> None:
-        self.game(TRACK | {"values": [str(track) for track in range(260)]})
+        self.game()
+        self.assertEqual(self.flood(1, "ann", range(1000, 4000)), 2500)
+        self.node.on("laps", "PUT /levels/declared", {})
+        self.assertEqual(self.flood(1, "ann", ["declared", "made-up"]), 1)
+        self.node.on("laps", "PATCH", {"dimensions": [TRACK | {"values": [str(track) for track in range(260)]}]})
         self.assertEqual(self.flood(1, "ann", range(260)), 260)
         self.game(shares=False, entries=300)
         self.assertEqual(self.flood(1, "ann", range(260)), 260)

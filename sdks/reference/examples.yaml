@@ -113,6 +113,17 @@ Tournaments:
   grantAttempts:
     id: cup
     query: extra=2
+Levels:
+  setLevel:
+    id: cup
+    body: {title: The Alps, max: 5000}
+  listLevels:
+    id: cup
+    query: user=ann
+  clearLevel:
+    id: cup
+  unsetLevel:
+    id: cup
 Groups:
   joinGroup:
     id: cup

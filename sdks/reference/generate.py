@@ -13,7 +13,8 @@ from snippets import WRITERS, Request
 Node = dict[str, Any]
 HERE = Path(__file__).resolve().parent
 API: Node = yaml.load((HERE / "../../docs/openapi.yaml").read_text(), yaml.CSafeLoader)
-NAMES = {"id": "race", "user": "ann", "slug": "race", "replay": "REPLAY_ID", "score": "SCORE_ID", "key": "run-17", "group": "owls"}
+NAMES = {"level": "alps",
+         "id": "race", "user": "ann", "slug": "race", "replay": "REPLAY_ID", "score": "SCORE_ID", "key": "run-17", "group": "owls"}
 BOUNDS = {"minimum": "Minimum {}.", "maximum": "Maximum {}.", "maxItems": "Up to {} items.", "default": "Default `{}`."}
 
 

@@ -37,6 +37,7 @@ WORDS: dict[str, list[Any]] = {
     "window": ["weekly", "weekly", "days", "all_time"], "season": ["2026-W47", "2026-W48", "current", "previous"],
     "name": ["clan", "weekly", "car"], "names": ["tin", "gold", "iron", "lead"], "league": ["tin"], "match": ["clan", "owls"],
     "dimension": ["clan", "car"], "dimensions": ["clan", "car"], "by": ["clan", "car"], "group": ["owls", "bats"],
+    "level": ["red"],
     "dimension:value": ["clan:owls", "cohort:1", "car:red"], "build": ["1.0", "0.9"], "refused": ["0.9"], "attachment": ["YQ==", ""],
     "date-time": ["2026-11-25T12:00:00Z", "2026-11-18T12:00:00Z", "2026-11-20T01:00:00+01:00", "2026-12-30T00:00:00Z"],
     "date": ["2026-01-05"], "at": ["04:00"], "cron": ["0 4 * * MON", "0 0 30 2 *"], "timezone": ["UTC", "Europe/Oslo"],
@@ -111,6 +112,8 @@ class World:
         with socket.create_connection(("127.0.0.1", self.stage.redis), PATIENCE) as redis, redis.makefile("rb") as replies:
             redis.sendall(f"AUTH {self.stage.key}\r\nZADD plain:set inf ann 2 bob -inf \"caf\\xe9\"\r\n".encode())
             self.stage.assertEqual([replies.readline()[:1] for _ in range(2)], [b"+", b":"])
+        self.change("PUT", "/v1/leaderboards/laps/levels/red", {"title": "Red"})
+        self.change("POST", "/v1/scores/update", {"leaderboard": "laps", "user": "ann", "score": 1, "dimensions": {"car": "red"}})
         for board in ("race", "laps"):
             self.change("POST", "/v1/scores/update", {"leaderboard": board, "user": "bob", "score": 26, "attachment": "YQ=="})
         self.words["key"] = [f"renewal-{next(self.renewals)}", "k0"]

@@ -75,7 +75,7 @@ class Vocabulary:
                 return name_of(values.chance.choice(self.listed(definition, "dimensions") or ["clan"]))
             case "dimension":
                 return f"{name_of(values.chance.choice(self.listed(definition, 'dimensions') or ['cohort']))}:{self.group(values)}"
-            case "group" | "match":
+            case "group" | "match" | "level":
                 return self.group(values)
             case "league":
                 return values.chance.choice(self.listed((definition.get("tournament") or {}).get("leagues") or {}, "names") or ["a"])

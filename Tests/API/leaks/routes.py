@@ -31,7 +31,7 @@ BEFORE = {name: steps.split() for names, steps in {
     "deleteLeaderboard": "createLeaderboard submitScores",
     "purgeLeaderboard": "createLeaderboard submitScores deleteLeaderboard",
     "undeleteLeaderboard": "deleteLeaderboard",
-    "clearLeaderboard": "submitScores", "undoClear": "clearLeaderboard",
+    "clearLeaderboard": "submitScores", "undoClear": "clearLeaderboard", "unsetLevel clearLevel": "setLevel",
     "removeEntry eraseUser endSeason strikeScore decideReview": "submitScores",
     "restoreScore": "submitScores strikeScore",
     "claimReward confirmResult": "submitScores endSeason",
@@ -130,7 +130,7 @@ class Repetition:
         if "createLeaderboard" in [name, *BEFORE.get(name, [])]:
             self.board = fresh()
         else:
-            usual = "laps" if self.field == "track" else "plain" if "Replay" in name or self.field else "contest"
+            usual = "laps" if self.field == "track" or "Level" in name else "plain" if "Replay" in name or self.field else "contest"
             self.board = tenant.board({"decideReview": "watched", "confirmResult": "held"}.get(name, usual))
             if self.field == "clan":
                 # A small leaderboard is folded when idle, which would hide the memory of its rankings.
@@ -163,6 +163,8 @@ class Repetition:
                 known["updates"] = [score]
                 extra = ({} if operation.name == "submitAtomically" else {BODY: score}) | (
                     {"Idempotency-Key": self.key} if self.field == "key" else {})
+            case "setLevel" | "unsetLevel" | "clearLevel":
+                known["level"] = self.key
             case "changeLeaderboard":
                 extra = {BODY: {"title": fresh()}}
             case "startReplay":

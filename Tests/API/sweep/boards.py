@@ -62,7 +62,7 @@ class Board:
                 self.end_season()
                 self.play()
             case "empty":
-                self.create(CONTEST | {"windows": [*CONTEST["windows"], EVENT]})
+                self.create(CONTEST | {"windows": [*CONTEST["windows"], EVENT], "dimensions": ["clan", {"name": "track", "of": "run"}]})
             case "all-hidden":
                 self.create(CONTEST | {"hold_claims": "confirmation"})
                 self.play()

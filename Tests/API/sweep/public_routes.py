@@ -34,6 +34,7 @@ PROJECT_WIDE = {"listHiddenEverywhere", "hideUserEverywhere", "showUserEverywher
                 "listDevices", "signOutDevice", "listDeviceKeys", "rotateDeviceKey", "retireDeviceKeys",
                 "listBlocks", "blockUser", "unblockUser", "listSourceGuests", "moderateSource"}
 FOR_PUBLISHABLE_KEYS = {
+    "listLevels",
     "describeLeaderboard", "top", "rank", "around", "ranks", "placeOfScore", "range", "histogram", "tiers", "distribution",
     "listSeasons", "listResets", "listGroups", "getGroup", "getAttachment", "watchLeaderboard", "watchLeaderboards", "makeTicket",
     "getProfile"}
@@ -139,6 +140,9 @@ class PublicRoutes:
                 known["id"] = unique_name
             case "undeleteLeaderboard" | "purgeLeaderboard":
                 board.delete()
+            case "setLevel" | "unsetLevel" | "clearLevel":
+                known["level"] = "alps"
+                self.project.ask("PUT", f"{board.path}/levels/alps", {"title": "Alps"})
             case "clearLeaderboard":
                 self.project.ask("POST", f"{board.path}/purge")
             case "undoClear":

@@ -8,7 +8,7 @@ import Testing
 struct ClearingTests {
     /// All other state of a leaderboard goes with its scores.
     private func isCarried(_ sample: any StateSample) -> Bool {
-        sample is LeaderboardBanSample || sample is IdempotencyKeySample
+        sample is LeaderboardBanSample || sample is IdempotencyKeySample || sample is LevelSample
     }
 
     @Test("A clear keeps only what it carries over, and an undo restores the rest", arguments: ConformanceTests.samples)

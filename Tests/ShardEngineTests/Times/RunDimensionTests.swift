@@ -75,12 +75,12 @@ struct RunDimensionTests {
         #expect(try harness.top(car("red", window: "daily", season: "previous")) == ["1 bob"])
     }
 
-    @Test("There are at most 1000 cars, and one more is refused without any change")
+    @Test("There are at most 10,000 cars, and one more is refused without any change")
     func limit() throws {
         let harness = Examples.harness(Self.definition)
-        for number in 0..<1000 { try harness.enter("ann", 1, attributes: [("car", "car-\(number)")]) }
+        for number in 0..<10_000 { try harness.enter("ann", 1, attributes: [("car", "car-\(number)")]) }
         let refused = try harness.enter("ann", 2, attributes: [("car", "one more")])
-        #expect(refused.status == .refused(.limitReached(what: "values of dimension car", limit: 1000)))
+        #expect(refused.status == .refused(.limitReached(what: "values of dimension car", limit: 10_000)))
         #expect(try harness.enter("ann", 2, attributes: [("car", "car-7")]).status == .accepted)
     }
 

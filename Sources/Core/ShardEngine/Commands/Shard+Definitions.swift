@@ -143,7 +143,7 @@ extension Shard {
 
     func apply(_ operation: RedefineOperation) {
         let leaderboard = residentLeaderboard(operation.leaderboard)
-        // Outcomes belong to the whole leaderboard. Searching them for each of up to 1000 parts would take long.
+        // Outcomes belong to the whole leaderboard. Searching them for thousands of parts would take long.
         if leaderboard.kind.policy.isListed {
             idempotencyKeys.rewriteOutcomes(of: leaderboard, for: operation.definition)
         }

@@ -59,6 +59,8 @@ def players() -> Iterator[Step]:
                 save={"publishable": "json.key"}, loose=True)  # fmt: skip
     yield from guest()
     yield from adopted_set()
+    for method, rest in (("PUT", "/alps"), ("GET", ""), ("POST", "/alps/clear"), ("DELETE", "/alps")):
+        yield http(f"{method} {GHOSTS}/levels{rest}", key=key, loose=True)
     for action in ("clear", "undo-clear"):
         yield http(f"POST {GHOSTS}/{action}", key=key, loose=True)
     for action in ("clear", "undo-clear"):

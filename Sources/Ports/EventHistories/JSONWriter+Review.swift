@@ -9,6 +9,7 @@ extension JSONWriter {
         member("at", finding.at)
         member("rule", finding.rule.kind.rawValue)
         member("reason", finding.reason)
+        levels(of: finding)
         name("score")
         json(Array(finding.score.utf8))
     }

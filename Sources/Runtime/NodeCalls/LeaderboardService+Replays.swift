@@ -17,8 +17,11 @@ extension LeaderboardService {
         let first = try await compare(nil, of: replay.key, rowCountMax: DraftComparison.comparedCountMax)
         guard let usual = first.comparison else { return nil }
         var preview = DraftPreview(usual: usual)
-        for ranking in first.rankings {
-            let share = DraftComparison.comparedCountMax / first.rankings.count
+        let levels = replay.draft.runDimensions.isEmpty ? DraftLevelPage() : try await changedLevels(of: replay.key)
+        preview.unlistedCount = levels.count - levels.rankings.count
+        let rankings = first.rankings + levels.rankings
+        for ranking in rankings {
+            let share = DraftComparison.comparedCountMax / rankings.count
             guard let comparison = try await compare(ranking, of: replay.key, rowCountMax: share).comparison else {
                 return nil
             }
@@ -39,6 +42,16 @@ extension LeaderboardService {
     package func dropDraft(of replay: Replay, onlyOwn: Bool) async throws(ServiceError) {
         let request = DraftRequest(replay.key, id: replay.id, .drop(onlyOwn: onlyOwn))
         _ = try await run(request, ignoring: \.isUnknownLeaderboard)
+    }
+
+    private func changedLevels(of key: LeaderboardKey) async throws(ServiceError) -> DraftLevelPage {
+        var all = DraftLevelPage()
+        repeat {
+            let page = try await apply(DraftLevelsQuestion(key: key, offset: all.next)).value
+            all.add(page.rankings, of: page.count)
+            all.next = page.next
+        } while all.next > 0
+        return all
     }
 
     private func compare(_ ranking: DraftRanking?, of key: LeaderboardKey, rowCountMax: Int) async throws(ServiceError)

@@ -11,6 +11,7 @@ extension ScoreJudge {
             return nil
         }
         self.init(rules, column: found.definition.columns[0])
+        hasLevels = !found.definition.runDimensions.isEmpty
     }
 
     /// Asks what it takes to be in the best tenth now, if a rule needs it.
@@ -18,10 +19,28 @@ extension ScoreJudge {
         from service: any LeaderboardService, _ key: LeaderboardKey
     ) async throws(ServiceError) {
         guard rules.contains(where: { $0.kind == .outlier }) else { return }
-        let question = DistributionQuestion(key: key, board: BoardSelector(), options: ReadOptions())
+        bestTenth = try await Self.cutoff(of: BoardSelector(), from: service, key)
+    }
+
+    /// The same for the levels of a score, unless they are known.
+    package mutating func prepare(
+        for event: EventDocument, from service: any LeaderboardService, _ key: LeaderboardKey
+    ) async throws(ServiceError) {
+        guard hasLevels, rules.contains(where: { $0.kind == .outlier }) else { return }
+        for level in Self.levels(of: event) where levelCutoffs[level] == nil {
+            var board = BoardSelector()
+            (board.dimension, board.value) = (level.name, level.value)
+            levelCutoffs[level] = try await Self.cutoff(of: board, from: service, key) ?? 0
+        }
+    }
+
+    private static func cutoff(of board: BoardSelector, from service: any LeaderboardService, _ key: LeaderboardKey)
+        async throws(ServiceError) -> Double?
+    {
+        let question = DistributionQuestion(key: key, board: board, options: ReadOptions())
         // Nil if the leaderboard was deleted, or a sorted set has its name now.
         let distribution = try await service.run(question, ignoring: \.isRefusal)
         let mark = distribution?.marks.first { $0.percent == 10 }
-        bestTenth = distribution?.total ?? 0 >= ReviewRule.entryCountMin ? mark?.score.value(0).double : nil
+        return distribution?.total ?? 0 >= ReviewRule.entryCountMin ? mark?.score.value(0).double : nil
     }
 }

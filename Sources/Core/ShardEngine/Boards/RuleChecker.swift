@@ -8,6 +8,7 @@ final class RuleChecker {
         let rule: ReviewRule
         let score: Column.Value
         let reference: Column.Value
+        var levels: [FeedEvent.Dimension] = []
     }
 
     let pace: PaceWindow?
@@ -17,7 +18,7 @@ final class RuleChecker {
 
     private let rules: [ReviewRule]
     let column: Column
-    private var cutoff: (value: Column.Value, at: Timestamp)?
+    private var cutoff: (value: Column.Value, at: Timestamp, board: ObjectIdentifier)?
 
     /// Nil if no rule applies. An unchanged pace rule keeps its counts.
     init?(_ all: [ReviewRule], column: Column, replacing old: RuleChecker?) {
@@ -34,9 +35,11 @@ final class RuleChecker {
     /// The rules that a submission breaks. Call it before the score is entered.
     ///
     /// - Parameter board: the all-time board
-    func findings(for operation: SubmissionOperation, by member: UInt32?, in board: Board, at now: Timestamp)
-        -> [Finding]
-    {
+    /// - Parameter kinds: the rules to check, unless all
+    func findings(
+        for operation: SubmissionOperation, by member: UInt32?, in board: Board, at now: Timestamp,
+        kinds: [ReviewRule.Kind]? = nil
+    ) -> [Finding] {
         var score = operation.score.value(0)
         // Otherwise small increments could raise a best score to any value.
         if !operation.terms.isEmpty, column.operator != .sum, operation.isIncrement {
@@ -45,7 +48,7 @@ final class RuleChecker {
         }
         let (number, isAscending) = (score.double, column.order == .ascending)
         var findings: [Finding] = []
-        for rule in rules {
+        for rule in rules where kinds?.contains(rule.kind) ?? true {
             let reference: Column.Value =
                 switch rule.kind {
                 case .beyond: .integer(0)
@@ -60,6 +63,26 @@ final class RuleChecker {
         return findings
     }
 
+    /// The same for a run on levels, whose `jump` and `outlier` compare within those.
+    ///
+    /// A car's ranking mixes all tracks, and the reverse. So a run breaks these rules only if it does in each of its levels.
+    /// - Parameter levels: the all-time board of each. Nil if the run is the level's first.
+    func findings(
+        for operation: SubmissionOperation, by member: UInt32?, in board: Board, levels: [Board?], at now: Timestamp
+    ) -> [Finding] {
+        let overall = findings(for: operation, by: member, in: board, at: now, kinds: [.beyond, .pace])
+        let own = levels.map { level in
+            let member = level?.members.table.find(operation.user)
+            let kinds: [ReviewRule.Kind] = level == nil ? [.beyond] : [.beyond, .jump, .outlier]
+            return findings(for: operation, by: member, in: level ?? board, at: now, kinds: kinds)
+        }
+        if overall.isEmpty, own.allSatisfy(\.isEmpty) { return [] }
+        return rules.compactMap { rule in
+            let found = (overall + own.joined()).filter { $0.rule == rule }
+            return rule.kind.compares && found.count < levels.count ? nil : found.first
+        }
+    }
+
     /// 0 without an entry.
     private func value(of member: UInt32?, in board: Board) -> Column.Value {
         guard let member, let key = board.ranking.forest.key(of: member) else { return .integer(0) }
@@ -69,7 +92,7 @@ final class RuleChecker {
 
     /// The last score in the top 10%, or 0. It is looked up once a millisecond, and again before a score is flagged.
     private func cutoff(in board: Board, for score: Double, _ rule: ReviewRule, at now: Timestamp) -> Column.Value {
-        if let cutoff, cutoff.at == now, cutoff.value.double > 0,
+        if let cutoff, cutoff.at == now, cutoff.board == ObjectIdentifier(board), cutoff.value.double > 0,
             !rule.isBroken(by: score, reference: cutoff.value.double, isAscending: column.order == .ascending)
         {
             return cutoff.value
@@ -79,7 +102,7 @@ final class RuleChecker {
         // A sorted set is stored in ascending order, whichever score is better.
         let place = board.rules.first.order == column.order ? (count + 9) / 10 - 1 : count - (count + 9) / 10
         let found = value(of: board.ranking.entry(at: place, in: 0)?.slot, in: board)
-        cutoff = (found, now)
+        cutoff = (found, now, ObjectIdentifier(board))
         return found
     }
 }
@@ -103,7 +126,7 @@ extension ScoreReview {
     ///
     /// - Parameter isGain: whether the score improves an entry, as in a new season or after a removal
     func covers(_ finding: RuleChecker.Finding, in column: Column, isGain: Bool = false) -> Bool {
-        if isStruck { return false }
+        if isStruck || levels != finding.levels { return false }
         let (old, new) = (score.double, finding.score.double)
         if rule.kind != .pace, column.order == .ascending ? new < old : new > old { return false }
         if hides || (state == .open && finding.rule.reaction == .note) { return true }

@@ -13,8 +13,8 @@ extension LeaderboardDefinition {
         guard columns.map(\.type) == new.columns.map(\.type), columns.map(\.name) == new.columns.map(\.name) else {
             return problem("columns", "Columns keep their number, names and types.")
         }
-        guard dimensions == new.dimensions, runDimensions == new.runDimensions, runDimensions.isEmpty else {
-            return problem("dimensions", "Dimensions stay as they are, and those of runs can't be ranked again.")
+        guard dimensions == new.dimensions, runDimensions == new.runDimensions else {
+            return problem("dimensions", "Dimensions stay as they are.")
         }
         guard (windows + new.windows).allSatisfy({ $0.snapshotsKept == nil }) else {
             return problem("windows", "Snapshots show how a ranking was, which can't be made again.")

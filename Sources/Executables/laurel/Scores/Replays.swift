@@ -37,6 +37,7 @@ struct Replays: AsyncParsableCommand {
             for name in [
                 "rewards", "hold_claims", "tournament", "groups", "expire", "dimensions", "max_attachment_bytes",
                 "standings",
+                "standings",
             ]
             where old[field: name] != new[field: name] {
                 let change = "\(name) from \(old[field: name]) to \(new[field: name])"
@@ -112,8 +113,9 @@ struct Replays: AsyncParsableCommand {
     /// Who moves, and which rankings change.
     private static func text(of comparison: JSONValue) -> String {
         let (player, rankings) = (Column("player", "user"), comparison[list: "rankings"])
-        let name = Column("ranking") {
-            $0[text: "window"] == nil ? "all-time" : "\($0[cell: "window"]) \($0[text: "season"] ?? "")"
+        let name = Column("ranking") { (row: JSONValue) -> String in
+            let season = row[text: "window"] == nil ? "all-time" : "\(row[cell: "window"]) \(row[text: "season"] ?? "")"
+            return row[text: "dimension"] == nil ? season : "\(row[cell: "dimension"]) \(season)"
         }
         let state = Column("state") { $0[flag: "result"] ? "final result" : $0[flag: "closed"] ? "closed" : "open" }
         let changes = [name, state, "moved", Column("players", "total"), Column("new_players", "new_total")]
@@ -123,6 +125,9 @@ struct Replays: AsyncParsableCommand {
             Table(moves, comparison[list: "moves"]).section(),
             Table(changes, rankings.filter { !$0[flag: "same"] }).section("These rankings change:"),
         ]
+        if comparison[field: "unlisted_rankings"] != .null {
+            parts.append("\(comparison[cell: "unlisted_rankings"]) more rankings of levels may change.")
+        }
         for ranking in rankings {
             let winners = Table([player, "reward", "new_reward", "claimed"], ranking[list: "reward_changes"])
             parts.append(winners.section("Winners of \(name.text(ranking)) change:"))

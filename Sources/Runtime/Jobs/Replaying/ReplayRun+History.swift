@@ -20,7 +20,7 @@ extension ReplayRun {
         }
         if supply.pass == nil, supply.needsPass {
             let users = try await players(supply.unsent, andNext: supply.makeRoom(byteCountMax: byteCountMax))
-            let scan = replayer.history.scanEvents(of: users.map(EventDocument.text(of:)), in: replay.key)
+            let scan = scanEvents(of: users.map(EventDocument.text(of:)))
             supply.pass = HistoryPass(over: users, after: supply.resumption, before: supply.end, scan)
         }
         try await supply.pass?.advance(byteCountMax: byteCountMax)
@@ -39,6 +39,14 @@ extension ReplayRun {
         }
         self.supply = supply
         return status
+    }
+
+    /// A score that changed only a level may be in the reserve.
+    private func scanEvents(of users: [String]) -> any PlayerEventScan {
+        let events = replayer.history.scanEvents(of: users, in: replay.key)
+        if replay.draft.runDimensions.isEmpty { return events }
+        let reserve = LeaderboardKey(project: EventQuery.reserve(of: replay.key.project), id: replay.key.id)
+        return ChainedScan(first: events, second: replayer.history.scanEvents(of: users, in: reserve))
     }
 
     private func players(_ batch: [[UInt8]], andNext count: Int) async throws -> [[UInt8]] {
@@ -125,6 +133,18 @@ extension ReplayRun {
             if !search.isFound, !page.hasMore { return nil }
         }
         return search.place
+    }
+}
+
+private struct ChainedScan: PlayerEventScan {
+    var first: any PlayerEventScan
+    var second: any PlayerEventScan
+
+    var isFinished: Bool { first.isFinished && second.isFinished }
+
+    mutating func next(playerCount: Int) async throws(FeedError) -> [PlayerEvent] {
+        if first.isFinished { return try await second.next(playerCount: playerCount) }
+        return try await first.next(playerCount: playerCount)
     }
 }
 

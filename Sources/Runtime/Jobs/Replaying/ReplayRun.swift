@@ -60,7 +60,8 @@ struct ReplayRun {
 
     func perform(_ step: DraftRequest.Step) async throws -> DraftStatus {
         guard let status = try await replayer.service.perform(step, of: replay) else {
-            throw Failure(problem: Self.lostProblem)
+            let hint = replay.draft.runDimensions.isEmpty ? "" : " Clearing a level also ends a replay."
+            throw Failure(problem: Self.lostProblem + hint)
         }
         return status
     }
@@ -79,7 +80,7 @@ struct ReplayRun {
     }
 
     private var isLost: Bool {
-        replay.progress.problem == Self.lostProblem
+        replay.progress.problem?.hasPrefix(Self.lostProblem) == true
             || replay.progress.problem == Refusal.unknownLeaderboard.replayProblem
     }
 

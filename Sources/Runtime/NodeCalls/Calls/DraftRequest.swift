@@ -43,7 +43,8 @@ package struct DraftRequest: LeaderboardChange, Hashable {
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
         switch step {
         case .advance, .fill, .setAdopted: shard.drafts.missingForDraft(of: key)
-        case .status, .start, .renewMark, .drop: shard.missing(for: key)
+        case .start, .drop: shard.missing(for: key)
+        case .status, .renewMark: shard.missing(for: key, withParts: false)
         }
     }
 
@@ -51,7 +52,9 @@ package struct DraftRequest: LeaderboardChange, Hashable {
         let before = try shard.drafts.draftStatus(id, of: key, now: record.time)
         switch step {
         case .start(let plan): try shard.drafts.startDraft(id, of: key, plan, into: &record)
-        case .drop(let onlyOwn): if before != nil || !onlyOwn { try shard.drafts.dropDraft(of: key, into: &record) }
+        // It may have been put off after the whole had lost its draft.
+        case .drop(onlyOwn: true) where before == nil: try shard.drafts.settleLevels(of: key, into: &record)
+        case .drop: try shard.drafts.dropDraft(of: key, into: &record)
         case .status: return Answer(before)
         case _ where before == nil: return Answer(nil)
         case .advance: try shard.drafts.advanceDraft(of: key, into: &record)

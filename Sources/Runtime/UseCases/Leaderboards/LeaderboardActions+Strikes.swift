@@ -137,7 +137,9 @@ extension Review {
             case .decimal(let value): Double(finding.score) == value
             }
         }
-        let batch = scores.filter { $0.receivedAt == finding.at }
+        let batch = scores.filter {
+            $0.receivedAt == finding.at && (finding.levels.isEmpty || $0.levels == finding.levels)
+        }
         return batch.first { $0.id == finding.event } ?? batch.first { isReviewed($0.score) }
             ?? batch.first { isReviewed($0.result) }
     }

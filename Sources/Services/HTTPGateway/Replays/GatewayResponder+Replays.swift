@@ -126,7 +126,9 @@ extension JSONWriter {
         comparison(preview.usual, isSame: preview.isSame)
         array("entries", preview.usual.firstBefore) { $0.entry($1.named(from: names), ReadOptions()) }
         array("new_entries", preview.usual.firstAfter) { $0.entry($1.named(from: names), ReadOptions()) }
+        if preview.unlistedCount > 0 { member("unlisted_rankings", preview.unlistedCount) }
         objects("rankings", preview.rankings) { writer, part in
+            if let level = part.ranking.level { writer.member("dimension", "\(level.name):\(level.value)") }
             writer.member("window", part.ranking.season?.window)
             writer.member("season", part.ranking.season?.id)
             writer.member("closed", part.ranking.isClosed)

@@ -57,8 +57,9 @@ extension GatewayResponder {
         wanted.since = try query.time(.since)
         var (findings, checkedCount, isWhole) = ([ScoreJudge.Finding](), 0, false)
         while !isWhole, checkedCount < Self.triedEventsMax, findings.count < Self.triedFindingsMax {
-            let page = try await history().events(wanted)
+            let page = try await history().scores(wanted, withReserve: judge.hasLevels)
             for event in page.events {
+                try await judge.prepare(for: event, from: service, key)
                 for finding in judge.findings(in: event) {
                     findings.append(finding)
                     judge.settle(finding)

@@ -21,7 +21,11 @@ final class Draft {
     // Only the shard's owner has the rest.
     var fill: DraftFill?
     /// Keeps the leaderboard and its sealed seasons in memory.
-    var isInUse = false
+    var isInUse = false { didSet { if !isInUse { hasLevelsInMemory = false } } }
+    var hasLevelsInMemory = false
+    /// What exchanging the levels adds to the project's holdings.
+    var levelGrowth = Holdings()
+    var levelsMeasuredAt = Timestamp(milliseconds: 0)
     /// The next member of an older version's draft to be imported.
     var nextImported: UInt32 = 0
 

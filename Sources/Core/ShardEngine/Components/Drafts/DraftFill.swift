@@ -28,6 +28,7 @@ final class DraftFill {
     /// Whether the batch's history is complete.
     var isRead = false
     var counts = DraftCounts()
+    let levels = LevelFill()
     /// Nil if the history isn't read.
     private(set) var mark: Mark?
     /// Members from this slot on need another mark. Nil if the batch does too.
@@ -36,7 +37,7 @@ final class DraftFill {
     private(set) var lastOrder: UInt64 = 1 << 63
     private var held: [[UInt8]: (member: UInt32, scores: [ReplayedEvent])] = [:]
     private var heldCount = 0
-    private var arrivals: [SeasonName?: Arrivals] = [:]
+    private var arrivals: [UInt32: [SeasonName?: Arrivals]] = [:]
 
     init(waiting: Range<UInt32>) { self.waiting = waiting }
 
@@ -69,13 +70,14 @@ final class DraftFill {
     /// Ends a user's turn.
     func forget(_ user: [UInt8]) {
         heldCount -= held.removeValue(forKey: user)?.scores.count ?? 0
+        levels.tallies[user] = nil
         if tallies.removeValue(forKey: user) != nil, let index = batch.firstIndex(of: user) { batch.remove(at: index) }
     }
 
-    func arrivals(in ranking: SeasonName?) -> Arrivals {
-        if let known = arrivals[ranking] { return known }
+    func arrivals(in ranking: SeasonName?, of leaderboard: Leaderboard) -> Arrivals {
+        if let known = arrivals[leaderboard.number]?[ranking] { return known }
         let new = Arrivals()
-        arrivals[ranking] = new
+        arrivals[leaderboard.number, default: [:]][ranking] = new
         return new
     }
 

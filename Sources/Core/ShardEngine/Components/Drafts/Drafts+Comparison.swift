@@ -22,12 +22,40 @@ extension Drafts {
             }
     }
 
+    /// Precondition: the leaderboard's parts are in memory.
+    package func changedLevels(of key: LeaderboardKey, from offset: Int, now: Timestamp) throws(Refusal)
+        -> DraftLevelPage
+    {
+        let whole = try shard.resident(key, at: now)
+        var (page, found, work) = (DraftLevelPage(), [DraftRanking](), 0)
+        for (index, part) in levels(of: whole).enumerated().dropFirst(offset) where part.draft != nil {
+            guard work < RecordBuilder.Work.stepMax else {
+                page.next = index
+                break
+            }
+            work += 2 + part.seasons.count
+            for name in part.changedRankings where name.map(whole.draftKeeps) != true {
+                let index = name.flatMap { whole.index(ofSeason: $0.id, window: $0.window) }
+                let slot = (index ?? whole.draftIndex(of: name)).map { whole.seasons[$0] }
+                var ranking = DraftRanking(
+                    name, isClosed: slot?.isClosed == true, hasResult: slot.map(whole.isFinalResult) == true)
+                ranking.level = part.rankedLevel
+                found.append(ranking)
+            }
+        }
+        page.add(found, of: found.count)
+        return page
+    }
+
     package func missingForComparison(of key: LeaderboardKey, _ ranking: DraftRanking?, now: Timestamp)
         -> [MissingPiece]
     {
-        let whole = shard.missing(for: key)
+        let whole = shard.missing(for: key, withParts: shard.inMemory(key)?.form.hasParts != true)
         guard whole.isEmpty, let leaderboard = shard.numbers[key].map(shard.residentLeaderboard) else { return whole }
-        return sides(of: ranking, in: leaderboard, now: now).flatMap { owner, name in
+        let part = ranking?.level.flatMap { number(of: $0, in: leaderboard) }
+        if let stored = part.flatMap(shard.missing(numbered:)) { return [stored] }
+        guard let owner = owner(of: ranking, in: leaderboard) else { return [] }
+        return sides(of: ranking, in: owner, now: now).flatMap { owner, name in
             owner.missingBoards(of: owner.seasons.filter { $0.name == name })
         }
     }
@@ -40,7 +68,8 @@ extension Drafts {
         guard leaderboard.draft == nil ? shard.partNumber(key.draft) != nil : leaderboard.isDraftReady else {
             return nil
         }
-        let views = sides(of: ranking, in: leaderboard, now: now).map { owner, name in
+        guard let owner = owner(of: ranking, in: leaderboard) else { return nil }
+        let views = sides(of: ranking, in: owner, now: now).map { owner, name in
             let board = owner.board(named: name)
             return BoardView(board: board, season: nil, sharesRanks: board?.rules.ranksAreUnique == false)
         }
@@ -65,7 +94,9 @@ extension Drafts {
             comparison.firstAfter = draft.entries(0..<min(draft.total, DraftComparison.firstCount), metadata: false)
         }
         if !comparison.isSame, let name = ranking?.season, let board = draft.board, leaderboard.draft != nil {
-            comparison.rewardChanges = leaderboard.rewardChanges(in: name, replacedBy: board, from: offset)
+            let scope: RewardScope = ranking?.level.map { .level(dimension: $0.name, value: $0.value) } ?? .leaderboard
+            comparison.rewardChanges = leaderboard.rewardChanges(
+                in: name, scope, of: real.board, replacedBy: board, from: offset)
         }
         return comparison
     }
@@ -84,6 +115,11 @@ extension Drafts {
             (definition.columns[index].order, definition.columns[index].decimals) = (column.order, column.decimals)
         }
         return definition
+    }
+
+    private func owner(of ranking: DraftRanking?, in whole: Leaderboard) -> Leaderboard? {
+        guard let name = ranking?.level else { return whole }
+        return number(of: name, in: whole).flatMap(level(numbered:))
     }
 
     /// The real side, then the draft's.
@@ -109,13 +145,33 @@ extension Drafts {
 }
 
 extension Leaderboard {
-    fileprivate func rewardChanges(in name: SeasonName, replacedBy draft: Board, from offset: Int)
-        -> [DraftComparison.RewardChange]
-    {
+    /// The rankings whose sides have other entries, or order them by other rules. It loads no season.
+    fileprivate var changedRankings: [SeasonName?] {
+        func contents(at index: Int?) -> BoardSum {
+            guard let slot = index.map({ seasons[$0] }) else { return BoardSum(entryCount: 0, content: .zero) }
+            return slot.board.map { BoardSum(entryCount: $0.count, content: $0.content) } ?? slot.closing
+        }
+        var seen = Set<SeasonName?>()
+        let usual = Scoring(definition, excluding: [])
+        return exchangedSlots.map(\.ranking).filter { name in
+            guard seen.insert(name).inserted else { return false }
+            let (real, new) = (name.flatMap { index(ofSeason: $0.id, window: $0.window) }, draftIndex(of: name))
+            let old = name == nil ? BoardSum(entryCount: allTime.count, content: allTime.content) : contents(at: real)
+            guard old == contents(at: new) else { return true }
+            guard old.entryCount > 1, let new else { return false }
+            let before = (real.flatMap { self[seasons[$0].note.scoring] } ?? usual).definition
+            let after = scoring(of: seasons[new]).definition
+            return before.tie != after.tie || before.columns.map(\.order) != after.columns.map(\.order)
+        }
+    }
+
+    fileprivate func rewardChanges(
+        in name: SeasonName, _ scope: RewardScope, of real: Board?, replacedBy draft: Board, from offset: Int
+    ) -> [DraftComparison.RewardChange] {
         guard let index = index(ofSeason: name.id, window: name.window), seasons[index].isClosed,
-            let old = Standings(ofSeasonAt: index, in: self), !old.rewards.isEmpty,
-            let new = Standings(ofSeasonAt: index, in: self, draft: draft)
+            let old = real.map({ Standings($0, as: scope, ofSeasonAt: index, in: self) }), !old.rewards.isEmpty
         else { return [] }
+        let new = Standings(draft, as: scope, ofSeasonAt: index, in: self)
         let sides = [old, new].map { $0.users(at: offset..<offset + DraftComparison.rowCountMax) }
         var (changes, seen) = ([DraftComparison.RewardChange](), Set<[UInt8]>())
         for row in 0..<DraftComparison.rowCountMax {
@@ -123,7 +179,7 @@ extension Leaderboard {
                 let user = side[row]
                 let (before, after) = (old.place(of: user)?.reward, new.place(of: user)?.reward)
                 if before == after { continue }
-                let hasClaimed = claim(of: user, in: seasons[index]) != nil
+                let hasClaimed = claim(of: user, in: seasons[index], scope) != nil
                 changes.append(.init(user: user, before: before?.name, after: after?.name, hasClaimed: hasClaimed))
                 if changes.count == DraftComparison.moveCountMax { return changes }
             }

@@ -15,7 +15,8 @@ extension Drafts {
             let draft = leaderboard.draft
         else { return whole }
         draft.isInUse = true
-        return leaderboard.missingBoards(of: leaderboard.exchangedSlots)
+        let own = leaderboard.missingBoards(of: leaderboard.exchangedSlots)
+        return own + missingSeasons(ofLevelsOf: leaderboard, draft)
             + (legacyDraft(of: leaderboard).map { $0.missingBoards(of: $0.seasons) } ?? [])
     }
 
@@ -23,23 +24,28 @@ extension Drafts {
     package func advanceDraft(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
         let leaderboard = try shard.resident(key, at: record.time)
         guard let draft = leaderboard.draft else { return }
+        if leaderboard.hasLaggingLevels { return try settleLevels(of: key, into: &record) }
         if leaderboard.isDraftOversized {
             // A refusal fails the replay with its reason, but would leave an adopted one in place.
             if !draft.state.isAdopted { try leaderboard.account?.require(leaderboard.draftGrowth) }
             return try dropDraft(of: key, into: &record)
         }
         guard let fill = draft.fill else { return try beginFill(of: leaderboard, into: &record) }
+        guard fill.levels.isLaidOut else { return try layOutLevels(of: leaderboard, fill, into: &record) }
         if fill.horizon == nil { fill.setMark(mark(leaderboard, into: &record)) }
         let recount = Recount(leaderboard, draft, legacy: legacyDraft(of: leaderboard), at: record.time)
         let limit = record.operationCount + Self.stepEntryCountMax
+        let (levels, end) = (recounts(ofLevelsOf: recount, at: record.time), record.batchEnd)
         while fill.isRead, let user = fill.batch.first {
             if record.isFull { return }
+            guard try writeLevels(of: user, levels, fill, limit: limit, end: end, into: &record) else { return }
             guard try writeEntries(of: user, recount, fill, limit: limit, into: &record) else { return }
             fill.forget(user)
             if draft.state.isFilled { shard.note(Note.stale(user), nil, in: leaderboard, &record) }
         }
         guard fill.batch.isEmpty else { return }
         guard fill.waiting.isEmpty, fill.erased.isEmpty else { return nextBatch(recount, fill, into: &record) }
+        guard try writeStrays(levels, fill, limit: limit, into: &record) else { return }
         draft.abandonFill()
         if draft.state.isFilled { return }
         deleteLegacyDraft(of: leaderboard, into: &record)
@@ -59,11 +65,13 @@ extension Drafts {
             fill.mark?.at == wanted.markedAt, Set(wanted.users).isSuperset(of: fill.batch)
         else { return }
         let recount = Recount(leaderboard, draft, legacy: legacyDraft(of: leaderboard), at: record.time)
+        let levels = recounts(ofLevelsOf: recount, at: record.time)
         // Another leaderboard may have had the same name.
         let absences = leaderboard.absences
         for event in events where event.arrivedAt >= leaderboard.createdAt && !absences.include(event.arrivedAt) {
             if let time = fill.erasedAt[event.user], event.arrivedAt <= time { continue }
             fill.tallies[event.user]?.add(event, recount)
+            tally(event, inLevels: levels, fill)
         }
         fill.isRead = isComplete
         if isComplete { try advanceDraft(of: key, into: &record) }
@@ -97,7 +105,10 @@ extension Drafts {
         let hasWork = usesHistory || leaderboard.seasons.contains(where: \.isDraft)
         if hasWork, !leaderboard.isOrderedByTime { shard.orderByTime(leaderboard, into: &record) }
         let fill = DraftFill(waiting: 0..<(hasWork ? UInt32(leaderboard.members.table.slotCapacity) : 0))
-        fill.setMark(usesHistory ? mark(leaderboard, into: &record) : nil)
+        fill.levels.begin(with: levels(of: leaderboard).map(\.number))
+        // New players wait for the levels too.
+        if !fill.levels.isLaidOut { fill.waiting = 0..<UInt32.max }
+        fill.setMark(usesHistory && fill.levels.isLaidOut ? mark(leaderboard, into: &record) : nil)
         leaderboard.draft?.fill = fill
         leaderboard.draft?.isInUse = true
     }
@@ -105,7 +116,11 @@ extension Drafts {
     private func beginRefresh(of leaderboard: Leaderboard, _ draft: Draft, into record: inout RecordBuilder) {
         let recount = Recount(leaderboard, draft, legacy: nil, at: record.time)
         let fill = DraftFill(waiting: 0..<0)
-        fill.batch = leaderboard.users(in: Note.staleUsers, limit: Self.batchCountMax)
+        // Each level is asked for each player.
+        let parts = levels(of: leaderboard)
+        let count = min(Self.batchCountMax, 1 + 32_768 / (parts.count + 1))
+        fill.batch = leaderboard.users(in: Note.staleUsers, limit: count)
+        listLevels(ofBatch: fill, among: parts, of: leaderboard)
         if fill.batch.isEmpty { return draft.abandonFill() }
         for user in fill.batch { fill.tallies[user] = PlayerTally(of: user, recount) }
         let usesHistory =
@@ -133,9 +148,21 @@ extension Drafts {
     private func writeEntries(
         of user: [UInt8], _ recount: Recount, _ fill: DraftFill, limit: Int, into record: inout RecordBuilder
     ) throws(Refusal) -> Bool {
-        let leaderboard = recount.leaderboard
-        guard var tally = fill.tallies[user], let member = leaderboard.members.find(user) else { return true }
+        guard var tally = fill.tallies[user], recount.leaderboard.members.find(user) != nil else { return true }
         for score in fill.heldScores(of: user) { tally.add(score, recount) }
+        guard try write(tally, of: user, recount, fill, limit: limit, into: &record) else { return false }
+        fill.counts.scores += tally.counts.scores
+        fill.counts.refused += tally.counts.refused
+        return true
+    }
+
+    /// Writes a player's entries in the whole or in one level.
+    func write(
+        _ tally: PlayerTally, of user: [UInt8], _ recount: Recount, _ fill: DraftFill, limit: Int,
+        into record: inout RecordBuilder
+    ) throws(Refusal) -> Bool {
+        let leaderboard = recount.leaderboard
+        guard let member = leaderboard.members.find(user) else { return true }
         let verdict = recount.verdict(on: member, tally)
         for row in verdict.rows {
             if record.operationCount >= limit || record.isFull { return false }
@@ -153,14 +180,12 @@ extension Drafts {
                     board.correctedIndex(of: member) { model.arrival(of: $0) ?? .max }
                     ?? board.indexBesideErased(of: member, asIn: model)
             } else {
-                let arrivals = fill.arrivals(in: row.ranking)
+                let arrivals = fill.arrivals(in: row.ranking, of: leaderboard)
                 arrivals.orders[Int(member)] = row.order
                 index = board.correctedIndex(of: member) { arrivals.orders[Int($0)] }
             }
             if let index { changeDraft(.reorder(slot: slot, user: user, index: index), of: leaderboard, &record) }
         }
-        fill.counts.scores += tally.counts.scores
-        fill.counts.refused += tally.counts.refused
         if leaderboard.members.withdrawn[member] == nil { fill.counts.carried += verdict.carriedCount }
         return true
     }

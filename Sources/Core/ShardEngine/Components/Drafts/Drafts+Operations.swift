@@ -38,7 +38,9 @@ extension Drafts {
             leaderboard.changeNotes { $0.removeAll(withPrefix: prefix) }
             leaderboard.removeSeason(at: slot)
         case .score(let user, let score, let other, let slots):
-            guard slots.allSatisfy({ leaderboard.enter(score, of: user, by: other, intoDraftSlot: $0) }) else {
+            let whole = leaderboard.kind.isPart ? shard.inMemory(shard.whole(of: leaderboard.key)) : leaderboard
+            let fill = whole?.draft?.fill
+            guard slots.allSatisfy({ leaderboard.enter(score, of: user, by: other, intoDraftSlot: $0, fill) }) else {
                 return false
             }
         case .reorder(let slot, let user, let index):
@@ -51,7 +53,7 @@ extension Drafts {
             _ = user.withUnsafeBytes { leaderboard.addMember(named: $0) }
         case .exchange(let definition, let replays, let metadataBytes):
             guard let draft = leaderboard.draft else { return false }
-            shard.idempotencyKeys.rewriteOutcomes(of: leaderboard, for: definition)
+            if !leaderboard.kind.isPart { shard.idempotencyKeys.rewriteOutcomes(of: leaderboard, for: definition) }
             leaderboard.exchange(with: draft, definition, replays, at: shard.time)
             leaderboard.members.size.storedBytes &+= metadataBytes
         }
@@ -78,7 +80,8 @@ extension Leaderboard {
     }
 
     fileprivate func enter(
-        _ score: StoredEntry, of user: [UInt8], by other: SubmissionTerms.Override?, intoDraftSlot index: Int
+        _ score: StoredEntry, of user: [UInt8], by other: SubmissionTerms.Override?, intoDraftSlot index: Int,
+        _ fill: DraftFill?
     ) -> Bool {
         guard let draft, let (board, member) = find(user, inDraftSlot: index), !seasons[index].isClosed else {
             return false
@@ -95,7 +98,7 @@ extension Leaderboard {
             _ = board.enter(
                 member, content, values: board.slices.indices.map { members.value(of: member, dimension: $0) })
         }
-        if let fill = draft.fill { fill.arrivals(in: seasons[index].ranking).orders[Int(member)] = fill.lastOrder }
+        if let fill { fill.arrivals(in: seasons[index].ranking, of: self).orders[Int(member)] = fill.lastOrder }
         return true
     }
 }

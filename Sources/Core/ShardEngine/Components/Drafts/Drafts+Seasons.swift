@@ -10,33 +10,60 @@ extension Drafts {
         into record: inout RecordBuilder
     ) {
         guard let draft = leaderboard.draft, draft.state.isFilled || draft.fill != nil else { return }
-        let score = ReplayedEvent(operation, outcome, at: record.time)
-        var slots: [Int] = []
-        if let allTime = leaderboard.draftIndex(of: nil) {
-            slots.append(allTime)
-            for placement in score.placements
-            where !placement.isLate && !draft.rebuiltWindows.contains(placement.season.window) {
-                let name = placement.season
-                guard let real = leaderboard.index(ofSeason: name.id, window: name.window) else { continue }
-                slots.append(draftSlot(leaderboard.seasons[real].season, of: name.window, in: leaderboard, &record))
-            }
+        var score = ReplayedEvent(operation, outcome, at: record.time)
+        score.dimensions = leaderboard.parts(of: operation.attributes).flatMap { [$0.dimension, $0.value] }
+        let parts = levels(of: operation, in: leaderboard).filter {
+            draft.fill?.levels.unvisited.contains($0.number) != true
         }
+        // This score has created it.
+        for part in parts where part.draft == nil {
+            startDraft(ofLevel: part, like: leaderboard, into: &record)
+            draft.fill?.levels.unfinished.append(part.number)
+        }
+        let sides = ([leaderboard] + parts).map { ($0, sharedSlots(of: score, in: $0, draft, &record)) }
         if let fill = draft.fill, let member = leaderboard.members.table.find(operation.user),
             fill.holdBack(score, of: member)
         {
+            for part in parts { fill.levels.add(part.number, for: member) }
             return
         }
         if !draft.state.isAdopted {
             if draft.state.hasUsers, leaderboard[Note.leftOut(score.user)] != nil { return }
             if draft.state.hasExclusion, draft.state.exclusions.last?.covers(score) == true { return }
         }
+        for (side, slots) in sides {
+            enter(score, isLate: !operation.lateSeasons.isEmpty, into: slots, of: side, draft, &record)
+        }
+    }
+
+    /// The counterparts of the real rankings that have taken a score, which are opened if necessary.
+    private func sharedSlots(
+        of score: ReplayedEvent, in leaderboard: Leaderboard, _ draft: Draft, _ record: inout RecordBuilder
+    ) -> [Int] {
+        guard let allTime = leaderboard.draftIndex(of: nil) else { return [] }
+        var slots = [allTime]
+        for placement in score.placements
+        where !placement.isLate && !draft.rebuiltWindows.contains(placement.season.window) {
+            let name = placement.season
+            guard let real = leaderboard.index(ofSeason: name.id, window: name.window) else { continue }
+            slots.append(draftSlot(leaderboard.seasons[real].season, of: name.window, in: leaderboard, &record))
+        }
+        return slots
+    }
+
+    /// Enters a score into some slots, and into the draft's own windows.
+    private func enter(
+        _ score: ReplayedEvent, isLate: Bool, into slots: [Int], of leaderboard: Leaderboard, _ draft: Draft,
+        _ record: inout RecordBuilder
+    ) {
+        var slots = slots
         for window in draft.ownWindows {
             guard let season = leaderboard.draftSeason(of: window, for: score) else { continue }
             let (now, name) = (leaderboard.time(at: record.time), SeasonName(window: window.name, id: season.id))
             var closesAt = window.closing(of: season) ?? .never
             if closesAt <= now {
                 // A backfill, which a late score from a device must not join.
-                guard operation.lateSeasons.isEmpty,
+                guard !isLate,
                     leaderboard.draftIndex(of: name) != nil
                         || leaderboard.openSeasonCount(of: window.name.otherSide) < shard.settings.openSeasonCountMax
                 else { continue }
@@ -44,7 +71,7 @@ extension Drafts {
             }
             let isNew = leaderboard.draftIndex(of: name) == nil
             let slot = draftSlot(season, of: window.name, closesAt: closesAt, in: leaderboard, &record)
-            if isNew, window.isFinal(season, at: now) {
+            if isNew, window.isFinal(season, at: now), !leaderboard.kind.isPart {
                 shard.setNote(leaderboard.seasons[slot].note.backfill, [], in: leaderboard, &record)
             }
             slots.append(slot)
@@ -74,7 +101,8 @@ extension Drafts {
         guard let draft = leaderboard.draft, !draft.rebuiltWindows.contains(slot.window) else { return }
         if let index = leaderboard.draftIndex(of: slot.ranking), !leaderboard.seasons[index].isClosed {
             let real = leaderboard.original(of: leaderboard.seasons[index])
-            let keepsResult = leaderboard.isFinalResult(real) && !draft.state.changesResults
+            // A level asks the whole when it follows an exchange.
+            let keepsResult = !leaderboard.kind.isPart && leaderboard.isFinalResult(real) && !draft.state.changesResults
             let removesUsers = draft.state.hasUsers && !draft.state.isAdopted
             if keepsResult, !removesUsers || draft.scoring != leaderboard.scoring {
                 changeDraft(.discard(slot: index), of: leaderboard, &record)
@@ -109,16 +137,45 @@ extension Drafts {
         try reserveRoom(toCopy: copied, of: leaderboard, &record)
         discardDraftSlots(of: leaderboard, into: &record)
         if current != draft.scoring || copiesAll { _ = draftSlot(.allTime, of: "", in: leaderboard, &record) }
-        for (slot, scoring) in copied {
-            if let scoring { shard.note(slot.draftNote.scoring, scoring, in: leaderboard, &record) }
-            try addDraftSlot(
-                slot.season, of: slot.window, closesAt: .never, isClosed: slot.isClosed, leaderboard, &record)
-        }
+        try addDraftSlots(for: copied, to: leaderboard, &record)
         for slot in legacyDraft(of: leaderboard)?.seasons ?? SeasonSlots() {
             guard let window = draft.ownWindows.first(where: { $0.name == slot.window }) else { continue }
             try addDraftSlot(slot.season, ofOwn: window, leaderboard, &record)
         }
         return usesHistory || draft.state.isAdopted
+    }
+
+    /// Gives a level an empty board for each of its rankings that the whole's draft has.
+    func layOutDraft(ofLevel part: Leaderboard, like whole: Leaderboard, into record: inout RecordBuilder)
+        throws(Refusal)
+    {
+        let rebuilt = whole.draft?.rebuiltWindows ?? []
+        let copied = part.seasons
+            .filter { !$0.isDraft && !rebuilt.contains($0.window) && whole.draftIndex(of: $0.name) != nil }
+            .map { (slot: $0, scoring: whole[$0.draftNote.scoring]) }
+        try reserveRoom(toCopy: copied, of: part, &record)
+        try record.reserve(record.reservedByteCount + record.room.scoreByteCountMax)
+        discardDraftSlots(of: part, into: &record)
+        startDraft(ofLevel: part, like: whole, into: &record)
+        try addDraftSlots(for: copied, to: part, &record)
+    }
+
+    private func startDraft(ofLevel part: Leaderboard, like whole: Leaderboard, into record: inout RecordBuilder) {
+        record.work += Self.levelWork + part.seasons.count
+        if !part.isOrderedByTime { shard.orderByTime(part, into: &record) }
+        changeDraft(.store(whole.replays.ofLevel), of: part, &record)
+        if whole.draftIndex(of: nil) != nil { _ = draftSlot(.allTime, of: "", in: part, &record) }
+    }
+
+    private func addDraftSlots(
+        for copied: [(slot: Leaderboard.SeasonSlot, scoring: Scoring?)], to leaderboard: Leaderboard,
+        _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        for (slot, scoring) in copied {
+            if let scoring { shard.note(slot.draftNote.scoring, scoring, in: leaderboard, &record) }
+            try addDraftSlot(
+                slot.season, of: slot.window, closesAt: .never, isClosed: slot.isClosed, leaderboard, &record)
+        }
     }
 
     private func reserveRoom(

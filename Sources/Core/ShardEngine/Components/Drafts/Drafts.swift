@@ -13,6 +13,7 @@ package struct Drafts {
     ) throws(Refusal) {
         let leaderboard = try shard.resident(key, at: record.time)
         if leaderboard.draft?.state.id == id { return }
+        if leaderboard.isClearingLevel { throw .objection(.busy) }
         try shard.requireSupport(for: plan.rules)
         let base = plan.base ?? leaderboard.definition
         let (old, new) = plan.adoptedAt == nil ? (base, plan.rules) : (plan.rules, base)
@@ -36,6 +37,7 @@ package struct Drafts {
             throw .invalid("", "immutable_field", conflict)
         }
         replays.draft = state
+        try requireRoom(toCopy: replays, toLevelsOf: leaderboard)
         var count = record.measure(DraftOperation(leaderboard: 0, change: .store(replays)))
         // Other steps store the state too, and have only this much room for it.
         guard count <= shard.settings.records.commandByteCountMax else { throw shard.settings.records.refusal }
@@ -57,9 +59,11 @@ package struct Drafts {
     package func dropDraft(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
         let leaderboard = try shard.resident(key, at: record.time)
         if leaderboard.isPlainSet { return }
+        try settleLevels(of: key, into: &record)
         try record.reserve(byteCount(toRemoveDraftOf: leaderboard, &record))
         deleteLegacyDraft(of: leaderboard, into: &record)
         removeDraft(of: leaderboard, into: &record)
+        try settleLevels(of: key, into: &record)
     }
 
     /// What `removeDraft` logs, apart from a few short operations.
@@ -88,6 +92,13 @@ package struct Drafts {
     }
 
     func removeDraft(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        // Without a job to finish an exchange, a level's draft expires before the whole's.
+        if leaderboard.kind.isPart, let whole = shard.inMemory(shard.whole(of: leaderboard.key)),
+            leaderboard.draft?.state.id == whole.draft?.state.id, leaderboard.lags(behind: whole)
+        {
+            return follow(whole, in: leaderboard, into: &record)
+        }
+        shard.removeNotes(Note.laggingLevels, of: leaderboard, &record)
         shard.removeNotes(Note.staleUsers.bytes, of: leaderboard, &record)
         guard let draft = leaderboard.draft else { return }
         if let time = draft.state.adoptedAt {
@@ -107,6 +118,7 @@ package struct Drafts {
         leaderboard.lastUse = max(now, shard.time)
         var status = DraftStatus(rules: leaderboard.definition.merging(draft.state.rules, since: draft.state.base))
         (status.isAdopted, status.usesHistory) = (draft.state.isAdopted, draft.state.usesHistory)
+        measureLevels(of: leaderboard, at: now)
         // The job then calls `advanceDraft`, which ends an oversized draft.
         status.isReady = leaderboard.isDraftReady && !leaderboard.isDraftOversized
         if status.isReady { draft.isInUse = false }
@@ -122,12 +134,14 @@ package struct Drafts {
         _ isAdopted: Bool, of key: LeaderboardKey, into record: inout RecordBuilder
     ) throws(Refusal) {
         let leaderboard = try shard.resident(key, at: record.time)
+        if leaderboard.hasLaggingLevels { try settleLevels(of: key, into: &record) }
         // Seasons that are over close by the rules under which they were played.
         _ = shard.doDueWork(in: leaderboard, into: &record)
         let now = leaderboard.time(at: record.time)
         guard let draft = leaderboard.draft, draft.state.isAdopted != isAdopted, leaderboard.isDraftReady,
             leaderboard.conflict(with: draft) == nil, now < leaderboard.nextClosing ?? .never
         else { return }
+        if isAdopted { measureLevels(of: leaderboard, at: record.time, age: .zero) }
         if isAdopted { try leaderboard.account?.require(leaderboard.draftGrowth) }
         let current = leaderboard.definition
         var new = current.merging(draft.state.rules, since: draft.state.base)
@@ -136,15 +150,36 @@ package struct Drafts {
         try shard.propose(.reranking(leaderboard, new), into: &record)
         new.version = mark(leaderboard, into: &record).version + 1
         let replays = leaderboard.replays.exchanged(draft, from: current, to: new, at: record.time)
+        exchange(leaderboard, for: new, replays, into: &record)
+        guard leaderboard.form.hasParts else { return }
+        shard.setNote(Note.laggingLevels, [], in: leaderboard, &record)
+        try settleLevels(of: key, into: &record)
+    }
+
+    /// Exchanges the sides of the whole or of one level.
+    func exchange(
+        _ leaderboard: Leaderboard, for new: LeaderboardDefinition, _ replays: ReplayRecord,
+        into record: inout RecordBuilder
+    ) {
+        // A level's definition may lack the windows' latest changes.
+        let current = (leaderboard.kind.isPart ? replays.draft?.rules : nil) ?? leaderboard.definition
         let leaders = shard.leadingMembers(of: leaderboard)
         let outer = shard.setCause(leaderboard.draftCause(.adoption), &record)
         defer { shard.setCause(outer, &record) }
         changeDraft(.exchange(new, replays, metadataBytes: leaderboard.draftMetadataSurplus), of: leaderboard, &record)
         shard.announceLeaders(replacing: leaders, in: leaderboard, &record)
+        let whole = shard.inMemory(shard.whole(of: leaderboard.key)) ?? leaderboard
         for window in new.windows where current.windows.contains(where: { $0.name == window.name && $0 != window }) {
             for slot in leaderboard.seasons where slot.window == window.name && !slot.isClosed {
-                guard let end = slot.season.end, !leaderboard.isBackfill(slot) else { continue }
-                shard.setEnd(end, ofSeason: slot.season.id, of: window, in: leaderboard, into: &record)
+                guard let end = slot.season.end, !whole.isBackfill(slot) else { continue }
+                var closesAt = end.advanced(by: window.grace)
+                if whole !== leaderboard, let index = whole.index(ofSeason: slot.season.id, window: slot.window) {
+                    closesAt = whole.seasons[index].closesAt
+                }
+                let operation = EndSeasonOperation(
+                    leaderboard: leaderboard.number, window: window.name, season: slot.season.id, end: end,
+                    closesAt: closesAt)
+                _ = shard.apply(shard.log(operation, into: &record))
             }
         }
     }
@@ -164,7 +199,10 @@ package struct Drafts {
         let changed = Set(new.windows.filter { !current.windows.contains($0) }.map(\.name))
         for slot in leaderboard.seasons where !slot.isClosed && changed.contains(slot.window) {
             if !leaderboard.isBackfill(slot) {
-                count += shard.byteCount(toSetEndOf: slot.name, in: leaderboard, &record)
+                count += record.measure(
+                    EndSeasonOperation(
+                        leaderboard: leaderboard.number, window: slot.window, season: slot.season.id, end: .never,
+                        closesAt: .never))
             }
         }
         try record.reserve(count)
@@ -215,13 +253,16 @@ extension Leaderboard {
         EventCause(kind, in: self, number: Int64(definition.version), name: Array((draft?.state.id ?? "").utf8))
     }
 
-    var isDraftReady: Bool { draft?.state.isFilled == true && users(in: Note.staleUsers, limit: 1).isEmpty }
+    var isDraftReady: Bool {
+        draft?.state.isFilled == true && users(in: Note.staleUsers, limit: 1).isEmpty && !hasLaggingLevels
+    }
 
     /// What an exchange adds to the project's holdings, apart from metadata.
     var draftGrowth: Holdings {
         var count = draftIndex(of: nil) == nil ? 0 : -allTime.count
         for slot in exchangedSlots { count += (slot.isDraft ? 1 : -1) * (slot.board?.count ?? slot.entryCount) }
-        return Holdings(entries: count, storedBytes: count * rules.entryBytes)
+        let levels = draft?.levelGrowth ?? Holdings()
+        return Holdings(entries: count + levels.entries, storedBytes: count * rules.entryBytes + levels.storedBytes)
     }
 
     /// Whether an exchange would add more than twice a hard plan. A draft isn't charged, but grows with its own windows.
@@ -281,7 +322,8 @@ extension ReplayRecord {
 extension LeaderboardDefinition {
     /// Whether entries of one fit boards of the other.
     fileprivate func hasSameShape(as other: LeaderboardDefinition) -> Bool {
-        columns.map(\.type) == other.columns.map(\.type) && dimensions == other.dimensions && runDimensions.isEmpty
+        columns.map(\.type) == other.columns.map(\.type) && dimensions == other.dimensions
+            && runDimensions == other.runDimensions
     }
 }
 
@@ -290,7 +332,7 @@ extension Drafts: ShardComponent {
         [
             .notes([
                 "K": ReplayedUser.self, "N": ReplayedUser.self, "O": ReplayedUser.self, "L": Scoring.self,
-                "M": ReplayRecord.self, "T": Milestone.self,
+                "M": ReplayRecord.self, "T": Milestone.self, "\u{B3}": nil,
             ]), .keys(.legacyDraft), .memory,
         ]
     }

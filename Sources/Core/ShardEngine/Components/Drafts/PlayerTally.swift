@@ -28,12 +28,13 @@ struct PlayerTally {
     private let cutoff: Timestamp?
     private let realCutoff: Timestamp?
     private var lastOrder: UInt64 = 0
+    private var firstArrival = Timestamp.never
 
     /// Whether the draft has scores that the real rankings leave out.
     var regainsScores: Bool { cutoff != realCutoff }
 
     init(of user: [UInt8], _ recount: Recount) {
-        let leaderboard = recount.leaderboard
+        let leaderboard = recount.whole
         isLeftOut = !recount.draft.state.isAdopted && leaderboard[Note.leftOut(user)] != nil
         (cutoff, realCutoff) = (leaderboard[Note.cutoff(of: user)]?.time, leaderboard.excludedUntil(user))
         guard let legacy = recount.legacy else { return }
@@ -53,16 +54,24 @@ struct PlayerTally {
         // Removals aren't held back with the scores, so only the next score tells of one.
         if event.kind != .score || (event.id.isEmpty && event.isFirst) { leave(at: event, recount) }
         guard event.kind == .score else { return }
+        let levels = event.levels(in: recount.whole)
+        if let level = recount.level {
+            // A level that was freed may have had the same name.
+            guard levels.contains(level), event.arrivedAt >= recount.leaderboard.createdAt else { return }
+        }
+        let clearedAt = recount.whole.clearTime(ofRunOn: levels, receivedAt: event.arrivedAt)
         counts.scores += 1
+        firstArrival = min(firstArrival, event.arrivedAt)
         let state = recount.draft.state
         var isRefused = state.hasExclusion && !state.isAdopted && state.exclusions.last?.refuses(event) == true
-        let isStruck = recount.leaderboard.disregards(event)
+        let isStruck = recount.whole.disregards(event)
         for target in recount.targets(of: event) {
             var ranking = rankings[target.ranking] ?? Ranking(lacksBeginning: target.isFirst == false, own: target.own)
             if ranking.mayHaveLeft, target.isFirst ?? event.isFirst { ranking = Ranking(own: target.own) }
             ranking.mayHaveLeft = false
             defer { rankings[target.ranking] = ranking }
             if isStruck { continue }
+            if let clearedAt, !recount.wasSealed(target, at: clearedAt) { continue }
             if let real = target.real, event.counts(after: realCutoff, by: real),
                 let change = real.combine(event.score, at: event.at, by: event.override, with: ranking.witness)
             {
@@ -72,6 +81,14 @@ struct PlayerTally {
             if !ranking.enter(event, by: target.new, recount) { isRefused = true }
         }
         if isRefused { counts.refused += 1 }
+    }
+
+    /// A level lacks its beginning where the whole does, unless it is younger than the player's first known score.
+    mutating func noteGaps(of whole: PlayerTally, since start: Timestamp) {
+        guard start <= whole.firstArrival else { return }
+        for name in rankings.keys where whole.rankings[name]?.lacksBeginning == true {
+            rankings[name]?.lacksBeginning = true
+        }
     }
 
     private mutating func leave(at event: ReplayedEvent, _ recount: Recount) {
@@ -100,7 +117,8 @@ extension PlayerTally.Ranking {
             return false
         }
         guard change.isAccepted else { return true }
-        let values = recount.leaderboard.form.definition.dimensions.map { name in
+        let values = recount.leaderboard.form.definition.dimensions.map { name -> [UInt8] in
+            if recount.leaderboard.form.definition.runDimensions.contains(name) { return [] }
             let index = stride(from: 1, to: event.dimensions.count, by: 2).first { event.dimensions[$0 - 1] == name }
             return index.map { Array(event.dimensions[$0].utf8) } ?? []
         }
@@ -121,7 +139,7 @@ extension PlayerTally.Ranking {
 }
 
 extension Leaderboard {
-    fileprivate func wasSealed(_ name: SeasonName, at time: Timestamp) -> Bool {
+    func wasSealed(_ name: SeasonName, at time: Timestamp) -> Bool {
         guard let slot = index(ofSeason: name.id, window: name.window).map({ seasons[$0] }) else { return false }
         return slot.isClosed && closing(of: slot) <= time
     }

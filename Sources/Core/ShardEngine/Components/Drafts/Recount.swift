@@ -39,6 +39,9 @@ struct Recount {
     }
 
     let leaderboard: Leaderboard
+    /// Differs from `leaderboard` for a level. It has the replay's state, strikes and the players who are left out.
+    let whole: Leaderboard
+    let level: FeedEvent.Dimension?
     let draft: Draft
     let legacy: Leaderboard?
     /// All-time comes first.
@@ -48,7 +51,11 @@ struct Recount {
     private let rebuiltAt: [String: Timestamp]
     private let now: Timestamp
 
-    init(_ leaderboard: Leaderboard, _ draft: Draft, legacy: Leaderboard?, at time: Timestamp) {
+    init(
+        _ leaderboard: Leaderboard, _ draft: Draft, legacy: Leaderboard?, at time: Timestamp,
+        levelOf whole: Leaderboard? = nil
+    ) {
+        (self.whole, level) = (whole ?? leaderboard, whole == nil ? nil : leaderboard.rankedLevel)
         (self.leaderboard, self.draft, self.legacy) = (leaderboard, draft, legacy)
         (scoring, rebuiltAt, now) = (leaderboard.scoring, leaderboard.replays.rebuiltAt, leaderboard.time(at: time))
         let slots = Dictionary(leaderboard.seasons.map { ($0.name, $0) }) { $1 }
@@ -78,7 +85,15 @@ struct Recount {
             let name = SeasonName(window: window.name, id: season.id)
             targets.append(Target(ranking: name, new: draft.scoring, own: (window, season)))
         }
+        // An event doesn't say whether it made a level's entry: see `PlayerTally.noteGaps`.
+        for index in targets.indices where level != nil { targets[index].isFirst = true }
         return targets
+    }
+
+    /// Whether a ranking was over at a time, so that clearing a level left it alone.
+    func wasSealed(_ target: Target, at time: Timestamp) -> Bool {
+        if let own = target.own { return own.window.isFinal(own.season, at: time) }
+        return target.ranking.map { whole.wasSealed($0, at: time) } ?? false
     }
 
     func verdict(on member: UInt32, _ tally: PlayerTally) -> Verdict {

@@ -13,7 +13,7 @@ extension Reviews {
         outcome: inout SubmissionOutcome, _ record: inout RecordBuilder
     ) throws(Refusal) {
         let member = known ?? leaderboard.members.table.find(operation.user)
-        let findings = checker.findings(for: operation, by: member, in: leaderboard.allTime, at: record.time)
+        let findings = findings(of: checker, for: operation, by: member, in: leaderboard, at: record.time)
         if let value = findings.first?.score.double {
             let isGain: Bool
             do { isGain = try improvesAnEntry(operation, with: value, in: leaderboard) } catch { throw .score(error) }
@@ -30,8 +30,25 @@ extension Reviews {
         guard let checker = leaderboard.members.reviews?.checker, checker.canHide else { return false }
         let member = leaderboard.members.table.find(operation.user)
         if let member, leaderboard.members.isHidden(member) { return false }
-        return checker.findings(for: operation, by: member, in: leaderboard.allTime, at: now)
+        return findings(of: checker, for: operation, by: member, in: leaderboard, at: now)
             .contains { $0.rule.reaction == .hide }
+    }
+
+    @inline(__always)
+    private func findings(
+        of checker: RuleChecker, for operation: SubmissionOperation, by member: UInt32?, in whole: Leaderboard,
+        at now: Timestamp
+    ) -> [RuleChecker.Finding] {
+        guard whole.form.hasParts, case var parts = whole.parts(of: operation.attributes), !parts.isEmpty else {
+            return checker.findings(for: operation, by: member, in: whole.allTime, at: now)
+        }
+        parts.sort { $0.dimension < $1.dimension }
+        let boards = parts.map { shard.number(of: $0, in: whole).map(shard.residentLeaderboard)?.allTime }
+        var findings = checker.findings(for: operation, by: member, in: whole.allTime, levels: boards, at: now)
+        for index in findings.indices where findings[index].rule.kind != .pace && shard.mayWrite(revision: 3) {
+            findings[index].levels = parts.map { FeedEvent.Dimension(name: $0.dimension, value: $0.value) }
+        }
+        return findings
     }
 
     private func improvesAnEntry(_ operation: SubmissionOperation, with value: Double, in whole: Leaderboard)
@@ -79,7 +96,7 @@ extension Reviews {
                 continue
             }
             var review = ScoreReview(origin, user: user, at: record.time, rule: finding.rule, score: finding.score)
-            review.reference = finding.reference
+            (review.reference, review.levels) = (finding.reference, finding.levels)
             add(review, after: earlier, in: leaderboard, &record)
         }
         if record.operationCount > count { shard.updateHiding(of: user, in: leaderboard, &record) }
@@ -97,12 +114,15 @@ extension Reviews {
         // However many reviews others have opened, a player gets one.
         let countMax = leaderboard.openReviewCount < shard.settings.flaggedCountMax ? Self.reviewCountMax : 1
         // With the same effect, the old review would have covered a score that isn't better than its own.
-        let alike = earlier.last { $0.state == review.state && $0.hides == review.hides }
+        let similar = earlier.filter { $0.state == review.state && $0.hides == review.hides }
+        let alike = similar.last { $0.levels == review.levels } ?? similar.last
         if earlier.count >= countMax, let old = earlier.first(where: { $0.state == .kept }) ?? alike {
             if old.state != .kept, !old.isStruck {
                 review.absorb(old, in: leaderboard.rules.first)
                 // A strike of the new score must still find the old one to be a breach.
-                if old.number > 0, old.rule == review.rule { review.reference = old.reference }
+                if old.number > 0, old.rule == review.rule, old.levels == review.levels {
+                    review.reference = old.reference
+                }
             }
             if old.state == .open, old.number < review.number {
                 number(&review, like: old, among: earlier, in: leaderboard)

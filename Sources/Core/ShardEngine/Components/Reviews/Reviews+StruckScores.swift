@@ -12,7 +12,9 @@ extension Reviews {
         _ record: inout RecordBuilder
     ) {
         let value = target.reviewedValue(in: leaderboard.rules.first)
-        let own = leaderboard.members.notes.reviews(of: user).filter { $0.rule.kind != .pace && $0.isAbout(value) }
+        let own = leaderboard.members.notes.reviews(of: user).filter {
+            $0.rule.kind != .pace && $0.isAbout(value) && $0.isOnLevels(of: target)
+        }
         if own.isEmpty { return }
         for var review in own {
             review.isStruck = true
@@ -30,14 +32,16 @@ extension Reviews {
         let column = leaderboard.rules.first
         let isAscending = column.order == .ascending
         let earlier = leaderboard.members.notes.reviews(of: review.user).filter { $0.rule.kind == review.rule.kind }
-        var breaches: [(value: Column.Value, at: Timestamp)] = []
-        for score in scores {
+        var breaches: [(value: Column.Value, at: Timestamp, levels: [FeedEvent.Dimension])] = []
+        for score in scores where !review.rule.kind.compares || review.isOnLevels(of: score) {
             let value = score.reviewedValue(in: column)
-            let finding = RuleChecker.Finding(rule: review.rule, score: value, reference: review.reference)
+            var finding = RuleChecker.Finding(rule: review.rule, score: value, reference: review.reference)
+            if !review.levels.isEmpty { finding.levels = score.levels }
             guard review.rule.isBroken(by: value.double, reference: review.reference.double, isAscending: isAscending),
-                !earlier.contains(where: { $0.isAbout(value) || $0.covers(finding, in: column) })
+                !earlier.contains(where: { $0.isAbout(value) && $0.isOnLevels(of: score) }),
+                !earlier.contains(where: { $0.covers(finding, in: column) })
             else { continue }
-            breaches.append((value, score.receivedAt))
+            breaches.append((value, score.receivedAt, finding.levels))
         }
         let values = breaches.map(\.value.double)
         guard let value = isAscending ? values.min() : values.max(), let index = values.firstIndex(of: value) else {
@@ -45,8 +49,10 @@ extension Reviews {
         }
         let best = breaches.remove(at: index)
         var next = ScoreReview(review.origin, user: review.user, at: best.at, rule: review.rule, score: best.value)
-        next.reference = review.reference
-        for breach in breaches where column.operator == .sum { next.cover(breach.value, in: column) }
+        (next.reference, next.levels) = (review.reference, best.levels)
+        for breach in breaches where column.operator == .sum || breach.levels != best.levels {
+            next.cover(breach.value, in: column)
+        }
         number(&next, like: review, among: earlier, in: leaderboard)
         add(next, after: earlier, in: leaderboard, &record)
     }
@@ -60,6 +66,9 @@ extension RecordedScore {
 }
 
 extension ScoreReview {
+    /// Earlier releases didn't store a review's levels.
+    fileprivate func isOnLevels(of score: RecordedScore) -> Bool { levels.isEmpty || levels == score.levels }
+
     fileprivate func isAbout(_ value: Column.Value) -> Bool {
         !isStruck && score.double == value.double
     }

@@ -8,6 +8,7 @@ struct AffectedRanking {
 
     /// The whole leaderboard, or the part of a run dimension's value.
     let leaderboard: Leaderboard
+    let whole: Leaderboard
     let part: FeedEvent.Dimension?
     /// Nil for all-time.
     let slot: Leaderboard.SeasonSlot?
@@ -26,6 +27,15 @@ struct AffectedRanking {
     func hasLost(_ score: RecordedScore) -> Bool {
         guard let removedAt = score.removedAt else { return false }
         return slot.map { !$0.isClosed || removedAt < leaderboard.closing(of: $0) } ?? true
+    }
+
+    /// Whether the score's level was cleared after it, while this ranking was open.
+    func wasCleared(of score: RecordedScore) -> Bool {
+        whole.clearTime(ofRunOn: score.runDimensions ?? [], receivedAt: score.receivedAt).map(wasOpen(at:)) ?? false
+    }
+
+    func wasOpen(at time: Timestamp) -> Bool {
+        slot.map { !whole.wasSealed($0.name, at: time) } ?? true
     }
 
     /// Seasons of a removed window count too: they keep their entries, and the window may return.
@@ -104,13 +114,13 @@ extension Strikes {
             let seasons = leaderboard.seasons.filter { !$0.isDraft }
                 .map { slot in
                     AffectedRanking(
-                        leaderboard: leaderboard, part: part, slot: slot,
+                        leaderboard: leaderboard, whole: whole, part: part, slot: slot,
                         isSnapshot: isSnapshot(slot) || mayBeSnapshot(slot), isPresumed: mayBeSnapshot(slot),
                         takenAt: hasTestClock ? whole[slot.note.realTime]?.at : nil)
                 }
                 .filter { $0.mayCount(score, windows: whole.form.windowNames, rebuiltAt: rebuiltAt) }
-            return ([AffectedRanking(leaderboard: leaderboard, part: part, slot: nil)] + seasons)
-                .filter { !$0.hasLost(score) }
+            return ([AffectedRanking(leaderboard: leaderboard, whole: whole, part: part, slot: nil)] + seasons)
+                .filter { !$0.hasLost(score) && !$0.wasCleared(of: score) }
         }
     }
 

@@ -25,6 +25,8 @@ struct StrikeEvidence {
     private var firstComparable = 0
     /// The indices of scores that don't continue from the one before.
     private var gaps: [Int] = []
+    /// The clears of all levels.
+    private var clears: [StoredLevel.Clear] = []
 
     init(
         _ command: StrikeCommand, _ target: RecordedScore, later: [RecordedScore], in whole: Leaderboard,
@@ -45,6 +47,23 @@ struct StrikeEvidence {
             scores[$0].generation == scores[$0 - 1].generation && scores[$0].previous != nil
                 && scores[$0].previous != scores[$0 - 1].result
         }
+        if whole.hasManagedLevels { accountForClears(in: whole) }
+    }
+
+    /// Clearing a level changes the all-time entry without an event, which explains the next gap.
+    private mutating func accountForClears(in whole: Leaderboard) {
+        clears = whole.members.notes.values(withPrefix: Note.levels).flatMap {
+            (Note.value(validated: $0) as StoredLevel).clears
+        }
+        let levels = Set(scores.flatMap(\.levels)).compactMap { whole.storedLevel($0.value, of: $0.name) }
+        for time in levels.flatMap(\.clears).map(\.arrivedBy).sorted() where scores[0].receivedAt <= time {
+            if let index = gaps.firstIndex(where: { scores[$0].receivedAt >= time }) { gaps.remove(at: index) }
+        }
+    }
+
+    /// If so, an entry from that time may have a score that no longer counts.
+    private func hasClear(since time: Timestamp?, in ranking: AffectedRanking) -> Bool {
+        clears.contains { $0.arrivedBy >= time ?? .never && ranking.wasOpen(at: $0.at) }
     }
 
     /// The player's new entry in a ranking, which must be in memory.
@@ -83,7 +102,9 @@ struct StrikeEvidence {
         let result = results.first { $0.subject.score.id == target.id }
         let former = result?.changes.first(where: ranking.matches)
         // A forced strike may have dropped what no score in the history accounts for.
-        if let former, former.after == current, results.count == 1, result?.warnings.contains(.missingScores) == true {
+        if let former, former.after == current, results.count == 1, result?.warnings.contains(.missingScores) == true,
+            !hasClear(since: result?.subject.struckAt, in: ranking)
+        {
             return Fallback.Outcome(entry: former.before)
         }
         if current == nil, result == nil { return Fallback.Outcome() }
@@ -153,10 +174,11 @@ struct StrikeEvidence {
         let season = ranking.ownSeason
         let isEachPartKnown = ranking.part == nil || indices.allSatisfy { scores[$0].runDimensions != nil }
         if isUnbroken(indices, in: season), isEachPartKnown { return try fallback.recompute(own(indices, ranking)) }
+        if isEachPartKnown, reachesStart(ofLevel: ranking) { return try fallback.recompute(own(indices, ranking)) }
         guard ranking.part == nil, let last = indices.last else { return nil }
         let start = gaps.last { $0 <= last } ?? firstComparable
         var rest = own(indices.filter { $0 >= start }, ranking)[...]
-        guard let first = rest.first else { return nil }
+        guard let first = rest.first, !hasClear(since: first.receivedAt, in: ranking) else { return nil }
         // An event has the previous score only of the all-time entry.
         let score = season == nil ? first.previous : rest.removeFirst().seasons.first { $0.name == season }?.result
         let ids = Set(rest.map(\.id))
@@ -173,6 +195,14 @@ struct StrikeEvidence {
         return try fallback.recompute(rest, from: base)
     }
 
+    /// Whether the scores have no gap since a level was created or cleared, whatever is missing before that.
+    private func reachesStart(ofLevel ranking: AffectedRanking) -> Bool {
+        guard let level = ranking.part, reachesTarget else { return false }
+        let first = scores[gaps.last ?? 0]
+        return first.receivedAt < ranking.leaderboard.createdAt
+            || ranking.whole.clearTime(ofRunOn: [level], receivedAt: first.receivedAt).map(ranking.wasOpen(at:)) == true
+    }
+
     /// Whether the scores begin with the one that created the entry, and have no gap.
     private func isUnbroken(_ indices: [Int], in season: SeasonName?) -> Bool {
         guard let first = indices.first, let last = indices.last else { return true }
@@ -186,7 +216,8 @@ struct StrikeEvidence {
     private func own(_ indices: [Int], _ ranking: AffectedRanking) -> [RecordedScore] {
         let scoring = ranking.leaderboard.scoring(of: ranking.slot)
         return indices.compactMap { scoring.counted(scores[$0]) }.filter { score in
-            ranking.part.map { score.id == target.id || score.runDimensions?.contains($0) == true } ?? true
+            let isOwn = ranking.part.map { score.id == target.id || score.runDimensions?.contains($0) == true } ?? true
+            return isOwn && !ranking.wasCleared(of: score)
         }
     }
 

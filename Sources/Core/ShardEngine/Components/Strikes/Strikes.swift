@@ -37,6 +37,7 @@ package struct Strikes {
         guard watch.leaderboard == whole.number, watch.user == user, !whole.isHeld(user) else {
             throw .objection(.busy)
         }
+        if whole.hasLaggingLevels || whole.isClearingLevel { throw .objection(.busy) }
 
         let stored = whole.struckScore(command.target.id)
         var result = StrikeResult(PlayerScore(user: user, score: stored?.score ?? command.target))
@@ -47,10 +48,11 @@ package struct Strikes {
             return result
         }
         if command.isStriking { try requireRoom(forStrikeOf: user, in: whole) }
-        if !command.isStriking, !command.isDryRun { try openRebuiltSeasons(for: target, in: whole, into: &record) }
+        let owners = [whole] + parts(of: target, in: whole).map { shard.residentLeaderboard($0.number) }
         whole.lastUse = record.time
-        for number in [whole.number] + parts(of: target, in: whole).map(\.number) {
-            try shard.takeDueSnapshots(of: shard.residentLeaderboard(number), into: &record)
+        for owner in owners {
+            if !command.isStriking, !command.isDryRun { try openRebuiltSeasons(for: target, in: owner, into: &record) }
+            try shard.takeDueSnapshots(of: owner, into: &record)
         }
         let rankings = rankings(affectedBy: target, of: whole)
         guard rankings.count <= AffectedRanking.countMax else {
@@ -72,7 +74,7 @@ package struct Strikes {
             let others = (command.scores + watch.scores).filter { !struck.contains($0.id) }
             shard.reviews.passOnReviews(of: target, among: others, by: user, in: whole, &record)
         }
-        let leaders = shard.leaders(of: whole, watching: user, mayEnter: true)
+        let leaders = owners.map { shard.leaders(of: $0, watching: user, mayEnter: true) }
         for (ranking, change) in zip(rankings, planned) where change.before != change.after {
             // An entry that is as it was before the strike gets its place among equals back.
             let former = undone.first {
@@ -83,7 +85,7 @@ package struct Strikes {
                 earlierTieCount: former?.earlierTieCount, into: &record)
         }
         shard.drafts.refreshDraft(of: user, in: whole, into: &record)
-        shard.announceLeaders(since: leaders, into: &record)
+        for former in leaders { shard.announceLeaders(since: former, into: &record) }
         shard.results.settleResults(of: whole, into: &record)
         return result
     }

@@ -1,0 +1,149 @@
+package import Leaderboards
+package import ShardModel
+
+// Each level has a draft of its own, whose state is a copy of the whole's. Thousands of them fit neither one step nor one
+// record, so the whole changes first and its levels follow. A level that is about to change follows at once.
+extension Drafts {
+    /// The `Work` of laying out, exchanging or dropping a level's draft, apart from its seasons.
+    static let levelWork = 24
+
+    /// Has the levels follow an exchange or a drop. Puts the command off until all have.
+    ///
+    /// Precondition: the leaderboard's parts are in memory.
+    package func settleLevels(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
+        let whole = try shard.resident(key, at: record.time)
+        let end = record.batchEnd
+        for part in levels(of: whole) where part.lags(behind: whole) {
+            guard record.isBefore(end), !record.isFull else { throw record.putOff() }
+            try record.reserve(record.room.scoreByteCountMax + byteCount(toDiscardDraftSlotsOf: part, &record))
+            follow(whole, in: part, into: &record)
+        }
+        if whole.hasLaggingLevels { shard.removeNotes(Note.laggingLevels, of: whole, &record) }
+    }
+
+    /// Call this before a score is checked by rules or entered.
+    func settleLevels(of operation: SubmissionOperation, in whole: Leaderboard, into record: inout RecordBuilder) {
+        guard whole.hasLaggingLevels else { return }
+        for part in levels(of: operation, in: whole) { follow(whole, in: part, into: &record) }
+    }
+
+    func follow(_ whole: Leaderboard, in part: Leaderboard, into record: inout RecordBuilder) {
+        guard let draft = part.draft, part.lags(behind: whole) else { return }
+        record.work += Self.levelWork + part.seasons.count
+        guard draft.state.id == whole.draft?.state.id else { return removeDraft(of: part, into: &record) }
+        for slot in part.seasons where !slot.isDraft && whole.draftKeeps(slot.name) {
+            if let index = part.draftIndex(of: slot.name) { changeDraft(.discard(slot: index), of: part, &record) }
+            if !slot.isClosed { shard.close(slot, of: part, into: &record) }
+        }
+        let new = whole.definition.definitionOfPart(version: part.definition.version + 1)
+        exchange(part, for: new, whole.replays.ofLevel, into: &record)
+    }
+
+    /// For a copy that isn't served, and whose record is never appended.
+    func removeDraftWithLevels(of whole: Leaderboard, into record: inout RecordBuilder) {
+        for part in levels(of: whole) {
+            follow(whole, in: part, into: &record)
+            if part.draft != nil { removeDraft(of: part, into: &record) }
+        }
+        removeDraft(of: whole, into: &record)
+    }
+
+    /// Throws unless a score has room to copy the state into each of its levels.
+    func requireRoom(toCopy replays: ReplayRecord, toLevelsOf whole: Leaderboard) throws(Refusal) {
+        guard whole.form.hasParts else { return }
+        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
+        let limit = shard.settings.records.scoreByteCountMax / 3 / whole.form.definition.runDimensions.count
+        if replays.ofLevel.encoded.count > limit {
+            throw .limitReached(what: "bytes of a replay's rules and exclusions for each level", limit: limit)
+        }
+    }
+
+    /// Whether a fill or an exchange needs the leaderboard to stay in memory.
+    func isInUse(_ leaderboard: Leaderboard) -> Bool {
+        guard let draft = leaderboard.draft else { return false }
+        guard leaderboard.kind.isPart else { return draft.isInUse }
+        return shard.inMemory(shard.whole(of: leaderboard.key))?.draft?.isInUse == true
+    }
+
+    /// Precondition: the parts are in memory, and the draft is in use.
+    func missingSeasons(ofLevelsOf whole: Leaderboard, _ draft: Draft) -> [MissingPiece] {
+        guard !draft.hasLevelsInMemory, draft.fill?.levels.isLaidOut ?? true else { return [] }
+        let missing = levels(of: whole).flatMap { part in
+            part.draft != nil && part.seasons.contains { $0.board == nil }
+                ? part.missingBoards(of: part.exchangedSlots) : []
+        }
+        draft.hasLevelsInMemory = missing.isEmpty
+        return missing
+    }
+
+    /// Updates `Draft.levelGrowth`, unless it is younger than `age` or no limit needs it.
+    func measureLevels(of whole: Leaderboard, at now: Timestamp, age: Duration = .seconds(2)) {
+        guard let draft = whole.draft, whole.account?.allowance.isCapped == true,
+            !draft.rebuiltWindows.isEmpty || age == .zero, draft.levelsMeasuredAt.advanced(by: age) <= now
+        else { return }
+        (draft.levelGrowth, draft.levelsMeasuredAt) = (Holdings(), now)
+        for part in levels(of: whole) where part.draft != nil && !part.lags(behind: whole) {
+            let growth = part.draftGrowth
+            draft.levelGrowth.entries += growth.entries
+            draft.levelGrowth.storedBytes += growth.storedBytes
+        }
+    }
+
+    /// Those that are in memory.
+    func levels(of whole: Leaderboard) -> [Leaderboard] {
+        whole.form.hasParts ? shard.partNumbers(of: whole).compactMap(level(numbered:)) : []
+    }
+
+    func levels(of operation: SubmissionOperation, in whole: Leaderboard) -> [Leaderboard] {
+        whole.parts(of: operation.attributes).compactMap { shard.number(of: $0, in: whole).flatMap(level(numbered:)) }
+    }
+
+    /// Nil if it was freed, or is only on disk.
+    func level(numbered number: UInt32) -> Leaderboard? {
+        if case .resident(let part)? = shard.leaderboards[number] { part } else { nil }
+    }
+
+    func number(of level: FeedEvent.Dimension, in whole: Leaderboard) -> UInt32? {
+        shard.number(of: LeaderboardPart(whole: whole.key, dimension: level.name, value: level.value), in: whole)
+    }
+}
+
+extension Note {
+    /// An empty note of the whole, from an exchange until all levels have followed it.
+    static let laggingLevels: [UInt8] = [0xB3]
+}
+
+extension Leaderboard {
+    var hasLaggingLevels: Bool { form.hasParts && hasNotes && members.notes.contains(prefix: Note.laggingLevels) }
+
+    /// The level that a part ranks.
+    var rankedLevel: FeedEvent.Dimension? {
+        let path = key.id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }
+        return kind.isPart && path.count == 3 ? FeedEvent.Dimension(name: path[1], value: path[2]) : nil
+    }
+
+    func lags(behind whole: Leaderboard) -> Bool {
+        guard let draft else { return false }
+        return draft.state.isAdopted != whole.draft?.state.isAdopted || draft.state.id != whole.draft?.state.id
+    }
+
+    /// Whether the exchange leaves a closed season as it is. Only the whole knows which seasons have results.
+    func draftKeeps(_ name: SeasonName) -> Bool {
+        guard let draft, !draft.rebuiltWindows.contains(name.window), draftIndex(of: name) == nil else { return false }
+        return wasSealed(name, at: hasLaggingLevels ? time(at: draft.state.changedAt) : .never)
+    }
+}
+
+extension ReplayRecord {
+    /// With only the rules that decide a level's rankings.
+    var ofLevel: ReplayRecord {
+        guard var state = draft else { return self }
+        for path in [\DraftState.base, \.rules] {
+            let rules = state[keyPath: path]
+            state[keyPath: path] = LeaderboardDefinition(columns: rules.columns, tie: rules.tie, windows: rules.windows)
+        }
+        var record = self
+        record.draft = state
+        return record
+    }
+}

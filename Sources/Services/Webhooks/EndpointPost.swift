@@ -258,8 +258,8 @@ extension EventHistory {
     {
         func named(_ event: EventDocument) async -> EventDocument {
             // A message is sent only once, so it waits longer than a page does.
-            event.named(
-                from: await names.names(of: event.mentionedUsers, in: delivery.endpoint.project, within: .seconds(5)))
+            let (users, project) = (event.mentionedUsers, delivery.endpoint.project)
+            return event.named(from: await names.appearances(of: users, in: project, within: .seconds(5)).found)
         }
         if var data = delivery.details {
             // A test message, with real players.

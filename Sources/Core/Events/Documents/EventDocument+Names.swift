@@ -1,15 +1,22 @@
 internal import Formats
-internal import ShardModel
+package import ShardModel
 
 // The history stores no display names. They are added on the way out, so that a reset or an erasure covers old events.
 extension EventDocument {
     /// The event's user and former leader, or a season's first places.
     package var mentionedUsers: [[UInt8]] { ((user.map { [$0] } ?? []) + placedUsers).compactMap(Self.name(of:)) }
 
-    /// The event with `name` after each `user` who has one.
-    package func named(from names: [[UInt8]: String]) -> EventDocument {
+    /// The event with the profile after each `user` who has one.
+    package func named(from names: [[UInt8]: Appearance]) -> EventDocument {
         func nameMember(of user: String) -> String? {
-            Self.name(of: user).flatMap { names[$0] }.map { "\"name\":" + JSONValue.string($0).description }
+            guard let profile = Self.name(of: user).flatMap({ names[$0] }) else { return nil }
+            let fields = profile.details?.fields
+            let texts = [
+                ("name", profile.name), ("country", fields?.country), ("avatar", fields?.avatar), ("tag", fields?.tag),
+            ]
+            var members = texts.compactMap { name, text in text.map { "\"\(name)\":\(JSONValue.string($0))" } }
+            if profile.isAnonymous { members.append("\"anonymous\":true") }
+            return members.isEmpty ? nil : members.joined(separator: ",")
         }
         if names.isEmpty { return self }
         var event = self

@@ -56,7 +56,7 @@ package struct TopEntry: Hashable, Sendable {
             JSONValue.Member("leaderboard", .string(event.leaderboard)), .init("user", .optional(event.user)),
         ]
         let details = event.parsedDetails
-        for name in ["name", "dimension", "value"] {
+        for name in ["name", "country", "avatar", "tag", "anonymous", "dimension", "value"] {
             if let value = details?[name] { members.append(JSONValue.Member(name, value)) }
         }
         for name in ["window", "season", "score", "scores", "rank", "previous_rank"] {

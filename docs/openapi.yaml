@@ -1779,6 +1779,7 @@ components:
         at: {type: string, format: date-time}
         rule: {type: string}
         reason: {type: string, description: A human-readable explanation.}
+        run_dimensions: {type: object, additionalProperties: {type: string}, description: "The score's levels. Absent without any, and for `pace`."}
         score: {type: number}
     Review:
       allOf:
@@ -1839,13 +1840,15 @@ components:
             same: {type: boolean, description: Whether every ranking would stay the same.}
             entries: {type: array, items: {$ref: "#/components/schemas/Entry"}}
             new_entries: {type: array, items: {$ref: "#/components/schemas/Entry"}}
-            rankings: {type: array, items: {$ref: "#/components/schemas/RankingComparison"}, description: Every ranking that would be replaced.}
+            rankings: {type: array, items: {$ref: "#/components/schemas/RankingComparison"}, description: "Every ranking of the leaderboard that would be replaced, then up to 200 rankings of levels that may change."}
+            unlisted_rankings: {type: integer, description: How many more rankings of levels may change. Absent if none.}
     RankingComparison:
       allOf:
         - $ref: "#/components/schemas/RankChanges"
         - type: object
           required: [window, season, closed, result, same]
           properties:
+            dimension: {type: string, description: "The level, such as `track:alps`. Absent for the whole leaderboard."}
             window: {type: [string, "null"], description: Null for all-time.}
             season: {type: [string, "null"]}
             closed: {type: boolean}

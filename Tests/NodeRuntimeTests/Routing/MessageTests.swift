@@ -232,7 +232,7 @@ struct MessageTests {
                 "links", "presence", "moderated-keys", "ban-causes", "relink",
                 "listed-for-player", "adopt-sets", "adopted-sets", "hiding-causes", "hiding-heirs", "hiding-update",
                 "season-result",
-                "confirm-result", "upgrade-claim", "replay-players",
+                "confirm-result", "upgrade-claim", "replay-players", "replay-levels",
                 "describe", "seasons", "page",
                 "entries",
                 "distribution", "hide-user", "hide-user-reported", "hidden-users", "project-user", "banned-users",

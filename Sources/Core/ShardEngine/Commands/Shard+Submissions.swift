@@ -300,6 +300,7 @@ extension Shard {
         if !leaderboard.isOrderedByTime, !leaderboard.isPlainSet {
             orderByTime(leaderboard, into: &record)
         }
+        if hasParts, leaderboard.draft != nil { drafts.settleLevels(of: operation, in: leaderboard, into: &record) }
         if hasParts { try closeDueSeasons(of: leaderboard, at: operation.at, into: &record) }
         if leaderboard.form.hasSnapshots { try takeDueSnapshots(of: leaderboard, into: &record) }
         operation.goesByTime = leaderboard.isOrderedByTime

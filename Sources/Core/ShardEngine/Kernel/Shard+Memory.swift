@@ -26,7 +26,7 @@ extension Shard {
         guard checkpoints.snapshot == nil else { return 0 }
         var candidates: [Leaderboard] = []
         for case .resident(let leaderboard) in leaderboards.values
-        where leaderboard.isClean && leaderboard.stored != nil && leaderboard.draft?.isInUse != true {
+        where leaderboard.isClean && leaderboard.stored != nil && !drafts.isInUse(leaderboard) {
             candidates.append(leaderboard)
         }
         candidates.sort { ($0.lastUse, $0.number) < ($1.lastUse, $1.number) }
@@ -47,7 +47,7 @@ extension Shard {
     package func evictSealedSeasons() {
         guard checkpoints.snapshot == nil else { return }
         for case .resident(let leaderboard) in leaderboards.values
-        where !leaderboard.isResting && leaderboard.draft?.isInUse != true {
+        where !leaderboard.isResting && !drafts.isInUse(leaderboard) {
             for (index, slot) in leaderboard.seasons.enumerated()
             where slot.isClosed && slot.chunks != nil && slot.board != nil {
                 leaderboard.setBoard(nil, at: index)

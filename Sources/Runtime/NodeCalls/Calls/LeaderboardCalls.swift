@@ -32,6 +32,7 @@ package enum LeaderboardCalls {
         ListedForPlayerQuestion.self, AdoptionRequest.self, AdoptionsQuestion.self,
         HidingOriginQuestion.self, HidingHeirsQuestion.self, HidingUpdateRequest.self,
         ResultQuestion.self, ConfirmationRequest.self, ClaimUpgradeRequest.self, DraftPlayersQuestion.self,
+        DraftLevelsQuestion.self,
         DescriptionQuestion.self, SeasonsQuestion.self, PageQuestion.self, EntriesQuestion.self,
         DistributionQuestion.self, HidingRequest.self, ReportedHidingRequest.self, HiddenQuestion.self,
         UserRequest.self, BannedQuestion.self, ErasureRequest.self, SeasonEndRequest.self,

@@ -102,7 +102,7 @@ package struct RestoreSource {
         guard batch.isDefined, let whole = try leaderboards(of: batch).first else { return [] }
         var record = shard.makeRecord(at: shard.time)
         // The replay's job doesn't come back with it.
-        shard.drafts.removeDraft(of: whole, into: &record)
+        shard.drafts.removeDraftWithLevels(of: whole, into: &record)
         var users: Set<[UInt8]> = []
         for promise in whole.promises {
             let isCommitted = decided.contains(promise.transaction)

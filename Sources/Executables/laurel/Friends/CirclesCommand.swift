@@ -16,7 +16,8 @@ struct CirclesCommand: AsyncParsableCommand {
 
         func run() async throws {
             let found = try await project.client().send(.get, "players/\(escaped(user))/circles", expecting: "circles")
-            try show(found, text: Table(Column.all("id name code member_count"), found[list: "circles"]).text)
+            try show(
+                found, text: Table(Column.all("id name invitation_code member_count"), found[list: "circles"]).text)
         }
     }
 
@@ -42,7 +43,7 @@ struct CirclesCommand: AsyncParsableCommand {
         func run() async throws {
             let made = try await project.client().send(
                 .post, "circles", body: ["name": .string(name), "owner": .string(owner)], expecting: "id")
-            try show(made, text: Table(Column.all("id name code member_count"), [made]).text)
+            try show(made, text: Table(Column.all("id name invitation_code member_count"), [made]).text)
         }
     }
 
@@ -65,8 +66,9 @@ struct CirclesCommand: AsyncParsableCommand {
         @OptionGroup var project: ProjectOptions
 
         func run() async throws {
-            let changed = try await project.client().send(.post, "circles/\(escaped(circle))/code", expecting: "code")
-            try show(changed, text: changed[text: "code"] ?? "")
+            let changed = try await project.client().send(
+                .post, "circles/\(escaped(circle))/code", expecting: "invitation_code")
+            try show(changed, text: changed[text: "invitation_code"] ?? "")
         }
     }
 

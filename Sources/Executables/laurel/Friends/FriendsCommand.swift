@@ -100,8 +100,8 @@ struct FriendsCommand: AsyncParsableCommand {
         func run() async throws {
             let (client, path) = (try project.client(), "players/\(escaped(user))/friend-code")
             if renew { try await client.send(.delete, path) }
-            let found = try await client.send(.post, path, expecting: "code")
-            try show(found, text: found[text: "code"] ?? "")
+            let found = try await client.send(.post, path, expecting: "friend_code")
+            try show(found, text: found[text: "friend_code"] ?? "")
         }
     }
 }

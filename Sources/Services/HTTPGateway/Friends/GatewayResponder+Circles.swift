@@ -63,7 +63,7 @@ extension GatewayResponder {
         let user = try inquiry.caller.authorizeContacts(of: match.userName())
         var request = try circleRequest(.join, inquiry, nil)
         request.member = .user(user)
-        request.code = try await typedCode(of: user, inquiry)
+        request.code = try await typedCode("invitation_code", of: user, inquiry)
         return try await changeCircle(request, inquiry)
     }
 
@@ -154,7 +154,7 @@ extension JSONWriter {
         member("id", circle.id.text)
         member("name", circle.name)
         if caller.scopes.contains(.write), caller.userName == nil || caller.userName == circle.owner?.user {
-            member("code", circle.code.text)
+            member("invitation_code", circle.code.text)
         }
         name("owner")
         if let owner = circle.owner { object { $0.contact(owner, as: .member, in: shown) } } else { null() }

@@ -65,12 +65,12 @@ extension GatewayResponder {
         try id.withUnsafeBytes { try filter?.check($0, as: .user, at: path) }
     }
 
-    /// Reads `{"code":…}`, and counts the attempt.
-    func typedCode(of user: [UInt8], _ inquiry: Inquiry) async throws -> InvitationCode {
+    /// Reads a body with one field, and counts the attempt.
+    func typedCode(_ field: String, of user: [UInt8], _ inquiry: Inquiry) async throws -> InvitationCode {
         let body = try await document(of: inquiry)
-        try body.requireProfileFields(["code"])
-        guard case .string(let text)? = body["code"] else {
-            throw Problem(.wrongType, at: "code", "Expected a string.")
+        try body.requireProfileFields([field])
+        guard case .string(let text)? = body[field] else {
+            throw Problem(.wrongType, at: field, "Expected a string.")
         }
         guard let code = InvitationCode(typed: text) else { throw Problem(Refusal.objection(.invalidCode)) }
         try await admit(.redemption, of: user, inquiry)

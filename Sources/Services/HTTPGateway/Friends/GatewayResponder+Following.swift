@@ -107,7 +107,7 @@ extension GatewayResponder {
         request.code = .random()
         let stored = try await applyForPlayer(request, inquiry).code
         return answer {
-            $0.member("code", stored?.code.text)
+            $0.member("friend_code", stored?.code.text)
             $0.member("uses_left", stored?.usesLeft ?? 0)
         }
     }
@@ -121,7 +121,7 @@ extension GatewayResponder {
     private func addFriend(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let user = try inquiry.caller.authorizeContacts(of: match.userName())
         var request = FollowRequest(.redeemCode, of: user, in: inquiry.project)
-        request.code = try await typedCode(of: user, inquiry)
+        request.code = try await typedCode("friend_code", of: user, inquiry)
         guard let friend = try await applyForPlayer(request, inquiry).friend else {
             throw Problem(Refusal.objection(.invalidCode))
         }

@@ -24,7 +24,8 @@ BOARDS: dict[str, Document] = {
     "race": {
         "windows": [WEEKLY], "dimensions": ["clan"], "tie": "shared_dense", "groups": [{"dimension": "clan", "score": "average"}],
         "builds": {"refused": ["0.9"]}},
-    "laps": {"windows": [WEEKLY, {"name": "days", "every": "day", "snapshots": 3}], "dimensions": ["clan", {"name": "car", "of": "run"}]},
+    "laps": {"windows": [WEEKLY, {"name": "days", "every": "day", "snapshots": 3}], "dimensions": ["clan", {"name": "car", "of": "run"}],
+             "standings": {"points": [3, 1, 0]}},
     "pair": {
         "columns": [{"name": "points", "type": "integer"}, {"name": "time", "order": "asc", "min": 0, "decimals": 3}],
         "windows": [WEEKLY], "dimensions": ["clan"], "groups": [{"dimension": "clan"}], "expire": {"idle_days": 30, "seasons_kept": 2}},

@@ -952,6 +952,209 @@ paths:
       responses:
         "204": {description: The player isn't blocked.}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/following:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: listFollowing
+      summary: List the players whom a player follows.
+      description: Requires the player's token, or the `read` scope for all leaderboards.
+      parameters:
+        - $ref: "#/components/parameters/query_limit-contacts"
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: "A page of players.", content: {application/json: {schema: {$ref: "#/components/schemas/ContactPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: setFollowing
+      summary: Replace the list of players whom a player follows.
+      description: Requires an API key with the `write` scope for all leaderboards.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewFollowing"}}}}
+      responses:
+        "200": {description: "The list is replaced.", content: {application/json: {schema: {$ref: "#/components/schemas/SkippedUsers"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/following/{other}:
+    parameters:
+      - $ref: "#/components/parameters/user"
+      - $ref: "#/components/parameters/other"
+    put:
+      operationId: follow
+      summary: Follow a player.
+      description: Requires the player's token, or the `write` scope for all leaderboards. Fails with `follow_refused` or, beyond 500, `limit_reached`.
+      responses:
+        "204": {description: "The player follows the other."}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: unfollow
+      summary: Stop following a player.
+      description: Requires the player's token, or the `write` scope for all leaderboards.
+      responses:
+        "204": {description: "The player doesn't follow the other."}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/followers:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: listFollowers
+      summary: List a player's followers.
+      description: Requires the player's token, or the `read` scope for all leaderboards.
+      parameters:
+        - $ref: "#/components/parameters/query_limit-contacts"
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: "A page of players.", content: {application/json: {schema: {$ref: "#/components/schemas/ContactPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/followers/{other}:
+    parameters:
+      - $ref: "#/components/parameters/user"
+      - $ref: "#/components/parameters/other"
+    delete:
+      operationId: removeFollower
+      summary: Remove a follower.
+      description: Requires the player's token, or the `write` scope for all leaderboards.
+      responses:
+        "204": {description: "The other doesn't follow the player."}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/blocked:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: listBlockedFollowers
+      summary: List the players whom a player has blocked.
+      description: Requires the player's token, or the `read` scope for all leaderboards.
+      parameters:
+        - $ref: "#/components/parameters/query_limit-contacts"
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: "A page of players.", content: {application/json: {schema: {$ref: "#/components/schemas/ContactPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/blocked/{other}:
+    parameters:
+      - $ref: "#/components/parameters/user"
+      - $ref: "#/components/parameters/other"
+    put:
+      operationId: blockFollower
+      summary: End and prevent following between two players.
+      description: Requires the player's token, or the `write` scope for all leaderboards.
+      responses:
+        "204": {description: "The player has blocked the other."}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: unblockFollower
+      summary: End a player's block of another.
+      description: Requires the player's token, or the `write` scope for all leaderboards.
+      responses:
+        "204": {description: "The player doesn't block the other."}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/friend-code:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    post:
+      operationId: getFriendCode
+      summary: Get a player's friend code, creating one if necessary.
+      description: Requires the player's token, or the `write` scope for all leaderboards.
+      responses:
+        "200": {description: "The current code.", content: {application/json: {schema: {$ref: "#/components/schemas/FriendCode"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: revokeFriendCode
+      summary: End a player's friend code.
+      description: Requires the player's token, or the `write` scope for all leaderboards.
+      responses:
+        "204": {description: "The player has no code."}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/friends:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    post:
+      operationId: addFriend
+      summary: Enter a friend code, so that both players follow each other.
+      description: Requires the player's token, or the `write` scope for all leaderboards. Fails with `invalid_code`, `follow_refused` or `limit_reached`.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewFriend"}}}}
+      responses:
+        "200": {description: "The code's owner.", content: {application/json: {schema: {$ref: "#/components/schemas/Contact"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/circles:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: listCircles
+      summary: List a player's circles.
+      description: Requires the player's token, or the `read` scope for all leaderboards.
+      responses:
+        "200": {description: "Up to 20 circles without their members, oldest first.", content: {application/json: {schema: {$ref: "#/components/schemas/CircleList"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: joinCircle
+      summary: Join a circle by its code.
+      description: Requires the player's token, or the `write` scope for all leaderboards. Fails with `invalid_code` or `limit_reached`.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CircleInvitation"}}}}
+      responses:
+        "200": {description: "The circle.", content: {application/json: {schema: {$ref: "#/components/schemas/Circle"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/circles:
+    post:
+      operationId: createCircle
+      summary: Create a circle.
+      description: Requires the owner's token, or the `write` scope for all leaderboards.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewCircle"}}}}
+      responses:
+        "201": {description: "The new circle.", content: {application/json: {schema: {$ref: "#/components/schemas/Circle"}}}}
+        "200": {description: "The owner's existing circle of this name.", content: {application/json: {schema: {$ref: "#/components/schemas/Circle"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/circles/{circle}:
+    parameters:
+      - $ref: "#/components/parameters/circle"
+    get:
+      operationId: getCircle
+      summary: Get a circle with its members.
+      description: Requires a member's token, or the `read` scope for all leaderboards.
+      responses:
+        "200": {description: "The circle.", content: {application/json: {schema: {$ref: "#/components/schemas/Circle"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: renameCircle
+      summary: Rename a circle.
+      description: Requires the owner's token, or the `write` scope for all leaderboards.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CircleName"}}}}
+      responses:
+        "200": {description: "The circle.", content: {application/json: {schema: {$ref: "#/components/schemas/Circle"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: deleteCircle
+      summary: Delete a circle.
+      description: Requires the owner's token, or the `write` scope for all leaderboards.
+      responses:
+        "204": {description: "The circle is deleted."}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/circles/{circle}/code:
+    parameters:
+      - $ref: "#/components/parameters/circle"
+    post:
+      operationId: renewCircleCode
+      summary: Replace a circle's invitation code.
+      description: Requires the owner's token, or the `write` scope for all leaderboards.
+      responses:
+        "200": {description: "The circle.", content: {application/json: {schema: {$ref: "#/components/schemas/Circle"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/circles/{circle}/members/{user}:
+    parameters:
+      - $ref: "#/components/parameters/circle"
+      - $ref: "#/components/parameters/user"
+    put:
+      operationId: addCircleMember
+      summary: Add a player to a circle without a code.
+      description: Requires an API key with the `write` scope for all leaderboards.
+      responses:
+        "204": {description: "The player is a member."}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: removeCircleMember
+      summary: Leave a circle, or remove a member.
+      description: Requires the member's or the owner's token, or the `write` scope for all leaderboards.
+      responses:
+        "204": {description: "The player isn't a member."}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/players/{user}/source:
     parameters:
       - $ref: "#/components/parameters/user"
@@ -1573,11 +1776,14 @@ components:
   parameters:
     id: {name: id, in: path, required: true, description: "A leaderboard ID, or the key of a sorted set, which can be any string.", schema: {type: string, minLength: 1, maxLength: 512}}
     replay: {name: replay, in: path, required: true, schema: {type: string}}
+    other: {name: other, in: path, required: true, description: "The other player.", schema: {$ref: "#/components/schemas/User"}}
+    circle: {name: circle, in: path, required: true, description: "The circle's ID.", schema: {type: string}}
     user: {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/User"}}
     key: {name: key, in: path, required: true, description: The `Idempotency-Key` of the submission., schema: {type: string, minLength: 1}}
     score: {name: score, in: path, required: true, description: "The ID of a score's event, or of its review.", schema: {type: string, minLength: 1}}
     group: {name: group, in: path, required: true, description: "The group name, which is a value of the dimension.", schema: {type: string, minLength: 1, maxLength: 64}}
     Signature: {name: Laurel-Signature, in: header, description: "`t=seconds,n=nonce,v1=HMAC-SHA256`. Needed if the project requires signed scores.", schema: {type: string}}
+    query_limit-contacts: {name: limit, in: query, description: The page size., schema: {type: integer, minimum: 1, maximum: 1000, default: 500}}
     query_limit: {name: limit, in: query, description: "The page size: 1 to 1000 entries (default 10), 1 to 100 leaderboards (default 100), or 1 to 1000 events (default 100).", schema: {type: integer, minimum: 1, maximum: 1000}}
     query_cursor: {name: cursor, in: query, description: The `next` or `prev` value from a page of the same list., schema: {type: string}}
     query_subscription: {name: subscription, in: query, description: "1 to 20 different rankings. Each is a query with one `board` and this route's other parameters, such as `board=race&window=daily&limit=5`, percent-encoded as a whole. Only `ticket` may accompany them.", schema: {type: array, minItems: 1, maxItems: 20, items: {type: string}}}
@@ -2017,6 +2223,80 @@ components:
       properties:
         user: {$ref: "#/components/schemas/User"}
         name: {type: [string, "null"], description: "The display name, or null for none."}
+    Contact:
+      type: object
+      required: [user]
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        name: {type: string}
+        country: {type: string}
+        avatar: {type: string}
+        tag: {type: string}
+        anonymous: {type: boolean, description: "Other players then get a `user` that only serves to remove or block this one."}
+    ContactPage:
+      type: object
+      required: [players, next]
+      properties:
+        players: {type: array, items: {$ref: "#/components/schemas/Contact"}, description: "In no particular order."}
+        next: {type: [string, "null"], description: "The cursor of the next page."}
+    NewFollowing:
+      type: object
+      required: [users]
+      additionalProperties: false
+      properties:
+        users: {type: array, maxItems: 500, items: {$ref: "#/components/schemas/User"}, description: "An empty list unfollows everybody."}
+    SkippedUsers:
+      type: object
+      required: [skipped]
+      properties:
+        skipped: {type: array, items: {$ref: "#/components/schemas/User"}, description: "The player's own ID, and anyone with a block between them."}
+    FriendCode:
+      type: object
+      required: [friend_code, uses_left]
+      properties:
+        friend_code: {type: string, description: "Such as `7K3M9-QXA2B`."}
+        uses_left: {type: integer, description: "How many more players it can add."}
+    NewFriend:
+      type: object
+      required: [friend_code]
+      additionalProperties: false
+      properties:
+        friend_code: {type: string, description: "Case, hyphens and spaces don't matter."}
+    CircleInvitation:
+      type: object
+      required: [invitation_code]
+      additionalProperties: false
+      properties:
+        invitation_code: {type: string, description: "Case, hyphens and spaces don't matter."}
+    NewCircle:
+      type: object
+      required: [name]
+      additionalProperties: false
+      properties:
+        name: {type: string, description: "1 to 32 characters, checked like a player's name."}
+        owner: {$ref: "#/components/schemas/User", description: "Required with an API key."}
+    CircleName:
+      type: object
+      required: [name]
+      additionalProperties: false
+      properties:
+        name: {type: string, description: "1 to 32 characters, checked like a player's name."}
+    Circle:
+      type: object
+      required: [id, name, owner, member_count, created_at]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        invitation_code: {type: string, description: "Only for the owner, and for keys with `write`."}
+        owner: {oneOf: [{$ref: "#/components/schemas/Contact"}, {type: "null"}], description: "Null if they are banned."}
+        member_count: {type: integer}
+        created_at: {type: string, format: date-time}
+        members: {type: array, items: {$ref: "#/components/schemas/Contact"}, description: "In the order in which they joined. Absent in lists of circles."}
+    CircleList:
+      type: object
+      required: [circles]
+      properties:
+        circles: {type: array, items: {$ref: "#/components/schemas/Circle"}}
     Profiles:
       type: object
       required: [players]
@@ -2503,6 +2783,11 @@ components:
         exported_at: {type: string, format: date-time}
         accounts: {type: array, items: {type: string}, description: "A guest's linked accounts, if any."}
         devices: {type: array, items: {$ref: "#/components/schemas/Device"}, description: "The player's stored devices, if any."}
+        following: {type: array, items: {$ref: "#/components/schemas/User"}, description: "Those whom the player follows, if any."}
+        blocked_players: {type: array, items: {$ref: "#/components/schemas/User"}, description: "Those whom the player has blocked, if any."}
+        has_followers: {type: boolean}
+        friend_code: {type: string}
+        circles: {type: array, items: {type: object, properties: {id: {type: string}, name: {type: string}, is_owner: {type: boolean}}}}
         linked_to: {type: string, description: "For a linked account, the guest who has its data."}
         block: {$ref: "#/components/schemas/ExportedMark"}
         source: {$ref: "#/components/schemas/ExportedMark"}

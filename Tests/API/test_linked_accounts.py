@@ -31,6 +31,12 @@ WRITES = [
     ("POST /v1/scores/bulk", SCORE), (f"POST {BOARD}/ranks", {"users": ["{user}"]}),
     (f"PUT {BOARD}/memberships/{{user}}?by=clan&group=red", None), (f"DELETE {BOARD}/memberships/{{user}}?by=clan", None),
     ("PUT /v1/players/{user}", {"name": "Eva"}), ("POST /v1/players", {"players": [{"user": "{user}", "name": "Evi"}]}),
+    ("PUT /v1/players/{user}/following", {"users": []}), ("DELETE /v1/players/{user}/followers/{other}", None),
+    *((f"{method} /v1/players/{{user}}/{kind}/{{other}}", None) for kind in ("following", "blocked") for method in ("PUT", "DELETE")),
+    ("POST /v1/players/{user}/friend-code", None), ("DELETE /v1/players/{user}/friend-code", None),
+    ("POST /v1/players/{user}/friends", {"friend_code": "{friend_code}"}), ("POST /v1/circles", {"name": "Own", "owner": "{user}"}),
+    ("DELETE /v1/circles/{circle}/members/{user}", None), ("PUT /v1/circles/{circle}/members/{user}", None),
+    ("POST /v1/players/{user}/circles", {"invitation_code": "{invitation_code}"}),
     ("DELETE /v1/players/{user}/name", None),
     (f"PUT {BOARD}/hidden/{{user}}", None), (f"DELETE {BOARD}/hidden/{{user}}", None),
     ("PUT /v1/hidden/{user}", None), ("DELETE /v1/hidden/{user}", None), (f"DELETE {BOARD}/entries/{{user}}", None),
@@ -117,6 +123,12 @@ class LinkedAccounts(PlayerTest):
         self.node.ask("POST", UPDATE, {"leaderboard": "all", "user": user, "score": 1, "attachment": "e30="},
                       key=guest["token"], once="once")
         eventually(lambda: len(self.node.on("all", f"GET /scores/{user}")["scores"]) == 3)
+        circle = self.node.ask("POST", "/v1/circles", {"name": "Office", "owner": "pal"})
+        values |= {"other": "pal", "circle": circle["id"], "invitation_code": circle["invitation_code"],
+                   "friend_code": self.node.ask("POST", "/v1/players/pal/friend-code")["friend_code"]}
+        self.own(guest, "POST /players/{}/friends", {"friend_code": values["friend_code"]})
+        self.do("PUT", f"/v1/players/{user}/blocked/foe")
+        self.do("PUT", f"/v1/circles/{circle['id']}/members/{user}")
 
         for read in reads:
             with self.subTest(read):

@@ -22,6 +22,7 @@ EXPORTED = {
     "RedisValues": "redis", "Adoptions": "adoption set_ban", "Bans": "ban", "Tournaments Strikes": "player", "Groups": "group",
     "Results": "result place", "Reviews history_reviews": "review", "Attachments Drafts DimensionValues LargeSnapshots OverallStandings": "entry",
     "Profiles": "profile", "PlayerAccounts": "link block", "Trash history_rules": "leaderboard", "api_keys": "key",
+    "Follows": "following", "Circles": "circle",
     "history_events": "event unranked_score", "history_endpoints": "webhook",
     "history_deliveries history_attempts": "delivery", "history_days history_visits": "daily_players retention",
     "usage_counters billing_days billing_key_days": "usage"}
@@ -104,6 +105,8 @@ class OnOneNode(DataTest):
             self.ask("PUT", path)
         self.ask("POST", "/v1/players", {"players": [{"user": f"p{number}", "name": f"Player {number}"} for number in range(1000)]})
         self.ask("PUT", "/v1/players/ann", {"name": "Anna"})
+        self.ask("PUT", "/v1/players/p1/following", {"users": [f"p{number}" for number in range(500)]})
+        circle = self.ask("POST", "/v1/circles", {"name": "Office", "owner": "p1"})
         self.ask("PATCH", "/admin/v1/projects/game/settings", SIGN_IN)
         public = self.ask("POST", "/admin/v1/projects/game/keys", {"name": "game", "scopes": ["publishable"]})["key"]
         with contextlib.closing(Client(self.ports["http"], public)) as device:
@@ -113,7 +116,7 @@ class OnOneNode(DataTest):
         self.ask("PATCH", "/admin/v1/projects/game/settings", {"submit_secret": "s3cr3t" * 8})
         hook = self.ask("POST", "/admin/v1/projects/game/endpoints", {"url": f"http://127.0.0.1:{self.ports['http']}/hook"})
         self.ask("POST", f"/admin/v1/projects/game/endpoints/{hook['id']}/test")
-        return [self.key, "s3cr3t", hook["secret"], guest["device_secret"]]
+        return [self.key, "s3cr3t", circle["invitation_code"], hook["secret"], guest["device_secret"]]
 
     def test_it_has_every_kind_of_state_and_no_secret(self) -> None:
         secrets = self.fill()

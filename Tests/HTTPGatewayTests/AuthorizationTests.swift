@@ -85,6 +85,43 @@ extension Route: CustomTestStringConvertible {
         Row(method: .get, path: "/v1/players/ann", needs: .read, foreign: ""),
         Row(method: .put, path: "/v1/players/ann", needs: .write, body: #"{"name":"Ann"}"#, foreign: ""),
         Row(method: .delete, path: "/v1/players/ann/name", needs: .admin, success: 204, foreign: ""),
+        Row(method: .get, path: "/v1/players/ann/following", needs: .read, foreign: ""),
+        Row(method: .put, path: "/v1/players/ann/following", needs: .write, body: #"{"users":[]}"#, foreign: ""),
+        Row(method: .put, path: "/v1/players/ann/following/bob", needs: .write, success: 204, foreign: ""),
+        Row(method: .delete, path: "/v1/players/ann/following/bob", needs: .write, success: 204, foreign: ""),
+        Row(method: .get, path: "/v1/players/ann/followers", needs: .read, foreign: ""),
+        Row(method: .delete, path: "/v1/players/ann/followers/bob", needs: .write, success: 204, foreign: ""),
+        Row(method: .get, path: "/v1/players/ann/blocked", needs: .read, foreign: ""),
+        Row(method: .put, path: "/v1/players/ann/blocked/bob", needs: .write, success: 204, foreign: ""),
+        Row(method: .delete, path: "/v1/players/ann/blocked/bob", needs: .write, success: 204, foreign: ""),
+        Row(method: .post, path: "/v1/players/ann/friend-code", needs: .write, foreign: ""),
+        Row(method: .delete, path: "/v1/players/ann/friend-code", needs: .write, success: 204, foreign: ""),
+        Row(
+            method: .post, path: "/v1/players/ann/friends", needs: .write,
+            body: #"{"friend_code":"00000-00000"}"#, success: 404, foreign: "invalid_code"),
+        Row(method: .get, path: "/v1/players/ann/circles", needs: .read, foreign: ""),
+        Row(
+            method: .post, path: "/v1/players/ann/circles", needs: .write,
+            body: #"{"invitation_code":"00000-00000"}"#, success: 404, foreign: "invalid_code"),
+        Row(
+            method: .post, path: "/v1/circles", needs: .write,
+            body: #"{"name":"A","owner":"ann"}"#, success: 201, foreign: ""),
+        Row(method: .get, path: "/v1/circles/0000000000000001", needs: .read, success: 404, foreign: "unknown_circle"),
+        Row(
+            method: .put, path: "/v1/circles/0000000000000001", needs: .write,
+            body: #"{"name":"A"}"#, success: 404, foreign: "unknown_circle"),
+        Row(
+            method: .delete, path: "/v1/circles/0000000000000001", needs: .write,
+            success: 404, foreign: "unknown_circle"),
+        Row(
+            method: .post, path: "/v1/circles/0000000000000001/code", needs: .write,
+            success: 404, foreign: "unknown_circle"),
+        Row(
+            method: .put, path: "/v1/circles/0000000000000001/members/ann", needs: .write,
+            success: 404, foreign: "unknown_circle"),
+        Row(
+            method: .delete, path: "/v1/circles/0000000000000001/members/ann", needs: .write,
+            success: 404, foreign: "unknown_circle"),
         Row(method: .get, path: "/v1/adoptions", needs: .admin, foreign: ""),
         Row(method: .put, path: "/v1/adoptions/week", needs: .admin, body: "{}", foreign: ""),
         Row(method: .delete, path: "/v1/adoptions/none", needs: .admin, success: 404, foreign: "not_found"),
@@ -166,6 +203,9 @@ extension Route: CustomTestStringConvertible {
         Row(method: .delete, path: "/v1/leaderboards/race/entries/ann", needs: .admin, success: 204),
     ]
 
+    static let forServers = ["PUT /v1/players/{user}/following", "PUT /v1/circles/{circle}/members/{user}"]
+    static let privateLists = ["following", "followers", "blocked", "circles"].map { "GET /v1/players/{user}/\($0)" }
+
     /// The expected error code; nil if the request is admitted.
     static func refusal(_ route: Route, _ row: Row, _ credential: Credential) -> String? {
         guard let needs = row.needs else { return nil }
@@ -185,6 +225,10 @@ extension Route: CustomTestStringConvertible {
             ]
             if let refusal = unless(.all) { return refusal }
             return open.contains(route.testDescription) ? nil : "foreign_leaderboard"
+        case .player where forServers.contains(route.testDescription): return "missing_scope"
+        case .otherPlayer where (forServers + privateLists).contains(route.testDescription): return "foreign_user"
+        // The circle's shard decides.
+        case .otherPlayer where route.template.hasPrefix("/v1/circles/"): return nil
         case .player: return unless([.read, .write])
         case .otherPlayer:
             // Players look receipts up among their own.

@@ -48,6 +48,7 @@ extension FakeService {
             return try answerFromShard(question)
         case let question as ReviewRulesQuestion:
             answer = (try? answerFromShard(question)) ?? Positioned([[ReviewRule]](), at: .start)
+        case is ContactsQuestion, is FriendCodeQuestion, is CirclesQuestion: return try answerFromShard(question)
         case is AbsencesQuestion: answer = Positioned([Absence](), at: .start)
         case is HidingOriginQuestion: answer = Positioned(HidingOriginQuestion.Answer(), at: .start)
         // Tests/API has a player's view on real nodes.
@@ -109,6 +110,7 @@ extension FakeService {
             is BanCausesRequest:
             return try applyToShard(change)
         case is TrashErasureRequest, is RestoreStepRequest: return try applyToShard(change)
+        case is FollowRequest, is CircleRequest: return try applyToShard(change)
         case is FenceRequest, is ErasureProgressRequest: return try applyToShard(change)
         case is UndeletionRequest, is TrashPurgeRequest, is ClearRequest: throw .refused(.unknownLeaderboard)
         case let change as ReportedHidingRequest:

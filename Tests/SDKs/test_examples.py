@@ -201,6 +201,11 @@ class Documents(Reader):
             guest = self.ask("POST", "/v1/sessions", {"device_secret": None}, {"Authorization": f"Bearer {key}"})
             self.environment["LAUREL_KEY"] = key if route == "/v1/sessions" else guest["token"]
             self.proxy.names.update(GUEST_ID=guest["user"], DEVICE_SECRET=guest["device_secret"], ID_TOKEN=id_token("ann", self.project))
+        if route.endswith("{user}/friends"):
+            self.proxy.names["FRIEND_CODE"] = self.ask("POST", "/v1/players/ann/friend-code")["friend_code"]
+        if "/circles" in route:
+            circle = self.ask("POST", "/v1/circles", {"name": "Class", "owner": "ann"})
+            self.proxy.names.update(CIRCLE_ID=circle["id"], INVITATION_CODE=circle["invitation_code"])
         if "/receipts/" in route:
             self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 1}, {"Idempotency-Key": "run-17"})
         # Ann claims silver behind a cheater, whose ban then earns her gold.

@@ -208,6 +208,38 @@ Player names:
   searchProfiles:
     query: prefix=an
   resetName:
+Following:
+  follow:
+  listFollowing:
+  unfollow:
+  setFollowing:
+    body: {users: [bob, cai]}
+  getFriendCode:
+  addFriend:
+    path: /v1/players/bob/friends
+    body: {friend_code: FRIEND_CODE}
+  revokeFriendCode:
+  listFollowers:
+  removeFollower:
+  blockFollower:
+  listBlockedFollowers:
+  unblockFollower:
+Circles:
+  createCircle:
+    body: {name: Office, owner: ann}
+  joinCircle:
+    path: /v1/players/bob/circles
+    body: {invitation_code: INVITATION_CODE}
+  listCircles:
+  getCircle:
+  renewCircleCode:
+  addCircleMember:
+    path: /v1/circles/CIRCLE_ID/members/cai
+  removeCircleMember:
+    path: /v1/circles/CIRCLE_ID/members/cai
+  renameCircle:
+    body: {name: Third floor}
+  deleteCircle:
 Hidden users:
   hideUser:
   listHidden:

@@ -34,6 +34,7 @@ BOARDS: dict[str, Document] = {
 }
 WORDS: dict[str, list[Any]] = {
     "leaderboard": [*BOARDS, "plain:set", "fresh"], "id": ["fresh", "cup"], "slug": ["race", "none"], "pattern": ["plain:*"],
+    "other": USERS, "owner": USERS,
     "user": USERS, "users": USERS, "without_users": USERS, "device": ["first", "all"],
     "window": ["weekly", "weekly", "days", "all_time"], "season": ["2026-W47", "2026-W48", "current", "previous"],
     "name": ["clan", "weekly", "car"], "names": ["tin", "gold", "iron", "lead"], "league": ["tin"], "match": ["clan", "owls"],
@@ -117,6 +118,11 @@ class World:
         self.change("POST", "/v1/scores/update", {"leaderboard": "laps", "user": "ann", "score": 1, "dimensions": {"car": "red"}})
         for board in ("race", "laps"):
             self.change("POST", "/v1/scores/update", {"leaderboard": board, "user": "bob", "score": 26, "attachment": "YQ=="})
+        for old in self.stage.ask("GET", "/v1/players/ann/circles")["circles"]:
+            self.stage.ask("DELETE", f"/v1/circles/{old['id']}")
+        circle = self.change("POST", "/v1/circles", {"name": "Office", "owner": "ann"})
+        self.words |= {"circle": [circle["id"]], "invitation_code": [circle["invitation_code"]],
+                       "friend_code": [self.change("POST", "/v1/players/pal/friend-code")["friend_code"]]}
         self.words["key"] = [f"renewal-{next(self.renewals)}", "k0"]
         score = {"leaderboard": "race", "user": "bob", "score": 1}
         self.change("POST", "/v1/scores/update", score, {"Idempotency-Key": self.words["key"][0]})

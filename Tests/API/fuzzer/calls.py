@@ -30,6 +30,7 @@ WEIGHTS = dict.fromkeys(ADMIN, 0.25) | dict.fromkeys(PUBLIC, 1) | {
     "endSeason": 3, "startReplay": 2, "setRules": 2, "changeSettings": 1, "health": 0.1, "readiness": 0.1, "deleteLeaderboard": 0.5}
 # The operation whose response has the ID that a path needs.
 SOURCES = {"replay": "startReplay", "review": "listReviews", "score_id": "listScores", "endpoint": "createEndpoint",
+           "circle": "createCircle",
            "event": "testEndpoint", "key_id": "createKey", "member": "addMember", "token": "createToken", "invitation": "inviteMember"}
 UPLOAD = {"type": "array", "maxItems": 3000, "items": {"$ref": "#/components/schemas/Submission"}}
 

@@ -16,7 +16,7 @@ from fuzzer.target import FindingError, Target
 
 # Members of a response, and the reference that each becomes.
 REFERENCES = {"next": "next", "position": "position", "season": "season", "ticket": "ticket", "transfer_code": "transfer_code",
-              "event": "event", "deleted_at": "deleted_at"}
+              "friend_code": "friend_code", "invitation_code": "invitation_code", "event": "event", "deleted_at": "deleted_at"}
 IDS = {source: name for name, source in calls.SOURCES.items()} | {"listSessions": "session", "listDeliveries": "event"}
 
 

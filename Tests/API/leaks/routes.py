@@ -20,7 +20,7 @@ from sweep.boards import PLAYER, Board
 from sweep.checks import GRANTED
 from sweep.clients import bearer
 from sweep.credentials import Credential
-from sweep.public_routes import expected_access
+from sweep.public_routes import PRIVATE_LISTS, expected_access
 
 from leaks.judge import Trial
 from leaks.node import DAY
@@ -38,6 +38,8 @@ BEFORE = {name: steps.split() for names, steps in {
     "releaseSets": "adoptSets", "showUser": "hideUser", "showUserEverywhere": "hideUserEverywhere", "resetName": "setName",
     "dropReplay adoptReplay": "startReplay", "undoReplay": "startReplay adoptReplay", "leaveGroup": "joinGroup",
     "grantAttempts": "joinTournament", "retireDeviceKeys": "rotateDeviceKey", "unblockUser": "blockUser",
+    "unfollow": "follow", "unblockFollower": "blockFollower", "revokeFriendCode": "getFriendCode",
+    "renameCircle deleteCircle renewCircleCode addCircleMember removeCircleMember": "createCircle",
     "revokeKey": "createKey", "removeMember": "addMember", "revokeInvitation": "inviteMember", "revokeToken": "createToken",
     "deleteProject": "createProject", "purgeProject": "createProject deleteProject", "undeleteProject": "deleteProject",
     "deleteEndpoint": "createEndpoint", "resumeEndpoint": "pauseEndpoint", "retryDelivery": "testEndpoint",
@@ -47,7 +49,8 @@ FIRST = {"getReceipt": ["submitScores"], "getAttachment": ["submitScores"], "get
          **{name: ["endSeason"] for name in ("getResult", "listRewards", "listErasedPlaces")}}
 # The parameter that names an operation's result.
 RESULTS = {"createKey": "key", "rotateKey": "key", "addMember": "member", "inviteMember": "invitation", "createToken": "token",
-           "rotateToken": "token", "createProject": "project", "createEndpoint": "endpoint", "startReplay": "replay"}
+           "rotateToken": "token", "createProject": "project", "createEndpoint": "endpoint", "createCircle": "circle",
+           "startReplay": "replay"}
 # Scores are tried with each of these in turn, so that one's charge doesn't pay for another.
 SCORE_FIELDS = {"submitScores": ["", "clan", "track", "metadata", "attachment", "build", "key"], "submitAtomically": ["key"],
                 "uploadScores": ["key"], "removeEntry": ["clan", "track", "attachment"], "eraseUser": ["track"],
@@ -74,7 +77,7 @@ class Repetition:
         self.secret = self.own_secret = tenant.key if self.table is PUBLIC else tenant.owner
         if is_guest or self.name in ABOUT_GUESTS:
             guest = tenant.sign_in() if self.name in NEW_GUEST_EACH_TIME else tenant.guest
-            if stores(operation) or self.name in {*ABOUT_GUESTS, "exportUser", "getReceipt"}:
+            if stores(operation) or self.name in {*PRIVATE_LISTS, *ABOUT_GUESTS, "exportUser", "getReceipt"}:
                 self.user = guest["user"]
             if is_guest:
                 self.own_secret = tenant.publishable if self.name == "createSession" else guest["token"]
@@ -119,6 +122,9 @@ class Repetition:
         if name == "testEndpoint":
             self.known["event"] = response.json()["event"]
 
+    def make_circle(self, owner: str) -> Any:
+        return self.tenant.require("POST", "/v1/circles", {"name": "Office", "owner": owner})
+
     def find(self, path: str, items: str) -> str:
         """The ID of a list's first item."""
         if not (found := self.tenant.require("GET", path)[items]):
@@ -154,6 +160,9 @@ class Repetition:
     def arguments(self, operation: Operation) -> Arguments:
         known, tenant = dict(self.known), self.tenant
         extra: Document = {}
+        known["other"] = self.key
+        if "{circle}" in operation.path and "circle" not in known:
+            known["circle"] = tenant.once("circle", partial(self.make_circle, tenant.guest["user"]))["id"]
         match operation.name:
             case "submitScores" | "uploadScores" | "submitAtomically":
                 fields: Document = {"clan": {"dimensions": {"clan": fresh()}}, "track": {"dimensions": {"track": fresh()}},
@@ -165,6 +174,12 @@ class Repetition:
                     {"Idempotency-Key": self.key} if self.field == "key" else {})
             case "setLevel" | "unsetLevel" | "clearLevel":
                 known["level"] = self.key
+            case "createCircle":
+                extra = {BODY: {"owner": self.user}}
+            case "joinCircle":
+                known["invitation_code"] = self.make_circle(fresh())["invitation_code"]
+            case "addFriend":
+                known["friend_code"] = tenant.require("POST", f"/v1/players/{fresh()}/friend-code")["friend_code"]
             case "changeLeaderboard":
                 extra = {BODY: {"title": fresh()}}
             case "startReplay":

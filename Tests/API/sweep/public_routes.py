@@ -33,6 +33,15 @@ PROJECT_WIDE = {"listHiddenEverywhere", "hideUserEverywhere", "showUserEverywher
                 "searchProfiles", "setName", "setNames", "resetName", "listAdoptions", "adoptSets", "releaseSets", "createTransferCode",
                 "listDevices", "signOutDevice", "listDeviceKeys", "rotateDeviceKey", "retireDeviceKeys",
                 "listBlocks", "blockUser", "unblockUser", "listSourceGuests", "moderateSource"}
+PRIVATE_LISTS = {"listFollowing", "listFollowers", "listBlockedFollowers", "listCircles"}
+FOR_SERVERS = {"setFollowing", "addCircleMember"}
+# Other players get 404.
+FOR_MEMBERS = {"getCircle", "renameCircle", "deleteCircle", "renewCircleCode", "removeCircleMember"}
+FRIENDS = PRIVATE_LISTS | FOR_SERVERS | FOR_MEMBERS | {
+    "follow", "unfollow", "removeFollower", "blockFollower", "unblockFollower", "getFriendCode", "revokeFriendCode", "addFriend",
+    "createCircle", "joinCircle"}
+SCOPES["write"] |= FRIENDS - PRIVATE_LISTS - {"getCircle"}
+PROJECT_WIDE |= FRIENDS
 FOR_PUBLISHABLE_KEYS = {
     "listLevels",
     "describeLeaderboard", "top", "rank", "around", "ranks", "placeOfScore", "range", "histogram", "tiers", "distribution",
@@ -57,6 +66,12 @@ def expected_access(operation: Operation, credential: Credential, board: Board) 
         return "missing_scope"
     if credential.boards and name not in FILTERED and (board.id not in credential.boards or name in PROJECT_WIDE):
         return "foreign_leaderboard"
+    if name in FOR_MEMBERS:
+        return GRANTED
+    if name in PRIVATE_LISTS and credential.player not in (None, PLAYER):
+        return "foreign_user"
+    if name in FOR_SERVERS and credential.player == PLAYER:
+        return "missing_scope"
     if scope == "write" and credential.player not in (None, PLAYER) and name != "getReceipt":
         return "foreign_user"
     if name in FOR_TEST_PROJECTS and (board.project.environment != "test" or credential.is_foreign):
@@ -133,6 +148,11 @@ class PublicRoutes:
             "group": "owls", "score": "25", "updates": [score], "rules": [], "key": unique_name(), "season": "previous",
             "replay": lambda: board.replay().get("id", "none")}
         extra: Document = {}
+        if "/circles" in operation.path:
+            for old in self.project.require("GET", f"/v1/players/{PLAYER}/circles")["circles"]:
+                self.project.ask("DELETE", f"/v1/circles/{old['id']}")
+            circle = self.project.ask("POST", "/v1/circles", {"name": "Swept", "owner": PLAYER}).json()
+            known |= {"circle": circle.get("id", "none"), "invitation_code": circle.get("invitation_code", ""), "name": "Swept"}
         match operation.name:
             case "submitScores" | "uploadScores":
                 extra = {BODY: score}
@@ -155,6 +175,12 @@ class PublicRoutes:
                 extra = {BODY: {"id_token": id_token("sweep", self.project.id)}}
             case "createTransferCode" | "listDevices" | "signOutDevice":
                 known |= {"user": LOST_GUEST, "device": "first"}
+            case "createCircle":
+                extra = {BODY: {"owner": PLAYER}}
+            case "follow" | "unfollow" | "removeFollower" | "blockFollower" | "unblockFollower":
+                known["other"] = "bob"
+            case "addFriend":
+                known["friend_code"] = self.project.ask("POST", "/v1/players/bob/friend-code").json().get("friend_code", "")
             case "blockUser":
                 # Blocking the sweep's own player would change what their tokens get.
                 known["user"] = LOST_GUEST

@@ -204,6 +204,8 @@ extension TestProject {
             account: players.accounts.accountState(of: user, in: name),
             profile: players.profiles.profileData(of: user, in: name),
             isBanned: players.bans.bannedUsers(of: name, after: nil, limit: 9).contains(user))
+        export.following = players.follows.contacts(.following, of: user, in: name)
+        export.circles = players.circles.all(of: user, in: name, viewer: nil)
         export.marks = [.block, .source].compactMap { players.accounts.mark($0, of: user, in: name, at: now) }
         for harness in cluster.all {
             let live = listedKeys.filter(harness.shard.contains)

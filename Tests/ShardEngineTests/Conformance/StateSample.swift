@@ -56,6 +56,8 @@ struct PlayerExport {
     var account: AccountState
     var profile: ProfileData
     var isBanned: Bool
+    var following: [Contact] = []
+    var circles: [Circle] = []
     var marks: [PlayerMark] = []
 
     var rows: [PlayerData.Row] { leaderboards.flatMap(\.rows) }

@@ -98,6 +98,25 @@ def guest() -> Iterator[Step]:
                     "GET /v1/players/{{lost}}/source"):  # fmt: skip
         yield http(request, key="indie-key", loose=True)
     yield http("POST /v1/players/{{lost}}/source", key="indie-key", json={"action": "show"}, loose=True)
+    yield from friends()
+
+
+def friends() -> Iterator[Step]:
+    ida = "/v1/players/ida"
+    yield http(f"PUT {ida}/following", key="indie-key", json={"users": ["max", "noor"]})
+    yield http(f"POST {ida}/friend-code", key="indie-key", save={"friend-code": "json.friend_code"}, loose=True)
+    yield http("POST /v1/players/kai/friends", key="indie-key", json={"friend_code": "{{friend-code}}"})
+    for request in ("PUT following/lea", "DELETE following/max", "DELETE followers/max", "PUT blocked/noor", "DELETE blocked/max",
+                    "DELETE friend-code", "GET following", "GET followers", "GET blocked"):  # fmt: skip
+        yield http(request.replace(" ", f" {ida}/"), key="indie-key")
+    saved = {"circle": "json.id", "circle-code": "json.invitation_code"}
+    yield http("POST /v1/circles", key="indie-key", json={"name": "Office", "owner": "max"}, save=saved, loose=True)
+    yield http(f"POST {ida}/circles", key="indie-key", json={"invitation_code": "{{circle-code}}"}, loose=True)
+    circle = "/v1/circles/{{circle}}"
+    yield http(f"PUT {circle}", key="indie-key", json={"name": "Class"}, loose=True)
+    for request in (f"PUT {circle}/members/kai", f"DELETE {circle}/members/max", f"POST {circle}/code", f"GET {circle}",
+                    f"GET {ida}/circles", "DELETE /v1/circles/0000000000000000"):  # fmt: skip
+        yield http(request, key="indie-key", loose=True)
 
 
 def adopted_set() -> Iterator[Step]:

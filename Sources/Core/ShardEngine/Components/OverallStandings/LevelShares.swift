@@ -8,6 +8,7 @@ import ShardModel
 final class LevelShares {
     /// Everything but reviews and bans that the rows of a sealed board depend on. It is known without the board.
     struct Seal: Equatable {
+        let version: UInt32
         let sum: Leaderboard.BoardSum
         let marks: [UInt32: UInt8]
         let withdrawn: [UInt32: UInt64]
@@ -61,7 +62,7 @@ final class LevelShares {
         let floor = min(budget - 256, 0)
         var searchCost = 0
         if totals.points != nil, edgeVersion != board.edgeVersion {
-            searchCost = findMoves(in: board)
+            if mayHaveMoves(in: board) { searchCost = findMoves(in: board) }
             edgeVersion = board.edgeVersion
         }
         while budget > floor, let slot = changed.next() ?? unread.popFirst() {
@@ -79,6 +80,17 @@ final class LevelShares {
             set(nil, at: slotCount)
         }
         return slotCount == 0
+    }
+
+    /// Thousands of hidden entries may lead a level. Then it is cheaper to ask the changed ones first.
+    private func mayHaveMoves(in board: Board) -> Bool {
+        guard edgeVersion != nil, kept.isEmpty, changed.slots.count <= board.count - board.visibleCount else {
+            return true
+        }
+        return changed.slots.contains { slot in
+            share(at: slot)?.visibility == .visible
+                || (!board.ranking.isHidden(slot) && value(of: slot, in: board) != nil)
+        }
     }
 
     /// Enqueues the entries that others have moved to another place. Returns how many it has asked.

@@ -1,6 +1,6 @@
 /// Slots that have changed and wait to be read, each at most once.
 final class SlotQueue {
-    private var slots: [UInt32] = []
+    private(set) var slots: [UInt32] = []
     private var bits = PagedColumn<UInt64>(absent: 0)
     /// Nothing reads it any more.
     private(set) var isCancelled = false

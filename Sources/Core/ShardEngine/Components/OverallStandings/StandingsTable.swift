@@ -163,6 +163,8 @@ final class StandingsTable {
 
 extension Leaderboard {
     fileprivate func seal(of slot: SeasonSlot) -> LevelShares.Seal? {
-        slot.isClosed ? .init(sum: slot.closing, marks: members.marks, withdrawn: members.withdrawn) : nil
+        guard slot.isClosed else { return nil }
+        return .init(
+            version: form.definition.version, sum: slot.closing, marks: members.marks, withdrawn: members.withdrawn)
     }
 }

@@ -57,6 +57,8 @@ extension GameExport {
         for source in first.sources {
             guard description.definition.windows.contains(where: { $0.name == source.board.window }) else { continue }
             try await writeResult(of: source.board, of: board)
+            if description.definition.runDimensions.isEmpty { continue }
+            try await writeWinners(in: source.board.standings, of: board)
         }
     }
 
@@ -72,6 +74,9 @@ extension GameExport {
                 for row in player.data.rows where !rankings.contains(row.board) { rankings.append(row.board) }
                 try await write(player, in: request.source.key, of: board)
             }
+        }
+        if request.source.board.window != nil, let level = rankings.first, level.dimension != nil {
+            try await writeWinners(in: level, of: board)
         }
         for source in sources { _ = try await writePlayers(ScanRequest(board.key, source), of: board) }
         return rankings + sources.map(\.board).filter { $0.window != nil }
@@ -112,7 +117,10 @@ extension GameExport {
     /// Nil if the ranking has expired or been removed in the meantime.
     private func answer<Question: LeaderboardQuestion>(_ question: Question) async throws -> Question.Answer? {
         do throws(ServiceError) { return try await service.answer(question).value } catch {
-            let gone: [Refusal] = [.unknownLeaderboard, .unknownWindow, .unknownSeason, .objection(.unknownGroup)]
+            let gone: [Refusal] = [
+                .unknownLeaderboard, .unknownWindow, .unknownSeason, .unknownDimension, .objection(.unknownGroup),
+                .objection(.noStandings),
+            ]
             guard case .refused(let refusal) = error, gone.contains(refusal) else { throw error }
             return nil
         }
@@ -155,6 +163,23 @@ extension GameExport {
                 }
             }
             next = result.next
+        }
+    }
+
+    /// For a closed season of a level or of the overall standings.
+    private func writeWinners(in ranking: BoardSelector, of board: Board) async throws {
+        var next: Int? = board.deletedAt == nil && service.supportsLevels ? 0 : nil
+        while let offset = next {
+            let page = try await answer(RewardQuestion(board.key, ranking, offset: offset, limit: Self.pageCount))
+            for winner in page?.winners ?? [] {
+                try await board.add("winner") {
+                    $0.member("window", ranking.window)
+                    $0.member("season", ranking.season)
+                    $0.player(winner.user)
+                    $0.members(of: winner.claim)
+                }
+            }
+            next = page?.next
         }
     }
 

@@ -62,6 +62,8 @@ extension BoardOptions {
         let all = try await allPages(of: list) { cursor, limit in
             try await patiently { try await ask(.get, path, [("user", user), ("cursor", cursor), ("limit", limit)]) }
         }
-        try show(list, of: all, "id", "user", "score", "reached_at", "struck_at")
+        var columns: [Column] = ["id", "user", "score", "reached_at", "struck_at"]
+        if all[list: list].contains(where: { $0["run_dimensions"] != nil }) { columns.append("run_dimensions") }
+        try show(all, text: Table(columns, all[list: list]).text)
     }
 }

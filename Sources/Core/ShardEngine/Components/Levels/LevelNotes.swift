@@ -76,6 +76,10 @@ extension Leaderboard {
         storedLevel(LevelID(dimension: dimension, value: Array(value)))?.settings != nil
     }
 
+    var clearsOfAllLevels: [StoredLevel.Clear] {
+        members.notes.values(withPrefix: Note.levels).flatMap { (Note.value(validated: $0) as StoredLevel).clears }
+    }
+
     /// When a clear took a score out of the open rankings, by the leaderboard's clock. Nil if none did.
     func clearTime(ofRunOn levels: [FeedEvent.Dimension], receivedAt: Timestamp) -> Timestamp? {
         guard hasNotes else { return nil }

@@ -5,14 +5,20 @@ package import ShardModel
 package struct BoardSummary: Sendable {
     package let description: LeaderboardDescription
     package let page: Page
+    package let board: BoardSelector
 
-    package init(description: LeaderboardDescription, page: Page) {
-        self.description = description
-        self.page = page
+    package init(description: LeaderboardDescription, page: Page, board: BoardSelector = BoardSelector()) {
+        var page = page
+        if board.isStandings, page.columns.first != "points", let levelCount = page.entries.first?.score.value(1) {
+            // Sums of different numbers of levels can't be compared.
+            page.entries.removeAll { $0.score.value(1) != levelCount }
+        }
+        (self.description, self.page, self.board) = (description, page, board)
     }
 
     package var id: String { description.key.id }
     package var definition: LeaderboardDefinition { description.definition }
+    package var scoring: LeaderboardDefinition { definition.scoring(of: page, in: board) }
     /// The real time at which the season ends, also with a test clock.
     package var end: Timestamp? { page.nextReset.map(definition.realTime) }
     /// The season has ended and none follows it, as with a past event.
@@ -21,7 +27,7 @@ package struct BoardSummary: Sendable {
 
     /// A sorted set's definition doesn't say which score is better, but the order of its page does.
     package var isAscending: Bool {
-        guard definition.isPlainSet else { return definition.columns.first?.order == .ascending }
+        guard definition.isPlainSet else { return scoring.columns.first?.order == .ascending }
         guard let leader, let last = page.entries.last else { return false }
         return leader.score.value(0).double < last.score.value(0).double
     }
@@ -42,7 +48,7 @@ package struct BoardSummary: Sendable {
     package var ground: HTML? {
         guard let last = page.entries.last, let spread, spread != "0" else { return nil }
         let (first, count) = (page.entries[0], page.entries.count)
-        let format = ScoreFormat(page.entries.map(\.score), of: definition)
+        let format = ScoreFormat(page.entries.map(\.score), of: scoring)
         return Charts.sprouts(
             "first-ten", scores, first: "1st \(format.text(first.score, column: 0))",
             last: "\(Words.ordinal(count)) \(format.text(last.score, column: 0))",
@@ -50,7 +56,7 @@ package struct BoardSummary: Sendable {
     }
 
     private func gap(_ first: Int, _ second: Int) -> String {
-        definition.formatter().gap(page.entries[first].score.value(0), page.entries[second].score.value(0))
+        scoring.formatter().gap(page.entries[first].score.value(0), page.entries[second].score.value(0))
     }
 }
 
@@ -77,7 +83,12 @@ extension LeaderboardDefinition {
         let rounding = columns.prefix(1).compactMap(\.decimals).map {
             "Scores are rounded to \(Words.count($0, "decimal"))."
         }
-        return ([column] + rounding + seasons + [tie]).joined(separator: " ")
+        var sentences = [column] + rounding + seasons + [tie]
+        if let rule = contest.standings {
+            let what = rule.points == nil ? "the scores" : "points for the place"
+            sentences.append("The overall standings add up \(what) on each \(rule.dimension).")
+        }
+        return sentences.joined(separator: " ")
     }
 }
 

@@ -72,7 +72,7 @@ extension RequestContext {
 
     func summary(_ description: LeaderboardDescription, at board: BoardSelector) async throws -> BoardSummary? {
         let page = try await page(of: description, board, .from(offset: 0, limit: 10))
-        return page.map { BoardSummary(description: description, page: $0) }
+        return page.map { BoardSummary(description: description, page: $0, board: board) }
     }
 
     /// Leaderboards of the project, in the order of their names.
@@ -85,7 +85,7 @@ extension RequestContext {
 
     func summaries(after id: String? = nil, limit: Int) async throws -> AdminPage<BoardSummary> {
         let found = try await leaderboards(after: id, limit: limit)
-        let summaries = try await found.items.concurrentMap { try await summary($0, at: $0.definition.usualBoard) }
+        let summaries = try await found.items.concurrentMap { try await usualSummary($0) }
         return AdminPage(items: summaries.compactMap(\.self), next: found.next)
     }
 

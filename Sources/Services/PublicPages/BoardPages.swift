@@ -9,7 +9,7 @@ package import UseCases
 
 /// Pages that everybody may open: a leaderboard at `/b/` and its slug, with what stands around it.
 ///
-/// They are complete without scripts. The slug is the right to read one ranking, so no page has a key in it.
+/// They are complete without scripts. The slug is the right to read one ranking and its levels, so no page has a key.
 package final class BoardPages: Site {
     package typealias Lookup = @Sendable (_ slug: String) -> (project: Project, board: PublicBoard)?
 
@@ -71,7 +71,8 @@ package final class BoardPages: Site {
             try visitor.charge(units: key.units, to: key.project)
             let now = clock.uptime()
             let page = try await render()
-            let byteCount = page.byteCount + (key.user?.count ?? 0)
+            let byteCount =
+                page.byteCount + [key.user, key.level, key.levelPrefix].compactMap { $0?.count }.reduce(0, +)
             recent.withLock { recent in
                 recent.removeAll { now - $1.time >= Self.recentMax }
                 if page.status == 200 { recent.set((page, now), for: key, owner: key.project, cost: byteCount) }
@@ -84,12 +85,12 @@ package final class BoardPages: Site {
 
     package func project(of slug: String) -> ProjectID? { lookup(slug)?.project.id }
 
-    package func ranking(of slug: String) async throws -> Ranking? {
+    package func ranking(of slug: String, level: String?) async throws -> Ranking? {
         guard let (project, board) = lookup(slug) else { return nil }
         let key = LeaderboardKey(project: project.id.text, id: board.leaderboard)
         let description = try await service.describe(key).value
         let isReversed = try await service.isShownReversed(description)
-        return (project.id, key, board.selector(description.definition).window, board.dimension, isReversed)
+        return (project.id, key, board.selector(description.definition, level: level), isReversed)
     }
 
     private func demonstrate(_ parts: [String], _ visitor: SiteVisitor) async throws -> SitePage? {
@@ -153,8 +154,11 @@ struct PageKey: Hashable, Sendable {
     var isOverlay = false
     /// In bytes, because different IDs can be equal as strings.
     var user: [UInt8]?
+    /// The fields of a `LevelPicker`, also in bytes.
+    var level: [UInt8]?
+    var levelPrefix: [UInt8]?
 
-    var units: Int { 3 + rows / 10 + (user == nil ? 0 : 4) }
+    var units: Int { 3 + rows / 10 + (user == nil ? 0 : 4) + (level == nil && levelPrefix == nil ? 0 : 2) }
 }
 
 extension PageKey {
@@ -162,6 +166,9 @@ extension PageKey {
         self.init(project: project, board: board, isOverlay: query.has("overlay"))
         rows = query.integer("rows", in: 1...BoardPages.rowCountMax) ?? board.rows
         if !isOverlay { user = query["user"].map { Array($0.utf8) } }
+        guard board.filter == nil else { return }
+        level = query["level"].map { Array($0.utf8) }
+        levelPrefix = query.trimmed("levels").map { Array($0.utf8) }
     }
 }
 

@@ -40,11 +40,16 @@ for (const table of document.querySelectorAll('[data-board]')) {
   const fill = (row, entry) => {
     const [place, player, score] = row.cells
     player.firstChild.textContent = entry.name ?? entry.user.replace(/^_guest:(.{0,8}).*/, 'Guest $1')
+    const labels = [entry.tag, entry.country].filter(Boolean).join(' · ')
+    player.querySelector('.profile')?.remove()
+    if (labels) player.append(Object.assign(make('small', 'profile', labels), { dir: 'auto' }))
     const rank = entry.rank > 3 ? [whole.format(entry.rank)] : [make('span', `medal m${entry.rank}`, entry.rank)]
     place.replaceChildren(...rank)
-    const text = words(entry)
-    if (score.textContent === text) return
-    score.textContent = text
+    const count = 'standings' in table.dataset ? columns(entry)[1] : undefined
+    const levels = count === undefined ? '' : `${whole.format(count)} ${count === 1 ? 'level' : 'levels'}`
+    const text = levels ? firstColumn(entry) : words(entry)
+    if (score.textContent === text + levels) return
+    score.replaceChildren(text, ...levels ? [make('small', 'levels', levels)] : [])
     row.animate([{ backgroundColor: 'color-mix(in srgb, var(--leaf) 22%, var(--paper))' }, {}], 1600)
   }
   const add = entry => {

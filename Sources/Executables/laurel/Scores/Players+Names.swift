@@ -16,6 +16,29 @@ extension Players {
         }
     }
 
+    struct Profile: AsyncParsableCommand, OutputOptions {
+        static let configuration = CommandConfiguration(abstract: "Show a player's profile, or change parts of it.")
+        @Argument(help: "The player's id.") var user: String
+        @Option(help: "A two-letter country code. An empty text removes it.") var country: String?
+        @Option(help: "The id of an avatar. An empty text removes it.") var avatar: String?
+        @Option(help: "A tag of up to 8 characters. An empty text removes it.") var tag: String?
+        @Flag(inversion: .prefixedNo, help: "Hide the name, profile and id from other players.") var anonymous: Bool?
+        @Flag(help: "Print JSON instead of tables.") var json = false
+        @OptionGroup var project: ProjectOptions
+
+        func run() async throws {
+            var changes = [("country", country), ("avatar", avatar), ("tag", tag)].compactMap { name, text in
+                text.map { JSONValue.Member(name, $0.isEmpty ? .null : .string($0)) }
+            }
+            if let anonymous { changes.append(JSONValue.Member("anonymous", .boolean(anonymous))) }
+            let body: JSONValue? = changes.isEmpty ? .none : .object(changes)
+            let profile = try await project.client().send(
+                changes.isEmpty ? .get : .put, "players/\(escaped(user))", body: body, expecting: "user")
+            try show(
+                profile, text: Table.lines(of: profile, ["user", "name", "country", "avatar", "tag", "anonymous"]))
+        }
+    }
+
     struct Rename: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Set a player's display name.")
         @Argument(help: "The player's id.") var user: String

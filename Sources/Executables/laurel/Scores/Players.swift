@@ -9,7 +9,7 @@ struct Players: AsyncParsableCommand {
         abstract: "Players' names, devices, blocks and personal data.",
         subcommands: [
             Search.self, Rename.self, ResetName.self, AdoptNames.self, Export.self, Erase.self, Devices.self,
-            Ranking.self, Inbox.self,
+            Profile.self, Ranking.self, Inbox.self,
             SignOut.self, TransferCode.self, Block.self, Unblock.self, Blocked.self, Source.self,
         ])
 

@@ -91,7 +91,9 @@ package final class NameDirectory: Sendable {
     }
 
     /// - Returns: the profiles, and the users whose profile can't be read and who may be anonymous
-    func appearances(of users: [[UInt8]], in project: String, within patience: Duration = NameDirectory.patience)
+    package func appearances(
+        of users: [[UInt8]], in project: String, within patience: Duration = NameDirectory.patience
+    )
         async -> (found: Appearances, doubtful: Set<[UInt8]>)
     {
         var (found, doubtful) = (Appearances(), Set<[UInt8]>())

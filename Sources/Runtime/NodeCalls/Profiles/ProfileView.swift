@@ -32,11 +32,6 @@ package struct ProfileView: Sendable {
         return ShownProfiles(found, doubtful: doubtful, of: users, for: viewer)
     }
 
-    /// For responses with only IDs that the viewer may know.
-    package func names(of users: [[UInt8]], in project: String) async -> NameDirectory.Names {
-        await profiles(of: users, in: project).appearances.compactMapValues(\.name)
-    }
-
     /// Those of the users whom the viewer must not find by their IDs. Fails rather than guess.
     package func concealed(among users: [[UInt8]], in project: String) async throws(ServiceError) -> Set<[UInt8]> {
         guard let viewer, case let others = users.filter({ $0 != viewer }), !others.isEmpty,
@@ -56,7 +51,7 @@ package struct ProfileView: Sendable {
 
 /// The profiles of the players in one response.
 package struct ShownProfiles: Sendable {
-    fileprivate var appearances = NameDirectory.Appearances()
+    package private(set) var appearances = NameDirectory.Appearances()
     private var aliases: [[UInt8]: [UInt8]] = [:]
 
     package init() {}

@@ -23,6 +23,16 @@ extension LeaderboardActions {
         }
     }
 
+    /// Removes a player's country, avatar and tag. An anonymous player stays anonymous.
+    package func resetProfile(of user: [UInt8], by principal: Principal) async throws {
+        try principal.authorizeAllLeaderboards()
+        var change = ProfileChange(user: user)
+        change.fields = ProfileFields(country: "", avatar: "", tag: "")
+        try await audited("player.reset-profile", nil, player: user, by: principal) {
+            _ = try await setNames([change], in: principal.project.text, from: .moderator)
+        }
+    }
+
     /// Sets a name in spite of blocked words, and undoes the player's resets.
     package func forceName(_ change: ProfileChange, by principal: Principal) async throws -> NamingOutcome? {
         try principal.authorizeAllLeaderboards()

@@ -3,11 +3,12 @@ import Codecs
 package import ControlPlane
 package import Leaderboards
 package import NIOCore
+package import ShardModel
 package import Tenancy
 
 /// Pages that everybody may open. The gateway serves them, and another service makes them.
 package protocol Site: Sendable {
-    typealias Ranking = (project: ProjectID, key: LeaderboardKey, window: String?, dimension: String?, isReversed: Bool)
+    typealias Ranking = (project: ProjectID, key: LeaderboardKey, board: BoardSelector, isReversed: Bool)
 
     /// Nil if there is no page at that path.
     func page(at path: Substring, query: Substring, for visitor: SiteVisitor) async throws -> SitePage?
@@ -16,7 +17,9 @@ package protocol Site: Sendable {
     /// From memory. Nil if there is no such page.
     func project(of slug: String) -> ProjectID?
     /// The ranking that a slug shows. Nil if there is none.
-    func ranking(of slug: String) async throws -> Ranking?
+    ///
+    /// - Parameter level: the visitor's choice, which counts only if the page offers it
+    func ranking(of slug: String, level: String?) async throws -> Ranking?
 }
 
 /// Charges a visitor's request to the project whose page it is. Each method may throw a `VisitRefusal`.

@@ -5,14 +5,17 @@ import PageParts
 extension DefinitionFields {
     typealias Minimum = FieldFormat<Column.Value?>
 
-    func contest(_ contest: inout Contest, _ windows: References, _ dimensions: References, _ minimum: Minimum) {
+    func contest(
+        _ contest: inout Contest, _ windows: References, _ dimensions: References, _ levels: References,
+        _ minimum: Minimum
+    ) {
         form.conditional {
             groups(&contest.groups, dimensions)
             return !dimensions.isEmpty || !contest.groups.isEmpty
         }
         form.conditional {
             tournament(&contest.tournament, windows, dimensions, minimum)
-            rewards(&contest, windows, minimum)
+            rewards(&contest, windows, levels, minimum)
             return !windows.isEmpty || contest.tournament != nil || !contest.rewards.isEmpty
         }
     }
@@ -96,14 +99,18 @@ extension DefinitionFields {
         }
     }
 
-    private func rewards(_ contest: inout Contest, _ windows: References, _ minimum: Minimum) {
+    private func rewards(_ contest: inout Contest, _ windows: References, _ levels: References, _ minimum: Minimum) {
         let leagueWindow = contest.tournament?.leagues == nil ? nil : contest.tournament?.window
-        let blank = Reward(name: "", window: contest.tournament?.window ?? windows.first?.1 ?? "")
+        var blank = Reward(name: "", window: contest.tournament?.window ?? windows.first?.1 ?? "")
+        let hasStandings = contest.standings != nil
+        // Otherwise the prize would go to whoever plays the shortest level.
+        blank.dimension = contest.standings?.dimension
         let list = FormBinder.List(
             field: "rewards", title: "Reward", countMax: Reward.countMax, blanks: [("Add a reward", blank)])
         form.card("Rewards", "Players get the first reward they qualify for, so list the best first.") {
             form.list(list, &contest.rewards) { reward, _ in
                 form.input("name", "Name", &reward.name, .plain)
+                scope(&reward, levels, hasStandings: hasStandings)
                 winners(&reward)
                 window(&reward.window, among: windows)
                 prize(&reward.prize)

@@ -30,8 +30,9 @@ struct DefinitionFields {
         let notation = exists ? stored : definition.notations[0]
         let minimum = FieldFormat.score(of: definition.columns.first ?? Template.points, notation).optional
         let windows = seasons(&definition.windows)
-        let dimensions = dimensions(&definition)
-        contest(&definition.contest, windows, dimensions, minimum)
+        let (dimensions, levels) = dimensions(&definition)
+        standings(&definition.contest.standings, levels)
+        contest(&definition.contest, windows, dimensions, levels, minimum)
         if !exists, definition.cohortWindow != nil, !definition.dimensions.contains(Tournament.cohortDimension) {
             definition.dimensions.append(Tournament.cohortDimension)
         }
@@ -137,12 +138,12 @@ struct DefinitionFields {
         }
     }
 
-    /// Returns the dimensions that groups and cohorts can use.
-    private func dimensions(_ definition: inout LeaderboardDefinition) -> References {
+    /// Returns the dimensions that groups and cohorts can use, and those whose values are levels.
+    private func dimensions(_ definition: inout LeaderboardDefinition) -> (References, levels: References) {
         var rows = definition.dimensions.map {
             (name: $0, isOfRun: definition.runDimensions.contains($0), values: definition.allowedValues[$0])
         }
-        if exists, rows.isEmpty { return [] }
+        if exists, rows.isEmpty { return ([], []) }
         var keys: [String] = []
         let list = FormBinder.List(
             field: "dimensions", title: "Dimension", countMax: LeaderboardDefinition.dimensionCountMax, isFixed: exists,
@@ -158,7 +159,9 @@ struct DefinitionFields {
                 form.wide {
                     form.input(
                         "values", "Allowed values", &row.values, FieldFormat.dimensionValues.optional,
-                        hint: "Separate with commas. Leave blank to accept any value.")
+                        hint: row.isOfRun
+                            ? "Separate with commas. If you leave this blank, players can invent levels and win on them."
+                            : "Separate with commas. Leave blank to accept any value.")
                 }
             }
             return rows.map(\.name)
@@ -167,7 +170,8 @@ struct DefinitionFields {
         definition.runDimensions = Set(rows.filter(\.isOfRun).map(\.name))
         definition.allowedValues = [:]
         for row in rows { definition.allowedValues[row.name] = row.values }
-        return zip(keys, rows).filter { !$1.isOfRun && !(exists && definition.isCohort($1.name)) }
+        let ofPlayers: References = zip(keys, rows).filter { !$1.isOfRun && !(exists && definition.isCohort($1.name)) }
             .map { ($0, $1.name, $1.name) }
+        return (ofPlayers, zip(keys, rows).filter { $1.isOfRun }.map { ($0, $1.name, $1.name) })
     }
 }

@@ -104,7 +104,8 @@ struct DefinitionPreview {
     private func winners(of reward: Reward) -> String {
         let limit = reward.rank.map { Words.number($0) } ?? FieldFormat.percent.text(reward.millionths ?? 0) + "%"
         var text = reward.rank == 1 ? "1st place" : "Top \(limit)"
-        if reward.window == definition.cohortWindow { text += " in each cohort" }
+        text += reward.scopeInWords
+        if reward.window == definition.cohortWindow, reward.scope == .leaderboard { text += " in each cohort" }
         if let league = reward.league { text += " of the \(league) league" }
         if let score = reward.minimumScore, isValid("columns") {
             text += ", with \(definition.formatter().exact(score)) or better"

@@ -36,6 +36,7 @@ enum Template: String, CaseIterable {
             ]
             definition.notations[0] = Notation(format: .milliseconds, unit: nil)
             (definition.dimensions, definition.runDimensions) = (["track"], ["track"])
+            definition.contest.standings = StandingsRule(dimension: "track")
         case .weeklyLeague:
             var tournament = Tournament(window: Self.window)
             (tournament.cohortSize, tournament.leagues) = (30, Self.leagues)

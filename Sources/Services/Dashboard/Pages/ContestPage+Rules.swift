@@ -14,6 +14,9 @@ extension ContestPage {
                 "The reward \(reward.name) needs a score of \(definition.formatter().exact($0)) or better."
             }
         }
+        sentences += contest.rewards.filter { $0.scope != .leaderboard }.map {
+            "The reward \($0.name) is won\($0.scopeInWords)."
+        }
         if let minimum = contest.tournament?.leagues?.minimumScore {
             sentences.append("Promotion needs a score of \(definition.formatter().exact(minimum)) or better.")
         }

@@ -54,6 +54,7 @@ struct DefinitionPage: DashboardPage {
         guard let template = Template(rawValue: name) else { throw AdminProblem.notFound }
         var original = template.definition(in: context.project.settings.zone.id)
         if !context.service.canRestrictScores { original.attachmentByteCountMax = nil }
+        if !context.service.supportsLevels { original.contest.standings = nil }
         return Self(
             state: context.state, original: original,
             originalID: template.about.id, source: ("template", name), safeguards: template.safeguards)

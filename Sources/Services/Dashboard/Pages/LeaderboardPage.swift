@@ -16,6 +16,7 @@ struct LeaderboardPage: DashboardPage {
     let wanted: String?
     let isMissing: Bool
     let search: NameSearch
+    let levels: Levels
     var seasons: [SeasonDescription] = []
     var distribution: ScoreDistribution?
 
@@ -24,8 +25,13 @@ struct LeaderboardPage: DashboardPage {
     static func load(_ context: RequestContext) async throws -> any View {
         let description = try await context.leaderboard()
         let definition = description.definition
-        let board = context.board(of: definition).filtered(by: context.query)
-        guard let summary = try await context.summary(description, at: board) else { throw AdminProblem.notFound }
+        let asked = context.board(of: definition).filtered(by: context.query)
+        let isChosen = ["window", "season", "dimension", "level"].contains(where: context.query.has)
+        guard
+            let summary = try await isChosen
+                ? context.summary(description, at: asked) : context.usualSummary(description)
+        else { throw AdminProblem.notFound }
+        let board = summary.board
         var wanted: String?
         var request = PageRequest.from(
             offset: (context.query.integer("from", in: 1...ClientNumber.rowOffsets.upperBound) ?? 1) - 1,
@@ -46,13 +52,14 @@ struct LeaderboardPage: DashboardPage {
         let isMissing = found == nil
         if isMissing { found = try await context.page(of: description, board, .from(offset: 0, limit: rowCount)) }
         guard let page = found else { throw AdminProblem.notFound }
+        let levels = try await Levels(context, summary, showing: page)
         var loaded = Self(
             state: context.state, board: board, summary: summary, page: page, wanted: wanted, isMissing: isMissing,
-            search: search)
+            search: search, levels: levels)
         if let window = window(of: board, in: definition) {
             loaded.seasons = try await context.service.seasons(description.key, window: window.name).value
         }
-        if summary.page.total >= 20 {
+        if summary.page.total >= 20, !board.isStandings {
             loaded.distribution = try await context.service.distribution(
                 description.key, board, ReadOptions(), isFromOtherEnd: context.service.isShownReversed(description)
             ).value
@@ -74,7 +81,7 @@ struct LeaderboardPage: DashboardPage {
             </header>
             <div class="wide page split">
               <section aria-labelledby="ranking"><h2 id="ranking" class="unseen">Ranking</h2>
-                \(seasonTabs())\(resultLink)
+                \(levelForm(levels.picker, board, at: boardPath))\(seasonTabs())\(resultLink)
                 \(isMissing ? missing(wanted ?? "") : nil)
                 \(ranking(page, of: wanted))
                 <form id="hide" method="post" action="\(boardPath)"><input type="hidden" name="do" value="hide"><input type="hidden" name="place" value="\(place)"></form>
@@ -82,9 +89,9 @@ struct LeaderboardPage: DashboardPage {
               </section>
               <div class="beside">
                 <section><h2>Find a player</h2>
-                  <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or ID</label>\(rankingFields)
+                  <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or ID</label>\(hiddenInputs(board.fields))
                   <input id="who" name="user" value="\(wanted.map { displayName(of: $0) ?? $0 } ?? "")" placeholder="Name or ID" autocomplete="off"><button class="button">Find</button></form></section>
-                \(dimensionFilter(definition, board, at: boardPath))\(marks())
+                \(records)\(dimensionFilter(definition, board, at: boardPath))\(marks())
                 <section><h2>Scoring</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or preview the ranking with <a href=\"\(boardPath)/replay\">other rules</a></p>\(displayLink)" : nil)</section>
                 <section><h2>Results</h2><p class="links"><a href="\(boardPath)/end">Preview the winners</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and upcoming seasons</a></p>\(winnersLink)</section>
                 \(publication())
@@ -116,12 +123,11 @@ struct LeaderboardPage: DashboardPage {
     }
 
     private var filterNote: HTML? {
-        board.value.map { "Filtered by \(board.dimension ?? "") <strong><bdi>\($0)</bdi></strong>. " }
-    }
-
-    /// Keeps a search in the ranking that is shown.
-    private var rankingFields: [HTML] {
-        hiddenInputs(["window", "season", "dimension", "value"].compactMap { name in query[name].map { (name, $0) } })
+        if board.isStandings { return "<strong>Overall standings.</strong> " }
+        let level = levels.picker.level
+        return (level?.label ?? board.value).map {
+            "Filtered by \(board.dimension ?? "") <strong><bdi>\($0)</bdi></strong>\(level?.isRetired == true ? ", which is retired" : ""). "
+        }
     }
 
     /// Ranks here close up after an erasure, while those that earn rewards don't.
@@ -129,7 +135,8 @@ struct LeaderboardPage: DashboardPage {
         guard isOver(), let window = board.window, let season = summary.page.season,
             summary.definition.contest.rewards.contains(where: { $0.window == window })
         else { return nil }
-        let address = SeasonResultPage.address(boardPath, window: window, season: season)
+        let scope = summary.definition.isOnLevels(board) ? board : BoardSelector(window: window)
+        let address = "\(boardPath)/result?\(scope.inSeason(season).query)"
         return
             "<p class=\"small\">Rewards follow <a href=\"\(address)\">the result</a>, where players who aren’t shown here can keep their places.</p>"
     }
@@ -143,6 +150,9 @@ struct LeaderboardPage: DashboardPage {
         }
         let name = link(to: text(of: leader.user))
         if isOver() { return "<strong>\(name)</strong> finished first on \(thisBoard) in \(season)." }
+        if summary.lead == nil, summary.page.total > 1 {
+            return "<strong>\(name)</strong> leads \(thisBoard) with the most levels played."
+        }
         guard let lead = summary.lead else { return "<strong>\(name)</strong> is the only player on \(thisBoard)." }
         if summary.page.entries[1].rank == leader.rank || lead == "0" {
             return "<strong>\(name)</strong> is <strong>tied for the lead</strong> on \(thisBoard)."
@@ -170,7 +180,7 @@ struct LeaderboardPage: DashboardPage {
     /// What the ground shows.
     private func figures() -> HTML? {
         guard let spread = summary.spread, spread != "0" else { return nil }
-        let format = ScoreFormat(summary.page.entries.map(\.score), of: summary.definition)
+        let format = ScoreFormat(summary.page.entries.map(\.score), of: summary.scoring)
         let rows = summary.page.entries.map {
             [Words.ordinal($0.rank.number), playerLabel(text(of: $0.user)), format.text($0.score, column: 0)]
         }
@@ -184,6 +194,7 @@ struct LeaderboardPage: DashboardPage {
     /// The query of another ranking, with this page's filter if it applies there.
     private func selection(window: String?, season: String? = nil) -> String {
         let other = BoardSelector(window: window, season: season)
+        if board.isStandings { return other.standings.query }
         return
             (summary.definition.dimensions(in: window).contains(board.dimension ?? "")
             ? other.filtered(by: query) : other).query
@@ -240,24 +251,24 @@ struct LeaderboardPage: DashboardPage {
     // MARK: The ranking
 
     private func ranking(_ page: Page, of wanted: String?) -> HTML {
-        let format = ScoreFormat(page.entries.map(\.score), of: summary.definition)
+        let format = ScoreFormat(page.entries.map(\.score), of: summary.scoring)
         let rows: [HTML] = zip([nil] + page.entries.map(Optional.some), page.entries).map { last, entry in
             let name = text(of: entry.user)
-            let gap = last.map { summary.definition.formatter().gap($0.score.value(0), entry.score.value(0)) }
+            let gap = last.map { self.gap(from: $0, to: entry) }
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
             let when = entry.updatedAt.map { Words.ago($0, now) } ?? ""
             return """
                 <tr class="\(name == wanted ? "own" : "")"><td class="place">\(place)</td><th scope="row">\(link(to: name))</th>\
-                <td class="num score">\(format.text(entry.score))\(attachmentLink(entry))</td><td class="num extra soft gap">\(gap ?? (rank == 1 ? "leads" : ""))</td>\
-                <td class="num extra soft">\(when)</td>\
+                <td class="num score">\(format.cell(entry.score, isTotal: board.isStandings))\(attachmentLink(entry))\(levelNote(entry))</td><td class="num extra soft gap">\(gap ?? (rank == 1 ? "leads" : ""))</td>\
+                \(board.isStandings ? nil : "<td class=\"num extra soft\">\(when)</td>" as HTML?)\
                 <td class="act">\(mayChange ? hiding(name) : nil)</td></tr>
                 """
         }
         let places = "Places \(Words.number(page.offset + 1)) to \(Words.number(page.offset + rows.count))"
         return """
             <table class="ranking" data-fresh="ranking"><caption class="unseen">\(rows.isEmpty ? "No players" : "\(places) of \(Words.number(page.total))")</caption>
-            <thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th><th scope="col" class="num extra">Behind</th><th scope="col" class="num extra">Last score</th><th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
+            <thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">\(scoreHeading)</th><th scope="col" class="num extra">Behind</th>\(board.isStandings ? nil : "<th scope=\"col\" class=\"num extra\">Last score</th>" as HTML?)<th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
             <tbody>\(rows)</tbody></table>
             """
     }

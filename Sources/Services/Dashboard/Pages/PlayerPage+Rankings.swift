@@ -7,21 +7,46 @@ import ShardModel
 
 /// Shows a player's rank on each leaderboard and track.
 extension PlayerPage {
-    private static let trackCountMax = 20
+    private static let trackCountMax = 50
 
-    /// All-time ranks. A track whose ranking is unavailable is left out.
-    static func trackStandings(_ context: RequestContext, of user: [UInt8], in list: ScoreList?) async -> [Standing] {
-        guard let list else { return [] }
-        let tracks = Set(list.scores.flatMap { $0.score.runDimensions ?? [] })
-            .sorted { ($0.name, $0.value) < ($1.name, $1.value) }
-        let found: [Standing?] = await Array(tracks.prefix(trackCountMax)).concurrentMap { track in
-            let ranking = BoardSelector(dimension: track.name, value: track.value)
-            guard let page = try? await context.page(of: list.description, ranking, .around(user: user, radius: 0)),
+    /// All-time ranks in the overall standings, on the levels of the listed scores, and on the leaderboard's first levels.
+    /// A ranking that is unavailable is left out.
+    static func trackStandings(
+        _ context: RequestContext, of user: [UInt8], on board: LeaderboardDescription?, _ list: ScoreList?
+    ) async -> [Standing] {
+        guard let board, !board.definition.runDimensions.isEmpty else { return [] }
+        var rankings = (list?.scores ?? []).flatMap { $0.score.runDimensions ?? [] }
+            .map { BoardSelector(dimension: $0.name, value: $0.value) }
+        var query = LevelQuery(limit: trackCountMax)
+        query.user = user
+        if let first = try? await context.service.answer(LevelsQuestion(board.key, query)).value {
+            rankings += first.rows.filter { $0.own != nil }.map {
+                BoardSelector(dimension: first.dimension, value: $0.level.value)
+            }
+        }
+        var seen: Set<BoardSelector> = []
+        rankings = rankings.filter { seen.insert($0).inserted }.prefix(trackCountMax).sorted {
+            $0.levelChoice < $1.levelChoice
+        }
+        if board.definition.contest.standings != nil { rankings.insert(BoardSelector().standings, at: 0) }
+        let found: [Standing?] = await rankings.concurrentMap { ranking in
+            guard let page = try? await context.page(of: board, ranking, .around(user: user, radius: 0)),
                 let entry = page.entries.first
             else { return nil }
-            return Standing(board: list.description, page: page, entry: entry, track: track)
+            var label = "Overall standings"
+            if let value = ranking.value {
+                let name = LevelName(dimension: ranking.dimension, value: value)
+                label = (try? await context.service.level(name, of: board.key))?.label ?? value
+            }
+            return Standing(board: board, page: page, entry: entry, track: (ranking, label))
         }
         return found.compactMap(\.self)
+    }
+
+    /// The title of a level on the leaderboard whose scores are listed, or else its value.
+    func label(of level: FeedEvent.Dimension) -> String {
+        let ranking = BoardSelector(dimension: level.name, value: level.value)
+        return trackStandings.first { $0.track?.ranking == ranking }?.track?.label ?? level.value
     }
 
     var overview: HTML? {
@@ -42,12 +67,14 @@ extension PlayerPage {
                     $0.board.key == own.board.key && $0.season != nil && $0.entry.score == own.entry.score
                 }
         }
-        if let last = shown.lastIndex(where: { $0.board.key.id == scoreList?.board }) {
+        if let last = shown.lastIndex(where: { $0.board.key == trackStandings.first?.board.key }) {
             shown.insert(contentsOf: trackStandings, at: last + 1)
         }
         let rows: [HTML] = shown.map { standing in
             let scores = shown.filter { $0.board.key == standing.board.key }.map(\.entry.score)
-            let score = ScoreFormat(scores, of: standing.board.definition).text(standing.entry.score)
+            let ranking = standing.track?.ranking ?? BoardSelector()
+            let score = ScoreFormat(scores, of: standing.board.definition.scoring(of: standing.page, in: ranking))
+                .cell(standing.entry.score, isTotal: ranking.isStandings)
             let total = standing.page.total
             let better = total > 1 ? 100 * (total - standing.page.offset - 1) / (total - 1) : 100
             let changed = standing.entry.updatedAt.map { Words.ago($0, now) } ?? ""
@@ -65,11 +92,11 @@ extension PlayerPage {
 
     private func heading(of standing: Standing) -> HTML {
         let (id, definition) = (standing.board.key.id, standing.board.definition)
-        if let track = standing.track {
-            let ranking = BoardSelector(dimension: track.name, value: track.value)
+        if let (ranking, label) = standing.track {
+            let kind = ranking.isStandings ? "" : "\(ranking.dimension ?? ""), "
             return """
                 <th scope="row" class="nested"><a href="\(home)/leaderboards/\(Form.encoded(id))?\(ranking.query)">\
-                <bdi>\(track.value)</bdi></a> <small>\(track.name), all time</small></th>
+                <bdi>\(label)</bdi></a> <small>\(kind)all time</small></th>
                 """
         }
         let season = standing.season ?? (definition.isPlainSet ? "sorted set" : "all time")

@@ -88,7 +88,9 @@ extension PlayerPage {
             let (score, isStruck) = (subject.score, subject.struckAt != nil)
             let text = format.text(score.score)
             let shown: HTML = isStruck ? "<s>\(text)</s> <small>struck</small>" : "<strong>\(text)</strong>"
-            let values = dimensions.map { name in score.runDimensions?.first { $0.name == name }?.value ?? "–" }
+            let values = dimensions.map { name in
+                score.runDimensions?.first { $0.name == name }.map(self.label(of:)) ?? "–"
+            }
             let track: HTML? = values.isEmpty ? nil : "<td><bdi>\(values.joined(separator: " · "))</bdi></td>"
             let label: HTML = "\(isStruck ? "Restore" : "Strike")<span class=\"unseen\"> \(text)</span>"
             let action =

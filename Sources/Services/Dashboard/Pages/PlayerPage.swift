@@ -20,7 +20,7 @@ struct PlayerPage: DashboardPage {
     let boards: AdminPage<LeaderboardDescription>
     let isPartial: Bool
     let standings: [Standing]
-    /// Their ranks on the tracks, or other run dimensions, of the listed scores.
+    /// Their ranks on the levels and in the overall standings of one leaderboard.
     let trackStandings: [Standing]
     let isBanned: Bool
     let hiddenOn: [LeaderboardDescription]
@@ -29,6 +29,7 @@ struct PlayerPage: DashboardPage {
     let devices: PlayerDevices?
     let block: PlayerMark?
     let guests: [SourceGuest]
+    let social: Social
 
     struct Standing: Sendable {
         var board: LeaderboardDescription
@@ -36,7 +37,7 @@ struct PlayerPage: DashboardPage {
         var season: String?
         var page: Page
         var entry: Entry
-        var track: FeedEvent.Dimension?
+        var track: (ranking: BoardSelector, label: String)?
     }
 
     private static let standingBoardCountMax = 200
@@ -66,9 +67,10 @@ struct PlayerPage: DashboardPage {
         let block = try await context.actions.block(of: bytes, by: context.principal)
         let guests =
             context.mayChange ? try await context.actions.guests(fromSourceOf: bytes, by: context.principal) : []
+        let social = try await Social(context, of: bytes)
         let hasAccount =
-            devices?.devices.isEmpty == false || block != nil
-            || ["sign-out", "unblock"].contains(context.query["done"])
+            devices?.devices.isEmpty == false || block != nil || !social.isEmpty
+            || ["sign-out", "unblock", "reset-profile"].contains(context.query["done"])
         if bytes.mayBeLogin, let guest = linkedIDs.first, standings.isEmpty, scoreList?.scores.isEmpty ?? true {
             return try await load(guest, context)
         }
@@ -85,11 +87,12 @@ struct PlayerPage: DashboardPage {
         }
         let isBanned = try await context.service.isBanned(bytes, in: context.project.id.text)
         let hiddenOn = try await leaderboards(context, hiding: bytes, among: standings)
-        let tracks = await trackStandings(context, of: bytes, in: scoreList)
+        let withLevels = scoreList?.description ?? standings.map(\.board).first { !$0.definition.runDimensions.isEmpty }
+        let tracks = await trackStandings(context, of: bytes, on: withLevels, scoreList)
         return Self(
             state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
             standings: standings, trackStandings: tracks, isBanned: isBanned, hiddenOn: hiddenOn,
-            scoreList: scoreList, linkedIDs: linkedIDs, devices: devices, block: block, guests: guests)
+            scoreList: scoreList, linkedIDs: linkedIDs, devices: devices, block: block, guests: guests, social: social)
     }
 
     func render() -> HTML {
@@ -115,11 +118,11 @@ struct PlayerPage: DashboardPage {
         return frame(
             playerLabel(name), in: nil,
             """
-            <header class="field"><div class="wide"><p class="when"><a href="\(home)/players">Players</a> / <code>\(name)</code></p><h1 class="say">\(title)</h1>\(overview)\(also)\(blockNotice)\(links)</div></header>
+            <header class="field"><div class="wide"><p class="when"><a href="\(home)/players">Players</a> / <code>\(name)</code></p><h1 class="say">\(title)</h1>\(overview)\(also)\(anonymityNotice)\(blockNotice)\(links)</div></header>
             <div class="wide page split">
               <section aria-labelledby="places"><h2 id="places">Rankings</h2>\(rankings)\(partial)\(reviews)</section>
               \(scoreList.map(section))\(devices.map(deviceSection))\(sourceSection)
-              <div class="beside">\(mayChange ? actions(name, isBanned, hiddenOn) : nil)\(activity)</div>
+              <div class="beside">\(profileSection)\(mayChange ? actions(name, isBanned, hiddenOn) : nil)\(friendSections)\(activity)</div>
             </div>
             \(done(name))
             """)
@@ -190,9 +193,12 @@ struct PlayerPage: DashboardPage {
             let score = details.text("score", decimals: decimals, formatter(ofBoard: event.leaderboard))
             let value: String = event.type.isOutcome ? " \(score ?? "")" : ""
             let board: HTML? = event.leaderboard.isEmpty ? nil : " on \(boardLabel(event.leaderboard))"
+            let level: HTML? = details.level.map {
+                ", <bdi>\(event.leaderboard == trackStandings.first?.board.key.id ? label(of: $0) : $0.value)</bdi>"
+            }
             return """
                 <li><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time>\
-                <span>\(event.type.inWords)\(value)\(board)\(details.of("value"))\(details.of("season"))</span></li>
+                <span>\(event.type.inWords)\(value)\(board)\(level)\(details.of("value"))\(details.of("season"))</span></li>
                 """
         }
         let more: HTML? = events.count < Self.eventCountMax ? nil : earlierEvents
@@ -260,6 +266,7 @@ struct PlayerPage: DashboardPage {
                 all, toSourceOf: name, seconds: blockSeconds(in: context.form), by: context.principal)
         case "strike", "restore": return try await submitStrike(context, action: action)
         case "reset-name": try await context.actions.resetName(of: name, by: context.principal)
+        case "reset-profile": try await context.actions.resetProfile(of: name, by: context.principal)
         case "sign-out":
             try await context.actions.signOut(device: context.form["device"] ?? "", of: name, by: context.principal)
         case "transfer-code":
@@ -292,6 +299,7 @@ struct PlayerPage: DashboardPage {
         case "unblock": return toast("Unblocked.")
         case "source": return toast("Applied to all guests from this source.")
         case "sign-out": return toast("Signed out.")
+        case "reset-profile": return toast("Profile reset.")
         case "reset-name": return toast("Name reset.")
         case "show": return toast("<bdi>\(playerLabel(name))</bdi> is visible again on all leaderboards.")
         default: return nil

@@ -20,7 +20,7 @@ enum RankingTable: Resource {
         }
         let project = description.key.project
         let hasNames = try await context.service.hasNames(in: project)
-        let hasDisplay = !definition.notations.isEmpty
+        let hasDisplay = !definition.scoring(of: first, in: board).notations.isEmpty
         var headings: [String] = ["place", "player"] + first.columns.map(TableCell.text) + ["last score"]
         if hasNames { headings.append("name") }
         if hasDisplay { headings.append("display") }

@@ -92,6 +92,7 @@ struct ReviewPage: SimplePage {
             )
         }
         let finding = review.finding
+        let levels: [HTML] = finding.levels.map { ", \($0.name) <bdi>\($0.value)</bdi>" }
         let seen: HTML =
             review.isStruck
             ? "The score was struck. Keep or hide the player to close the review."
@@ -99,7 +100,7 @@ struct ReviewPage: SimplePage {
         return """
             <article class="case" tabindex="0" aria-labelledby="\(review.id)">
               <header><h2 id="\(review.id)">\(link(to: finding.user)) sent \(Details.number(finding.score, formatter(ofBoard: review.key.id))) to \(link(toBoard: review.key.id))</h2>
-              <p class="soft small">Sent \(Words.whenPast(finding.at, now)). \(seen)</p></header>
+              <p class="soft small">Sent \(Words.whenPast(finding.at, now))\(levels). \(seen)</p></header>
               <p class="reason">\(reason(for: review))</p>
               \(chart)
               \(mayChange ? choice(review) : nil)
@@ -153,11 +154,14 @@ struct ReviewPage: SimplePage {
         let events = try await context.history?.latest(of: review.key.project, user: review.finding.user, limit: 100)
         let own = (events ?? []).filter {
             $0.leaderboard == review.key.id && $0.type.isScore && $0.at != review.finding.at
+                && Details($0).isRun(on: review.finding.levels)
         }
+        let level = review.finding.levels.first
         let page: Page
         do throws(ServiceError) {
             page = try await context.service.page(
-                review.key, BoardSelector(), .from(offset: 0, limit: 11), ReadOptions()
+                review.key, BoardSelector(dimension: level?.name, value: level?.value), .from(offset: 0, limit: 11),
+                ReadOptions()
             ).value
         } catch {
             guard case .refused = error else { throw error }

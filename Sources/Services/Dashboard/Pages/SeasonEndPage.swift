@@ -56,10 +56,14 @@ struct SeasonEndPage: DashboardPage {
             page.nextReset == nil
             ? nil
             : "<section><h2>Webhook payload</h2><div class=\"code\"><pre class=\"shown\" tabindex=\"0\"><code>\(event)</code></pre></div><p class=\"small\">Sent as an <a href=\"/docs/build/events\">event</a> with the top 100. In the event, <code>entries</code> also counts hidden players.</p></section>"
+        let levels: HTML? =
+            definition.runDimensions.isEmpty || board.window == nil
+            ? nil
+            : "<p class=\"small\">This ranking mixes all levels. <a href=\"\(boardPath)/result?\(board.query)\">See the winners of each</a>.</p>"
         return frame(
             "Projected winners of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title, remark: end,
             """
-            <section aria-labelledby="winners"><h2 id="winners">If it ended now</h2>
+            <section aria-labelledby="winners"><h2 id="winners">If it ended now</h2>\(levels)
               \(dataTable(rows, .place, "Player", .number("Score"), kind: "ranking"))</section>
               \(told)\(mayEnd ? "<section><h2>Or end it now</h2><p><a class=\"button danger\" href=\"#now\">End the season…</a></p></section>" : nil)
             """, overlays: "\(mayEnd ? ending(board.window ?? "", page.season ?? "") : nil)")

@@ -17,31 +17,40 @@ struct SeasonResultPage: DashboardPage {
     let groups: [GroupPage]
     let others: [ResultLinks]
     let erased: ErasedPlaces?
+    let picker: LevelPicker
+    /// The ranking whose rewards are shown: the leaderboard's, a level's or the standings.
+    let scope: BoardSelector
+    let scoring: LeaderboardDefinition
 
     private static let rowCount = 50
     private static let erasedCount = 10
 
     static func load(_ context: RequestContext) async throws -> any View {
-        let definition = try await context.leaderboard().definition
+        let description = try await context.leaderboard()
+        let definition = description.definition
         guard let window = context.query["window"] ?? context.form["window"] ?? definition.windows.first?.name else {
             throw AdminProblem.notFound
         }
         let board = BoardSelector(window: window, season: context.query["season"] ?? context.form["season"]).filtered(
             by: context.query)
         let offset = context.query.integer("offset", in: ClientNumber.rowOffsets) ?? 0
-        let showsWinners = board.value == nil && context.query["show"] == "winners"
+        let isFiltered = board.value != nil && !(definition.isOnLevels(board) && context.service.supportsLevels)
+        let showsWinners = !isFiltered && context.query["show"] == "winners"
         let result =
             if showsWinners {
                 try await context.winners(of: board, offset: offset, limit: rowCount)
-            } else if board.value != nil {
+            } else if isFiltered {
                 try await context.filteredResult(of: board, offset: offset, limit: rowCount)
             } else {
                 try await context.result(of: board, offset: offset, limit: rowCount)
             }
-        let groups = try await board.value == nil && offset == 0 ? context.groups(of: definition, in: board) : []
+        let groups = try await board.dimension == nil && offset == 0 ? context.groups(of: definition, in: board) : []
         let others = try await ResultLinks.load(context, definition)
+        let scope = (isFiltered ? BoardSelector(window: window) : board).inSeason(result.season)
+        let totals = scope.isStandings ? try await context.summary(description, at: scope) : nil
+        let picker = try await context.levelPicker(of: description, showing: board)
         let erasedPage = RewardQuestion(
-            context.key, BoardSelector(window: window, season: result.season),
+            context.key, scope,
             offset: context.query.integer("erased", in: ClientNumber.rowOffsets) ?? 0, limit: erasedCount)
         var erased: ErasedPlaces?
         do throws(ServiceError) {
@@ -51,18 +60,20 @@ struct SeasonResultPage: DashboardPage {
         }
         return Self(
             state: context.state, definition: definition, window: window, offset: offset, result: result,
-            showsWinners: showsWinners, groups: groups, others: others, erased: erased)
+            showsWinners: showsWinners, groups: groups, others: others, erased: erased, picker: picker, scope: scope,
+            scoring: totals?.scoring ?? definition)
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
         guard let window = context.form["window"], let season = context.form["season"] else {
             throw AdminProblem.notFound
         }
-        let page = address(context.boardPath, window: window, season: season)
+        let scope = BoardSelector(window: window, season: season).filtered(by: context.form)
+        let page = "\(context.boardPath)/result?\(scope.query)"
         if context.form["do"] == "upgrade-claim" {
             try await context.actions.upgradeClaim(
                 of: context.player(context.form, on: context.id).name,
-                in: BoardSelector(window: window, season: season),
+                in: scope,
                 on: context.id, requestKey: nil, by: context.principal)
             return .redirect(to: page + "&done=upgrade-claim")
         }
@@ -104,7 +115,7 @@ struct SeasonResultPage: DashboardPage {
                 "The result of \(season) is <strong>\(closing == nil ? result.state.inWords : "pending")</strong>.",
             remark: status, isSplit: true,
             """
-            \(groupTables)<section><h2>\(heading)</h2>\(action)\(tabs)\(table)\(remarks)</section>
+            \(groupTables)<section><h2>\(heading)</h2>\(action)\(levelForm(picker, board, at: path))\(otherRewards)\(tabs)\(table)\(remarks)</section>
               <div class="beside">\(dimensionFilter(definition, board, at: path))\(upgrades)\(hiddenClaims)\(erasedPlaces)\(rules)\(prizes)\(ResultLinks.section(others, boardPath: boardPath))</div>
             """,
             overlays:
@@ -113,17 +124,28 @@ struct SeasonResultPage: DashboardPage {
     }
 
     private var heading: HTML {
-        let filter: HTML? = board.value.map { " in \(board.dimension ?? "") <bdi>\($0)</bdi>" }
+        let value = picker.level?.label ?? board.value
+        let filter: HTML? =
+            board.isStandings
+            ? " in the overall standings" as HTML
+            : value.map { " \(board == scope ? "on" : "in") \(board.dimension ?? "") <bdi>\($0)</bdi>" }
         return "\(showsWinners ? "Winners among " : "")\(Words.count(result.playerCount, "player"))\(filter)"
+    }
+
+    private var otherRewards: HTML? {
+        let others = definition.contest.rewards.filter { $0.window == window && $0.scope != .leaderboard }
+        guard scope == whole, !others.isEmpty else { return nil }
+        let names = others.map { $0.name + $0.scopeInWords }.joined(separator: ", ")
+        return "<p class=\"small\">Choose a ranking above to see who wins <bdi>\(names)</bdi>.</p>"
     }
 
     private var tabs: HTML? {
         if result.rewards.isEmpty { return nil }
         let current: HTML = " aria-current=\"page\""
         return """
-            <nav class="seasons" aria-label="Selection"><ul><li><a href="\(path)?\(whole.query)"\(showsWinners || board != whole ? nil : current)>All players</a></li>\
-            <li><a href="\(path)?\(whole.query)&show=winners"\(showsWinners ? current : nil)>Winners</a></li></ul>\
-            <p><a href="\(boardPath)/winners.csv?\(whole.query)">Download winners</a></p></nav>
+            <nav class="seasons" aria-label="Selection"><ul><li><a href="\(path)?\(scope.query)"\(showsWinners || board != scope ? nil : current)>All players</a></li>\
+            <li><a href="\(path)?\(scope.query)&show=winners"\(showsWinners ? current : nil)>Winners</a></li></ul>\
+            <p><a href="\(boardPath)/winners.csv?\(scope.query)">Download winners</a></p></nav>
             """
     }
 
@@ -153,7 +175,7 @@ struct SeasonResultPage: DashboardPage {
             return
                 "<p>\(result.next == nil ? "No players to show." : "There are no winners in this part of the ranking.")</p>"
         }
-        let format = ScoreFormat(result.places.map(\.score), of: definition)
+        let format = ScoreFormat(result.places.map(\.score), of: scoring)
         let rows: [HTML] = result.places.map { place in
             let cohort: HTML? = place.cohort.map { number in
                 let address = "\(path)?\(whole.query)&dimension=\(Tournament.cohortDimension)&value=\(number)"
@@ -162,7 +184,7 @@ struct SeasonResultPage: DashboardPage {
             }
             return """
                 <tr><td class="place">\(place.rank)</td><th scope="row">\(link(to: text(of: place.user)))</th>\
-                <td class="reward">\(outcome(of: place))\(cohort)</td><td class="num score">\(format.text(place.score))</td></tr>
+                <td class="reward">\(outcome(of: place))\(cohort)</td><td class="num score">\(format.cell(place.score, isTotal: scope.isStandings))</td></tr>
                 """
         }
         return dataTable(rows, .place, "Player", "Outcome", .number("Score"))
@@ -179,7 +201,7 @@ struct SeasonResultPage: DashboardPage {
         // Pages of winners cover unequal parts of the ranking.
         let back = showsWinners ? 0 : max(offset - Self.rowCount, 0)
         let pages = [(showsWinners ? "First page" : "Previous", offset > 0 ? back : nil), ("Next", result.next)]
-        let ranking: HTML? = board.value.map {
+        let ranking: HTML? = (board == scope ? nil : board.value).map {
             "<p class=\"small\">Rewards are based on rank \(window == definition.cohortWindow ? "in the cohort" : "among all players"). See also <a href=\"\(boardPath)?\(board.query)\">the ranking of \(board.dimension ?? "") <bdi>\($0)</bdi></a>.</p>"
         }
         let links: [HTML] = pages.compactMap { label, offset in
@@ -191,15 +213,16 @@ struct SeasonResultPage: DashboardPage {
     private var upgrades: HTML? {
         let items: [HTML] = result.places.filter(\.isUpgradable).map { place in
             let (user, reward) = (text(of: place.user), place.reward?.name ?? "")
-            let fields = [("do", "upgrade-claim"), ("window", window), ("season", season), ("user", user)]
+            let fields = [("do", "upgrade-claim"), ("user", user)] + scope.fields
             let action: HTML =
                 mayChange ? button("Upgrade to \(reward)", to: boardPath, fields) : "<strong>\(reward)</strong>"
             return "<li>\(link(to: user)) \(action)</li>"
         }
         if items.isEmpty { return nil }
+        let event = scope == whole ? "reward.upgraded" : "\(scope.isStandings ? "standings" : "level").reward_upgraded"
         return """
             <section><h2>Moved up after claiming</h2><ul class="marks">\(items)</ul>
-            <p class="small">An upgrade sends <code>reward.upgraded</code> to your webhooks, so that you can pay the difference. It can’t be undone.</p></section>
+            <p class="small">An upgrade sends <code>\(event)</code> to your webhooks, so that you can pay the difference. It can’t be undone.</p></section>
             """
     }
 
@@ -212,21 +235,19 @@ struct SeasonResultPage: DashboardPage {
 
     private var erasedPlaces: HTML? {
         guard let erased, !erased.places.isEmpty else { return nil }
-        let format = ScoreFormat(erased.places.map(\.score), of: definition)
+        let format = ScoreFormat(erased.places.map(\.score), of: scoring)
         let items: [HTML] = erased.places.map { place in
             let (user, isKept) = (text(of: place.pseudonym), place.rank != nil)
-            let fields = [
-                ("do", isKept ? "free-place" : "keep-place"), ("window", window), ("season", season), ("user", user),
-            ]
+            let fields = [("do", isKept ? "free-place" : "keep-place"), ("user", user)] + scope.fields
             let label: HTML = "\(isKept ? "Free" : "Give back")<span class=\"unseen\"> the place of \(user)</span>"
             let action: HTML? = mayChange && (isKept || place.isHidden) ? button(label, to: boardPath, fields) : nil
             let rank: String = place.rank.map { "Place \($0)" } ?? "Freed"
             let cohort: String = place.cohort.map { " in cohort \($0)" } ?? ""
             return
-                "<li><span>\(rank)\(cohort): \(format.text(place.score))<br><small>\(user)</small></span> \(action)</li>"
+                "<li><span>\(rank)\(cohort): \(format.cell(place.score, isTotal: scope.isStandings))<br><small>\(user)</small></span> \(action)</li>"
         }
         let more: HTML? = erased.next.map {
-            "<p class=\"links\"><a href=\"\(path)?\(whole.query)&erased=\(String($0))\">More erased players</a></p>"
+            "<p class=\"links\"><a href=\"\(path)?\(scope.query)&erased=\(String($0))\">More erased players</a></p>"
         }
         return """
             <section><h2>Erased players</h2><ul class="marks">\(items)</ul>\(more)
@@ -251,7 +272,10 @@ struct SeasonResultPage: DashboardPage {
             lines.append(("Demotion", "bottom \(leagues.demoted)"))
         }
         let items: [HTML] = lines.map { "<li>\($0) <strong>\($1)</strong></li>" }
-        let list: HTML = items.isEmpty ? "<p>It has no rewards or leagues.</p>" : "<ul class=\"marks\">\(items)</ul>"
+        let list: HTML =
+            items.isEmpty
+            ? "<p>\(definition.runDimensions.isEmpty ? "It" : "This ranking") has no rewards or leagues.</p>"
+            : "<ul class=\"marks\">\(items)</ul>"
         return """
             <section><h2>Rules of this season</h2>\(list)
             <p class="small">A player who is erased, or hidden by a rule after the season closes, <a href="/docs/build/rewards">keeps their place</a>.</p></section>

@@ -3,6 +3,7 @@ import HummingbirdCore
 import Leaderboards
 import NIOCore
 import NodeCalls
+import PageParts
 import ShardModel
 
 /// All winners of a season as a table for spreadsheets.
@@ -10,9 +11,12 @@ enum WinnersTable: Resource {
     private static let rowsAtOnce = 500
 
     static func respond(_ context: RequestContext) async throws -> Response {
-        let board = context.board(of: try await context.leaderboard().definition)
+        let definition = try await context.leaderboard().definition
+        let whole = context.board(of: definition)
+        let chosen = whole.filtered(by: context.query)
+        let board = definition.isOnLevels(chosen) ? chosen : whole
         let first = try await context.winners(of: board, limit: rowsAtOnce)
-        let season = BoardSelector(window: board.window, season: first.season)
+        let season = board.inSeason(first.season)
         return .table(named: "\(context.id)-winners", "league,cohort,place,player,name,reward,prize,claimed") {
             writer in
             var part = first

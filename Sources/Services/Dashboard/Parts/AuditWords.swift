@@ -72,6 +72,7 @@ enum AuditWords {
         "player.remove": "removed the entry of",
         "player.rename": "set the name of",
         "player.reset-name": "reset the name of",
+        "player.reset-profile": "reset the profile of",
         "player.show": "unhid the player",
         "player.sign-out": "signed out a device of",
         "player.transfer-code": "issued a transfer code for",

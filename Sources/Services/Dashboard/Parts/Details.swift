@@ -2,6 +2,7 @@ import Events
 import Formats
 import Leaderboards
 import PageParts
+import ShardModel
 
 /// The members of an event that only its type has.
 struct Details {
@@ -26,6 +27,17 @@ struct Details {
         case .decimal(let number)?: formatter.text(.decimal(number), decimals: decimals)
         default: nil
         }
+    }
+
+    /// The level that a `level.*` event is about.
+    var level: FeedEvent.Dimension? {
+        guard let name = text("dimension"), let value = text("value") else { return nil }
+        return FeedEvent.Dimension(name: name, value: value)
+    }
+
+    /// Whether a score was set on all of these levels.
+    func isRun(on levels: [FeedEvent.Dimension]) -> Bool {
+        levels.allSatisfy { json?["run_dimensions"]?[$0.name] == .string($0.value) }
     }
 
     /// The first column of a score.

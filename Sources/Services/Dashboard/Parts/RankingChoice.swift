@@ -1,4 +1,5 @@
 import Leaderboards
+import NodeCalls
 import PageParts
 import ShardModel
 
@@ -10,12 +11,24 @@ func queryString(_ fields: [(String, String?)]) -> String {
 
 extension BoardSelector {
     /// The ranking as part of an address.
-    var query: String {
-        queryString([("window", window ?? "all"), ("season", season), ("dimension", dimension), ("value", value)])
+    var query: String { queryString(fields) }
+
+    var fields: [(String, String)] {
+        let filter: [(String, String?)] =
+            isStandings ? [("level", levelChoice)] : [("dimension", dimension), ("value", value)]
+        return ([("window", window ?? "all"), ("season", season)] + filter).compactMap { name, text in
+            text.map { (name, $0) }
+        }
     }
 
-    /// Narrows it to the `dimension` and `value` of a query, if that has both.
+    /// The same ranking in another season.
+    func inSeason(_ season: String?) -> Self {
+        Self(window: window, season: season, dimension: dimension, value: value)
+    }
+
+    /// Narrows it to the `level` of a query, or to its `dimension` and `value` if it has both.
     func filtered(by query: Form) -> Self {
+        if let level = query["level"] { return choosing(level) }
         guard let dimension = query["dimension"], let value = query["value"] else { return self }
         return Self(window: window, season: season, dimension: dimension, value: value)
     }
@@ -26,12 +39,44 @@ extension LeaderboardDefinition {
     func dimensions(in window: String?) -> [String] { dimensions.filter { !isCohort($0) || window == cohortWindow } }
 }
 
+extension RequestContext {
+    func levelPicker(of leaderboard: LeaderboardDescription, showing board: BoardSelector) async throws -> LevelPicker {
+        let menu = try await service.levelMenu(of: leaderboard, including: board, prefix: query.trimmed("levels"))
+        return LevelPicker(menu, of: leaderboard.definition, showing: board)
+    }
+
+    /// The ranking to show first: the overall standings, if they have players.
+    func usualSummary(_ leaderboard: LeaderboardDescription) async throws -> BoardSummary? {
+        let board = leaderboard.definition.usualBoard
+        if leaderboard.definition.contest.standings != nil,
+            let overall = try await summary(leaderboard, at: board.standings), overall.page.total > 0
+        {
+            return overall
+        }
+        return try await summary(leaderboard, at: board)
+    }
+}
+
+extension Reward {
+    /// Such as " on each track". Empty for an ordinary reward.
+    var scopeInWords: String {
+        guard let dimension else { return isForStandings ? " overall" : "" }
+        return value.map { " on \(dimension) \($0)" } ?? " on each \(dimension)"
+    }
+}
+
 extension View {
-    /// A form that narrows the page at `path` to one value of a dimension.
+    func levelForm(_ picker: LevelPicker, _ board: BoardSelector, at path: String) -> HTML? {
+        let season = BoardSelector(window: board.window, season: board.season)
+        return picker.form(to: path, keeping: hiddenInputs(season.fields), prefix: query.trimmed("levels"))
+    }
+
+    /// A form that narrows the page at `path` to one value of a dimension that describes players.
     func dimensionFilter(_ definition: LeaderboardDefinition, _ board: BoardSelector, at path: String) -> HTML? {
-        let names = definition.dimensions(in: board.window)
+        let names = definition.dimensions(in: board.window).filter { !definition.runDimensions.contains($0) }
         if names.isEmpty { return nil }
         let whole = BoardSelector(window: board.window, season: board.season)
+        let board = definition.isOnLevels(board) ? whole : board
         let reset: HTML? = board == whole ? nil : " <a href=\"\(path)?\(whole.query)\">Clear filter</a>"
         return """
             <section><h2>Filter</h2><form class="stack" action="\(path)">\

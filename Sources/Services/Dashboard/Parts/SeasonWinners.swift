@@ -10,14 +10,13 @@ extension RequestContext {
 
     func result(of board: BoardSelector, user: [UInt8]? = nil, offset: Int = 0, limit: Int) async throws -> SeasonResult
     {
-        let season = BoardSelector(window: board.window, season: board.season)
-        return try await service.answer(ResultQuestion(key, season, user: user, offset: offset, limit: limit)).value
+        try await service.answer(ResultQuestion(key, board, user: user, offset: offset, limit: limit)).value
     }
 
     /// The places with a reward. A cohort's winner can be anywhere in the ranking, so a page may be short and have a `next`.
     func winners(of board: BoardSelector, offset: Int = 0, limit: Int) async throws -> SeasonResult {
         var part = try await result(of: board, offset: offset, limit: Self.placesAtOnce)
-        let season = BoardSelector(window: board.window, season: part.season)
+        let season = board.inSeason(part.season)
         var (found, start) = (part, offset)
         found.places = []
         while true {

@@ -35,12 +35,12 @@ extension GatewayResponder {
             result.openReviewCount = try await service.answer(whole).value.openReviewCount
         }
         let users = result.places.map(\.user) + result.hiddenClaims.map(\.user)
-        let names = await nameDirectory.names(of: users, in: inquiry.project)
+        let names = await nameDirectory.profiles(of: users, in: inquiry.project)
         return answer(at: found.position) {
             $0.summary(of: result, window: page.board.window)
-            $0.objects("places", result.places) { $0.members(of: $1, names[$1.user]) }
+            $0.objects("places", result.places) { $0.members(of: $1, names) }
             $0.objects("hidden_claims", result.hiddenClaims) { writer, winner in
-                writer.player(winner.user, named: names[winner.user])
+                writer.player(winner.user, in: names)
                 writer.members(of: winner.claim)
             }
             $0.member(
@@ -104,9 +104,9 @@ extension JSONWriter {
         member("rules", json: rules)
     }
 
-    mutating func members(of place: SeasonResult.Place, _ displayName: String?) {
+    mutating func members(of place: SeasonResult.Place, _ profiles: ShownProfiles) {
         member("rank", place.rank)
-        player(place.user, named: displayName)
+        player(place.user, in: profiles)
         score(place.score)
         member("cohort", json: .count(place.cohort))
         member("league", place.league)

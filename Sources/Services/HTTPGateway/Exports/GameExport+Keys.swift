@@ -159,7 +159,7 @@ extension GameExport {
                 try await board.add("place") {
                     $0.member("window", season.window)
                     $0.member("season", season.season)
-                    $0.members(of: place, nil)
+                    $0.members(of: place, ShownProfiles())
                 }
             }
             next = result.next

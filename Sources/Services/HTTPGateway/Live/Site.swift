@@ -9,7 +9,9 @@ import UseCases
 
 extension GatewayResponder {
     static let siteRoutes = [
-        Route.unauthenticated(.get, "/b/{slug}/live", query: [.limit, .user]) { try await $0.publicLive($1, $2, $3) }
+        Route.unauthenticated(.get, "/b/{slug}/live", query: [.limit, .user, .level]) {
+            try await $0.publicLive($1, $2, $3)
+        }
     ]
 
     /// Nil if there is no page at that path.
@@ -53,7 +55,7 @@ extension GatewayResponder {
                 try gatekeeper.admitRendering(units: 1, in: project, for: context.client)
             }
         }
-        guard let site = configuration.site, let ranking = try await site.ranking(of: slug) else {
+        guard let site = configuration.site, let ranking = try await site.ranking(of: slug, level: query[.level]) else {
             throw Problem(.notFound, "There is no public leaderboard of this name.")
         }
         var user = try query.user()
@@ -67,9 +69,8 @@ extension GatewayResponder {
             mayStay: { [gatekeeper, address = context.client] in
                 do {
                     try gatekeeper.screenVisitor(to: ranking.project, from: address)
-                    let present = try await site.ranking(of: slug)
-                    return present?.key == ranking.key && present?.window == ranking.window
-                        && present?.dimension == ranking.dimension
+                    let present = try await site.ranking(of: slug, level: query[.level])
+                    return present?.key == ranking.key && present?.board == ranking.board
                 } catch ServiceError.refused {
                     return false
                 } catch {
@@ -79,8 +80,10 @@ extension GatewayResponder {
             })
         visitor.hasShare = gatekeeper.sharesStreams(of: ranking.project)
         visitor.site = context.client?.site.description
-        let wanted = query.replacing(.window, by: ranking.window.map { [(.window, $0)] } ?? [])
-            .replacing(.dimension, by: ranking.dimension.map { [(.dimension, $0)] } ?? [])
+        let board = ranking.board
+        let wanted = query.replacing(.window, by: board.window.map { [(.window, $0)] } ?? [])
+            .replacing(.dimension, by: board.value.map { [(.dimension, "\(board.dimension ?? ""):\($0)")] } ?? [])
+            .replacing(.standings, by: board.isStandings ? [(.standings, "true")] : [])
             .replacing(.order, by: ranking.isReversed ? [(.order, "desc")] : [])
         let reader = GatewayResponder(self, viewer: [])
         return try await watch([try reader.source(ranking.key, wanted, findsHidden: false)], visitor)

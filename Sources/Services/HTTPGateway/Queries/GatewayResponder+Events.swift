@@ -40,7 +40,7 @@ extension GatewayResponder {
         if let place = try query.eventPlace(in: list) { wanted.after = place }
         let page = try await history.events(wanted)
         var events = caller.visible(page.events, choice)
-        let names = await nameDirectory.names(of: events.flatMap(\.mentionedUsers), in: inquiry.project)
+        let names = await nameDirectory.profiles(of: events.flatMap(\.mentionedUsers), in: inquiry.project).appearances
         if !names.isEmpty { events = events.map { $0.named(from: names) } }
         return answer {
             $0.array("events", events) { $0.event($1) }
@@ -72,7 +72,7 @@ extension GatewayResponder {
                 if hasNames {
                     // Exports wait or fail rather than omit names.
                     let users = Array(Set(events.flatMap(\.mentionedUsers)))
-                    let names = try await self.service.currentNames(of: users, in: inquiry.project)
+                    let names = try await self.service.currentProfiles(of: users, in: inquiry.project)
                     events = events.map { $0.named(from: names) }
                 }
                 guard self.gatekeeper.stillAdmits(inquiry.access, to: events.map(\.leaderboard)) else {

@@ -1,0 +1,36 @@
+package import Leaderboards
+package import ShardModel
+
+extension LeaderboardService {
+    /// The first levels of each run dimension, and the one that `board` selects. It loads no ranking.
+    package func levelMenu(
+        of leaderboard: LeaderboardDescription, including board: BoardSelector, prefix: String?,
+        _ options: ReadOptions = ReadOptions()
+    ) async throws(ServiceError) -> [LevelPage] {
+        let definition = leaderboard.definition
+        var pages: [LevelPage] = []
+        for dimension in definition.dimensions where definition.runDimensions.contains(dimension) && supportsLevels {
+            var query = LevelQuery(limit: 200)
+            (query.dimension, query.prefix, query.readsRankings) = (dimension, prefix ?? "", false)
+            var page = try await answer(LevelsQuestion(leaderboard.key, query, options)).value
+            if dimension == board.dimension, let value = board.value,
+                !page.rows.contains(where: { $0.level.value == value }),
+                let level = try await level(LevelName(dimension: dimension, value: value), of: leaderboard.key, options)
+            {
+                page.rows.append(LevelPage.Row(level: level))
+            }
+            pages.append(page)
+        }
+        return pages
+    }
+
+    /// Nil if it was neither declared nor played.
+    package func level(_ name: LevelName, of key: LeaderboardKey, _ options: ReadOptions = ReadOptions())
+        async throws(ServiceError) -> Level?
+    {
+        var query = LevelQuery(limit: 1)
+        (query.dimension, query.prefix, query.readsRankings) = (name.dimension, name.value, false)
+        let found = try await answer(LevelsQuestion(key, query, options)).value.rows.first?.level
+        return found?.value.utf8.elementsEqual(name.value.utf8) == true ? found : nil
+    }
+}

@@ -1,0 +1,61 @@
+import Leaderboards
+import PageParts
+
+/// The overall standings, and the ranking in which a reward is won.
+extension DefinitionFields {
+    private static let usualPoints = [25, 18, 15, 12, 10, 8, 6, 4, 2, 1]
+
+    func standings(_ standings: inout StandingsRule?, _ levels: References) {
+        if levels.isEmpty, standings == nil { return }
+        let list = FormBinder.List(
+            field: "standings", title: "Standings",
+            blanks: [("Add overall standings", StandingsRule(dimension: levels.first?.1 ?? ""))])
+        form.card("Overall standings", "Rank players across all levels. In a sum, those who skip a level rank behind.")
+        {
+            form.optional(list, &standings) { rule(&$0, levels) }
+            return standings.map { [$0.points == nil ? "Sum of scores" : "Points by place", "each \($0.dimension)"] }
+                ?? []
+        }
+    }
+
+    private func rule(_ rule: inout StandingsRule, _ levels: References) {
+        if levels.count == 1 {
+            rule.dimension = levels[0].1
+        } else {
+            if levels.isEmpty {
+                form.fail("dimension", "Add a dimension that describes the run, or remove the standings.")
+            }
+            form.select("dimension", "Levels", &rule.dimension, levels)
+        }
+        var (isByPoints, points) = (rule.points != nil, rule.points ?? Self.usualPoints)
+        form.toggle("by", "Ranked by", &isByPoints, off: "the sum of scores", on: "points by place")
+        let format = FieldFormat<[Int]>(
+            text: { FieldFormat.names.text($0.map { String($0) }) },
+            parse: { try FieldFormat.names.parse($0).map(FieldFormat.count.parse) })
+        form.shown(if: isByPoints) {
+            form.wide {
+                form.input("points", "Points", &points, format, hint: "From first place down, separated by commas.")
+            }
+        }
+        rule.points = isByPoints ? points : nil
+    }
+
+    func scope(_ reward: inout Reward, _ levels: References, hasStandings: Bool) {
+        if levels.isEmpty, reward.scope == .leaderboard { return }
+        var choices: [FormBinder.Choice<RewardScope>] = levels.map {
+            ($0, .level(dimension: $1, value: ""), "on each \($2)")
+        }
+        if hasStandings { choices.append(("overall", .standings, "in the overall standings")) }
+        choices.append(("any", .leaderboard, "with all levels mixed"))
+        var scope: RewardScope = reward.dimension.map { .level(dimension: $0, value: "") } ?? reward.scope
+        form.select("dimension", "Won", &scope, choices)
+        reward.dimension = if case .level(let dimension, _) = scope { dimension } else { nil }
+        reward.isForStandings = scope == .standings
+        form.shown(if: reward.dimension != nil) {
+            form.input(
+                "value", "Only on this level", &reward.value, FieldFormat.plain.optional,
+                hint: "Optional. The level’s ID.")
+        }
+        if reward.dimension == nil { reward.value = nil }
+    }
+}

@@ -144,6 +144,11 @@ class Adoption(unittest.TestCase):
 
         eventually(lambda: len(leaders()) >= 4)
         self.assertEqual(leaders(), ["ann", "bob", "cid", "dan"])
+        self.redis.zadd("lb", {"eve": 3})
+        self.ask("PUT /v1/leaderboards/lb/hidden/eve")
+        eventually(lambda: len(leaders()) >= 6)
+        former = [event["data"].get("previous_leader") for event in self.ask("GET /v1/events?type=leader.changed")["events"]]
+        self.assertEqual(former, [None, *({"user": user} for user in ("ann", "bob", "cid", "dan")), None])
 
     def test_a_leaderboard_takes_over_the_bans_and_reviews_of_its_key(self) -> None:
         self.adopt(rules=[HIDE])

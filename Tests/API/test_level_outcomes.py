@@ -136,6 +136,14 @@ class LevelOutcomes(test_display.DisplayTest):
             self.drive(user, "alps", score)
         self.assertEqual(self.leads(9), [("ann", None)] * 3 + [("bob", "ann")] * 3 + [("ann", "bob")] * 3)
 
+    def test_a_removal_announces_more_leaders_than_fit_in_a_record(self) -> None:
+        ann, eve = "a" * 255, "e" * 255
+        self.do("POST", "/v1/leaderboards", TRIAL | {"windows": WINDOWS})
+        for user, score in ((eve, 1), (ann, 2)):
+            self.do("POST", "/v1/scores/update", {"updates": [lap(user, f"t{n}", score) for n in range(330)]})
+        self.send("DELETE", f"{BOARD}/entries/{eve}")
+        self.assertEqual(self.leads(990, f"level.leader_changed&user={ann}"), [(ann, eve)] * 990)
+
     def test_only_subscribers_to_levels_get_their_messages(self) -> None:
         receiver, chat = self.enterContext(test_outlets.Receiver()), self.enterContext(test_chat.Services())
         for server in (receiver, chat):

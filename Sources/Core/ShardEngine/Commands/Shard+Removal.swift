@@ -35,13 +35,15 @@ extension Shard {
     }
 
     /// Withdraws a member even if only the name is left. False if there is none.
+    ///
+    /// - Parameter isErasure: false if events may name the member, whatever the reach
     func erase(
         _ user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, reach: WithdrawalOperation.Reach = .person,
-        into record: inout RecordBuilder
+        isErasure: Bool = true, into record: inout RecordBuilder
     ) -> Bool {
         guard let member = leaderboard.findMember(user) else { return false }
         let leaders = leaders(of: leaderboard, watching: user)
-        defer { announceLeaders(since: leaders, isErasure: reach == .person, into: &record) }
+        defer { announceLeaders(since: leaders, isErasure: isErasure && reach == .person, into: &record) }
         let operation = WithdrawalOperation(
             leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), reach)
         return apply(log(operation, into: &record))

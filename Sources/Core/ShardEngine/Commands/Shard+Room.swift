@@ -42,15 +42,18 @@ extension Shard {
                 count += (score - Int(submission.metadata.count)) * (1 + parts.count)
             }
             count += whole.noteCountMax(partCount: parts.count) * (Int(submission.user.count) + Self.noteByteCount)
+            if whole.draft != nil { count += score * parts.count }
+            if whole.members.reviews != nil, !parts.isEmpty { count += 6 * Int(submission.attributes.count) }
             for key in [whole.key] + parts.map(\.key) {
                 let own = inMemory(key)
                 if own !== whole, seen.insert([key.id]).inserted {
                     count += byteCount(toDefine: key, own, asPartOf: whole, &record)
+                    if whole.draft != nil { count += 2 * whole.replays.ofLevel.encoded.count + Self.noteByteCount }
                 }
                 for name in seasons where own?.index(ofSeason: name.id, window: name.window) == nil {
                     guard seen.insert([key.id, name.window, name.id]).inserted else { continue }
                     // The whole also logs causes, a lock of groups, and the season of its draft.
-                    count += byteCount(toOpen: name, &record) * (own === whole ? 4 : 1)
+                    count += byteCount(toOpen: name, &record) * (own === whole || whole.draft != nil ? 4 : 1)
                 }
             }
         }
@@ -125,7 +128,7 @@ extension Shard {
         try spread(over: parts, of: user, each: each + kept, rest: extra + each, &record) { part, record in
             if let erasure { return erasure.run(inPart: part, &record) }
             // The part forgets the name, so the next attempt skips it. A later score brings the whole's marks back.
-            _ = user.withUnsafeBytes { erase($0, from: part, into: &record) }
+            _ = user.withUnsafeBytes { erase($0, from: part, isErasure: false, into: &record) }
         }
     }
 

@@ -201,7 +201,16 @@ class InACluster(unittest.TestCase):
         game.ask("POST /v1/leaderboards", {"id": "race"})
         game.ask("POST /v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 1, "attachment": "Z2hvc3Q="})
         game.ask("PUT /v1/players/ann", {"name": "Anna"})
+        for port in nodes.ports[:3]:
+            gateway = self.enterContext(contextlib.closing(Client(port, key)))
+            gateway.ask("PUT /v1/players/ann/following", {"users": ["bob"]})
+            code = gateway.ask("POST /v1/players/ann/friend-code")["friend_code"]
+            gateway.ask("POST /v1/players/cai/friends", {"friend_code": code})
+            gateway.ask("POST /v1/circles", {"name": "Office", "owner": "ann"})
+            own = gateway.ask("GET /v1/users/ann/export")
+            self.assertEqual((own["following"], own["friend_code"], len(own["circles"])), (["bob", "cai"], code, 1))
         found = by_type(download(2))
+        self.assertEqual((len(found["following"]), found["circle"][0]["members"]), (2, ["ann"]))
         check_redis(self, found["redis"])
         self.assertEqual((found["entry"][0]["attachment"], found["profile"][0]["name"]), ("Z2hvc3Q=", "Anna"))
         self.assertIn(b"rate_limited", download(1))

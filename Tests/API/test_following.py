@@ -123,8 +123,8 @@ class Friends(PlayerTest):
         self.assertEqual((self.listed("_club:star"), self.listed("foe", "blocked")), (["idol"], [user]))
         self.assertEqual(self.act("foe", "PUT following/_club:small")["code"], "follow_refused")
         self.assertEqual(self.do("POST /circles", {"name": "Office", "owner": "_club:star"})["members"], [{"user": "heir"}, {"user": user}])
-        self.assertEqual(self.do("POST /players/pal/friends", {"friend_code": self.do("POST /players/_club:star/friend-code")["friend_code"]}),
-                         {"user": user})
+        code = self.do("POST /players/_club:star/friend-code")["friend_code"]
+        self.assertEqual(self.do("POST /players/pal/friends", {"friend_code": code}), {"user": user})
         export = self.node.ask("GET", f"/v1/users/{user}/export", key=guest["token"])
         self.assertEqual((sorted(export["following"]), export["circles"][0]["is_owner"]), (["idol", "pal"], True))
 
@@ -179,11 +179,13 @@ class Friends(PlayerTest):
         self.assertEqual([self.act("last", "POST /circles", {"name": f"No. {number}"}).get("code") for number in [0, *range(21)]],
                          [None] * 21 + ["limit_reached"])
         self.configure(names={"blocked_words": ["admin"]})
-        self.assertEqual([self.act("big", "POST /circles", {"name": name})["code"] for name in ("", "Admin")], ["invalid_name", "name_blocked"])
+        self.assertEqual([self.act("big", "POST /circles", {"name": name})["code"] for name in ("", "Admin")],
+                         ["invalid_name", "name_blocked"])
 
     def test_the_commands(self) -> None:
         def laurel(command: str) -> str:
-            return run(PROGRAMS / "laurel", *command.split(), env={"LAUREL_URL": f"http://127.0.0.1:{self.node.port}", "LAUREL_KEY": self.node.key})
+            return run(PROGRAMS / "laurel", *command.split(),
+                       env={"LAUREL_HTTP": f"http://127.0.0.1:{self.node.port}", "LAUREL_KEY": self.node.key})
 
         for command in ("replace cli one two", "follow cli three", "unfollow cli one", "block cli two", "unblock cli two"):
             laurel(f"friends {command}")

@@ -39,16 +39,18 @@ struct LevelsCommand: AsyncParsableCommand {
                 page = try await board.ask(.get, "levels", query + [("cursor", cursor)])
                 levels += page[list: "levels"]
             }
-            var columns: [Column] = ["value", "title", "players", "holder", "best", "min", "max", "retired"]
-            if user != nil { columns += ["rank", "score"] }
-            try board.show(["levels": .array(levels)], text: Table(columns, levels.map(Self.row)).text)
+            var columns: [Column] = [
+                "value", "title", "players", Column("holder") { $0["record"]?["user"] },
+                Column("record") { Self.score(of: $0["record"]) }, "min", "max", "retired",
+            ]
+            if user != nil {
+                columns += [Column("rank") { $0["me"]?["rank"] }, Column("score") { Self.score(of: $0["me"]) }]
+            }
+            try board.show(["levels": .array(levels)], text: Table(columns, levels).text)
         }
 
-        private static func row(_ level: JSONValue) -> JSONValue {
-            func score(_ entry: JSONValue?) -> JSONValue? { entry?["display"] ?? entry?["score"] }
-            let (record, own) = (level["record"], level["me"])
-            return level.adding("holder", record?["user"]).adding("best", score(record))
-                .adding("rank", own?["rank"]).adding("score", score(own))
+        private static func score(of entry: JSONValue?) -> JSONValue? {
+            ["display", "score", "scores"].compactMap { entry?[$0] }.first
         }
     }
 
@@ -65,10 +67,13 @@ struct LevelsCommand: AsyncParsableCommand {
             let board = target.board
             let found = try await board.ask(.get, "levels", target.query + [("prefix", target.level), ("limit", "1")])
             let current = found[list: "levels"].first { $0["value"] == .string(target.level) }
-            var body = JSONValue.object([]).adding("retired", retired.map { .boolean($0) } ?? current?["retired"])
-            for (name, text) in [("title", title), ("min", min), ("max", max)] where text != "" {
-                body = body.adding(name, text.map { .string($0) } ?? current?[name])
+            func setting(_ name: String, _ text: String?) -> (String, JSONValue?) {
+                guard let text else { return (name, current?[name]) }
+                return (name, text.isEmpty ? nil : .string(text))
             }
+            let body = JSONValue.members(
+                setting("title", title), setting("min", min), setting("max", max),
+                ("retired", retired.map(JSONValue.boolean) ?? current?["retired"]))
             let level = try await board.project.client().send(
                 .put, "leaderboards/\(escaped(board.id))/\(target.path)", query: target.query, body: body)
             try board.show(level, "value", "title", "min", "max", "retired")

@@ -174,6 +174,11 @@ extension Route: CustomTestStringConvertible {
         Row(
             method: .post, path: "/v1/players/ann/sign-out", needs: .admin, body: #"{"device":"first"}"#, success: 404,
             foreign: "unknown_device"),
+        Row(method: .get, path: "/v1/leaderboards/race/friends/ann", needs: .read),
+        Row(method: .get, path: "/v1/players/ann/inbox?leaderboard=race", needs: .read),
+        Row(
+            method: .post, path: "/v1/players/ann/inbox/read", needs: .write, body: #"{"receipt":null}"#, success: 204,
+            foreign: ""),
         Row(method: .get, path: "/v1/blocked", needs: .admin, foreign: ""),
         Row(method: .put, path: "/v1/blocked/ann", needs: .admin, success: 204, foreign: ""),
         Row(method: .delete, path: "/v1/blocked/ann", needs: .admin, success: 204, foreign: ""),
@@ -204,7 +209,9 @@ extension Route: CustomTestStringConvertible {
     ]
 
     static let forServers = ["PUT /v1/players/{user}/following", "PUT /v1/circles/{circle}/members/{user}"]
-    static let privateLists = ["following", "followers", "blocked", "circles"].map { "GET /v1/players/{user}/\($0)" }
+    static let privateLists =
+        ["following", "followers", "blocked", "circles", "inbox"].map { "GET /v1/players/{user}/\($0)" }
+        + ["GET /v1/leaderboards/{id}/friends/{user}"]
 
     /// The expected error code; nil if the request is admitted.
     static func refusal(_ route: Route, _ row: Row, _ credential: Credential) -> String? {
@@ -221,7 +228,7 @@ extension Route: CustomTestStringConvertible {
         case .elsewhere:
             let open = [
                 "GET /v1/leaderboards", "GET /v1/events", "GET /v1/events/export", "GET /v1/reviews",
-                "POST /v1/live/tickets", "GET /v1/players/{user}",
+                "POST /v1/live/tickets", "GET /v1/players/{user}", "POST /v1/players/{user}/inbox/read",
             ]
             if let refusal = unless(.all) { return refusal }
             return open.contains(route.testDescription) ? nil : "foreign_leaderboard"

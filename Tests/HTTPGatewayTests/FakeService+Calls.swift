@@ -49,6 +49,8 @@ extension FakeService {
         case let question as ReviewRulesQuestion:
             answer = (try? answerFromShard(question)) ?? Positioned([[ReviewRule]](), at: .start)
         case is ContactsQuestion, is FriendCodeQuestion, is CirclesQuestion: return try answerFromShard(question)
+        case is CompanionsQuestion: return try answerFromShard(question)
+        case is InboxQuestion: answer = try await describe(question.key).map { _ in InboxNews() }
         case is AbsencesQuestion: answer = Positioned([Absence](), at: .start)
         case is HidingOriginQuestion: answer = Positioned(HidingOriginQuestion.Answer(), at: .start)
         // Tests/API has a player's view on real nodes.

@@ -1,4 +1,4 @@
-import Leaderboards
+package import Leaderboards
 package import ShardModel
 
 /// The notes of a project's player directory. Precondition: it is in memory if it exists, as in any call with its key.
@@ -24,6 +24,11 @@ package struct PlayerDirectory {
             if directory == nil { directory = try create(for: project, into: &record) }
         }
         if let directory { write(notes, to: directory, renaming: nil, into: &record) }
+    }
+
+    /// Counts a read as a use. The shard's own time stands still without writes.
+    package func keepInMemory(of project: String, at now: Timestamp) {
+        leaderboard(of: project)?.lastUse = max(now, shard.time)
     }
 
     func leaderboard(of project: String) -> Leaderboard? {

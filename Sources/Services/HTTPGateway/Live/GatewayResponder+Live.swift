@@ -59,7 +59,7 @@ extension GatewayResponder {
         if keys.count == 1, query[.friends] == nil, query[.circle] == nil {
             visitor.lastEvent = inquiry.request.headers.value(of: .lastEventID) ?? query[.lastEvent]
         }
-        return try await watch(keys.map { try source($0, query, of: inquiry.caller.viewer) }, visitor)
+        return try await watch(keys.map { try source($0, query, for: inquiry.caller) }, visitor)
     }
 
     /// Uses up the request's ticket.
@@ -89,9 +89,9 @@ extension GatewayResponder {
     }
 
     /// Players share pages with everybody, unless they are hidden or anonymous, or follow another user, who might be.
-    func source(_ key: LeaderboardKey, _ query: Query, of player: [UInt8]?) throws -> LiveSource {
-        if let source = try friendSource(key, query) { return source }
-        guard let player else { return try source(key, query) }
+    func source(_ key: LeaderboardKey, _ query: Query, for caller: Caller) throws -> LiveSource {
+        if let source = try friendSource(key, query, for: caller) { return source }
+        guard let player = caller.viewer else { return try source(key, query) }
         let isAroundPlayer = query[.radius] != nil && query[.user] == nil && !player.isEmpty
         let query = isAroundPlayer ? query.replacing(.user, by: [(.user, EventDocument.text(of: player))]) : query
         let own: @Sendable () throws -> LiveSource = {

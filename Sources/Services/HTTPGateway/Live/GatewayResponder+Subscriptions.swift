@@ -45,7 +45,7 @@ extension GatewayResponder {
             let player = try await links(inquiry).player(user, on: id, reading: query.readOptions())
             query = query.replacing(.user, by: [(.user, EventDocument.text(of: player))])
         }
-        var source = try source(key, query, of: inquiry.caller.viewer)
+        var source = try source(key, query, for: inquiry.caller)
         source.user = try query.user()
         return (id, source)
     }

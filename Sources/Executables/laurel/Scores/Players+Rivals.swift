@@ -33,11 +33,13 @@ extension Players {
             repeat {
                 let query = [("leaderboard", leaderboard), ("cursor", pages.last?[text: "next"])]
                 pages.append(
-                    try await patiently { try await client.send(.get, path, query: query, expecting: "receipt") })
+                    try await patiently { try await client.send(.get, path, query: query, expecting: "overtaken") })
             } while pages.last?[text: "next"] != nil
             let (overtaken, rewards) = (pages.flatMap { $0[list: "overtaken"] }, pages.flatMap { $0[list: "rewards"] })
+            let rival = Column.all("user name score").map { part in Column(part.title) { part.text($0[field: "rival"]) }
+            }
             let tables = [
-                Table(Column.all("leaderboard season value rival.user rival.score me.score record"), overtaken),
+                Table(Column.all("leaderboard season value record") + rival, overtaken),
                 Table(Column.all("leaderboard window season value reward rank"), rewards),
             ]
             try show(

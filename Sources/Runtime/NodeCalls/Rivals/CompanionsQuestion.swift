@@ -22,6 +22,7 @@ package struct CompanionsQuestion: LeaderboardQuestion, FieldCoded {
     package var cost: Int { 25 }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> Companions {
+        shard.directory.keepInMemory(of: project, at: now)
         if let circle { return try shard.circles.members(of: circle, in: project, seenBy: user) }
         guard let user else { throw .unknownUser }
         return shard.follows.followed(by: user, in: project)

@@ -18,6 +18,7 @@ extension GatewayResponder {
     ) { try await $0.rankFriends($1, $2, $3) }
 
     private func rankFriends(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        try inquiry.caller.authorizeRivals()
         let limit = try query.integer(.limit, in: 1...Self.limitMax) ?? FriendRanking.rowCountMax
         let ranking = try friendRanking(
             inquiry.key(match), of: match.userName(), limit: limit, query, query.readOptions())
@@ -33,7 +34,6 @@ extension GatewayResponder {
     private func friendRanking(
         _ key: LeaderboardKey, of user: [UInt8]?, limit: Int, _ query: Query, _ options: ReadOptions
     ) throws -> FriendRanking {
-        if viewer?.isEmpty == true { throw Denial.missingScope(.read) }
         guard viewer == nil || viewer == user else {
             throw Problem(.foreignUser, "Players can only read their own friends and circles.")
         }
@@ -48,8 +48,9 @@ extension GatewayResponder {
     }
 
     /// The live board for a query with `friends=true` or `circle`. Nil for other queries.
-    func friendSource(_ key: LeaderboardKey, _ query: Query) throws -> LiveSource? {
+    func friendSource(_ key: LeaderboardKey, _ query: Query, for caller: Caller) throws -> LiveSource? {
         guard try query.flag(.friends) || query[.circle] != nil else { return nil }
+        try caller.authorizeRivals()
         guard query[.radius] == nil else { throw Problem(invalid: .radius, "It excludes friends and circle.") }
         let user = try query.user() ?? viewer
         if user == nil, query[.circle] == nil {
@@ -90,6 +91,14 @@ extension GatewayResponder {
             members(&$0)
         }
         return writer.buffer
+    }
+}
+
+extension Caller {
+    /// Refuses the keys that are built into a game, with which anybody could act as any player.
+    func authorizeRivals() throws {
+        if viewer?.isEmpty == true { throw Denial.missingScope(.read) }
+        if userName == nil, mustSign, !scopes.contains(.admin) { throw Denial.missingScope(.admin) }
     }
 }
 

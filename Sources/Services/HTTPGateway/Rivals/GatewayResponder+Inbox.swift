@@ -19,7 +19,8 @@ extension GatewayResponder {
         Route(.post, "/v1/players/{user}/inbox/read", scope: .write) { try await $0.markInboxRead($1, $2, $3) },
     ]
 
-    private func inboxOwner(_ inquiry: Inquiry, _ match: Route.Match) throws(Problem) -> [UInt8] {
+    private func inboxOwner(_ inquiry: Inquiry, _ match: Route.Match) throws -> [UInt8] {
+        try inquiry.caller.authorizeRivals()
         let user = try match.userName()
         guard inquiry.caller.viewer ?? user == user else {
             throw Problem(.foreignUser, "Players can only use their own inbox.")
@@ -103,14 +104,11 @@ extension GatewayResponder {
 
     private func markInboxRead(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let (user, caller) = (try inboxOwner(inquiry, match), inquiry.caller)
-        // Such a key is built into a game, so anybody could empty another player's inbox.
-        if caller.userName == nil, caller.mustSign, !caller.scopes.contains(.admin) {
-            throw Denial.missingScope(.admin)
-        }
         let body = try await document(of: inquiry)
         try body.requireProfileFields(["receipt"])
+        if body["receipt"] == .null { return Response(status: .noContent) }
         guard case .string(let text)? = body["receipt"] else {
-            throw Problem(.wrongType, at: "receipt", "Expected a string.")
+            throw Problem(.wrongType, at: "receipt", "Expected a string or null.")
         }
         let requests = try InboxReceipt(of: user, in: inquiry.project, gatekeeper).requests(in: text)
         guard requests.allSatisfy({ caller.mayUse(leaderboard: $0.key.id.utf8) }) else {

@@ -17,7 +17,8 @@ struct InboxReceipt {
         key = gatekeeper.secret(for: "inbox receipts\n\(project)\n\(base64URL(user))")
     }
 
-    func text(of requests: [InboxReadRequest]) -> String {
+    func text(of requests: [InboxReadRequest]) -> String? {
+        if requests.isEmpty { return nil }
         let content = requests.encoded
         return base64URL(content + HMAC.code(of: content, key: key).bytes)
     }

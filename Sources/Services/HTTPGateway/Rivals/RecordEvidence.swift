@@ -13,7 +13,7 @@ struct RecordEvidence {
 
     init(_ events: [EventDocument]) {
         for event in events {
-            let details = Array("{\(event.details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
+            let details = event.parsedDetails
             func text(_ name: String) -> String? { if case .string(let text)? = details?[name] { text } else { nil } }
             let level = [event.leaderboard, text("dimension"), text("value")]
             if event.type == .leaderChanged || event.type == .levelLeaderChanged {

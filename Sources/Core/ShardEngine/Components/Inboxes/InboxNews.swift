@@ -1,4 +1,4 @@
-package import Leaderboards
+import Leaderboards
 package import ShardModel
 
 /// The part of a player's inbox that one step has found on one leaderboard.

@@ -1,4 +1,4 @@
-package import Leaderboards
+import Leaderboards
 package import ShardModel
 
 /// A ranking that an inbox watches: all-time or a window's current season, of a leaderboard or one of its levels.

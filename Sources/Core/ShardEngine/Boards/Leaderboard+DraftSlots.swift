@@ -19,6 +19,9 @@ extension Leaderboard.SeasonSlot {
 }
 
 extension Leaderboard {
+    /// Whether some levels may still have the rankings from before an exchange.
+    var hasLaggingLevels: Bool { form.hasParts && hasNotes && members.notes.contains(prefix: Note.laggingLevels) }
+
     func draftIndex(of ranking: SeasonName?) -> Int? {
         let name = Draft.name(of: ranking)
         return index(ofSeason: name.id, window: name.window)

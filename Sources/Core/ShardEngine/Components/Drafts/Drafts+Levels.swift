@@ -114,8 +114,6 @@ extension Note {
 }
 
 extension Leaderboard {
-    var hasLaggingLevels: Bool { form.hasParts && hasNotes && members.notes.contains(prefix: Note.laggingLevels) }
-
     /// The level that a part ranks.
     var rankedLevel: FeedEvent.Dimension? {
         let path = key.id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }

@@ -141,6 +141,10 @@ package struct Drafts {
         guard let draft = leaderboard.draft, draft.state.isAdopted != isAdopted, leaderboard.isDraftReady,
             leaderboard.conflict(with: draft) == nil, now < leaderboard.nextClosing ?? .never
         else { return }
+        // No season should close while the levels follow.
+        if leaderboard.nextClosing ?? .never < now.advanced(by: .milliseconds(levels(of: leaderboard).count)) {
+            throw .objection(.busy)
+        }
         if isAdopted { measureLevels(of: leaderboard, at: record.time, age: .zero) }
         if isAdopted { try leaderboard.account?.require(leaderboard.draftGrowth) }
         let current = leaderboard.definition

@@ -52,9 +52,7 @@ struct StrikeEvidence {
 
     /// Clearing a level changes the all-time entry without an event, which explains the next gap.
     private mutating func accountForClears(in whole: Leaderboard) {
-        clears = whole.members.notes.values(withPrefix: Note.levels).flatMap {
-            (Note.value(validated: $0) as StoredLevel).clears
-        }
+        clears = whole.clearsOfAllLevels
         let levels = Set(scores.flatMap(\.levels)).compactMap { whole.storedLevel($0.value, of: $0.name) }
         for time in levels.flatMap(\.clears).map(\.arrivedBy).sorted() where scores[0].receivedAt <= time {
             if let index = gaps.firstIndex(where: { scores[$0].receivedAt >= time }) { gaps.remove(at: index) }

@@ -610,6 +610,7 @@ paths:
       summary: Stream the ranking shown on a public page.
       security: []
       parameters:
+        - $ref: "#/components/parameters/query_level"
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_user"
       responses:
@@ -822,7 +823,7 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: setNames
-      summary: Set up to 1000 display names.
+      summary: Change up to 1000 profiles.
       description: Requires the `admin` scope for all leaderboards. If the request fails, some names may be set. It is safe to repeat.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewNames"}}}}
       responses:
@@ -833,14 +834,14 @@ paths:
       - $ref: "#/components/parameters/user"
     get:
       operationId: getProfile
-      summary: Get a player's display name.
+      summary: Get a player's profile.
       responses:
         "200": {description: The profile. An unknown player has no name., content: {application/json: {schema: {$ref: "#/components/schemas/Profile"}}}}
         default: {$ref: "#/components/responses/Problem"}
     put:
       operationId: setName
-      summary: Set or remove a player's display name.
-      description: Fails with `invalid_name`, `name_taken` or `name_blocked` if the name is refused.
+      summary: Change a player's name, country, avatar, tag or anonymity.
+      description: Fails with `invalid_name`, `name_taken` or `name_blocked` if a text is refused, and then changes nothing.
       parameters:
         - $ref: "#/components/parameters/query_force"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewName"}}}}
@@ -1791,6 +1792,7 @@ components:
     query_seconds-block: {name: seconds, in: query, description: "How long the block lasts. Without it, the block is permanent.", schema: {type: integer, minimum: 1, maximum: 315360000}}
     query_board: {name: board, in: query, description: "1 to 20 leaderboards, for example `board=race&board=cup`.", schema: {type: array, minItems: 1, maxItems: 20, items: {$ref: "#/components/schemas/ID"}}}
     query_dry_run: {name: dry_run, in: query, description: "If true, validates the definition and returns it with all defaults, without creating the leaderboard.", schema: {type: boolean, default: false}}
+    query_level: {name: level, in: query, description: "A level such as `track:alps`, `overall` for the standings, or `any` for all levels mixed. Ignored if the page has its own `dimension`.", schema: {type: string}}
     query_prefix: {name: prefix, in: query, required: true, description: "The beginning of a name or an ID, up to 255 bytes.", schema: {type: string, minLength: 1, maxLength: 255}}
     query_force: {name: force, in: query, description: "If true, a strike proceeds with the known scores instead of failing with `history_incomplete`, and a name overrides blocked words and resets. Requires the `admin` scope.", schema: {type: boolean, default: false}}
     query_ticket: {name: ticket, in: query, description: "A ticket, used instead of an API key.", schema: {type: string}}
@@ -1890,6 +1892,10 @@ components:
             leaderboard: {type: string, description: "A leaderboard's ID, or the key of an adopted sorted set. Omitted for project-wide events."}
             user: {$ref: "#/components/schemas/User"}
             name: {type: string, description: "The player's current display name, if any."}
+            country: {$ref: "#/components/schemas/ProfileCountry"}
+            avatar: {$ref: "#/components/schemas/ProfileAvatar"}
+            tag: {$ref: "#/components/schemas/ProfileTag"}
+            anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
             accepted: {type: boolean}
             previous_score: {type: [number, string, "null"]}
             previous_score_string: {type: string}
@@ -1948,6 +1954,10 @@ components:
             rank: {type: integer, minimum: 1}
             user: {$ref: "#/components/schemas/User"}
             name: {type: string, description: "The player's current display name, if any."}
+            country: {$ref: "#/components/schemas/ProfileCountry"}
+            avatar: {$ref: "#/components/schemas/ProfileAvatar"}
+            tag: {$ref: "#/components/schemas/ProfileTag"}
+            anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
             cohort: {type: integer, description: Only in `season.settled`.}
             reward: {type: [string, "null"], description: Only in the `settled` events.}
     RuleList:
@@ -2209,6 +2219,10 @@ components:
             rank: {type: integer, minimum: 1}
             user: {type: string}
             name: {type: string, description: "The player's current display name, if any."}
+            country: {$ref: "#/components/schemas/ProfileCountry"}
+            avatar: {$ref: "#/components/schemas/ProfileAvatar"}
+            tag: {$ref: "#/components/schemas/ProfileTag"}
+            anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
             updated_at: {type: [string, "null"], format: date-time}
             metadata: {type: [object, "null"]}
             dimensions: {type: object, additionalProperties: {type: string}, description: Only with `Laurel-Export`.}
@@ -2223,6 +2237,10 @@ components:
       properties:
         user: {$ref: "#/components/schemas/User"}
         name: {type: [string, "null"], description: "The display name, or null for none."}
+        country: {$ref: "#/components/schemas/ProfileCountry"}
+        avatar: {$ref: "#/components/schemas/ProfileAvatar"}
+        tag: {$ref: "#/components/schemas/ProfileTag"}
+        anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
     Contact:
       type: object
       required: [user]
@@ -2302,18 +2320,39 @@ components:
       required: [players]
       properties:
         players: {type: array, items: {$ref: "#/components/schemas/Profile"}}
+    ProfileCountry: {type: string, description: "The player's two-letter country code, if any."}
+    ProfileAvatar: {type: string, description: "The ID of the player's avatar, if any."}
+    ProfileTag: {type: string, description: "The player's short tag, if any."}
+    ProfileAnonymous: {type: boolean, description: "Present and true for an anonymous player. Other players and publishable keys get the name Anonymous, and a `user` that only tells the rows of one response apart."}
     NewName:
       type: object
-      required: [name]
+      description: The fields of a profile to change. Omitted fields stay as they are.
+      minProperties: 1
       additionalProperties: false
       properties:
         name: {type: [string, "null"], minLength: 1, description: "Up to 32 characters after normalization, or null to remove the name."}
+        country: {type: [string, "null"], pattern: "^[A-Za-z]{2}$", description: "A two-letter country code, or null to remove it."}
+        avatar: {type: [string, "null"], pattern: "^[A-Za-z0-9_-][A-Za-z0-9_.-]{0,63}$", description: "The ID of one of your game's avatars, or null to remove it."}
+        tag: {type: [string, "null"], minLength: 1, description: "Up to 8 characters, checked like a name, or null to remove it."}
+        anonymous: {type: boolean, description: "Whether to hide the name, profile and ID from other players."}
+    ProfileChange:
+      type: object
+      required: [user]
+      minProperties: 2
+      additionalProperties: false
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        name: {type: [string, "null"], minLength: 1, description: "Up to 32 characters after normalization, or null to remove the name."}
+        country: {type: [string, "null"], pattern: "^[A-Za-z]{2}$", description: "A two-letter country code, or null to remove it."}
+        avatar: {type: [string, "null"], pattern: "^[A-Za-z0-9_-][A-Za-z0-9_.-]{0,63}$", description: "The ID of one of your game's avatars, or null to remove it."}
+        tag: {type: [string, "null"], minLength: 1, description: "Up to 8 characters, checked like a name, or null to remove it."}
+        anonymous: {type: boolean, description: "Whether to hide the name, profile and ID from other players."}
     NewNames:
       type: object
       required: [players]
       additionalProperties: false
       properties:
-        players: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/Profile"}}
+        players: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/ProfileChange"}}
         from_metadata: {type: boolean, default: false, description: "If true, the names are treated like `metadata.name`. A player whose name was set directly or reset gets `condition_failed`."}
     NamingResults:
       type: object
@@ -2441,6 +2480,10 @@ components:
       properties:
         user: {$ref: "#/components/schemas/User"}
         name: {type: string, description: "The player's current display name, if any."}
+        country: {$ref: "#/components/schemas/ProfileCountry"}
+        avatar: {$ref: "#/components/schemas/ProfileAvatar"}
+        tag: {$ref: "#/components/schemas/ProfileTag"}
+        anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
         reward: {type: string, description: The reward's name.}
         rank: {type: integer, minimum: 1, description: "The user's rank, within their cohort if there are cohorts."}
         prize: {type: [object, "null"]}
@@ -2540,6 +2583,10 @@ components:
           properties:
             user: {$ref: "#/components/schemas/User"}
             name: {type: string, description: "The player's current display name, if any."}
+            country: {$ref: "#/components/schemas/ProfileCountry"}
+            avatar: {$ref: "#/components/schemas/ProfileAvatar"}
+            tag: {$ref: "#/components/schemas/ProfileTag"}
+            anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
     Placing:
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
@@ -2549,6 +2596,10 @@ components:
             rank: {type: integer, minimum: 1, description: "The user's rank, within their cohort if there are cohorts."}
             user: {$ref: "#/components/schemas/User"}
             name: {type: string, description: "The player's current display name, if any."}
+            country: {$ref: "#/components/schemas/ProfileCountry"}
+            avatar: {$ref: "#/components/schemas/ProfileAvatar"}
+            tag: {$ref: "#/components/schemas/ProfileTag"}
+            anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
             cohort: {type: [integer, "null"]}
             league: {type: [string, "null"]}
             next_league: {type: [string, "null"], description: The league after promotion or relegation.}
@@ -2778,6 +2829,10 @@ components:
       properties:
         user: {$ref: "#/components/schemas/User"}
         name: {type: string, description: "The player's current display name, if any."}
+        country: {$ref: "#/components/schemas/ProfileCountry"}
+        avatar: {$ref: "#/components/schemas/ProfileAvatar"}
+        tag: {$ref: "#/components/schemas/ProfileTag"}
+        anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
         name_resets: {type: integer, description: "The number of reset names that the player can't use again, if any."}
         project: {type: string}
         exported_at: {type: string, format: date-time}

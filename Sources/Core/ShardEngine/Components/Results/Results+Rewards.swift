@@ -100,6 +100,7 @@ extension Leaderboard {
 
 extension SelectedSeason {
     fileprivate func settledSlot() throws(Refusal) -> Leaderboard.SeasonSlot {
+        if leaderboard.hasLaggingLevels { throw .objection(.busy) }
         switch state {
         case .open: throw .objection(.seasonNotFinal)
         case .held: throw .objection(.claimsHeld)

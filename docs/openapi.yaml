@@ -1919,6 +1919,10 @@ components:
               properties:
                 user: {$ref: "#/components/schemas/User"}
                 name: {type: string}
+                country: {$ref: "#/components/schemas/ProfileCountry"}
+                avatar: {$ref: "#/components/schemas/ProfileAvatar"}
+                tag: {$ref: "#/components/schemas/ProfileTag"}
+                anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
             score_id: {type: string, description: The ID of the score that was struck or restored.}
             exact: {type: boolean}
             dimensions: {type: object, additionalProperties: {type: string}}

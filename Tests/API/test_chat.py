@@ -8,6 +8,7 @@ import re
 import threading
 import time
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from typing import Any
 
 import test_display
@@ -84,6 +85,19 @@ class Chat(test_display.DisplayTest):
         client = self.connect("http")
         client.request("PUT", f"{BOARD}/hidden/{user}", headers={"X-Api-Key": self.key})
         self.assertEqual(client.getresponse().status, 204)
+
+    def test_an_anonymous_leader_former_leader_and_winner_has_no_name(self) -> None:
+        self.do("POST", "/v1/leaderboards", HARBOUR)
+        self.do("PUT", f"/v1/players/{MONA}", {"name": "Mona", "anonymous": True})
+        for count, (user, lap) in enumerate(((MONA, 9000), ("otto", 8000)), 1):
+            self.submit(user, lap)
+            eventually(partial(lambda least: len(self.server.posts["slack"]) >= least, count))
+        self.do("POST", f"{BOARD}/seasons/end?window=weekly")
+        eventually(lambda: all(any("9.000" in str(post) and "8.000" in str(post) and "\\n" in str(post) for post in posts)
+                               for posts in self.server.posts.values()))
+        texts = [shown_by_slack(*post) for post in self.server.posts["slack"]]
+        self.assertIn("Anonymous", texts[0])
+        self.assertNotRegex("".join(texts), f"Mona|{MONA[:8]}")
 
     def test_a_backlog_names_no_cleared_score_or_banned_winner(self) -> None:
         def skipped(reason: str) -> int:

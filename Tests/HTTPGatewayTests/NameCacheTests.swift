@@ -24,6 +24,24 @@ struct NameCacheTests {
         return cache.appearance(of: ann, in: state)?.name
     }
 
+    @Test("Unreadable profiles count as anonymous, unless nobody was shortly before", arguments: [1, 600])
+    func doubt(secondsLater: Int) {
+        var cache = NameCache()
+        let unknown = cache.project("p")
+        teach(&cache, [ann], from: 0, to: 1, renamed: nil)
+        cache.noteFailure(of: "p", at: .seconds(secondsLater))
+        let failed = cache.project("p")
+        #expect(unknown.mayHaveAnonymous)
+        #expect(failed.mayHaveAnonymous == (secondsLater > 60))
+    }
+
+    @Test("A player sees only their own ID among unreadable profiles")
+    func doubtfulPlayers() {
+        let users: [[UInt8]] = [ann, [1]]
+        let shown = ShownProfiles([:], doubtful: Set(users), of: users, for: ann)
+        #expect(users.map(shown.id(of:)) == [ann, ShownProfiles.alias(1)])
+    }
+
     @Test("A name stays until it changes, and a late answer doesn't bring it back")
     func revisions() {
         var cache = NameCache()

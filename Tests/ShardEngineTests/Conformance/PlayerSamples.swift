@@ -131,6 +131,25 @@ struct ProfileSample: StateSample {
     }
 }
 
+struct ProfileDetailsSample: StateSample {
+    var contract: Contract { ProfileSample().contract }
+
+    func fill(_ project: TestProject) throws {
+        try ProfileSample().fill(project)
+        let fields = ProfileFields(country: "NO", avatar: "fox", tag: "OWL", isAnonymous: true)
+        for user in TestProject.players {
+            try project.change(project.directory) {
+                try $0.profiles.setProfiles(
+                    [(user, .none, fields)], in: project.name, from: .profile, areUnique: true, into: &$1)
+            }
+        }
+    }
+
+    func observe(_ user: [UInt8], in project: TestProject) throws -> String? {
+        try project.shard(of: project.directory).profiles.details(of: user, in: project.name).map { "\($0)" }
+    }
+}
+
 /// A linked login, the cause of a ban and a transfer code.
 struct AccountSample: StateSample {
     var contract: Contract {

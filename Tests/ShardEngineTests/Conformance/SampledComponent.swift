@@ -62,7 +62,7 @@ extension PlayerAccounts: SampledComponent {
 }
 
 extension Profiles: SampledComponent {
-    static var samples: [any StateSample] { [ProfileSample()] }
+    static var samples: [any StateSample] { [ProfileSample(), ProfileDetailsSample()] }
 }
 
 extension RedisValues: SampledComponent {

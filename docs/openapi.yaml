@@ -423,6 +423,69 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Page"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/friends/{user}:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: rankFriends
+      summary: Rank a player among those they follow, or in one of their circles.
+      description: Entries have `relative_rank`, and `total` counts only them. Without `limit`, the page has all. A token reads only its own player's.
+      parameters:
+        - $ref: "#/components/parameters/query_circle"
+        - $ref: "#/components/parameters/query_at"
+        - $ref: "#/components/parameters/query_window"
+        - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
+        - $ref: "#/components/parameters/query_order"
+        - $ref: "#/components/parameters/query_metadata"
+        - $ref: "#/components/parameters/query_relaxed"
+        - $ref: "#/components/parameters/query_max_age_ms"
+        - $ref: "#/components/parameters/query_stale_if_error_ms"
+        - $ref: "#/components/parameters/query_at_least"
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_cursor"
+        - $ref: "#/components/parameters/query_from_rank"
+      responses:
+        "200": {$ref: "#/components/responses/Page"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/inbox:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: getInbox
+      summary: List who has overtaken a player, and the rewards that they can claim.
+      description: Reading marks nothing as read. Follow `next` until it is null, also after an empty page.
+      parameters:
+        - $ref: "#/components/parameters/query_leaderboard"
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200":
+          description: A page of the inbox.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Inbox"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/inbox/read:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    post:
+      operationId: markInboxRead
+      summary: Mark a page of a player's inbox as read.
+      description: Send the receipt of an empty page too. It is safe to repeat. Another player's receipt gets `invalid_cursor`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [receipt]
+              properties:
+                receipt: {type: [string, "null"], description: "The page's `receipt`."}
+      responses:
+        "204": {description: The page's news won't appear again.}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/ranks:
     parameters:
       - $ref: "#/components/parameters/id"
@@ -555,6 +618,8 @@ paths:
         - $ref: "#/components/parameters/query_from_rank"
         - $ref: "#/components/parameters/query_user"
         - $ref: "#/components/parameters/query_ticket"
+        - $ref: "#/components/parameters/query_friends"
+        - $ref: "#/components/parameters/query_circle"
         - $ref: "#/components/parameters/query_radius-live"
         - $ref: "#/components/parameters/query_last_event_id"
       responses:
@@ -578,6 +643,8 @@ paths:
         - $ref: "#/components/parameters/query_stale_if_error_ms"
         - $ref: "#/components/parameters/query_board"
         - $ref: "#/components/parameters/query_subscription"
+        - $ref: "#/components/parameters/query_friends"
+        - $ref: "#/components/parameters/query_circle"
         - $ref: "#/components/parameters/query_radius-live"
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_from_rank"
@@ -1837,6 +1904,8 @@ components:
     query_ranks: {name: ranks, in: query, description: "The last rank of each tier, for up to 20 tiers, for example `10,100`.", schema: {type: string}}
     query_percents: {name: percents, in: query, description: "Tier boundaries as percentages instead of ranks, for example `0.1,10,50`.", schema: {type: string}}
     query_scores: {name: scores, in: query, description: Tier boundaries as qualifying scores instead of ranks., schema: {type: string}}
+    query_friends: {name: friends, in: query, description: "Ranks only `user`, or the token's player, and those they follow.", schema: {type: boolean, default: false}}
+    query_circle: {name: circle, in: query, description: "Ranks only the members of the circle with this ID.", schema: {type: string}}
     query_sorted: {name: sorted, in: query, description: Whether to sort the entries by rank and include `relative_rank`., schema: {type: boolean, default: false}}
     query_at_least: {name: at_least, in: query, description: The `position` from an earlier response for this leaderboard. A stale read must be at least this recent., schema: {type: string}}
     query_match: {name: match, in: query, description: The user's value for the tournament's matchmaking dimension. Defaults to their current value., schema: {type: string, minLength: 1, maxLength: 64}}
@@ -2232,7 +2301,7 @@ components:
             dimensions: {type: object, additionalProperties: {type: string}, description: Only with `Laurel-Export`.}
             display: {type: string, description: "The formatted score, such as `1:23.456`. Present if a column has a `format` or `unit`."}
             attachment_bytes: {type: integer, minimum: 1, description: "The size of the entry's attachment, if it has one."}
-            relative_rank: {type: integer, description: "The rank among the requested users, if `sorted` is set."}
+            relative_rank: {type: integer, description: "The rank among friends, in a circle, or among the requested users if `sorted` is set."}
             moved: {type: [integer, "null"], description: "The number of places gained, if `since` is set. Null for a new entry."}
     Profile:
       type: object
@@ -2495,6 +2564,36 @@ components:
         value: {type: string, description: The level.}
         standings: {type: boolean, description: Present if the reward was won in the overall standings.}
         claimed_at: {type: [string, "null"], format: date-time}
+    Inbox:
+      type: object
+      required: [overtaken, rewards, receipt, next]
+      properties:
+        overtaken: {type: array, items: {$ref: "#/components/schemas/Overtaking"}}
+        rewards: {type: array, items: {$ref: "#/components/schemas/ClaimableReward"}}
+        receipt: {type: [string, "null"], description: Marks this page as read. Null if there is nothing to mark.}
+        next: {type: [string, "null"]}
+    Overtaking:
+      type: object
+      required: [leaderboard, window, season, dimension, value, record, rival, me, attachment_path]
+      properties:
+        leaderboard: {type: string}
+        window: {type: [string, "null"]}
+        season: {type: [string, "null"]}
+        dimension: {type: [string, "null"], description: The level's dimension.}
+        value: {type: [string, "null"], description: The level.}
+        record: {type: boolean, description: "Whether the player was first, and the rival is now."}
+        rival: {$ref: "#/components/schemas/Entry"}
+        me: {$ref: "#/components/schemas/Entry"}
+        attachment_path: {type: [string, "null"], description: The path and query of the rival's attachment.}
+    ClaimableReward:
+      allOf:
+        - $ref: "#/components/schemas/Award"
+        - type: object
+          required: [leaderboard, window, season]
+          properties:
+            leaderboard: {type: string}
+            window: {type: string}
+            season: {type: string}
     Winners:
       type: object
       required: [season, final, winners, next, position]

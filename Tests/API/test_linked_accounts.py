@@ -24,6 +24,7 @@ SCORE = {"leaderboard": "{id}", "user": "{user}", "score": 1}
 QUERIES = {f"{BOARD}/tiers": "ranks=1", f"{BOARD}/rewards": CLOSED, f"{BOARD}/result": CLOSED, "/v1/live": "board={id}"}
 # In an order in which each has an effect, or finds the guest's claim or seat.
 WRITES = [
+    ("POST /v1/players/{user}/inbox/read", {"receipt": "{receipt}"}),
     (f"POST {BOARD}/rewards/{{user}}/upgrade?{CLOSED}", None), (f"POST {BOARD}/rewards/{{user}}/claim?{CLOSED}", None),
     (f"DELETE {BOARD}/strikes/{{score}}?user={{user}}", None), (f"PUT {BOARD}/strikes/{{score}}?user={{user}}", None),
     (f"PUT {BOARD}/tournament/players/{{user}}/attempts?extra=2", None), (f"PUT {BOARD}/tournament/players/{{user}}", None),
@@ -136,6 +137,9 @@ class LinkedAccounts(PlayerTest):
                 by_login, by_guest, by_other = (self.send(request, user=each, **values) for each in ("%5Fclub:eve", user, "_club:none"))
                 if read.endswith("{user}/export"):
                     self.assertEqual(by_login[1][0].pop("linked_to"), user)
+                if read.endswith("/inbox"):
+                    # A receipt has the time of its read.
+                    values["receipt"] = by_login[1][0]["receipt"] = by_guest[1][0]["receipt"]
                 self.assertEqual(by_login, (200, by_guest[1]))
                 self.assertNotEqual(by_login, by_other)
         events = self.node.administer("GET", "/projects/play/events?user=_club:eve", None)["items"]
@@ -150,6 +154,8 @@ class LinkedAccounts(PlayerTest):
                 status, response = self.send(request, body, user="_club:eve", **values)
                 if "/claim" in request:
                     self.assertEqual(response[0]["code"], "already_claimed")
+                elif "/inbox" in request:
+                    self.assertIsNone(self.node.ask("GET", f"/v1/players/{user}/inbox")["receipt"])
                 elif request.endswith("/tournament/players/{user}"):
                     self.assertEqual(response[0]["me"]["attempts_used"], 2)
                 else:

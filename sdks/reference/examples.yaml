@@ -224,6 +224,10 @@ Following:
   blockFollower:
   listBlockedFollowers:
   unblockFollower:
+  rankFriends:
+  getInbox:
+  markInboxRead:
+    body: {receipt: null}
 Circles:
   createCircle:
     body: {name: Office, owner: ann}

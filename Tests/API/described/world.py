@@ -123,6 +123,7 @@ class World:
         circle = self.change("POST", "/v1/circles", {"name": "Office", "owner": "ann"})
         self.words |= {"circle": [circle["id"]], "invitation_code": [circle["invitation_code"]],
                        "friend_code": [self.change("POST", "/v1/players/pal/friend-code")["friend_code"]]}
+        self.words["receipt"] = [self.stage.ask("GET", "/v1/players/ann/inbox")["receipt"]]
         self.words["key"] = [f"renewal-{next(self.renewals)}", "k0"]
         score = {"leaderboard": "race", "user": "bob", "score": 1}
         self.change("POST", "/v1/scores/update", score, {"Idempotency-Key": self.words["key"][0]})

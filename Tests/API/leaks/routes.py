@@ -32,7 +32,7 @@ BEFORE = {name: steps.split() for names, steps in {
     "purgeLeaderboard": "createLeaderboard submitScores deleteLeaderboard",
     "undeleteLeaderboard": "deleteLeaderboard",
     "clearLeaderboard": "submitScores", "undoClear": "clearLeaderboard", "unsetLevel clearLevel": "setLevel",
-    "removeEntry eraseUser endSeason strikeScore decideReview": "submitScores",
+    "removeEntry eraseUser endSeason strikeScore decideReview markInboxRead": "submitScores",
     "restoreScore": "submitScores strikeScore",
     "claimReward confirmResult": "submitScores endSeason",
     "releaseSets": "adoptSets", "showUser": "hideUser", "showUserEverywhere": "hideUserEverywhere", "resetName": "setName",
@@ -178,6 +178,8 @@ class Repetition:
                 extra = {BODY: {"owner": self.user}}
             case "joinCircle":
                 known["invitation_code"] = self.make_circle(fresh())["invitation_code"]
+            case "markInboxRead":
+                known["receipt"] = tenant.require("GET", f"/v1/players/{self.user}/inbox")["receipt"]
             case "addFriend":
                 known["friend_code"] = tenant.require("POST", f"/v1/players/{fresh()}/friend-code")["friend_code"]
             case "changeLeaderboard":

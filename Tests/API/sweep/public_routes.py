@@ -42,6 +42,9 @@ FRIENDS = PRIVATE_LISTS | FOR_SERVERS | FOR_MEMBERS | {
     "createCircle", "joinCircle"}
 SCOPES["write"] |= FRIENDS - PRIVATE_LISTS - {"getCircle"}
 PROJECT_WIDE |= FRIENDS
+PRIVATE_LISTS |= {"rankFriends", "getInbox"}
+FILTERED |= {"getInbox", "markInboxRead"}
+SCOPES["write"].add("markInboxRead")
 FOR_PUBLISHABLE_KEYS = {
     "listLevels",
     "describeLeaderboard", "top", "rank", "around", "ranks", "placeOfScore", "range", "histogram", "tiers", "distribution",
@@ -179,6 +182,8 @@ class PublicRoutes:
                 extra = {BODY: {"owner": PLAYER}}
             case "follow" | "unfollow" | "removeFollower" | "blockFollower" | "unblockFollower":
                 known["other"] = "bob"
+            case "markInboxRead":
+                known["receipt"] = None
             case "addFriend":
                 known["friend_code"] = self.project.ask("POST", "/v1/players/bob/friend-code").json().get("friend_code", "")
             case "blockUser":

@@ -104,6 +104,9 @@ def guest() -> Iterator[Step]:
 def friends() -> Iterator[Step]:
     ida = "/v1/players/ida"
     yield http(f"PUT {ida}/following", key="indie-key", json={"users": ["max", "noor"]})
+    yield http(f"GET {GHOSTS}/friends/ann", key="indie-key", loose=True)
+    yield http("GET /v1/players/ann/inbox", key="indie-key", save={"inbox-receipt": "json.receipt"}, loose=True)
+    yield http("POST /v1/players/ann/inbox/read", key="indie-key", json={"receipt": "{{inbox-receipt}}"})
     yield http(f"POST {ida}/friend-code", key="indie-key", save={"friend-code": "json.friend_code"}, loose=True)
     yield http("POST /v1/players/kai/friends", key="indie-key", json={"friend_code": "{{friend-code}}"})
     for request in ("PUT following/lea", "DELETE following/max", "DELETE followers/max", "PUT blocked/noor", "DELETE blocked/max",

@@ -68,10 +68,11 @@ extension GatewayResponder {
                 if page.isFull { return page }
                 let step = InboxQuestion(key, user: user, following: friends, from: place ?? .init())
                 var news = InboxNews()
-                do {
+                do throws(ServiceError) {
                     news = try await service.answer(step).value
-                } catch ServiceError.refused(.unknownLeaderboard) where only == nil {
-                    // It was deleted in the meantime.
+                } catch {
+                    // It may have been deleted in the meantime.
+                    guard only == nil, error == .refused(.unknownLeaderboard) else { throw error }
                 }
                 page.add(news, of: user, on: key)
                 place = news.next
@@ -116,10 +117,10 @@ extension GatewayResponder {
         }
         let sender = caller.sender(at: inquiry.context.client)
         for request in requests {
-            do {
+            do throws(ServiceError) {
                 _ = try await service.apply(request, accountGeneration: caller.accountGeneration, sender: sender)
-            } catch ServiceError.refused(.unknownLeaderboard) {
-                // Its news went with it.
+            } catch {
+                guard error == .refused(.unknownLeaderboard) else { throw error }
             }
         }
         return Response(status: .noContent)

@@ -63,7 +63,6 @@ extension Shard {
         let cover = leaderboard.overlay?.cover()
         defer { cover?.lift() }
         let view = try view(of: leaderboard, selector, now: now)
-        view.prefetch(users)
         let entries = users.map { user -> Entry? in
             guard let slot = view.slot(of: user), let board = view.board, !view.isHidden(slot) else { return nil }
             var entry = BoardView.entry(
@@ -211,14 +210,14 @@ struct BoardView {
 extension Entry {
     mutating func reduceToSnapshot() { (metadata, attachmentByteCount) = (nil, nil) }
 
-    fileprivate static var blank: Entry {
+    static var blank: Entry {
         Entry(rank: Rank(0), user: [], score: Score(), updatedAt: nil, metadata: nil)
     }
 }
 
 extension Board {
     /// Overwrites every field of a row.
-    fileprivate func fill(_ entry: inout Entry, _ slot: UInt32, key: UInt64, rank: Rank, metadata hasMetadata: Bool) {
+    func fill(_ entry: inout Entry, _ slot: UInt32, key: UInt64, rank: Rank, metadata hasMetadata: Bool) {
         let members = members
         entry.rank = rank
         entry.updatedAt = updateTime(of: slot)

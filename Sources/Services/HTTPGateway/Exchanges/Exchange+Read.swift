@@ -151,7 +151,7 @@ extension Exchange: NameReader {
     /// A login without an entry may be linked to a guest who has one.
     private func failRead(_ error: any Error) {
         let mayBeLinked = kind != .top && read.user.mayBeLogin && error as? ServiceError == .refused(.unknownUser)
-        if mayBeLinked { handOverLogin() } else { fail(error) }
+        if mayBeLinked { handOverAdmitted() } else { fail(error) }
     }
 
     /// For a shard on another node, and for a second attempt.

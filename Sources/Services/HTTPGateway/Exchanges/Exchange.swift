@@ -223,7 +223,7 @@ final class Exchange: @unchecked Sendable {
     func fail(_ error: any Error) { handOver(.handled(caller, figures, .failure(error))) }
 
     /// Has the general path resolve a login. Precondition: no signature was checked, and nothing has changed.
-    func handOverLogin() { handOver(.judged(.admitted(caller, figures))) }
+    func handOverAdmitted() { handOver(.judged(.admitted(caller, figures))) }
 
     func handOver(_ handover: Handover? = nil) {
         var context = GatewayContext(address: peer)

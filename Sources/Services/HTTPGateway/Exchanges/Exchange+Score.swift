@@ -68,7 +68,7 @@ extension Exchange {
     }
 
     func submit(for caller: Caller) throws {
-        if !score.isList, score.batch.mayNameLogin(besides: caller.userName) { return handOverLogin() }
+        if !score.isList, score.batch.mayNameLogin(besides: caller.userName) { return handOverAdmitted() }
         score.batch.offlineSecondsMax = caller.offlineSecondsMax
         score.batch.accountGeneration = caller.accountGeneration
         score.batch.network = caller.network(of: client)

@@ -222,7 +222,7 @@ final class Exchange: @unchecked Sendable {
     /// Ends an admitted request with an error.
     func fail(_ error: any Error) { handOver(.handled(caller, figures, .failure(error))) }
 
-    /// Has the general path resolve a login. Precondition: no signature was checked, and nothing has changed.
+    /// Has the general path start again. Precondition: no signature was checked, and nothing has changed.
     func handOverAdmitted() { handOver(.judged(.admitted(caller, figures))) }
 
     func handOver(_ handover: Handover? = nil) {

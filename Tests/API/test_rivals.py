@@ -35,6 +35,8 @@ class Rivals(PlayerTest, BoardTest):
 
     def friends(self, **query: Any) -> list[tuple[str, int, int]]:
         entries = self.do("GET /friends/ann", key=player("ann"), **query)["entries"]
+        # This parameter takes the general path.
+        self.assertEqual(self.do("GET /friends/ann", key=player("ann"), relaxed="false", **query)["entries"], entries)
         return [(each["user"], each["relative_rank"], each["rank"]) for each in entries]
 
     def inbox(self, user: str = "ann") -> Document:

@@ -4,29 +4,8 @@ import NodeCalls
 import ShardEngine
 import ShardModel
 
-/// The friends or members of a circle whom a viewer may see.
-struct FriendList {
-    private(set) var users: [[UInt8]] = []
-    private(set) var appearances: [Appearance] = []
-
-    /// Leaves out anonymous players, since the viewer could tell whose row a masked one is.
-    init(_ companions: Companions, seenBy viewer: [UInt8]?) {
-        users.reserveCapacity(companions.count)
-        appearances.reserveCapacity(companions.count)
-        companions.forEach { user, profile in
-            let (user, appearance) = (Array(user), profile.appearance)
-            if appearance.isAnonymous, let viewer, viewer != user { return }
-            users.append(user)
-            appearances.append(appearance)
-        }
-    }
-}
-
 /// A request for a ranking among friends or in a circle.
 struct FriendRanking {
-    /// A player and all whom they follow.
-    static let rowCountMax = 501
-
     let key: LeaderboardKey
     let companions: CompanionsQuestion
     /// Its name for cursors.
@@ -34,51 +13,45 @@ struct FriendRanking {
     let board: BoardSelector
     let rows: Range<Int>
     let options: ReadOptions
+    let viewer: [UInt8]?
+    let isLive: Bool
 
     /// All entries of the friends, in order. The user sees their own even if they are hidden.
-    func read(among friends: FriendList, isReversed: Bool, from service: any LeaderboardService)
+    func read(among friends: Companions, isReversed: Bool, from service: any LeaderboardService)
         async throws(ServiceError) -> Positioned<Page>
     {
-        let service = companions.user.map { PlayerService(service, player: $0) } ?? service
-        return try await service.entries(key, board, users: friends.users, options).map { found in
-            // Entries are large, so ranks and indices are sorted instead.
-            var order: [Int] = []
-            order.reserveCapacity(found.entries.count)
-            for index in found.entries.indices {
-                if let rank = found.entries[index]?.rank { order.append(rank.number << 16 | index) }
-            }
-            order.sort()
-            if isReversed { order.reverse() }
-            var page = Page()
-            page.entries.reserveCapacity(order.count)
-            for index in order.lazy.map({ $0 & 0xFFFF }) {
-                guard var entry = found.entries[index] else { continue }
-                (entry.name, entry.details) = (friends.appearances[index].name, friends.appearances[index].details)
-                if isReversed { entry = entry.reversed(in: found.total) }
-                page.entries.append(entry)
-            }
-            (page.total, page.season, page.nextReset) = (order.count, found.season, found.nextReset)
-            page.isOverByTestClock = found.isOverByTestClock
+        var found = try await service.answer(
+            CompanionRankingQuestion(key, board, options, friends, of: companions.user))
+        found.value.addProfiles(of: friends, seenBy: viewer)
+        return found.map { ranking in
+            var page = isReversed ? ranking.page.reversed() : ranking.page
+            // So that a live page doesn't change with every new player.
+            (page.offset, page.total) = (0, page.entries.count)
             return page
         }
     }
 
-    /// The requested rows of what `read` has returned.
-    func json(_ all: Positioned<Page>, isOver: Bool, isLive: Bool) -> JSONWriter {
+    func json(_ all: Positioned<Page>, isOver: Bool) -> JSONWriter {
+        var writer = JSONWriter(capacity: 192 * min(rows.count, all.value.entries.count) + 768)
+        write(all, isOver: isOver, to: &writer)
+        return writer
+    }
+
+    /// Writes the requested rows out of all entries of the friends.
+    func write(_ all: Positioned<Page>, isOver: Bool, to writer: inout JSONWriter) {
+        let total = all.value.entries.count
         let (page, shown) = (all.value, rows.clamped(to: all.value.entries.indices))
         func cursor(_ place: Cursor.Place) -> String { Cursor(place, season: page.season).encoded(for: list) }
-        var writer = JSONWriter(capacity: 192 * shown.count + 768)
         writer.object {
             if isLive { $0.member("leaderboard", key.id) }
             $0.array("entries", shown) { $0.entry(at: $1, among: page.entries, options) }
-            $0.member("total", page.total)
+            $0.member("total", total)
             $0.seasonMembers(page.season, page.nextReset, isOver: isOver)
-            $0.member("next", shown.upperBound < page.total ? cursor(.forward(offset: shown.upperBound)) : nil)
+            $0.member("next", shown.upperBound < total ? cursor(.forward(offset: shown.upperBound)) : nil)
             $0.member("prev", shown.lowerBound > 0 ? cursor(.backward(offset: shown.lowerBound)) : nil)
             if !isLive { writeOwn(among: page.entries, to: &$0) }
             $0.positionMembers(all, options)
         }
-        return writer
     }
 
     func writeOwn(among entries: [Entry], to writer: inout JSONWriter) {

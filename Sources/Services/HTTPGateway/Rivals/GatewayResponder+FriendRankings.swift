@@ -18,53 +18,51 @@ extension GatewayResponder {
     ) { try await $0.rankFriends($1, $2, $3) }
 
     private func rankFriends(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        try inquiry.caller.authorizeRivals()
-        let limit = try query.integer(.limit, in: 1...Self.limitMax) ?? FriendRanking.rowCountMax
-        let ranking = try friendRanking(
-            inquiry.key(match), of: match.userName(), limit: limit, query, query.readOptions())
+        let ranking = try friendRanking(inquiry.key(match), of: match.userName(), query, for: inquiry.caller)
         let companions = try await service.forPlay.answer(ranking.companions)
         var page = try await ranking.read(
-            among: FriendList(companions.value, seenBy: viewer), isReversed: isReversed(ranking.key, query),
-            from: service)
+            among: companions.value, isReversed: isReversed(ranking.key, query), from: service)
         if let age = companions.age { page.age = max(age, page.age ?? age) }
-        return answer(
-            ranking.json(page, isOver: isOver(page.value), isLive: false), headers: ranking.options.headers(of: page))
+        return answer(ranking.json(page, isOver: isOver(page.value)), headers: ranking.options.headers(of: page))
     }
 
-    private func friendRanking(
-        _ key: LeaderboardKey, of user: [UInt8]?, limit: Int, _ query: Query, _ options: ReadOptions
+    /// Checks and reads a request.
+    func friendRanking(
+        _ key: LeaderboardKey, of user: [UInt8]?, _ query: Query, for caller: Caller, isLive: Bool = false
     ) throws -> FriendRanking {
+        try caller.authorizeRivals()
+        let viewer = caller.viewer
         guard viewer == nil || viewer == user else {
             throw Problem(.foreignUser, "Players can only read their own friends and circles.")
         }
         let circle = query[.circle].flatMap { CircleID($0) }
         if circle == nil, query[.circle] != nil { throw Problem(Refusal.objection(.unknownCircle)) }
+        var options = try query.readOptions()
+        if isLive, options.ageMax == nil { options.ageMax = .seconds(1) }
+        let limitMax = isLive ? Self.liveRowCountMax : Self.limitMax
+        let limit = try query.integer(.limit, in: 1...limitMax) ?? limitMax
         var board = try query.board()
         let list = listName(key, board, query) + "\nfriends\n" + (query[.circle] ?? "")
         let rows = try query.rows(of: list, limit: limit, season: &board.season)
         return FriendRanking(
             key: key, companions: CompanionsQuestion(in: key.project, of: user, circle: circle, options), list: list,
-            board: board, rows: rows, options: options)
+            board: board, rows: rows, options: options, viewer: viewer, isLive: isLive)
     }
 
     /// The live board for a query with `friends=true` or `circle`. Nil for other queries.
     func friendSource(_ key: LeaderboardKey, _ query: Query, for caller: Caller) throws -> LiveSource? {
         guard try query.flag(.friends) || query[.circle] != nil else { return nil }
-        try caller.authorizeRivals()
         guard query[.radius] == nil else { throw Problem(invalid: .radius, "It excludes friends and circle.") }
         let user = try query.user() ?? viewer
         if user == nil, query[.circle] == nil {
             throw Problem(invalid: .friends, "It needs a user or a player's token.")
         }
-        var options = try query.readOptions()
-        if options.ageMax == nil { options.ageMax = .seconds(1) }
-        let limit = try query.integer(.limit, in: 1...Self.liveRowCountMax) ?? Self.liveRowCountMax
-        let ranking = try friendRanking(key, of: user, limit: limit, query, options)
+        let ranking = try friendRanking(key, of: user, query, for: caller, isLive: true)
         let live = LiveFriendRanking(ranking, query, self)
         return LiveSource(
-            name: "\(ranking.list)\n\(user ?? [])\(viewer == nil)\(ranking.rows)\(options)",
+            name: "\(ranking.list)\n\(user ?? [])\(viewer == nil)\(ranking.rows)\(ranking.options)",
             page: { try await live.page() },
-            write: { ranking.json($0, isOver: self.isOver($0.value), isLive: true).buffer },
+            write: { ranking.json($0, isOver: self.isOver($0.value)).buffer },
             // With relative ranks, so that only a friend can overtake the user.
             entries: { users in
                 let entries = try await live.page().value.entries
@@ -105,12 +103,12 @@ extension Caller {
 /// Reads a watched ranking less often than `LiveBoards` looks at it, so that it costs about as much as a shared page.
 private final class LiveFriendRanking: Sendable {
     private struct State {
-        let friends: FriendList
+        let friends: Companions
         let listedAt: Duration
         let page: Positioned<Page>
         let readAt: Duration
 
-        var interval: Duration { .milliseconds(max(250, 4 * friends.users.count)) }
+        var interval: Duration { .milliseconds(max(250, 4 * friends.count)) }
     }
 
     private static let listAgeMax = Duration.seconds(2)
@@ -130,7 +128,7 @@ private final class LiveFriendRanking: Sendable {
     func page() async throws -> Positioned<Page> {
         let (last, now) = (state.withLock { $0 }, gateway.clock.uptime())
         if let last, now - last.readAt < last.interval { return last.page }
-        let (friends, listedAt): (FriendList, Duration)
+        let (friends, listedAt): (Companions, Duration)
         if let last, now - last.listedAt < Self.listAgeMax {
             (friends, listedAt) = (last.friends, last.listedAt)
         } else {
@@ -138,7 +136,7 @@ private final class LiveFriendRanking: Sendable {
             // A replica might not know yet that the player has joined.
             if last == nil { question.options.ageMax = nil }
             let companions = try await gateway.service.forPlay.answer(question).value
-            (friends, listedAt) = (FriendList(companions, seenBy: gateway.viewer), now)
+            (friends, listedAt) = (companions, now)
         }
         let page = try await ranking.read(
             among: friends, isReversed: gateway.isReversed(ranking.key, query), from: gateway.service)

@@ -61,7 +61,7 @@ extension GatewayResponder {
         }
         let question = CompanionsQuestion(in: inquiry.project, of: user, circle: nil, ReadOptions())
         let companions = try await service.forPlay.answer(question).value
-        let friends = FriendList(companions, seenBy: viewer).users.filter { $0 != user }
+        let friends = companions.users(seenBy: viewer).filter { $0 != user }
         var (page, place) = (InboxPage(), start?.place)
         for key in keys {
             repeat {

@@ -1,3 +1,4 @@
+import RankTrees
 package import ShardModel
 
 /// The players of a ranking among friends or in a circle, with their profiles. One buffer holds three runs for each.
@@ -56,11 +57,30 @@ package struct Companions: Hashable, ByteCoded {
         }
     }
 
-    package var users: [[UInt8]] {
+    /// Without other anonymous players, if there is a viewer.
+    package func users(seenBy viewer: [UInt8]?) -> [[UInt8]] {
         var users: [[UInt8]] = []
-        users.reserveCapacity(count)
-        forEach { user, _ in users.append(Array(user)) }
+        forEach { user, profile in
+            if viewer?.elementsEqual(user) != false || !profile.appearance.isAnonymous { users.append(Array(user)) }
+        }
         return users
+    }
+
+    /// `MemberTable.noSlot` for those who aren't members.
+    func memberSlots(in members: Members) -> [UInt32] {
+        bytes.withUnsafeBytes { bytes in
+            var (runs, names) = (Runs(bytes), [Range<Int>]())
+            names.reserveCapacity(count)
+            while let user = runs.next(), runs.next() != nil, runs.next() != nil {
+                let start = user.isEmpty ? 0 : user.baseAddress! - bytes.baseAddress!
+                names.append(start..<start + user.count)
+            }
+            var slots = [UInt32](repeating: MemberTable.noSlot, count: names.count)
+            slots.withUnsafeMutableBufferPointer { slots in
+                names.withUnsafeBufferPointer { members.table.find(bytes, at: $0, into: slots) }
+            }
+            return slots
+        }
     }
 
     package func write(to writer: inout ByteWriter) {

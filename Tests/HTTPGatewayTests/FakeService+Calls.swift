@@ -50,6 +50,7 @@ extension FakeService {
             answer = (try? answerFromShard(question)) ?? Positioned([[ReviewRule]](), at: .start)
         case is ContactsQuestion, is FriendCodeQuestion, is CirclesQuestion: return try answerFromShard(question)
         case is CompanionsQuestion: return try answerFromShard(question)
+        case is CompanionRankingQuestion: answer = try await describe(question.key).map { _ in CompanionRanking() }
         case is InboxQuestion: answer = try await describe(question.key).map { _ in InboxNews() }
         case is AbsencesQuestion: answer = Positioned([Absence](), at: .start)
         case is HidingOriginQuestion: answer = Positioned(HidingOriginQuestion.Answer(), at: .start)

@@ -26,7 +26,7 @@ struct ReadState: ~Copyable {
     var page = Positioned(Page(), at: LogPosition(0))
 
     private static let parameters: [Parameter] = [
-        .window, .season, .dimension, .metadata, .limit, .radius, .cursor, .fromRank,
+        .window, .season, .dimension, .metadata, .limit, .radius, .cursor, .fromRank, .circle,
     ]
     private static var keptRowCount: Int { 128 }
 
@@ -117,6 +117,7 @@ extension Exchange: NameReader {
     func ask(for caller: Caller) throws {
         if !read.query.isEmpty { try CallerFilter(gateway.gatekeeper, caller)?.check(read.query, sparingUser: false) }
         setKey(id: read.id.bytes, of: caller)
+        if kind == .friends { return try friendRead.start(for: self, caller) }
         if kind == .top {
             try read.seek(in: key, gateway)
             read.viewer = caller.userName

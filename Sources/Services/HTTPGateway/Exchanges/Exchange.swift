@@ -67,6 +67,7 @@ final class Exchange: @unchecked Sendable {
     private(set) var ticket: LoadShedder.Ticket?
     var score = ScoreState()
     var read = ReadState()
+    lazy var friendRead = FriendRead()
     lazy var nameFetch = NameFetch(names, on: eventLoop)
     var position = LogPosition(0)
     var failure: ServiceError?

@@ -1,9 +1,9 @@
 import Formats
 
-/// The target of a request for one of the four routes with a short path. Its parts are still percent-encoded.
+/// The target of a request for one of the five routes with a short path. Its parts are still percent-encoded.
 struct ShortTarget {
     enum Kind {
-        case score, top, rank, around
+        case score, top, rank, around, friends
 
         var route: Route {
             switch self {
@@ -11,6 +11,7 @@ struct ShortTarget {
             case .top: GatewayResponder.topRoute
             case .rank: GatewayResponder.rankRoute
             case .around: GatewayResponder.aroundRoute
+            case .friends: GatewayResponder.friendRankingRoute
             }
         }
     }
@@ -39,6 +40,8 @@ struct ShortTarget {
             (kind, user) = (.rank, rest.part(from: 6))
         } else if rest.begins(with: "/around/") {
             (kind, user) = (.around, rest.part(from: 8))
+        } else if rest.begins(with: "/friends/") {
+            (kind, user) = (.friends, rest.part(from: 9))
         } else {
             return nil
         }

@@ -76,6 +76,9 @@ class LevelRewards(BoardTest):
         self.assertEqual(self.events("reward.claimed", 1)[0]["reward"], "star")
         exported = json.dumps(self.node.ask("GET", "/v1/users/amy/export"))
         self.assertEqual(exported.count('"season": "2031-03-03", "dimension": "track", "value": "alps", "reward": "yeti"'), 2)
+        records = self.node.laureld.administer("GET", "/projects/play/export")
+        self.assertCountEqual([each["reward"] for each in records if each["type"] == "winner" and each["leaderboard"] == "once"],
+                              ["yeti", "silver", "gold", "silver", "cup", "plate"])
         words = f"rewards claim once bob --window day --season {DAY['season']} --http http://127.0.0.1:{self.node.port} --key @play.key"
         (self.node.folder / "play.key").write_text(self.node.key)
         for option, reward in (("--standings", "cup"), ("--dimension=track:bay", "gold")):
@@ -206,6 +209,14 @@ class LevelRewards(BoardTest):
         self.next_day()
         self.assertIn("pays no more rewards", self.restore())
         self.assertEqual(self.claims("bay", "ann"), ["no_reward"])
+
+    def test_a_backup_with_other_points_pays_nothing(self) -> None:
+        self.start("repointed")
+        self.race("alps", ann=9)
+        self.back_up()
+        self.do("PATCH", {"standings": {"points": [3, 2]}})
+        self.next_day()
+        self.assertIn("pays no more rewards", self.restore())
 
     def test_a_restore_does_not_return_a_paid_place_to_a_removed_player(self) -> None:
         for where, reward in (("alps", "gold"), (OVERALL, "cup")):

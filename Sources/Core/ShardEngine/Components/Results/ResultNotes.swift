@@ -40,7 +40,7 @@ struct LevelResults: FieldCoded {
     }
 
     var stage: Stage
-    /// Of the levels' rankings when they were sealed. Tells a partial restore whether its backup has all their scores.
+    /// Of the sealed levels and the terms of the standings. Tells a partial restore whether its backup has the same.
     var checksum: UInt64
 
     static let layout = Layout(Self.init, .value(\.stage), .fixed(\.checksum))

@@ -129,8 +129,9 @@ extension Results {
         return shard.missing(for: season.whole.key, season.slot.selector(scope), now: now)
     }
 
-    /// Returns the level's share of `LevelResults.checksum`.
+    /// Returns the ranking's share of `LevelResults.checksum`.
     private func seal(_ scope: RewardScope, _ season: PassedSeason, _ record: inout RecordBuilder) -> UInt64 {
+        if scope == .standings { return IDHash(of: season.whole.standingsTerms(of: season.slot)?.encoded ?? []).value }
         guard let part = partNumber(of: scope, season).map(shard.residentLeaderboard) else { return 0 }
         func own() -> Leaderboard.SeasonSlot? {
             part.index(ofSeason: season.slot.season.id, window: season.slot.window).map { part.seasons[$0] }

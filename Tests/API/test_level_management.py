@@ -60,7 +60,8 @@ class LevelManagement(LevelTest):
             for view in views:
                 for value, level in self.levels(user=user, limit=25, **view).items():
                     top = self.do("GET /top", dimension=f"track:{value}", user=user, limit=1, **view)
-                    self.assertEqual((level["players"], level["record"], level["me"]), (top["total"], [*top["entries"], None][0], top["me"]))
+                    self.assertEqual((level["players"], level["record"], level["me"]),
+                                     (top["total"], [*top["entries"], None][0], top["me"]))
             self.node.restart(orderly=True)
         self.assertEqual(list(self.levels(prefix="t1", limit=3)), [value for value in self.levels() if value.startswith("t1")])
         cursor = self.do("GET /levels", limit=1)["next"]
@@ -107,8 +108,8 @@ class LevelManagement(LevelTest):
         self.laurel("clear", "declared", "alps", "--yes")
         self.laurel("unset", "declared", "alps")
         self.assertEqual((list(self.levels()), self.code("POST /undo-clear")), (["oval"], "version_conflict"))
-        audit = self.node.administer("GET", "/audit?limit=1000", {})["items"]
-        self.assertEqual([each["action"][6:] for each in reversed(audit) if each["target"] == "play/declared" and "level." in each["action"]],
+        audit = self.node.administer("GET", "/audit?limit=1000", {})["items"][::-1]
+        self.assertEqual([each["action"][6:] for each in audit if each["target"] == "play/declared" and "level." in each["action"]],
                          ["set", "set", "unset", "set", "clear", "unset"])
 
     def laurel(self, *words: str) -> str:
@@ -151,7 +152,7 @@ class LevelManagement(LevelTest):
     def test_a_clear_leaves_what_the_other_levels_alone_give(self) -> None:
         chance = random.Random(7)
         for operator in ("best", "latest", "sum", "count", "min", "max"):
-            laps = [(f"p{chance.randrange(20)}", chance.choice(["alps", "oval", "ice"]), score) for score in chance.sample(range(1, 999), 50)]
+            laps = [(f"p{chance.randrange(20)}", chance.choice(["alps", "oval", "ice"]), n) for n in chance.sample(range(1, 999), 50)]
             rankings = []
             for name, played in (("with", laps), ("without", [lap for lap in laps if lap[1] != "alps"])):
                 self.start(f"{operator}-{name}", columns=[{"type": "integer", "operator": operator}])

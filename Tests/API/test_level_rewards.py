@@ -69,7 +69,7 @@ class LevelRewards(BoardTest):
             self.assertEqual([self.claims(where, "amy")[0] for where in ("alps", OVERALL, OWN)], ["already_claimed"] * 3)
         self.assertEqual({each["value"]: [place["reward"] for place in each["first"]] for each in self.events("level.settled", 2)},
                          {"alps": ["yeti", "silver", None], "bay": ["gold", "silver", None]})
-        self.assertEqual([(place["user"], place["score"], place["reward"]) for place in self.events("standings.settled", 1)[0]["first"]],
+        self.assertEqual([(each["user"], each["scores"][0], each["reward"]) for each in self.events("standings.settled", 1)[0]["first"]],
                          [("bob", 16, "cup"), ("amy", 11, "plate"), ("cid", 7, None)])
         self.assertEqual(self.events("level.reward_claimed", 1)[0]["value"], "alps")
         self.assertTrue(self.events("standings.reward_claimed", 1)[0]["standings"])
@@ -108,7 +108,7 @@ class LevelRewards(BoardTest):
         self.node.restart(orderly=True)
         self.do("POST /result/confirm", **DAY)
         self.node.restart(orderly=False)
-        self.assertEqual(self.events("standings.settled", 1)[0]["first"][0]["score"], 800)
+        self.assertEqual(self.events("standings.settled", 1)[0]["first"][0]["scores"], [800, 80])
         self.assertEqual({each["value"]: each["first"][0]["user"] for each in self.events("level.settled", 80)},
                          dict.fromkeys(tracks, "ann"))
         self.assertEqual(self.claims("t0", "eve ann"), ["no_reward", "gold"])

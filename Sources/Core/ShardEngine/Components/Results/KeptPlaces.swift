@@ -41,7 +41,7 @@ extension Results {
         }
         erasure.changes.append { shard.note(key, ErasedMember(generation: pseudonym.generation), in: leaderboard, &$0) }
         if closed.contains(where: leaderboard.keepsLevelPlaces) {
-            erasure.keptInParts = ErasedMember(generation: pseudonym.generation)
+            erasure.keptInParts = ErasedMember(pseudonymInWhole: pseudonym.name)
         }
         if reviews.isEmpty { return }
         for index in reviews.indices { reviews[index].user = pseudonym.name }
@@ -52,7 +52,7 @@ extension Results {
         }
     }
 
-    /// Call this right before a player is erased from a part. It has its whole's seed, and so the same pseudonyms.
+    /// Call this right before a player is erased from a part.
     func keepPlaces(as erased: ErasedMember, in part: Leaderboard, of whole: Leaderboard, _ record: inout RecordBuilder)
     {
         closeLaggingSeasons(of: part, in: whole, into: &record)
@@ -62,7 +62,7 @@ extension Results {
 
     /// An upper bound for what `keepPlaces` logs in a part: a note, and its closings.
     func byteCount(toKeepPlacesIn part: Leaderboard, of whole: Leaderboard) -> Int {
-        32 + 256 * whole.laggingSeasons(of: part).count
+        64 + 256 * whole.laggingSeasons(of: part).count
     }
 
     /// Keeps a partial restore from giving places to a player whom a moderator has removed.

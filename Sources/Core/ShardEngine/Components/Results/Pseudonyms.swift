@@ -32,7 +32,7 @@ extension Members {
     /// Nil unless the member is erased and their rows stay.
     func pseudonym(of member: UInt32) -> [UInt8]? {
         guard let erased = erasureNote(of: member) else { return nil }
-        if let known = erased.cachedPseudonym { return known }
+        if let known = erased.pseudonymInWhole ?? erased.cachedPseudonym { return known }
         let name = Pseudonym(nameHash: nameHash(of: member), generation: erased.generation).name
         erasedCache[member]?.cachedPseudonym = name
         return name

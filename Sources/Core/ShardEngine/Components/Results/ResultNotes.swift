@@ -71,8 +71,10 @@ struct Milestone: FieldCoded {
 struct ErasedMember {
     /// Since when open reviews had hidden them, in real time. From log revision 3 on, their pseudonym has the reviews.
     var hiddenSince: Milestone?
-    /// Of their `Pseudonym`. Stored only if it isn't 0.
+    /// Of their `Pseudonym`. Stored only if it isn't 0, or if more follows.
     var generation = 0
+    /// Only in a part, which has another seed and so can't derive it.
+    var pseudonymInWhole: [UInt8]?
     /// Not stored.
     var cachedPseudonym: [UInt8]?
 }
@@ -80,12 +82,14 @@ struct ErasedMember {
 extension ErasedMember: ByteCoded {
     func write(to writer: inout ByteWriter) {
         writer.writeOptional(value: hiddenSince)
-        if generation > 0 { writer.writeCount(generation) }
+        if generation > 0 || pseudonymInWhole != nil { writer.writeCount(generation) }
+        if let pseudonymInWhole { writer.writeRun(pseudonymInWhole) }
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         hiddenSince = try reader.readOptionalValue()
         if !reader.isAtEnd { generation = try reader.readCount(atMost: Pseudonym.generationMax) }
+        if !reader.isAtEnd { pseudonymInWhole = try reader.readArray() }
     }
 }
 

@@ -202,10 +202,12 @@ extension GatewayResponder {
         _ query: Query
     ) async throws -> Positioned<Page> {
         let isReversed = try await isReversed(key, query)
-        let user = try await findable(around.user, by: viewer, in: key.project)
         do throws(ServiceError) {
-            let page = try await service.page(key, board, .around(user: user, radius: around.radius), options)
-            return await nameDirectory.named(isReversed ? page.map { $0.reversed() } : page, in: key.project)
+            let page = try await service.page(key, board, .around(user: around.user, radius: around.radius), options)
+            let named = await nameDirectory.named(isReversed ? page.map { $0.reversed() } : page, in: key.project)
+            // The middle row would give an anonymous player away.
+            guard named.value.entries.contains(where: { $0.user == around.user }) else { throw .refused(.unknownUser) }
+            return named
         } catch {
             guard error == .refused(.unknownUser) else { throw error }
             return try await service.page(key, board, .from(offset: 0, limit: 0), options)

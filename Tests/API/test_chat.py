@@ -179,7 +179,7 @@ class Chat(test_display.DisplayTest):
         self.do("POST", "/v1/scores/update", {"updates": [
             {"leaderboard": "harbour", "user": f"p{n % 5}", "score": n, "at": (datetime.now(UTC) - timedelta(weeks=2 + n // 5)).isoformat()}
             for n in range(30)]})
-        self.assertEqual(self.messages(1), ["p4 took the lead with 29 on harbour."])
+        self.assertEqual(self.messages(1), ["p4 took the lead from p3 with 29 on harbour."])
         self.submit("ann", 1)
         self.assertRegex(self.messages(2)[1], "^ann took the lead")
         self.assertIn("Not posted, because the season has ended.", str(self.do("GET", f"{self.endpoints[0]}/deliveries")))

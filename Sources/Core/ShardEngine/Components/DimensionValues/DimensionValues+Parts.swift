@@ -23,10 +23,12 @@ extension DimensionValues {
     /// Frees unused parts ahead of their sweeps, so that none is the reason for refusing a run.
     func makeRoom(for attributes: UnsafeRawBufferPointer, in whole: Leaderboard, into record: inout RecordBuilder) {
         guard !sweeps.isEmpty, shard.mayWrite(revision: 3), isCrowded(whole, for: attributes) else { return }
-        record.work += RecordBuilder.Work.newPart
-        for number in shard.partNumbers(of: whole) where sweeps[number] != nil && record.hasSpareRoom {
+        let (numbers, end) = (shard.partNumbers(of: whole), record.batchEnd)
+        record.work += RecordBuilder.Work.newPart + numbers.count / 32
+        for number in numbers where sweeps[number] != nil {
+            guard record.hasSpareRoom, record.isBefore(end), isCrowded(whole, for: attributes) else { return }
             guard case .resident(let part)? = shard.leaderboards[number] else { continue }
-            record.work += 1
+            record.work += 2
             if missing(toFree: part).isEmpty { sweep(number, into: &record) }
         }
     }

@@ -26,7 +26,10 @@ package struct DimensionValues {
     @inline(never)
     func noteChange(of leaderboard: Leaderboard, isLoaded: Bool = false) {
         if leaderboard.kind == .part {
-            if leaderboard.allTime.count == 0 { schedule(leaderboard) }
+            let count = leaderboard.allTime.count
+            if count == 0 { schedule(leaderboard) }
+            // Each new part is empty at first. Its sweep would unfold it for nothing.
+            if count == 1, !sweeps.isEmpty { sweeps[leaderboard.number] = nil }
         } else if leaderboard.form.rules.dimensionCount > 0 {
             if isLoaded || leaderboard.abandonedValueCount > 0 { schedule(leaderboard) }
         }

@@ -105,7 +105,8 @@ class LinkedAccounts(PlayerTest):
         reads = sorted(each for each in NAMING if each.startswith("GET "))
         self.assertEqual(NAMING - {request.split("?")[0] for request, _ in WRITES} - INDIRECT, set(reads))
         self.assertGreater(len(reads), 15)
-        self.create("all", **WEEKLY, columns=SUM, dimensions=["clan"], groups=[{"dimension": "clan"}], tournament={"attempts": 20},
+        self.create("all", **WEEKLY, columns=SUM, dimensions=["clan", {"name": "track", "of": "run"}],
+                    groups=[{"dimension": "clan"}], tournament={"attempts": 20},
                     rewards=[{"name": "gold", "rank": 1}, {"name": "silver", "rank": 2}])
         self.node.on("all", "PUT /rules", {"rules": [{"rule": "beyond", "score": 4}]})
         self.configure(public_boards=[{"slug": "all", "leaderboard": "all"}])
@@ -121,7 +122,7 @@ class LinkedAccounts(PlayerTest):
         eventually(lambda: len(self.node.on("all", f"GET /scores/{user}")["scores"]) == 2)
         values = {"id": "all", "slug": "all", "key": "once", "score": self.node.on("all", f"GET /scores/{user}")["scores"][0]["id"]}
         self.node.on("all", f"PUT /strikes/{values['score']}")
-        self.node.ask("POST", UPDATE, {"leaderboard": "all", "user": user, "score": 1, "attachment": "e30="},
+        self.node.ask("POST", UPDATE, {"leaderboard": "all", "user": user, "score": 1, "attachment": "e30=", "dimensions": {"track": "a"}},
                       key=guest["token"], once="once")
         eventually(lambda: len(self.node.on("all", f"GET /scores/{user}")["scores"]) == 3)
         circle = self.node.ask("POST", "/v1/circles", {"name": "Office", "owner": "pal"})

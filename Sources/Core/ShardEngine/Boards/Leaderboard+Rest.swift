@@ -74,6 +74,12 @@ extension Leaderboard {
         return members.table.find(name)
     }
 
+    /// The same without unfolding any part.
+    func hasMember(_ name: UnsafeRawBufferPointer) -> Bool {
+        guard isResting, kind == .part else { return findMember(name) != nil }
+        return folded.withUnsafeBytes { try? mayHave(name, inFolded: $0) } != false
+    }
+
     private func mayHave(_ name: UnsafeRawBufferPointer, inFolded bytes: UnsafeRawBufferPointer) throws(ByteReader
         .Problem) -> Bool
     {

@@ -125,7 +125,7 @@ extension Shard {
 
     func apply(_ operation: HidingOperation) {
         let parts = partNumbers(changedBy: operation).map(residentLeaderboard).filter { part in
-            operation.user.withUnsafeBytes { part.findMember($0) } != nil
+            operation.user.withUnsafeBytes { part.hasMember($0) }
         }
         for leaderboard in [residentLeaderboard(operation.leaderboard)] + parts {
             leaderboard.setMarks(operation.marks, of: operation.user)
@@ -178,6 +178,8 @@ extension Shard {
 extension Leaderboard {
     /// False if the member isn't known.
     fileprivate func banDiffers(from isBanned: Bool, of user: UnsafeRawBufferPointer) -> Bool {
+        // A folded leaderboard hides nobody.
+        if isResting { return isBanned && hasMember(user) }
         guard let member = findMember(user) else { return false }
         return (members.localMarks(of: member) & HidingReason.leaderboard.rawValue != 0) != isBanned
     }

@@ -122,15 +122,18 @@ extension Shard {
             record.measure(WithdrawalOperation(leaderboard: .max, user: name, loss: loss))
         }
         let parts = partNumbers(of: whole).map(residentLeaderboard).filter { part in
-            user.withUnsafeBytes { part.findMember($0) } != nil
+            user.withUnsafeBytes { part.hasMember($0) }
         }
-        let kept = erasure?.byteCount(inEachOf: parts) ?? 0
+        let kept = erasure?.byteCount(inEachOf: Array(parts.prefix(Self.stepPartCountMax))) ?? 0
         try spread(over: parts, of: user, each: each + kept, rest: extra + each, &record) { part, record in
             if let erasure { return erasure.run(inPart: part, &record) }
             // The part forgets the name, so the next attempt skips it. A later score brings the whole's marks back.
             _ = user.withUnsafeBytes { erase($0, from: part, isErasure: false, into: &record) }
         }
     }
+
+    /// How many parts one step changes for a player. A node's 64 attempts cover four full dimensions.
+    private static let stepPartCountMax = 1000
 
     /// Reserves `each` bytes for every part, and `rest` besides. If they don't fit, it changes some parts and puts the
     /// command off. At least one part is left, so that the last attempt still finds something to do.
@@ -141,9 +144,11 @@ extension Shard {
         try record.requireCapacity(rest + each)
         let count = rest + each * parts.count
         // A full record would leave out the events of new leaders.
-        let announced = parts.map { byteCount(toReplace: user, in: $0) }
+        let announced = parts.prefix(Self.stepPartCountMax).map { byteCount(toReplace: user, in: $0) }
         let (total, full) = (announced.reduce(0, +), record.room.fullByteCount)
-        if record.hasRoom(for: count), total == 0 || parts.count == 1 || record.byteCount + 2 * count + total < full {
+        if parts.count <= Self.stepPartCountMax, record.hasRoom(for: count),
+            total == 0 || parts.count == 1 || record.byteCount + 2 * count + total < full
+        {
             return try record.reserve(count)
         }
         let end = record.batchEnd

@@ -30,7 +30,7 @@ class LevelPages(DisplayTest):
                 PAGE: ["mona leads Harbour <GP> by 6", "2:01.0002 levels", "Alpine <Pass>mona 1:30.000"],
                 f"{PAGE}?level=any": ["rex leads", "0:30.000oval"], f"{PAGE}?level=track:alps": ["track Alpine <Pass>. 2 players"],
                 f"{PAGE}/table.csv?level=overall": ["1,mona,121000,2"], f"{HOME}/leaderboards": ["mona leads"],
-                player: ["Overall standings", "Alpine <Pass> track", "Tag OWL", "Anonymous:", "Followingrex", "Office owner"]}.items():
+                player: ["mona is 1st", "Alpine <Pass> track", "Tag OWL", "Anonymous:", "Followingrex", "Office owner"]}.items():
             for text in texts:
                 self.assertIn(text, self.words(address))
         self.assertEqual(self.post(player, {"do": "reset-profile"}), 303)

@@ -45,8 +45,8 @@ extension DefinitionFields {
         var choices: [FormBinder.Choice<RewardScope>] = levels.map {
             ($0, .level(dimension: $1, value: ""), "on each \($2)")
         }
-        if hasStandings { choices.append(("overall", .standings, "in the overall standings")) }
-        choices.append(("any", .leaderboard, "with all levels mixed"))
+        if hasStandings { choices.append(("overall", .standings, "overall")) }
+        choices.append(("any", .leaderboard, "on mixed levels"))
         var scope: RewardScope = reward.dimension.map { .level(dimension: $0, value: "") } ?? reward.scope
         form.select("dimension", "Won", &scope, choices)
         reward.dimension = if case .level(let dimension, _) = scope { dimension } else { nil }

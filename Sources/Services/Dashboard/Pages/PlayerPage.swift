@@ -102,7 +102,10 @@ struct PlayerPage: DashboardPage {
             isPartial
             ? "<p class=\"small soft\">Showing \(Words.count(boards.items.count, "leaderboard")) in ID order, plus those with recent activity from this player.</p>\(further)"
             : nil
-        let best = standings.min { ($0.entry.rank, $1.page.total) < ($1.entry.rank, $0.page.total) }
+        // The overall standings say more than a ranking that mixes levels.
+        let overall = trackStandings.filter { $0.track?.ranking.isStandings == true }
+        let ranked = overall + standings.filter { $0.board.key != overall.first?.board.key }
+        let best = ranked.min { ($0.entry.rank, $1.page.total) < ($1.entry.rank, $0.page.total) }
         let title: HTML =
             best.map { best in
                 "<strong><bdi>\(playerLabel(name))</bdi></strong> is <strong>\(Words.ordinal(best.entry.rank.number))</strong> of \(Words.number(best.page.total)) on \(link(toBoard: best.board.key.id))."
@@ -198,7 +201,7 @@ struct PlayerPage: DashboardPage {
             }
             return """
                 <li><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time>\
-                <span>\(event.type.inWords)\(value)\(board)\(level)\(details.of("value"))\(details.of("season"))</span></li>
+                <span>\(event.type.inWords)\(value)\(board)\(level)\(details.of("season"))</span></li>
                 """
         }
         let more: HTML? = events.count < Self.eventCountMax ? nil : earlierEvents

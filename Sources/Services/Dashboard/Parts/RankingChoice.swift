@@ -45,11 +45,12 @@ extension RequestContext {
         return LevelPicker(menu, of: leaderboard.definition, showing: board)
     }
 
-    /// The ranking to show first: the overall standings, if they have players.
+    /// The ranking to show first: the overall standings, unless they lack the players.
     func usualSummary(_ leaderboard: LeaderboardDescription) async throws -> BoardSummary? {
         let board = leaderboard.definition.usualBoard
         if leaderboard.definition.contest.standings != nil,
-            let overall = try await summary(leaderboard, at: board.standings), overall.page.total > 0
+            let overall = try await summary(leaderboard, at: board.standings),
+            overall.page.total > 0 || leaderboard.entryCount == 0
         {
             return overall
         }

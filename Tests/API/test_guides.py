@@ -36,6 +36,9 @@ class Guides(NodeTest):
     def test_names(self) -> None:
         self.follow("names", 4)
 
+    def test_profiles(self) -> None:
+        self.follow("profiles", 2)
+
     def test_attachments(self) -> None:
         self.follow("attachments", 2)
 

@@ -150,7 +150,7 @@ class Replays(LevelTest):
 
         def state(board: str) -> Document:
             seasons = [{name: one[name] for name in ("window", "season")} for one in self.node.on(board, "GET /seasons")["seasons"]]
-            views: list[Document] = [{}, {"standings": "true"}, {"dimension": "car:a"}, *({"dimension": f"track:{track}"} for track in tracks)]
+            views: list[Document] = [{}, {"standings": "true"}, {"dimension": "car:a"}, *({"dimension": f"track:{one}"} for one in tracks)]
             return {str(view | season): sorted((row["rank"], row["user"], row.get("score"), row.get("scores"))
                                                for row in self.node.on(board, "GET /top", limit=100, **view, **season)["entries"])
                     for view in views for season in [{}, *seasons]}

@@ -66,7 +66,7 @@ def main() -> None:
         while processor_seconds(server) - used > 0.1:
             used = processor_seconds(server)
             time.sleep(1)
-        for window in ("all_time", "year"):
+        for window in ("all-time", "year"):
             top = [f"GET {BOARD}/top?limit=100&window={window}"]
             selects = [f"GET {BOARD}/levels?window={window}&user={profile(n)['user']}" for n in range(min(READERS, options.players))]
             pairs = [(cost(project, top, 100, options.seconds), cost(project, selects, 200, options.seconds)) for _ in range(5)]

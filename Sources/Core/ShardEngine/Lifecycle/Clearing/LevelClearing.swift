@@ -137,7 +137,7 @@ package struct LevelClearing {
 
 extension [Leaderboard] {
     fileprivate func having(_ user: [UInt8], _ record: inout RecordBuilder) -> [Leaderboard] {
-        let found = filter { part in user.withUnsafeBytes { part.findMember($0) } != nil }
+        let found = filter { part in user.withUnsafeBytes { part.hasMember($0) } }
         record.work += count / 32 + found.count
         return found
     }

@@ -38,7 +38,9 @@ extension Shard {
         let operation = EndSeasonOperation(
             leaderboard: nextNumber, window: name.window, season: name.id, end: .never, closesAt: .never)
         let count = partNumbers(of: whole).count {
-            residentLeaderboard($0).index(ofSeason: name.id, window: name.window) != nil
+            let part = residentLeaderboard($0)
+            if part.isResting { return part.seasonSlots.contains { $0.name == name } }
+            return part.index(ofSeason: name.id, window: name.window) != nil
         }
         return (1 + count) * record.measure(operation)
     }

@@ -39,6 +39,12 @@ class Guides(NodeTest):
     def test_profiles(self) -> None:
         self.follow("profiles", 2)
 
+    def test_friend_rankings(self) -> None:
+        self.follow("friend-rankings", 1)
+
+    def test_inbox(self) -> None:
+        self.follow("inbox", 2)
+
     def test_attachments(self) -> None:
         self.follow("attachments", 2)
 

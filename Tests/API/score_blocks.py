@@ -25,14 +25,14 @@ def decode(last_turn: int, encoded: bytes, packed: bytes) -> Iterator[tuple[Any,
     while numbers.tell() < len(encoded):
         for index, code in changes(len(header)):
             header[index] ^= code
-        age, number, operation, at, record, chain, template, shard, identity, is_kept, board, member_length, suffix_length = header
+        age, number, operation, at, record, chain, template, shard, identity, type_index, board, member_length, suffix_length = header
         while max(board, template) >= len(dictionary):
             text = texts.read(varint()).decode()
             dictionary.append((text, ["null"] * text.count("%")))
         text, values = dictionary[template]
         for index, code in changes(len(values)):
             values[index] = values[code] if code < 32 else {32: "null", 33: "true", 34: "false"}.get(code, code - 35)
-        member, kind = texts.read(member_length), "ck"[is_kept]
+        member, kind = texts.read(member_length), ("c", "k", "qc")[type_index]
         user = str(uuid.UUID(bytes=member[1:])) if member.startswith(b"\xff") else member.decode()
         details = text.replace("%", "%s") % tuple(values) + texts.read(suffix_length).decode()
         event = f"evt_{shard}_{record}_{operation}_{kind}0_{chain:08x}"

@@ -9,17 +9,12 @@ struct StandingsTerms: Equatable, ByteCoded {
 
     init(_ rule: StandingsRule, in whole: Leaderboard) {
         self.rule = rule
-        let (members, dimension) = (whole.members, whole.form.dimension(named: rule.dimension.utf8))
-        var retired: [UInt8] = []
-        members.notes.forEachNote(withPrefix: Note.levels) { key, value in
-            let (id, level): (LevelID, StoredLevel) = (LevelID(note: key), Note.value(validated: Array(value)))
-            guard id.dimension == dimension, level.settings?.isRetired == true,
-                let number = members.number(of: id.value, dimension: id.dimension)
-            else { return }
+        guard whole.hasManagedLevels, let dimension = whole.form.dimension(named: rule.dimension.utf8) else { return }
+        for (number, value) in zip(1..., whole.members.valueNames(dimension: dimension))
+        where whole.isRetired(value, dimension: dimension) {
             while retired.count <= number / 8 { retired.append(0) }
-            retired[Int(number / 8)] |= 1 << UInt8(number % 8)
+            retired[number / 8] |= 1 << UInt8(number % 8)
         }
-        self.retired = retired
     }
 
     func isRetired(_ number: UInt32) -> Bool {

@@ -42,6 +42,12 @@ class Guides(NodeTest):
     def test_friend_rankings(self) -> None:
         self.follow("friend-rankings", 1)
 
+    def test_friends(self) -> None:
+        self.follow("friends", 3)
+
+    def test_circles(self) -> None:
+        self.follow("circles", 1)
+
     def test_inbox(self) -> None:
         self.follow("inbox", 2)
 

@@ -196,7 +196,8 @@ class DashboardPages:
         """Types into empty fields. Keys and members are made for the form, so that it doesn't end those of the sweep."""
         name = unique_name()
         typed = {"id": name, "name": name, "email": f"{name}@example.com", "url": self.node.webhook_url, "user": PLAYER, "build": "0.9",
-                 "studio": name, "new": name, "budget": "5", "highest": "1000", "sure": form.fields.get("user", form.path.rpartition("/")[2])}
+                 "studio": name, "new": name, "budget": "5", "highest": "1000",
+                 "sure": form.fields.get("user", form.path.rpartition("/")[2])}
         fields = {field: value or typed.get(field, "") for field, value in form.fields.items()}
         if form.method == "POST" and form.path.endswith("/import"):
             fields["content"] = base64.urlsafe_b64encode(f"user,score\n{PLAYER},1".encode()).decode().rstrip("=")

@@ -1,199 +1,212 @@
-"""Following, friend codes and circles."""
+"""laurel copy-redis --follow, from a real Redis and a real Valkey. FOLLOW_SEED picks other writes."""
 
-import json
+import contextlib
+import os
 import random
+import re
+import threading
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
-from guests import SIGN_IN, id_token
-from players import PlayerTest, player
-from stage import PROGRAMS, Document, eventually, run
+from ports import free_port
+from redis_moves import DEADLINE, PASSWORD, VALKEY, Follower, Move
+from stage import PATIENCE, REPOSITORY, Child, eventually, run
+
+MEMBER = b'\xff" \\\a\b\t\r\n%d'
+SCRIPT = "redis.call('ZINCRBY',KEYS[1],0.1,ARGV[1]);redis.call('ZPOPMIN',KEYS[1])"
+# z, h, s and t are keys that usually have one type, k is any key, m a member, n a small number and x a score.
+PARTIAL = f"""ZADD z x m x m x m x m|ZADD z gt CH x m|ZADD z INCR x m|ZINCRBY z 0.1 m|ZREM z m m|ZPOPMIN z n|ZPOPMAX z|BZPOPMIN z 0.001
+ZMPOP 2 z z MAX COUNT n|ZREMRANGEBYRANK z 0 n|ZREMRANGEBYRANK z -2 -1|ZREMRANGEBYSCORE z (400 420|EVAL {SCRIPT} 1 z m|HSET h m x m x
+HSETNX h m x|HINCRBY h m n|HINCRBYFLOAT h m 0.1|HDEL h m|SADD s m m m|SREM s m|SPOP s n|SMOVE s s m|PEXPIREAT k {DEADLINE}|EXPIRE k 90000
+PERSIST k|PUBLISH k m|BZPOPMAX z z 0.001|BZMPOP 0.001 2 z z min|ZMPOP 9 z MIN"""
+WHOLE = """SET t x|SET t x EX 90000|INCR t|APPEND t m|SETBIT t n 1|BITOP OR t t t|MSET t x t x|GETDEL t|DEL k k|UNLINK k|RENAME k k
+COPY k k REPLACE|ZUNIONSTORE z 2 z z|ZRANGESTORE z z 0 n|ZREMRANGEBYRANK z 1 2|SUNIONSTORE s s s|PEXPIRE k 0|MOVE k 1
+ZREMRANGEBYSCORE z low high"""
 
 
-class Friends(PlayerTest):
-    def act(self, user: str, request: str, body: object = None) -> Document:
-        """With the player's token. A path without a leading slash is below their own."""
-        method, path = request.split()
-        return self.node.ask(method, f"/v1{path}" if path[0] == "/" else f"/v1/players/{user}/{path}", body, key=player(user))
+def random_write(chance: random.Random) -> list[object]:
+    """Keys that end in 0 are never replaced, so a missed change to them isn't hidden by a later copy."""
+    is_whole = chance.random() < 0.2
 
-    def do(self, request: str, body: object = None) -> Document:
-        method, path = request.split()
-        answer = self.node.ask(method, f"/v1{path}", body)
-        self.assertNotIn("code", answer, request)
-        return answer
+    def fill(word: str) -> object:
+        if word in tuple("zhstk"):
+            return f"{chance.choice('aaab')}:{chance.choice('zhst') if word == 'k' else word}{chance.randrange(is_whole, 3)}"
+        return {"m": MEMBER % chance.randrange(600), "n": chance.randint(1, 3), "x": chance.randrange(1000)}.get(word, word)
 
-    def do_all(self, requests: list[str]) -> None:
-        with ThreadPoolExecutor(8) as pool:
-            list(pool.map(self.do, requests))
+    return [fill(word) for word in chance.choice(re.split(r"[|\n]", WHOLE if is_whole else PARTIAL)).split()]
 
-    def listed(self, user: str, kind: str = "following", key: str | None = None) -> list[str]:
-        users: list[str] = []
-        cursor = ""
-        while True:
-            page = self.node.ask("GET", f"/v1/players/{user}/{kind}?limit=200{cursor}", key=key)
-            users += [each["user"] for each in page["players"]]
-            if not page["next"]:
-                return sorted(users)
-            cursor = f"&cursor={page['next']}"
 
-    def code(self, user: str) -> Document:
-        return {"friend_code": self.act(user, "POST friend-code")["friend_code"]}
+class Following(Move):
+    def write(self, chance: random.Random) -> None:
+        pipeline = self.source.pipeline()
+        for _ in range(10):
+            pipeline.execute_command(*random_write(chance))
+        pipeline.execute(raise_on_error=False)
 
-    def circle(self, owner: str, *members: str) -> tuple[str, Document]:
-        made = self.do("POST /circles", {"name": "Office", "owner": owner})
-        code = {"invitation_code": made["invitation_code"]}
-        for member in members:
-            self.do(f"POST /players/{member}/circles", code)
-        return f"/circles/{made['id']}", code
+    @contextlib.contextmanager
+    def writing(self, chance: random.Random) -> Iterator[None]:
+        stopped = threading.Event()
 
-    def test_random_changes_match_a_model_after_a_kill(self) -> None:
-        chance, users = random.Random(1), [f"r{number}" for number in range(9)]
-        follows: set[tuple[str, str]] = set()
-        blocks: set[tuple[str, str]] = set()
+        def write() -> None:
+            while not stopped.wait(0.005):
+                self.write(chance)
 
-        def is_refused(user: str, other: str) -> bool:
-            return user == other or bool({(user, other), (other, user)} & blocks)
+        with ThreadPoolExecutor() as pool:
+            writer = pool.submit(write)
+            try:
+                yield
+            finally:
+                stopped.set()
+            writer.result()
 
-        for step in range(1, 301):
-            user, other = chance.sample(users, 2)
-            both = {(user, other), (other, user)}
-            match kind := chance.choice(["follow", "code", "unblock"] * 3 + ["following", "followers", "block", "set", "erase"]):
-                case "follow" | "code":
-                    done = self.act(user, "POST friends", self.code(other)) if kind == "code" else self.act(user, f"PUT following/{other}")
-                    self.assertEqual(done.get("code"), "follow_refused" if is_refused(user, other) else None)
-                    if "code" not in done:
-                        follows |= both if kind == "code" else {(user, other)}
-                case "following" | "followers":
-                    self.act(user, f"DELETE {kind}/{other}")
-                    follows.discard((user, other) if kind == "following" else (other, user))
-                case "block":
-                    self.act(user, f"PUT blocked/{other}")
-                    follows, blocks = follows - both, blocks | {(user, other)}
-                case "unblock":
-                    self.act(user, f"DELETE blocked/{other}")
-                    blocks.discard((user, other))
-                case "set":
-                    others = chance.choices(users, k=chance.randrange(7))
-                    skipped = [each for each in others if is_refused(user, each)]
-                    self.assertEqual(self.do(f"PUT /players/{user}/following", {"users": others}), {"skipped": skipped})
-                    follows = {link for link in follows if link[0] != user} | {(user, each) for each in others if each not in skipped}
-                case "erase":
-                    self.do(f"DELETE /users/{user}")
-                    follows, blocks = ({link for link in links if user not in link} for links in (follows, blocks))
-            if step % 100 == 0:
-                self.node.restart(orderly=step == 200)
-            for each in users if step % 100 == 0 else [user]:
-                for name, links in {"following": follows, "followers": {link[::-1] for link in follows}, "blocked": blocks}.items():
-                    self.assertEqual(self.listed(each, name), sorted(to for owner, to in links if owner == each), (step, name))
+    def test_random_writes_during_and_after_the_copy(self) -> None:
+        chance = random.Random(os.environ.get("FOLLOW_SEED", "1"))
+        for program, diskless, *options in (
+            ("redis-server", "yes"), ("redis-server", "no"), (str(VALKEY), "yes"),
+            ("redis-server", "no", "--monitor"), (str(VALKEY), "no", "--monitor"),
+        ):  # fmt: skip
+            with self.subTest(program, diskless=diskless, options=options):
+                self.start_source(program, "--repl-diskless-sync", diskless)
+                self.source.zadd("a:z0", {MEMBER % number: chance.randrange(1000) for number in range(5000)})
+                with self.writing(chance):
+                    follower = self.follow("--match", "a:*", "--prune", "--yes", *options)
+                    for _ in range(200):
+                        self.write(chance)
+                self.assertIn("Caught up", follower.switch())
+                self.expect_equal("a:*")
 
-    def test_a_full_list_makes_room_only_by_dropping_banned_players(self) -> None:
-        others = [f"full{number}" for number in range(501)]
-        self.assertEqual(self.node.ask("PUT", "/v1/players/fay/following", {"users": others})["code"], "too_many")
-        self.do("PUT /players/fay/following", {"users": others[:500]})
-        self.assertEqual(self.act("fay", "PUT following/late")["code"], "limit_reached")
-        self.assertEqual((self.act("late", "POST friends", self.code("fay"))["code"], self.listed("late")), ("limit_reached", []))
-        self.do("PUT /hidden/full7")
-        self.assertEqual(set(self.listed("fay")) - set(self.listed("fay", key=player("fay"))), {"full7"})
-        self.assertEqual(self.act("late", "POST friends", self.code("full7"))["code"], "invalid_code")
-        self.assertEqual(self.act("fay", "PUT following/late"), {})
-        self.assertEqual(set(self.listed("fay")) ^ set(others[:500]), {"full7", "late"})
+    def test_a_large_set_is_changed_and_trimmed_without_being_read_again(self) -> None:
+        self.source.zadd("big", {str(number): number for number in range(5000)})
+        self.source.zadd("incomplete", {"ann": 1, "x" * 70_000: 2})
+        follower = self.follow()
+        self.source.config_resetstat()
+        # The lowest members return with their old scores, and so don't mark the end of the trim.
+        pipeline = self.source.pipeline().zremrangebyrank("big", 0, 999).zadd("big", {str(number): number for number in range(20)})
+        pipeline.zpopmax("big", 200).zremrangebyscore("big", 2000, 2500).zincrby("big", 7, "3000").pexpireat("big", DEADLINE).execute()
+        self.source.zincrby("incomplete", 1, "ann")
+        follower.switch(code=6)
+        self.source.zrem("incomplete", "x" * 70_000)
+        self.assertNotIn("cmdstat_zscan", self.source.info("commandstats"))
+        self.expect_equal()
 
-    def test_a_code_ends_and_attempts_are_limited(self) -> None:
-        code = self.code("cora")
-        self.assertEqual(self.act("cora", "POST friends", code)["code"], "follow_refused")
-        typed = {"friend_code": code["friend_code"].lower().replace("-", " ").replace("0", "o")}
-        for number in [0, *range(50)]:
-            self.assertEqual(self.act(f"c{number}", "POST friends", typed), {"user": "cora"})
-        second = self.code("cora")
-        self.act("cora", "DELETE friend-code")
-        self.assertEqual([self.act("gus", "POST friends", each)["code"] for each in [code, second] * 15], ["invalid_code"] * 30)
-        self.assertEqual(self.act("gus", "POST friends", self.code("cora"))["code"], "rate_limited")
-        self.assertEqual(self.act("gus", "POST circles", self.circle("cora")[1])["code"], "rate_limited")
+    def test_only_the_chosen_database_is_followed_and_new_lists_are_named(self) -> None:
+        other, self.source = self.source, self.connect(self.source_port, PASSWORD, 2)
+        self.address += "/2"
+        self.fill(b"")
+        follower = self.follow()
+        other.pipeline().mset({"moved": 1, "stays": 2}).move("moved", 2).execute()
+        other.pipeline().execute_command("COPY", "stays", "copied", "DB", 2).flushdb().execute()
+        self.source.pipeline().delete("set").rpush("set", "mail").execute()
+        self.assertRegex(follower.switch(code=6), "set: .*list")
+        self.source.delete("set")
+        self.expect_equal()
 
-    def test_a_login_brings_its_links_to_the_guest_and_an_erasure_removes_them(self) -> None:
-        self.configure(**SIGN_IN)
-        key = self.node.make_key("play", "publishable")
-        guest = self.node.ask("POST", "/v1/sessions", {}, key=key)
-        user, fans = guest["user"], sorted(f"fan{number}" for number in range(600))
-        self.do("PUT /players/_club:small/following", {"users": ["idol", "_club:star", "foe"]})
-        self.do_all([*(f"PUT /players/{fan}/following/_club:star" for fan in fans), "PUT /players/foe/blocked/_club:star"])
-        path, _ = self.circle("_club:star", "heir", "_club:small")
-        for login in ("small", "star"):
-            self.node.ask("POST", f"/v1/players/{user}/links", {"id_token": id_token(login, "play")}, key=guest["token"])
-        eventually(lambda: self.listed(user, "followers", guest["token"]) == fans)
-        self.assertEqual((self.listed("_club:star"), self.listed("foe", "blocked")), (["idol"], [user]))
-        self.assertEqual(self.act("foe", "PUT following/_club:small")["code"], "follow_refused")
-        self.assertEqual(self.do("POST /circles", {"name": "Office", "owner": "_club:star"})["members"], [{"user": "heir"}, {"user": user}])
-        code = self.do("POST /players/_club:star/friend-code")["friend_code"]
-        self.assertEqual(self.do("POST /players/pal/friends", {"friend_code": code}), {"user": user})
-        export = self.node.ask("GET", f"/v1/users/{user}/export", key=guest["token"])
-        self.assertEqual((sorted(export["following"]), export["circles"][0]["is_owner"]), (["idol", "pal"], True))
+    def test_it_resumes_after_lost_connections_without_copying_again(self) -> None:
+        self.source = self.connect(self.source_port, PASSWORD, 2)
+        self.address += "/2"
+        self.fill(b"")
+        follower = self.follow()
+        self.source.config_resetstat()
+        self.source.zadd("zset", {"before": 1})
+        self.source.pipeline().client_kill_filter(_type="replica").client_kill_filter(_type="normal").zadd("zset", {"missed": 1}).execute()
+        follower.switch()
+        self.assertEqual(self.source.info("stats")["sync_partial_ok"], 1)
+        self.assertNotIn("cmdstat_zscan", self.source.info("commandstats"))
+        self.expect_equal()
 
-        self.assertNotIn("code", self.node.ask("DELETE", f"/v1/users/{user}", key=guest["token"]))
-        self.assertEqual([fan for fan in fans[::20] if self.listed(fan)], [])
-        self.node.restart(orderly=False)
-        self.assertEqual((self.listed(fans[-1]), self.listed("idol", "followers"), self.listed("foe", "blocked")), ([], [], []))
-        self.assertEqual(self.do(f"GET {path}")["members"], [{"user": "heir"}])
-        self.assertEqual(self.act("pal", "POST friends", {"friend_code": export["friend_code"]})["code"], "invalid_code")
+    def test_it_ends_if_the_backlog_has_lost_the_missed_writes(self) -> None:
+        self.start_source("redis-server", "--enable-debug-command", "yes")
+        self.fill(b"")
+        follower = self.follow()
+        self.source.pipeline().execute_command("DEBUG", "CHANGE-REPL-ID").client_kill_filter(_type="replica").delete("set").execute()
+        self.assertIn("repl-backlog-size", follower.rest(code=1))
+        self.assertEqual(self.target.dbsize(), 4)
 
-    def test_an_anonymous_player_is_masked_but_can_be_removed(self) -> None:
-        self.do("PUT /players/shy", {"name": "Shy", "anonymous": True})
-        friend = self.act("una", "POST friends", self.code("shy"))
-        path, _ = self.circle("una", "shy")
-        followers, circle = self.act("una", "GET followers"), self.act("una", f"GET {path}")
-        self.assertEqual((followers["players"], friend["anonymous"]), ([friend], True))
-        self.assertNotIn('"shy"', json.dumps([followers, circle]).lower())
-        self.assertEqual(self.act("nosy", f"PUT following/{friend['user']}")["code"], "unknown_user")
-        self.assertEqual(self.act("una", "PUT following/_anonymous:1")["code"], "unknown_user")
-        self.act("una", f"PUT blocked/{friend['user']}")
-        self.act("una", f"DELETE {path}/members/{circle['members'][1]['user']}")
-        self.assertEqual((self.listed("una", "blocked"), self.act("shy", "GET circles")), (["shy"], {"circles": []}))
+    def test_an_outage_is_reported_and_a_signal_ends_the_wait(self) -> None:
+        self.fill(b"")
+        follower = self.follow()
+        self.source.shutdown(nosave=True)
+        follower.line("is unreachable")
+        follower.process.terminate()
+        self.assertIn("Stopped while", follower.rest(code=1))
 
-    def test_only_the_owner_manages_a_circle_and_the_next_member_succeeds_them(self) -> None:
-        path, code = self.circle("olga", "cheat", "mia", "tom")
-        for request in (f"DELETE {path}", f"POST {path}/code", f"DELETE {path}/members/tom", f"PUT {path}"):
-            self.assertEqual([self.act(user, request, {"name": "Mine"})["code"] for user in ("mia", "out")],
-                             ["not_circle_owner", "unknown_circle"])
-        self.assertEqual(self.act("out", f"GET {path}")["code"], "unknown_circle")
-        for key in (player("mia"), self.node.make_key("play", "read")):
-            self.assertEqual(set(self.do(f"GET {path}")) - set(self.node.ask("GET", f"/v1{path}", key=key)), {"invitation_code"})
-        self.act("olga", f"DELETE {path}/members/tom")
-        self.act("olga", "PUT blocked/tom")
-        self.assertEqual(self.act("tom", "POST circles", code)["code"], "invalid_code")
-        self.act("olga", f"POST {path}/code")
-        self.assertEqual(self.act("out", "POST circles", code)["code"], "invalid_code")
-        self.do("PUT /hidden/cheat")
-        self.assertEqual([self.act(user, f"GET {path}")["member_count"] for user in ("mia", "cheat")], [2, 3])
-        self.act("olga", f"DELETE {path}/members/olga")
-        self.assertEqual(self.act("mia", f"PUT {path}", {"name": " Mine "})["name"], "Mine")
-        for user in ("mia", "cheat"):
-            self.act(user, f"DELETE {path}/members/{user}")
-        self.assertEqual(self.node.ask("GET", f"/v1{path}")["code"], "unknown_circle")
+    def test_a_server_that_hangs_is_reported_and_a_signal_ends_the_wait(self) -> None:
+        self.fill(b"")
+        follower = self.follow()
+        self.source.client_pause(25_000)
+        follower.line("hasn't replied")
+        follower.process.terminate()
+        self.assertIn("Stopped while", follower.rest(code=1))
 
-    def test_circles_have_limits(self) -> None:
-        path, code = self.circle("big")
-        self.do_all([f"PUT {path}/members/m{number}" for number in range(499)])
-        self.assertEqual(self.act("last", "POST circles", code)["code"], "limit_reached")
-        self.do("PUT /hidden/m3")
-        self.assertEqual(self.act("last", "POST circles", code)["member_count"], 500)
-        self.act("big", f"DELETE {path}")
-        self.assertEqual([self.act("last", "POST /circles", {"name": f"No. {number}"}).get("code") for number in [0, *range(21)]],
-                         [None] * 21 + ["limit_reached"])
-        self.configure(names={"blocked_words": ["admin"]})
-        self.assertEqual([self.act("big", "POST /circles", {"name": name})["code"] for name in ("", "Admin")],
-                         ["invalid_name", "name_blocked"])
+    def test_with_monitor_a_key_that_expires_and_returns_loses_its_old_members(self) -> None:
+        self.fill(b"")
+        follower = self.follow("--monitor")
+        self.source.pipeline().expire("zset", 0).zadd("zset", {"new": 1}).pexpire("hash", 200).execute()
+        eventually(lambda: not self.source.exists("hash"))
+        self.source.hset("hash", "new", 1)
+        follower.switch()
+        self.expect_equal()
 
-    def test_the_commands(self) -> None:
-        def laurel(command: str) -> str:
-            return run(PROGRAMS / "laurel", *command.split(),
-                       env={"LAUREL_HTTP": f"http://127.0.0.1:{self.node.port}", "LAUREL_KEY": self.node.key})
+    def test_a_flush_or_a_lost_monitor_ends_it_and_keeps_the_copy(self) -> None:
+        for command, *options in (("CLIENT KILL TYPE normal", "--monitor"), ("FLUSHDB", "--monitor"), ("FLUSHALL",)):
+            self.fill(b"")
+            follower = self.follow("--yes", *options)
+            self.source.execute_command(*command.split())
+            self.assertIn("the copy isn't current", follower.rest(code=1))
+            self.assertEqual(self.target.dbsize(), 4)
 
-        for command in ("replace cli one two", "follow cli three", "unfollow cli one", "block cli two", "unblock cli two"):
-            laurel(f"friends {command}")
-        self.assertEqual(json.loads(laurel("friends list cli --json")), {"players": [{"user": "three"}]})
-        self.assertEqual(laurel("friends code cli --renew").strip(), self.code("cli")["friend_code"])
-        circle = json.loads(laurel("circles create Desk --owner cli --json"))["id"]
-        for command in ("add {} one", "remove {} cli", "rename {} Table"):
-            laurel(f"circles {command.format(circle)}")
-        self.assertIn(laurel(f"circles renew-code {circle}").strip(), laurel("circles list one"))
-        self.assertIn("one", laurel(f"circles members {circle}"))
-        laurel(f"circles delete {circle} --yes")
+    def test_a_key_that_the_target_has_lost_is_copied_again_when_its_deadline_moves(self) -> None:
+        self.fill(b"")
+        follower = self.follow()
+        self.target.delete("zset")
+        self.source.pexpireat("zset", DEADLINE)
+        eventually(lambda: self.target.zcard("zset") == 4)
+        follower.switch()
+        self.expect_equal()
+
+    def test_writers_on_the_wrong_side_are_reported(self) -> None:
+        def attempt() -> tuple[int, str]:
+            with Follower(*self.addresses(), "--yes", environment=self.environment) as follower:
+                line = follower.line("compared")
+                if " 0 differ" in line:
+                    follower.wait_until_following()
+                    follower.process.terminate()
+                return follower.process.wait(PATIENCE), line
+
+        self.source.zadd("big", {str(number): number for number in range(5000)})
+        for port, password, code, count in ((self.source_port, PASSWORD, 4, 0), (self.redis, self.key, 6, 1)):
+            with Child(*f"redis-cli -p {port} -r -1 -i 0.002 ZINCRBY big 1 ann".split(), env=os.environ | {"REDISCLI_AUTH": password}):
+                # On a busy machine, the writer can miss its moment.
+                outcomes = (attempt() for _ in range(20))
+                self.assertEqual(next(outcome for outcome in outcomes if outcome[0]), (code, f"1 keys compared, {count} differ.\n"))
+
+    def test_tls_with_a_client_certificate_and_the_acl_of_the_guide(self) -> None:
+        certificate, key, port = str(self.folder / "tls.crt"), str(self.folder / "tls.key"), free_port()
+        request = "req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -subj /CN=localhost -addext subjectAltName=DNS:localhost"
+        run("openssl", *request.split(), "-keyout", key, "-out", certificate)
+        self.start_source(
+            "redis-server", "--tls-port", str(port), "--tls-cert-file", certificate, "--tls-key-file", key,
+            "--tls-ca-cert-file", certificate)
+        self.fill(b"", b"long" * 16_000)
+        rules = re.findall(r"ACL SETUSER .*", (REPOSITORY / "docs/migrate/redis.md").read_text())[0]
+        self.source.execute_command(*rules.replace("PASSWORD", PASSWORD).split())
+        files = ["--ca-file", certificate, "--cert-file", certificate, "--cert-key-file", key]
+        for host, options, reason in (
+            ("redis://localhost", [], "rediss://"), ("rediss://localhost", files[2:], "--ca-file"),
+            ("rediss://localhost", files[:2], "--cert-file"), ("rediss://127.0.0.1", files, "another name"),
+        ):  # fmt: skip
+            self.address = f"{host}:{port}"
+            self.assertIn(reason, self.copy(*options, code=1).stderr)
+        self.address = f"rediss://mover@localhost:{port}"
+        for options, reason in ((files[:4], "no private key"), (["--ca-file", key], "no certificates"),
+                                (["--ca-file", f"{key}.absent"], "No such file"), ([*files[:5], f"{key}.absent"], "No such file")):
+            self.assertIn(reason, self.copy(*options, code=2).stderr)
+        self.source.execute_command("ACL", "SETUSER", "mover", "-psync")
+        self.assertIn("must allow PSYNC", self.copy("--follow", *files, code=1).stderr)
+        self.assertEqual(self.target.dbsize(), 0)
+        self.follow("--monitor", *files).switch()
+        self.source.execute_command("ACL", "SETUSER", "mover", "+psync")
+        follower = self.follow("--yes", *files)
+        self.fill(b"new:")
+        follower.switch()
+        self.expect_equal()

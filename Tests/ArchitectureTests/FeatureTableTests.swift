@@ -21,7 +21,7 @@ struct FeatureTableTests {
         "build/attachments": ["test_attachments", "test_storage_shares", "test_twin"],
         "build/chat": ["test_chat"],
         "build/guests": ["test_guests", "test_linked_accounts", "test_twin"],
-        "build/friends": ["FollowTests", "test_following"],
+        "build/friends": ["FollowTests", "test_friends"],
         "build/logins": ["test_logins"],
         "build/names": ["ProfileTests", "test_profiles", "test_name_rules"],
         "build/testing": ["test_contests"],

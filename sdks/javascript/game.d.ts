@@ -1,5 +1,5 @@
 import * as core from './laurel.js'
-import { Entry, LaurelError, Page, Place, Query, QueueOptions, Ranking, RequestOptions, Score, Scores, Store } from './laurel.js'
+import { Entry, LaurelError, Page, Place, ProfileFields, Query, QueueOptions, Ranking, RequestOptions, Score, Scores, Store } from './laurel.js'
 
 export * from './laurel.js'
 
@@ -19,7 +19,7 @@ export class Laurel<Given extends Options = Options> extends Core {
   /** The signed-in player's ID, also offline. It is the default `user` of the calls below. */
   readonly user: string | null
   /** Without a login, resumes the stored player (also offline) or creates a guest. A login replaces the stored player. */
-  signIn(login?: Login): Promise<Player>
+  signIn(login?: Login): Promise<Pick<Player, 'user' | 'name'>>
   /** Forgets the player. A guest without a linked account or a second device is lost. */
   signOut(): void
   /** Lets the guest sign in with this account from now on. */
@@ -43,6 +43,8 @@ export class Laurel<Given extends Options = Options> extends Core {
   moderateSource(user: string, action: 'hide' | 'show' | 'block' | 'unblock', seconds?: number): Promise<string[]>
   profile(user?: string): Promise<Player>
   setName(name: string | null, user?: string): Promise<Player>
+  /** Omitted fields stay as they are, and null removes one. */
+  setProfile(change: ProfileChange, user?: string): Promise<Player>
   /** Clears the player's own name. For another user it needs the admin scope, and blocks that name for them. */
   resetName(user?: string): Promise<void>
   /** Players whose names start with `prefix`. */
@@ -57,7 +59,9 @@ export class Laurel<Given extends Options = Options> extends Core {
   submitAtomic(updates: Update[], options?: RequestOptions): Promise<Place[]>
 }
 
-export interface Player {
+export type ProfileChange = { [Field in keyof Omit<Player, 'user'>]?: Player[Field] | null }
+
+export interface Player extends ProfileFields {
   user: string
   name: string | null
 }
@@ -118,11 +122,14 @@ export interface Definition {
   title?: string
   columns: { name: string; type: 'integer' | 'decimal'; order: 'asc' | 'desc'; operator: string; format?: string; unit?: string }[]
   windows: { name: string }[]
+  /** The values of a `run` dimension are levels. */
+  dimensions?: { name: string; of: string }[]
+  standings?: { dimension: string; by: 'sum' | 'points'; points?: number[] } | null
   entryCount: number
   [field: string]: unknown
 }
 
-export type Selection = Omit<Ranking, 'metadata'>
+export type Selection = Omit<Ranking, 'metadata' | 'standings'>
 export type Totals = Pick<Page, 'total' | 'season' | 'nextReset'>
 
 /** Inclusive bounds on the first column. */
@@ -133,9 +140,9 @@ export interface Bounds {
 
 export interface StatisticsCalls {
   /** The rank that a new user would have with this score. */
-  place(score: Scores, query?: Ranking & Pick<Query, 'radius'>): Promise<ScorePlace>
+  place(score: Scores, query?: Selection & Pick<Query, 'metadata' | 'radius'>): Promise<ScorePlace>
   /** `count` covers all pages. */
-  range(query?: Ranking & Bounds & Pick<Query, 'limit' | 'cursor'>): Promise<Totals & Paged & { entries: Entry[]; count: number }>
+  range(query?: Selection & Bounds & Pick<Query, 'metadata' | 'limit' | 'cursor'>): Promise<Totals & Paged & { entries: Entry[]; count: number }>
   /** Each bucket starts at its score. */
   histogram(query?: Selection & Bounds & { buckets?: number }): Promise<Totals & { buckets: (Scored & { count: number })[] }>
   tiers(query: Selection & { user?: string } & ({ ranks: number[] } | { percents: number[] } | { scores: Score[] })): Promise<Tiers>
@@ -243,7 +250,10 @@ export interface Paged {
   nextCursor: string | null
 }
 
-export interface SeasonQuery extends Paging {
+/** Selects the rewards of a level or of the overall standings. */
+export type RewardScope = Pick<Ranking, 'dimension' | 'standings'>
+
+export interface SeasonQuery extends Paging, RewardScope {
   window: string
   /** Default `previous`. */
   season?: string
@@ -257,7 +267,7 @@ export interface SeasonName extends Abortable {
   season: string
 }
 
-export interface ClaimOptions extends SeasonName {
+export interface ClaimOptions extends SeasonName, RewardScope {
   /** The idempotency key, by default a random one. Store your own first, so that you can retry after a crash. */
   key?: string
 }
@@ -291,7 +301,7 @@ export interface ErasedPlace extends Scored {
   cohort: number | null
 }
 
-export interface Placing extends Scored {
+export interface Placing extends Scored, ProfileFields {
   /** Within the cohort, if there is one. */
   rank: number
   user: string
@@ -311,9 +321,13 @@ export interface Award {
   rank: number
   prize: Record<string, unknown> | null
   claimedAt: string | null
+  /** With `value`, the level on which it was won. */
+  dimension?: string
+  value?: string
+  standings?: boolean
 }
 
-export interface Winner extends Award {
+export interface Winner extends Award, ProfileFields {
   user: string
   name?: string
 }

@@ -1,5 +1,5 @@
 /*! Apache-2.0 */
-// The full client. It adds sign-in, profiles, attachments, contests, statistics and moderation to laurel.js.
+// Adds sign-in, profiles, attachments, contests, statistics and moderation to laurel.js.
 import * as core from './laurel.js'
 
 export { LaurelError, browserStore } from './laurel.js'
@@ -105,7 +105,12 @@ export class Laurel extends internals.Laurel {
 
   /** @param {string | null} name */
   async setName(name, user = this.#me()) {
-    return this.#account.remember(await this.request('PUT', `/v1/players/${segment(user)}`, { name }))
+    return this.setProfile({ name }, user)
+  }
+
+  /** @param {import('./game.js').ProfileChange} change */
+  async setProfile({ name, country, avatar, tag, anonymous }, user = this.#me()) {
+    return this.#account.remember(await this.request('PUT', `/v1/players/${segment(user)}`, { name, country, avatar, tag, anonymous }))
   }
 
   async resetName(user = this.#me()) {
@@ -258,10 +263,10 @@ class Account {
   }
 
   /** @param {Fields} profile */
-  remember({ user, name = null }) {
+  remember({ user, name = null, ...rest }) {
     const { session } = this
     if (session?.user === user && session.name !== name) this.#save({ ...session, name })
-    return { user, name }
+    return { user, name, ...rest }
   }
 
   /** @param {number} [tries] */
@@ -308,7 +313,7 @@ class Account {
   }
 }
 
-class Leaderboard extends internals.Leaderboard {
+export class Leaderboard extends internals.Leaderboard {
   #laurel
 
   /** @param {Laurel} laurel @param {string} id */
@@ -498,7 +503,7 @@ function proofOf({ transferCode, idToken, steamTicket }) {
 
 // Converts names and scores, except in the fields that hold the game's own data.
 /** @param {any} json @returns {any} */
-function convert({ prize, rules, run_dimensions: runDimensions, claimed, replaces, ...rest }) {
+export function convert({ prize, rules, run_dimensions: runDimensions, claimed, replaces, ...rest }) {
   const kept = { prize, rules, runDimensions, claimed: claimed && convert(claimed), replaces: replaces && convert(replaces) }
   return { ...internals.convert(rest), ...Object.fromEntries(Object.entries(kept).filter(([, value]) => value !== undefined)) }
 }
@@ -530,7 +535,7 @@ const encoded = (details = {}) => ({ ...details, attachment: details.attachment 
 /** @param {Fields} error */
 const nullIfAbsent = error => (['unknown_user', 'attachment_not_found'].includes(error.code) ? null : Promise.reject(error))
 /** @param {Fields} json */
-const placeOf = json => (json?.windows ? { replayed: false, ...convert(json) } : badAnswer())
+const placeOf = json => (json?.windows ? { replayed: false, levels: [], ...convert(json) } : badAnswer())
 /** @param {string} text */
 const utf8 = text => new TextEncoder().encode(text)
 /** @param {string} text */

@@ -84,8 +84,10 @@ export interface Ranking {
   window?: string
   /** Such as `2026-W47` or `previous`. */
   season?: string
-  /** Such as `country:NO`. */
+  /** Such as `country:NO`, or the level `track:alps`. */
   dimension?: string
+  /** The overall standings, whose `scores` are a total and a number of levels. Not with `dimension`. */
+  standings?: boolean
   /** Whether entries carry their metadata. */
   metadata?: boolean
   /** How old the answer may be. */
@@ -104,9 +106,20 @@ export interface Query extends Ranking {
   radius?: number
 }
 
-export interface Entry {
+/** Players choose these, so escape them in HTML. */
+export interface ProfileFields {
+  /** Two letters, such as `NO`. */
+  country?: string
+  /** An ID that the game maps to a picture. */
+  avatar?: string
+  tag?: string
+  /** Other players then see an alias as `user`, and the name "Anonymous". */
+  anonymous?: boolean
+}
+
+export interface Entry extends ProfileFields {
   rank: number
-  /** The rank among the given users. Only `ranks` with `sorted` gives it. */
+  /** The rank among friends, in a circle, or among the users of `ranks` with `sorted`. */
   relativeRank?: number
   user: string
   name?: string
@@ -146,6 +159,13 @@ export interface Place {
   previousScore: Score | null
   previousScores: Score[]
   windows: WindowPlace[]
+  /** The outcome on each level that the score names. The other fields are about all levels mixed. */
+  levels: LevelPlace[]
+}
+
+export interface LevelPlace extends Omit<Place, 'replayed' | 'nameError' | 'levels'> {
+  dimension: string
+  value: string
 }
 
 export interface WindowPlace {
@@ -181,7 +201,13 @@ export class LaurelError extends Error {
   readonly idempotencyKey?: string
 }
 
-export interface LiveQuery extends Omit<Query, 'radius' | 'cursor' | 'signal'> {
+export interface LiveQuery extends Omit<Query, 'cursor' | 'signal'> {
+  /** Shows this many rows on each side of the player, instead of the top. The page is empty while they have no entry. */
+  radius?: number
+  /** Ranks only the player and those they follow, by default up to 100. */
+  friends?: boolean
+  /** Ranks only this circle's members. With an API key, pass a member as `user`, or the board can't poll. */
+  circle?: string
   /** Called when someone passes the player. Only the stream reports it, not a poll. */
   onOvertaken?: (event: { leaderboard: string, rank: number, previousRank: number }) => void
 }

@@ -1,6 +1,6 @@
 /*! Apache-2.0 */
 // The core client: scores, rankings, live boards and the queue. game.js extends it, with the exports that laurel.d.ts omits.
-// Packages and nodes ship both without their comment lines.
+// Packages and nodes ship all modules without their comment lines.
 
 /** @typedef {import('./laurel.js').Query} Query */
 /** @typedef {import('./laurel.js').LiveQuery} LiveQuery */
@@ -140,7 +140,7 @@ export class Laurel {
       onOvertaken,
       // A refusal before the first page is the caller's mistake. A later one, such as a deletion, may be undone.
       outlasts: error => isOffline(error) || error.status >= 500 ||
-        (page.entries && error.status && error.status !== 401 && !['player_blocked', 'invalid_parameter'].includes(error.code)),
+        (page.entries && error.status && error.status !== 401 && !['player_blocked', 'invalid_parameter', 'unknown_circle'].includes(error.code)),
       show(data) {
         page = { ...page, ...data }
         const text = JSON.stringify([page.entries, page.me, page.total, page.season, page.season_over])
@@ -169,8 +169,7 @@ export class Laurel {
         if (subscription.isStreamed || (shown && globalThis.document?.hidden)) idle = 0
         else try {
           // Unlike a stream, `top` has `me` only for a named user.
-          const user = query.user ?? /** @type {any} */ (this).user ?? this.#player
-          const data = await this.request('GET', `/v1/leaderboards/${segment(board)}/top?${search({ ...query, user })}`, undefined, { signal })
+          const data = await this.readPage(board, { ...query, user: query.user ?? this.#user(), signal })
           if (!subscription.isStreamed) subscription.show({ leaderboard: board, ...data })
           // The leaderboard is back, and only a new stream will carry it.
           if (subscription.isRefused) this.#connect()
@@ -193,8 +192,31 @@ export class Laurel {
     return stop
   }
 
+  // Reads the page that a live board with this query would show.
+  /** @param {string} board @param {LiveQuery & Query} query */
+  async readPage(board, { friends, signal, ...query }) {
+    let route = friends || query.circle ? 'friends' : query.radius == null ? 'top' : 'around'
+    if (route === 'friends') query.limit ??= 100
+    if (route !== 'top') {
+      const user = query.user ?? this.#user()
+      if (!user) throw new LaurelError('not_signed_in', 'Polling needs a user.')
+      route += `/${segment(user)}`
+      delete query.user
+    }
+    return this.request('GET', `/v1/leaderboards/${segment(board)}/${route}?${search(query)}`, undefined, { signal }).catch(async error => {
+      if (error.code !== 'unknown_user' || query.radius == null) throw error
+      /** @type {object} */
+      const page = await this.readPage(board, { ...query, radius: undefined, signal })
+      return { ...page, entries: [], me: null, next: null }
+    })
+  }
+
   close() {
     this.#closing.abort()
+  }
+
+  #user() {
+    return /** @type {any} */ (this).user ?? this.#player
   }
 
   async #connect() {
@@ -317,7 +339,7 @@ export class Leaderboard {
 
   /** @param {Query} query */
   async top(query = {}) {
-    return this.#page(await this.#read('top', query), query)
+    return this.#page(convert(await this.#laurel.readPage(this.id, query)), query)
   }
 
   /** @param {string} user @param {Query} query */
@@ -724,7 +746,7 @@ export function submission(leaderboard, user, score, { at, metadata, dimensions,
 async function send(laurel, body, options) {
   const answer = await laurel.request('POST', '/v1/scores/update', body, options)
   if (!answer?.windows) throw new LaurelError('bad_answer', "The answer isn't from Laurel.")
-  return { replayed: false, ...convert(answer) }
+  return { replayed: false, levels: [], ...convert(answer) }
 }
 
 /** @param {Response} response @param {string} text */

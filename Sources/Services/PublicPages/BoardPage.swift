@@ -25,7 +25,8 @@ extension BoardPages {
         var shown = found
         shown.entries = Array(found.entries.prefix(rows))
         let definition = description.definition
-        if request.isOverlay { return overlay(board, selector, shown, rows, definition) }
+        let picker = request.hasPicker ? try await picker(board, description, selector, request) : nil
+        if request.isOverlay { return overlay(board, selector, shown, rows, definition, picker: picker) }
         var first = found
         first.entries = Array(found.entries.prefix(10))
         let summary = BoardSummary(description: description, page: first, board: selector)
@@ -54,7 +55,6 @@ extension BoardPages {
         }
         let choice = board.levelQuery(selector, definition)
         let missing: HTML? = own == nil ? wanted.map { outcome(of: search, for: $0, on: board, choice) } : nil
-        let picker = board.filter == nil ? try await picker(board, description, selector, request) : nil
         let kept = choice.isEmpty ? nil : hiddenInput("level", selector.levelChoice)
         let ground: HTML? = summary.ground.map { "<div class=\"ground\"><div class=\"wide\">\($0)</div></div>" }
         return HTML.document(
@@ -91,6 +91,7 @@ extension BoardPages {
         }
         var fields = request.user.map { [hiddenInput("user", String(decoding: $0, as: UTF8.self))] } ?? []
         if request.rows != board.rows { fields.append(hiddenInput("rows", String(request.rows))) }
+        if request.isOverlay { fields.append(hiddenInput("overlay", "picker")) }
         return LevelPicker(menu, of: description.definition, showing: selector)
             .form(to: "/b/\(board.slug)", keeping: fields, prefix: prefix)
     }
@@ -118,19 +119,17 @@ extension BoardPages {
         return "<p class=\"hint\" role=\"status\">Which one are you?</p><ul class=\"marks\">\(items)</ul>"
     }
 
-    /// For streams: the ranking alone, large and without a ground.
+    /// For streams and embeds: the ranking alone, large and without a ground.
     private func overlay(
         _ board: PublicBoard, _ selector: BoardSelector, _ page: Page, _ rowCount: Int,
-        _ definition: LeaderboardDefinition
-    )
-        -> HTML
-    {
+        _ definition: LeaderboardDefinition, picker: HTML?
+    ) -> HTML {
         let title = board.title ?? definition.title ?? board.leaderboard
         return HTML.document(
             title, at: clock.now(), scripts: ["board.js"], frame: "clear", kind: "overlay", style: board.style,
             isPublic: true,
             """
-            <main><h1 class="unseen">\(title)</h1>
+            <main><h1 class="unseen">\(title)</h1>\(picker)
             \(table(board, selector, page, of: nil, nil, rowCount, definition))</main>
             """)
     }

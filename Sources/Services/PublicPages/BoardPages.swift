@@ -152,6 +152,8 @@ struct PageKey: Hashable, Sendable {
     var board: PublicBoard?
     var rows = 10
     var isOverlay = false
+    /// An overlay has a level picker only on request, because nobody can use one in a stream.
+    var hasPicker = false
     /// In bytes, because different IDs can be equal as strings.
     var user: [UInt8]?
     /// The fields of a `LevelPicker`, also in bytes.
@@ -167,6 +169,7 @@ extension PageKey {
         rows = query.integer("rows", in: 1...BoardPages.rowCountMax) ?? board.rows
         if !isOverlay { user = query["user"].map { Array($0.utf8) } }
         guard board.filter == nil else { return }
+        hasPicker = !isOverlay || query["overlay"] == "picker"
         level = query["level"].map { Array($0.utf8) }
         levelPrefix = query.trimmed("levels").map { Array($0.utf8) }
     }

@@ -18,7 +18,7 @@ const STYLE = `
 button, select, input { box-sizing: border-box; max-width: 100%; min-height: 2.5em; padding: 0 .6em; border: 1px solid var(--soft);
   border-radius: .4em; background: var(--field); color: inherit; font: inherit }
 ::placeholder, small, p, button { color: var(--soft) }
-button { border: 0; border-radius: 0; font-weight: 600; cursor: pointer }
+button { border: 0; background: none; font-weight: 600; cursor: pointer }
 [aria-selected=true] { color: inherit; text-decoration: underline 3px var(--accent); text-underline-offset: .6em }
 table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums }
 thead th { padding: 0; font-size: 0 }

@@ -1,18 +1,40 @@
 internal import NodeCalls
 internal import Synchronization
 
-/// The latest `LogRevision` that all running nodes read, as of the `ShardKeeper`'s last step.
+/// The latest `LogRevision` that all readers of the log know.
 final class ClusterRevision: Sendable {
-    private let stored = Atomic(LogRevision.oldestSupported)
+    private let stored = Atomic(-1)
+    fileprivate let hasOlderMirrors = Atomic(false)
+
+    /// That of this region's running nodes, as of the `ShardKeeper`'s last step. Nil before its first.
+    var ofMembers: Int? {
+        get {
+            let revision = stored.load(ordering: .relaxed)
+            return revision < 0 ? nil : revision
+        }
+        set { stored.store(newValue ?? -1, ordering: .relaxed) }
+    }
 
     var value: Int {
-        get { stored.load(ordering: .relaxed) }
-        set { stored.store(newValue, ordering: .relaxed) }
+        let own = ofMembers ?? LogRevision.oldestSupported
+        return hasOlderMirrors.load(ordering: .relaxed) ? min(own, LogRevision.oldestSupported) : own
     }
 }
 
 extension Node {
     package func clusterSupports(revision: Int) -> Bool {
         revision <= environment.ownership?.revision.value ?? LogRevision.current
+    }
+
+    /// The latest `LogRevision` that this region's nodes read, whatever its mirrors do. Nil while the node starts.
+    package var readableRevision: Int? {
+        guard let ownership = environment.ownership else { return LogRevision.current }
+        return ownership.revision.ofMembers
+    }
+
+    /// While true, the node behaves as if its own cluster had a node of the previous release.
+    package func note(hasOlderMirrors: Bool) {
+        guard let revision = environment.ownership?.revision else { return }
+        revision.hasOlderMirrors.store(hasOlderMirrors, ordering: .relaxed)
     }
 }

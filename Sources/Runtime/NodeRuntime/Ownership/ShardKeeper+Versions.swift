@@ -15,7 +15,7 @@ extension ShardKeeper {
     /// If the outdated node is the newcomer, it is only reported: one forgotten machine must not stop a cluster.
     func checkVersions(since start: Duration, reported: inout NodeID?) -> Bool {
         let members = cluster.membership.members()
-        environment.ownership?.revision.value = members.commonRevision
+        environment.ownership?.revision.ofMembers = members.commonRevision
         let outdated = members.first(olderThan: LogRevision.oldestSupported)
         defer { reported = outdated?.id }
         guard let outdated, outdated.id != reported else { return true }

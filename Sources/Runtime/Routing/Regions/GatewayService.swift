@@ -50,7 +50,11 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
         case .arrivalCheck, .arrivalCheck3:
             let revision = operation == .arrivalCheck ? 2 : 3
             return await carryOut(request) { (nothing: PeerNothing) async throws(ServiceError) in
-                guard routed.node.mayMove, routed.clusterSupports(revision: revision) else { throw .unknownOperation }
+                // Not the revision that it writes, or regions that mirror each other would wait for each other.
+                guard let readable = routed.node.readableRevision else {
+                    throw .unavailable("this node is starting", retryAfter: 1)
+                }
+                guard routed.node.mayMove, revision <= readable else { throw .unknownOperation }
                 return nothing
             }
         case .movedHomes: return await PeerService(routed.node).answer(operation, request)

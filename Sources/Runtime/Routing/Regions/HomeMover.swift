@@ -36,7 +36,7 @@ package struct HomeMover: Service {
         }
         if region != regions.me {
             // An older region would reject what it can't read of the leaderboard, and leave it unserved.
-            try await ask(node.clusterSupports(revision: 3) ? .arrivalCheck3 : .arrivalCheck, of: region)
+            try await ask(node.readableRevision == 2 ? .arrivalCheck : .arrivalCheck3, of: region)
         }
         let request = DepartureRequest(key, from: home, to: region)
         let begun: Positioned<HomeMove> =
@@ -59,16 +59,34 @@ package struct HomeMover: Service {
         }
     }
 
+    /// Call this before the node runs, so that its first records don't stall an older region's mirror.
+    package func checkVersions() async {
+        guard regions.map.region(named: regions.me)?.logDomain != nil else { return }
+        await withDiscardingTaskGroup { group in
+            for other in others { group.addTask { _ = await isCurrent(other) } }
+        }
+    }
+
     /// Returns when all nodes of a region are current.
     private func awaitUpgrade(of region: String) async {
+        var wasCurrent = false
         while !Task.isCancelled {
-            do throws(ServiceError) {
-                try await ask(.arrivalCheck3, of: region)
-                return regions.note(isOlder: false, region)
-            } catch {
-                if error == .unknownOperation { regions.note(isOlder: true, region) }
-            }
+            let isCurrent = await isCurrent(region)
+            // During an upgrade, ask twice: a gateway that has just started may not know its older peers yet.
+            if isCurrent, wasCurrent || !regions.hasOlder { return regions.note(isOlder: false, region, on: node) }
+            wasCurrent = isCurrent
             await service.pause(.seconds(1))
+        }
+    }
+
+    /// False if the region is unreachable, or older, which is noted.
+    private func isCurrent(_ region: String) async -> Bool {
+        do throws(ServiceError) {
+            try await ask(.arrivalCheck3, of: region)
+            return true
+        } catch {
+            if error == .unknownOperation { regions.note(isOlder: true, region, on: node) }
+            return false
         }
     }
 

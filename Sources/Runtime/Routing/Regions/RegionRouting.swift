@@ -34,9 +34,14 @@ package final class RegionRouting: Sendable {
         newest.withLock { if $0.map({ $0.epoch < epoch }) ?? true { $0 = (epoch, region) } }
     }
 
-    /// Notes whether a region has nodes of an earlier `LogRevision`.
-    func note(isOlder: Bool, _ region: String) {
-        older.withLock { $0[region] = isOlder }
+    /// Notes whether a region has nodes of an earlier `LogRevision`, and holds back the log's while any has.
+    func note(isOlder: Bool, _ region: String, on node: Node) {
+        // Gateways report only their own mirrors, so any region counts as one.
+        let isMirrored = map.region(named: me)?.logDomain != nil
+        older.withLock {
+            $0[region] = isOlder
+            node.note(hasOlderMirrors: isMirrored && $0.values.contains(true))
+        }
     }
 
     var hasOlder: Bool { older.withLock { $0.values.contains(true) } }

@@ -33,6 +33,7 @@ ISSUER, STEAM, PUBLIC = "login?login=auth0", "login?login=steam", "leaderboards/
 # Members of `ProjectSettings` that aren't in the schema, and fields of the schema, with the reason.
 WITHOUT_A_FORM = {
     "history_changed_at": "Laurel records it when `history` changes.",
+    "uses_anonymity": "Laurel records it when the first player becomes anonymous.",
     "endpoints": "Webhooks have their own schema, whose fields are checked separately.",
 }
 

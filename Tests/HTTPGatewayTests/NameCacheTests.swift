@@ -24,15 +24,20 @@ struct NameCacheTests {
         return cache.appearance(of: ann, in: state)?.name
     }
 
-    @Test("Unreadable profiles count as anonymous, unless nobody was shortly before", arguments: [1, 600])
-    func doubt(secondsLater: Int) {
-        var cache = NameCache()
-        let unknown = cache.project("p")
-        teach(&cache, [ann], from: 0, to: 1, renamed: nil)
-        cache.noteFailure(of: "p", at: .seconds(secondsLater))
-        let failed = cache.project("p")
-        #expect(unknown.mayHaveAnonymous)
-        #expect(failed.mayHaveAnonymous == (secondsLater > 60))
+    @Test("Unreadable profiles count as anonymous only in a project that uses anonymity", arguments: [false, true])
+    func doubt(usesAnonymity: Bool) async {
+        let roster = FakeService()
+        let registry = AnonymityRegistry(contains: { _ in usesAnonymity }, insert: { _ in })
+        // Its lookups never run.
+        let directory = NameDirectory(roster, anonymity: registry)
+        let entries = [Entry(rank: Rank(1), user: ann, score: Score(), updatedAt: nil, metadata: nil)]
+        for _ in 0..<2 {
+            let shown = await directory.seen(by: []).named(entries, in: "p")
+            #expect((shown[0].user != ann) == usesAnonymity)
+        }
+        roster.fail(.unavailable("no owner", retryAfter: 1))
+        let forChat = try? await directory.publicNames(of: [ann], in: "p")
+        #expect((forChat == nil) == usesAnonymity)
     }
 
     @Test("A player sees only their own ID among unreadable profiles")

@@ -14,7 +14,8 @@ extension OpenNode {
     /// Nil unless the settings want one.
     var demonstration: Demonstration? {
         guard context.settings.hasDemonstration else { return nil }
-        return Demonstration(of: service, clock: SystemClock(), secret: control.gatekeeper.secret(for: "demo players"))
+        return Demonstration(
+            of: service, names: names, clock: SystemClock(), secret: control.gatekeeper.secret(for: "demo players"))
     }
 
     /// Plays along, on one node of a cluster.

@@ -16,6 +16,7 @@ import NodeRuntime
 import NodeSettings
 import NodeStorage
 import RedisFrontend
+import Routing
 import SQLDatabases
 import ServiceLifecycle
 import Sockets
@@ -91,7 +92,14 @@ struct OpenNode {
             feed: history?.feed)
         peers = try engine.peers(
             context, node, redis: redis, gatekeeper: control.gatekeeper, history: HistoryGateway(history?.store))
-        if let peers { names = NameDirectory(peers.service) } else { names = NameDirectory(node) }
+        let access = control.directory
+        let anonymity = AnonymityRegistry(
+            contains: { access.usesAnonymity($0) }, insert: { try await access.recordAnonymity(in: $0) })
+        if let peers {
+            names = NameDirectory(peers.service, anonymity: anonymity)
+        } else {
+            names = NameDirectory(node, anonymity: anonymity)
+        }
         shipper = try engine.shipper(context, checkpoints, control.store, history?.store, node)
         var live = LiveBoards.Configuration()
         live.addressCountMax = context.settings.httpStreamsPerAddress
@@ -107,6 +115,7 @@ struct OpenNode {
         .ServiceConfiguration]
     {
         try await bookkeeper.storeBaseline()
+        await peers?.regions?.mover.checkVersions()
         // All nodes of a cluster have the same counters, so one of them writes.
         let usage = control.usageWriter(
             of: service, named: peers == nil ? context.directory.nodeName : "cluster", context.logger,

@@ -53,8 +53,10 @@ extension Demonstration {
 
     private func firstPlaces(_ options: ReadOptions) async throws(ServiceError) -> (quickest: Page, best: Page) {
         let careers = BoardSelector(window: "round")
-        let fastest = try await service.page(Self.reaction, BoardSelector(), .from(offset: 0, limit: 5), options).value
-        let greatest = try await service.page(Self.careers, careers, .from(offset: 0, limit: 5), options).value
+        var fastest = try await service.page(Self.reaction, BoardSelector(), .from(offset: 0, limit: 5), options).value
+        var greatest = try await service.page(Self.careers, careers, .from(offset: 0, limit: 5), options).value
+        fastest.entries = await names.named(fastest.entries, in: Self.project)
+        greatest.entries = await names.named(greatest.entries, in: Self.project)
         return (fastest, greatest)
     }
 

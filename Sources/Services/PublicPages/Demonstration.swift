@@ -17,13 +17,15 @@ package struct Demonstration: Sendable {
     static let careers = LeaderboardKey(project: project, id: "careers")
 
     let service: any LeaderboardService
+    let names: ProfileView
     let clock: any NodeClock
     /// Signs the tokens of players.
     private let secret: [UInt8]
 
     /// - Parameter secret: 32 bytes, the same on all nodes, which the project's settings have as the key of its tokens
-    package init(of service: any LeaderboardService, clock: any NodeClock, secret: [UInt8]) {
+    package init(of service: any LeaderboardService, names: NameDirectory, clock: any NodeClock, secret: [UInt8]) {
         self.service = service
+        self.names = names.seen(by: [])
         self.clock = clock
         self.secret = secret
     }

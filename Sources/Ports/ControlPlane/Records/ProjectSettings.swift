@@ -31,6 +31,8 @@ package struct ProjectSettings: Hashable, Sendable {
     package var history = HistoryChoice.changes
     /// When `history` last changed, in milliseconds since 1970. Not for clients.
     package var historyChangedAt: Int64?
+    /// True once any player has chosen to appear anonymously. Not for clients.
+    package var usesAnonymity: Bool?
     /// True: scores are refused when the history is about to drop their events.
     package var hasHistoryBackpressure: Bool?
     /// The IANA name of the zone in which the days of analytics begin. Nil: UTC.
@@ -125,6 +127,7 @@ extension ProjectSettings: Codable {
         case rate, filter, history, issuers, steam, sessions, names
         case historyChangedAt = "history_changed_at"
         case hasHistoryBackpressure = "history_backpressure"
+        case usesAnonymity = "uses_anonymity"
         case keyRate = "key_rate"
         case userRate = "user_rate"
         case addressRate = "address_rate"
@@ -164,6 +167,7 @@ extension ProjectSettings: Codable {
         history = try members.decodeIfPresent(HistoryChoice.self, forKey: .history) ?? history
         historyChangedAt = try members.decodeIfPresent(Int64.self, forKey: .historyChangedAt)
         hasHistoryBackpressure = try members.decodeIfPresent(Bool.self, forKey: .hasHistoryBackpressure)
+        usesAnonymity = try members.decodeIfPresent(Bool.self, forKey: .usesAnonymity)
         timeZone = try members.decodeIfPresent(String.self, forKey: .timeZone)
         stopsAtLimits = try members.decodeIfPresent(Bool.self, forKey: .stopsAtLimits)
         publicBoards = try members.decodeIfPresent([PublicBoard].self, forKey: .publicBoards) ?? []

@@ -42,6 +42,7 @@ extension Project {
         settings.endpoints = self.settings.endpoints
         settings.historyChangedAt =
             settings.history == self.settings.history ? self.settings.historyChangedAt : now.milliseconds
+        settings.usesAnonymity = self.settings.usesAnonymity
         try findings.check()
         let detail = settings.differences(from: self.settings)
         return changed("project.configure", of: tenant, detail: detail) { $0.settings = settings }

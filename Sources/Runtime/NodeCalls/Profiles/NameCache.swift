@@ -19,9 +19,7 @@ struct NameCache {
     struct Project {
         var revision = ContentHash.zero
         var hasNames = false
-        fileprivate var hasAnonymous = false
-        /// Whether `hasAnonymous` was unknown or too old when the roster became unreachable.
-        fileprivate var isInDoubt = true
+        var hasAnonymous = false
         /// Whether the last lookup failed or timed out. Readers don't wait then.
         var isUnreachable = false
         /// When `revision` was known to be current.
@@ -34,9 +32,6 @@ struct NameCache {
 
         /// Until then a reader neither finds the names too old nor has to revalidate them.
         var quietUntil: Duration { min(nextRefresh, (checkedAt ?? .zero) + NameCache.ageMax) }
-
-        /// Whether a player whose profile can't be read must be treated as anonymous.
-        var mayHaveAnonymous: Bool { hasAnonymous || isInDoubt }
 
         func isUsable(at now: Duration) -> Bool {
             guard let checkedAt else { return false }
@@ -104,7 +99,6 @@ struct NameCache {
         project.nextRefresh = max(time + Self.refreshAge, project.nextRefresh)
         project.hasNames = lookup.hasNames || time < project.changedAt
         project.hasAnonymous = lookup.hasAnonymous || (project.hasAnonymous && time < project.changedAt)
-        project.isInDoubt = false
         guard lookup.hasNames else { return }
         var (profiles, details) = (lookup.profiles[...], lookup.details[...])
         let owner = question.project.hashValue
@@ -117,7 +111,6 @@ struct NameCache {
     }
 
     mutating func noteFailure(of id: String, at now: Duration) {
-        if let project = projects[id], now - project.nextRefresh > Self.outageAgeMax { projects[id]?.isInDoubt = true }
         projects[id]?.isUnreachable = true
         projects[id]?.nextRefresh = now + Self.refreshAge
     }

@@ -27,9 +27,15 @@ package final class NameDirectory: Sendable {
     /// How often a project got its first name, which ends every `NamelessPeriod`. Changed under the lock.
     private let namedProjectCount = Atomic(0)
     private let tasks = BackgroundTasks()
+    private let anonymity: AnonymityRegistry
+    private let isRepairingRegistry = Atomic(false)
 
     /// - Parameter service: nil for a directory without names, which needn't run
-    package init(_ service: (any LeaderboardService)? = nil, clock: any NodeClock = SystemClock()) {
+    package init(
+        _ service: (any LeaderboardService)? = nil, anonymity: AnonymityRegistry = .everyProject,
+        clock: any NodeClock = SystemClock()
+    ) {
+        self.anonymity = anonymity
         self.service = service
         self.clock = clock
     }
@@ -57,7 +63,8 @@ package final class NameDirectory: Sendable {
             return true
         }
         return withCache(of: project) { cache, state, isUsable in
-            let acceptsMisses = state.isUnreachable && (!state.mayHaveAnonymous || viewer() == nil)
+            let acceptsMisses =
+                state.isUnreachable && (viewer() == nil || !(state.hasAnonymous || anonymity.contains(project)))
             guard isUsable else { return acceptsMisses }
             guard state.hasNames else {
                 nameless = NamelessPeriod(
@@ -72,7 +79,7 @@ package final class NameDirectory: Sendable {
                     return false
                 }
             }
-            if state.mayHaveAnonymous, let viewer = viewer() { entries.maskAnonymous(except: viewer) }
+            if state.hasAnonymous, let viewer = viewer() { entries.maskAnonymous(except: viewer) }
             return true
         } ?? true
     }
@@ -104,7 +111,7 @@ package final class NameDirectory: Sendable {
                 lookup.add(to: &found)
             } else {
                 let unknown = addCachedNames(of: missing, in: project, to: &found)
-                if cache.withLock({ $0.project(project).mayHaveAnonymous }) { doubtful.formUnion(unknown) }
+                if usesAnonymity(project) { doubtful.formUnion(unknown) }
             }
         }
         return (found, doubtful)
@@ -112,7 +119,30 @@ package final class NameDirectory: Sendable {
 
     /// False only if the cache knows that the project has no anonymous player.
     func mayHaveAnonymous(in project: String) -> Bool {
-        withCache(of: project) { _, state, isUsable in !isUsable || state.mayHaveAnonymous } ?? false
+        withCache(of: project) { _, state, isUsable in !isUsable || state.isUnreachable || state.hasAnonymous } ?? false
+    }
+
+    /// Whether a player whose profile can't be read must be treated as anonymous.
+    private func usesAnonymity(_ project: String) -> Bool {
+        anonymity.contains(project) || cache.withLock { $0.project(project).hasAnonymous }
+    }
+
+    /// Call this before making a player anonymous.
+    package func prepareAnonymity(in project: String) async throws(ServiceError) {
+        if anonymity.contains(project) { return }
+        do { try await anonymity.insert(project) } catch {
+            throw .unavailable("the project's first anonymous player can't be recorded now", retryAfter: 1)
+        }
+    }
+
+    /// The registry lacks a project with anonymous players after a partial restore, or if its database lost changes.
+    private func repairRegistry(for project: String) {
+        if anonymity.contains(project) || isRepairingRegistry.exchange(true, ordering: .relaxed) { return }
+        _ = tasks.run {
+            try? await self.anonymity.insert(project)
+            try? await self.clock.sleep(for: .seconds(1))
+            self.isRepairingRegistry.store(false, ordering: .relaxed)
+        }
     }
 
     /// Bypasses the cache.
@@ -120,9 +150,13 @@ package final class NameDirectory: Sendable {
         try await service?.currentProfiles(of: users, in: project) ?? [:]
     }
 
-    /// For messages that can't be recalled: current names, and "Anonymous" for those who are.
+    /// For messages that can't be recalled, so projects that use anonymity bypass the cache. Masks anonymous players.
     package func publicNames(of users: [[UInt8]], in project: String) async throws(ServiceError) -> Names {
-        try await currentProfiles(of: users, in: project).compactMapValues { ($0.isAnonymous ? .anonymous : $0).name }
+        var found = Appearances()
+        if !usesAnonymity(project) { found = await appearances(of: users, in: project, within: .seconds(5)).found }
+        // That lookup may have found the first one.
+        if usesAnonymity(project) { found = try await currentProfiles(of: users, in: project) }
+        return found.compactMapValues { ($0.isAnonymous ? .anonymous : $0).name }
     }
 
     /// For exports, which wait or fail rather than omit names.
@@ -174,6 +208,7 @@ package final class NameDirectory: Sendable {
 
     func learn(_ lookup: NameLookup, from question: NamesQuestion, at time: Duration) {
         change(question.project) { $0.learn(lookup, from: question, at: time) }
+        if lookup.hasAnonymous { repairRegistry(for: question.project) }
     }
 
     private func change(_ project: String, _ body: (inout NameCache) -> Void) {

@@ -143,6 +143,9 @@ extension LeaderboardActions {
         let allowed = changes.indices.filter { index in
             source == .moderator || changes[index].name.map(policy.blockedWords.blocks) != true
         }
+        if allowed.contains(where: { changes[$0].fields.isAnonymous == true }) {
+            try await names.prepareAnonymity(in: project)
+        }
         let countMax = hasDetails ? ProfileRequest.countMax : NamingRequest.countMax
         var pending: [[Int]] = allowed.chunks(of: countMax).map { Array($0) }.reversed()
         while let indices = pending.popLast() {

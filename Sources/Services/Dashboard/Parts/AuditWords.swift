@@ -84,6 +84,7 @@ enum AuditWords {
         "project.configure": "changed the settings of the project",
         "project.create": "created the project",
         "project.delete": "deleted the project",
+        "project.anonymity": "recorded the first anonymous player of",
         "project.demo": "set up the demonstration in",
         "project.export": "downloaded the data of the project",
         "project.purge": "purged the project",

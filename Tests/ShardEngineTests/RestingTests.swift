@@ -1,8 +1,9 @@
 import Leaderboards
-import ShardEngine
 import ShardModel
 import TestSupport
 import Testing
+
+@testable import ShardEngine
 
 /// Small leaderboards are folded while nobody uses them, which must not change any result.
 @Suite("Idle leaderboards")
@@ -132,6 +133,24 @@ struct RestingTests {
         #expect(seen == ["0 a", "2 c", "4 e"])
         try harness.enter("f", 1)
         #expect(harness.shard.sortedSet(Examples.key, at: harness.now)?.count == 4)
+    }
+
+    @Test("Up to 256 levels stay unfolded while they are used in turn", arguments: [100, 400])
+    func levels(count: Int) throws {
+        let harness = Examples.harness(
+            LeaderboardDefinition(columns: [Examples.column()], dimensions: ["track"], runDimensions: ["track"]))
+        for level in 0..<count { try harness.enter("ann", 1, attributes: [("track", "t\(level)")]) }
+        harness.commit()
+        let shard = harness.shard
+        let parts = shard.partNumbers(of: try shard.resident(Examples.key, at: harness.now))
+        func unfoldedCount() -> Int { parts.count { !shard.residentLeaderboard($0).isResting } }
+        settle(harness)
+        #expect(unfoldedCount() == 0)
+        let page = try shard.levels.page(LevelQuery(limit: count), of: Examples.key, metadata: false, now: harness.now)
+        #expect(page.records.count == count)
+        shard.settleDown(at: harness.now)
+        let expected: Range<Int> = min(count, 256)..<280
+        #expect(expected.contains(unfoldedCount()))
     }
 
     @Test("A leaderboard isn't folded while one of its sealed seasons is being loaded")

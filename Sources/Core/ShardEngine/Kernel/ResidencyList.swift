@@ -1,5 +1,6 @@
 import DequeModule
 import Leaderboards
+import ShardModel
 
 /// Tracks which leaderboards of a shard need a *look*: those that were unfolded, added or changed since the last one.
 /// The memory of all others is known as a sum, so that no call has to visit every leaderboard.
@@ -9,6 +10,8 @@ import Leaderboards
 /// its `countedBytes`.
 final class ResidencyList {
     private var listed = Deque<Leaderboard>()
+    /// Also listed, but never pushed out by others, because a level select reads a hundred in turn.
+    private var levels: [Leaderboard] = []
     /// Memory of all leaderboards at the time of their last look.
     private(set) var countedBytes = 0
     /// Before that, nothing is due in unlisted leaderboards; nil if unknown.
@@ -20,10 +23,13 @@ final class ResidencyList {
     /// Number of leaderboards that stay unfolded even in a busy shard. Small, because there are hundreds of shards, but
     /// enough for those in use.
     private static let awakeMax = 16
+    /// Further levels take turns like other leaderboards.
+    private static let levelCountMax = 256
 
     /// Adds a leaderboard that is in use. If the list is too long, looks at the first ones.
     func enter(_ leaderboard: Leaderboard) {
         leaderboard.isListed = true
+        if leaderboard.kind == .part, levels.count < Self.levelCountMax { return levels.append(leaderboard) }
         listed.append(leaderboard)
         // Two for each new one, because some are still referenced and stay in the list.
         for _ in 0..<2 where listed.count > Self.awakeMax { lookAtFirst() }
@@ -31,6 +37,10 @@ final class ResidencyList {
 
     /// Looks at all large leaderboards, and at small ones that haven't been used since `time`.
     func lookAtUnused(since time: Timestamp) {
+        for level in exchange(&levels, with: []) {
+            let isKept = !level.hasLeft && level.lastUse > time && level.isSmall
+            if isKept { levels.append(level) } else { listed.append(level) }
+        }
         for _ in 0..<listed.count {
             guard let first = listed.first else { return }
             if first.lastUse > time, first.isSmall {
@@ -76,11 +86,12 @@ final class ResidencyList {
     var memoryBytes: Int {
         var bytes = countedBytes
         for board in listed where !board.hasLeft { bytes += board.memoryBytes - board.countedBytes }
+        for level in levels where !level.hasLeft { bytes += level.memoryBytes - level.countedBytes }
         return bytes
     }
 
     func contains(where isSought: (Leaderboard) -> Bool) -> Bool {
-        listed.contains { !$0.hasLeft && isSought($0) }
+        listed.contains { !$0.hasLeft && isSought($0) } || levels.contains { !$0.hasLeft && isSought($0) }
     }
 }
 

@@ -114,6 +114,14 @@ class OpenStandings(StandingsTest):
         self.drive(("ann", "alps", most), ("ann", "bay", 1), ("bob", "alps", most), ("bob", "bay", 2))
         self.assertEqual(self.table(), [(1, "bob", most, 2), (2, "ann", most, 2)])
 
+    def test_sums_of_all_sizes_are_in_order(self) -> None:
+        scores = [sign * (size + step) for sign in (1, -1) for size in (1, 2**47, 2**51) for step in (-1, 0, 1)]
+        for kind in ("integer", "decimal"):
+            self.start(f"sizes-{kind}", SUM, columns=[{"type": kind, "order": "asc"}])
+            self.drive(*[(f"{group}{n}", "alps", score) for n, score in enumerate(scores) for group in "ab"])
+            self.drive(*[(f"b{n}", "bay", 0) for n in range(len(scores))])
+            self.check(SUM)
+
     def test_strikes_and_re_ranking(self) -> None:
         self.start("struck", POINTS)
         self.drive(*LAPS, ("eve", "alps", 1))

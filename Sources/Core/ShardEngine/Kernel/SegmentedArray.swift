@@ -13,11 +13,11 @@ struct SegmentedArray<Element> {
 
     subscript(index: Int) -> Element {
         @inline(__always) get { index < Self.length ? head[index] : rest[index / Self.length - 1][index % Self.length] }
-        set {
+        @inline(__always) _modify {
             if index < Self.length {
-                head[index] = newValue
+                yield &head[index]
             } else {
-                rest[index / Self.length - 1][index % Self.length] = newValue
+                yield &rest[index / Self.length - 1][index % Self.length]
             }
         }
     }

@@ -28,6 +28,8 @@ final class LevelShares {
     /// The kept rows that take up a rank, in order.
     private var keptRanks: [UInt32] = []
     private var edgeVersion: UInt64?
+    /// Whether the last step read all changes. Otherwise an entry without a share may already have moved others.
+    private var wasCurrent = false
 
     init(of board: Board, in totals: PlayerTotals) {
         self.totals = totals
@@ -70,6 +72,7 @@ final class LevelShares {
             set(presentShare(of: slot, in: board), at: slot)
         }
         budget -= searchCost
+        wasCurrent = isCurrent
     }
 
     /// Takes shares back until the budget is used up. Returns true when none is left.
@@ -82,11 +85,10 @@ final class LevelShares {
         return slotCount == 0
     }
 
-    /// Thousands of hidden entries may lead a level. Then it is cheaper to ask the changed ones first.
+    /// Asks the changed entries, if they are fewer than the places and hidden entries that `findMoves` may ask.
     private func mayHaveMoves(in board: Board) -> Bool {
-        guard edgeVersion != nil, kept.isEmpty, changed.slots.count <= board.count - board.visibleCount else {
-            return true
-        }
+        let countMax: Int = (totals.points?.count ?? 0) + board.count - board.visibleCount
+        guard wasCurrent, edgeVersion != nil, kept.isEmpty, changed.slots.count <= countMax else { return true }
         return changed.slots.contains { slot in
             share(at: slot)?.visibility == .visible
                 || (!board.ranking.isHidden(slot) && value(of: slot, in: board) != nil)

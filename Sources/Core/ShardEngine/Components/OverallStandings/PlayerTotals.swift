@@ -156,11 +156,20 @@ final class PlayerTotals {
         }
         rows[Int(player)] = row
         guard row.levelCount > 0 else { return }
-        let key = points == nil ? ~UInt64(row.levelCount) : column.key(ofBits: row.bits)
-        board.ranking.forest.insert(player, key: key, in: 0) { other in
+        board.ranking.forest.insert(player, key: key(of: row), in: 0) { other in
             let order = compare(other, player)
             return order == 0 ? members.isName(of: other, before: player) : order < 0
         }
+    }
+
+    /// For sums: the number of levels and then 48 bits of the total, so that `compare` is seldom needed.
+    private func key(of row: Row) -> UInt64 {
+        let total = column.key(ofBits: row.bits)
+        guard points == nil else { return total }
+        // Decimals lose their last digits. Integers are clamped around 0, whose key is in the middle.
+        let (low, high): (UInt64, UInt64) = (0x7FFF_8000_0000_0000, 0x8000_7FFF_FFFF_FFFF)
+        let coarse: UInt64 = column.type == .decimal ? total >> 16 : min(max(total, low), high) - low
+        return UInt64(~UInt16(clamping: row.levelCount)) << 48 | coarse
     }
 }
 

@@ -9,6 +9,7 @@ final class LevelIndex {
         let value: [UInt8]
         /// Nil until it is read, and after its notes have changed.
         var described: Level?
+        var isOfficial: Bool?
         /// May be that of a deleted part, since a shard never reuses a number.
         var partNumber: UInt32?
         /// The last record holder that was read. Pages share its memory.

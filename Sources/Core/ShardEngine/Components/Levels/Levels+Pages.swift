@@ -10,9 +10,10 @@ extension Levels {
     package func missing(for query: LevelQuery, of key: LeaderboardKey, now: Timestamp, pins: inout [AnyObject])
         -> [MissingPiece]
     {
-        guard query.readsRankings, shard.hasStored || query.window != nil, let whole = shard.inMemory(key),
+        guard shard.hasStored || query.window != nil, let whole = shard.inMemory(key),
             let reading = try? LevelReading(query, of: whole, in: shard, now: now), shard.hasStored || !reading.isLive
         else { return [] }
+        guard query.readsRankings, reading.undecided.isEmpty else { return reading.undecided }
         var (missing, held) = ([MissingPiece](), [AnyObject]())
         for row in reading.rows {
             switch reading.residency(of: row) {
@@ -34,7 +35,7 @@ extension Levels {
         let whole = try shard.use(key, now: now)
         let reading = try LevelReading(query, of: whole, in: shard, now: now)
         var page = LevelPage(dimension: reading.dimensionName)
-        (page.total, page.hasMore) = (reading.matches.count, reading.rows.endIndex < reading.matches.upperBound)
+        (page.total, page.hasMore) = (reading.total, reading.hasMore)
         (page.season, page.nextReset) = (reading.season?.id, reading.season?.end)
         page.isOverByTestClock = shard.isOverByTestClock(reading.season, of: key, now: now)
         page.rows.reserveCapacity(reading.rows.count)
@@ -61,8 +62,11 @@ private struct LevelReading {
     let whole: Leaderboard
     let now: Timestamp
     let dimension: Int
-    let matches: Range<Int>
-    let rows: ArraySlice<LevelIndex.Row>
+    private(set) var rows: ArraySlice<LevelIndex.Row> = []
+    private(set) var total = 0
+    private(set) var hasMore = false
+    /// The parts to load before it is known which levels a player sees.
+    private(set) var undecided: [MissingPiece] = []
     let season: Season?
     /// Whether the boards are open, and so in memory with their parts.
     let isLive: Bool
@@ -73,21 +77,61 @@ private struct LevelReading {
     init(_ query: LevelQuery, of whole: Leaderboard, in shard: Shard, now: Timestamp) throws(Refusal) {
         (self.shard, self.whole, self.now) = (shard, whole, max(now, shard.time))
         dimension = try shard.levels.dimension(named: query.dimension, of: whole)
-        let index = whole.levelIndex(of: dimension)
-        matches = index.places(withPrefix: Array(query.prefix.utf8))
-        let start = max(matches.lowerBound, query.after.map { index.place(of: Array($0.utf8) + [0]) } ?? 0)
-        rows = index.rows[(start..<start + query.limit).clamped(to: matches)]
         ranking = BoardSelector(window: query.window, season: query.season)
-        guard let window = query.window else {
+        if let window = query.window {
+            let time = whole.time(at: now)
+            let selected = try whole.season(of: ranking, now: time)
+            season = selected
+            isLive = selected?.contains(time) == true
+            liveSeason = whole.showsAllTime(window) ? nil : selected.map { SeasonName(window: window, id: $0.id) }
+        } else {
             if query.season != nil { throw .unknownSeason }
             (season, isLive, liveSeason) = (nil, true, nil)
-            return
         }
-        let time = whole.time(at: now)
-        let selected = try whole.season(of: ranking, now: time)
-        season = selected
-        isLive = selected?.contains(time) == true
-        liveSeason = whole.showsAllTime(window) ? nil : selected.map { SeasonName(window: window, id: $0.id) }
+        let index = whole.levelIndex(of: dimension)
+        let matches = index.places(withPrefix: Array(query.prefix.utf8))
+        let start = query.after.map { index.place(of: Array($0.utf8) + [0]) } ?? 0
+        let rest = index.rows[(start..<index.rows.count).clamped(to: matches)]
+        total = matches.count
+        if let player = query.player, whole.members.unseenCount > 0 {
+            take(query.limit, from: rest, seenBy: player)
+        } else {
+            (rows, hasMore) = (rest.prefix(query.limit), rest.count > query.limit)
+        }
+    }
+
+    /// Skips the levels that only hidden or erased players have played, since they may have invented them.
+    private mutating func take(_ limit: Int, from rest: ArraySlice<LevelIndex.Row>, seenBy player: [UInt8]) {
+        // A part with more entries has a visible player.
+        let entryCountMax = whole.members.unseenCount * (1 + whole.seasons.count)
+        var skippedCount = 0
+        rows.reserveCapacity(min(limit, rest.count))
+        for row in rest {
+            switch isOfficial(row) ? nil : residency(of: row) {
+            case .resident(let part)? where part.showsNobody(to: player):
+                skippedCount += 1
+                continue
+            case .stored(let stored)? where stored.size.entries <= entryCountMax:
+                undecided.append(.leaderboard(stored))
+                // It looks ever further ahead, so that thousands of invented levels need few rounds.
+                if undecided.count <= skippedCount { continue }
+            case .resident?, .stored?, nil: break
+            }
+            hasMore = rows.count == limit
+            if hasMore { break }
+            rows.append(row)
+        }
+        total -= skippedCount
+    }
+
+    /// Whether it is declared, or among the dimension's values.
+    private func isOfficial(_ row: LevelIndex.Row) -> Bool {
+        if row.isOfficial == nil {
+            let hasList = whole.form.definition.allowedValues[dimensionName] != nil
+            let isInList = hasList && row.value.withUnsafeBytes { whole.form.allows($0, dimension: dimension) }
+            row.isOfficial = isInList || whole.isDeclared(row.value, dimension: dimension)
+        }
+        return row.isOfficial == true
     }
 
     var dimensionName: String { whole.form.definition.dimensions[dimension] }
@@ -111,6 +155,19 @@ private struct LevelReading {
         guard isLive else { return try shard.view(of: whole, selector(of: row), now: now).board }
         guard let liveSeason else { return part.allTime }
         return part.board(named: liveSeason)
+    }
+}
+
+extension Members {
+    /// The hidden, removed and erased ones.
+    fileprivate var unseenCount: Int { marks.count + withdrawn.count }
+}
+
+extension Leaderboard {
+    /// Doesn't unfold it, since a folded leaderboard has no unseen members.
+    fileprivate func showsNobody(to player: [UInt8]) -> Bool {
+        guard let (members, allTime) = awake, members.unseenCount >= max(members.table.count, 1) else { return false }
+        return allTime.visibleCount == 0 && (player.isEmpty || members.find(player) == nil)
     }
 }
 

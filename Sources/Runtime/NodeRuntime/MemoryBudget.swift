@@ -49,9 +49,10 @@ extension ShardActor {
         if state.isLent || byteCount <= 0 { return 0 }
         let timer = OperationTimer()
         defer { timer.end("evict leaderboards") }
-        shard.evictSealedSeasons()
-        let freed = shard.overall.evict(at: environment.clock.now())
-        return freed + shard.evict(byteCount: byteCount - freed)
+        let awaited = AwaitedLevels(loading: Set(longLoads.joined()), in: shard)
+        shard.evictSealedSeasons(sparing: awaited)
+        let freed = shard.overall.evict(byteCount: byteCount, at: environment.clock.now())
+        return freed + shard.evict(byteCount: byteCount - freed, sparing: awaited)
     }
 
     var memoryBytes: Int { state.isLent ? 0 : shard.memoryBytes }

@@ -13,6 +13,9 @@ extension ShardActor {
     /// Loads pieces into memory. Commands for other leaderboards go on meanwhile. If a piece is being loaded already,
     /// this waits for it.
     func load(_ pieces: [MissingPiece]) async throws(ServiceError) {
+        let sample = pieces.count > Self.shortLoadMax ? Array(pieces.prefix(2 * Self.shortLoadMax)) : nil
+        if let sample { longLoads.append(sample) }
+        defer { if let sample, let index = longLoads.firstIndex(of: sample) { longLoads.remove(at: index) } }
         for piece in pieces {
             if case .hold(let leaderboard, _) = piece { return try await outlast(piece, in: leaderboard) }
             if loading[piece] != nil {
@@ -71,8 +74,8 @@ extension ShardActor {
         case .hold: break
         case .standings(let leaderboard):
             // A follower has borrowed the shard for this.
-            if role == .follower || !state.isLent { shard.overall.resume(leaderboard) }
-            await giveWay()
+            let project = role == .follower || !state.isLent ? shard.overall.resume(leaderboard) : nil
+            await giveWay(for: project ?? "")
         case .snapshot:
             while role == .owner, !state.isLent, shard.largeSnapshots.continueCopy(of: piece) { await giveWay() }
         case .season(let leaderboard, let window, let season):
@@ -93,6 +96,9 @@ extension ShardActor {
         guard !shard.largeSnapshots.isEmpty, missing.isEmpty, role == .owner else { return }
         missing = shard.largeSnapshots.missing(at: environment.clock.now(), where: isWritten)
     }
+
+    /// More pieces may not arrive between two evictions.
+    private static var shortLoadMax: Int { 16 }
 
     /// How many entries of a season are checked before other commands get their turn: about a millisecond.
     private static var checkedAtOnce: Int { 8192 }

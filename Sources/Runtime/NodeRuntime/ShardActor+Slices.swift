@@ -8,9 +8,9 @@ internal import Telemetry
 // record is open, so all its slices become durable or fail together. Otherwise it finishes with what it has done.
 extension ShardActor {
     /// Lets the event loop serve requests between two pieces of a long task, which `Task.yield` doesn't.
-    func giveWay() async {
+    func giveWay(for project: String = "") async {
         await withCheckedContinuation { continuation in
-            bulkQueue.add(for: "", endsSlice: true) { continuation.resume() }
+            bulkQueue.add(for: project, endsSlice: true) { continuation.resume() }
         }
     }
 

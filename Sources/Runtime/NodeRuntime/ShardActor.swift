@@ -93,6 +93,8 @@ actor ShardActor {
     var failedAppend: AppendError?
     private var seeds: SplitMix64
     var loading: [MissingPiece: [CheckedContinuation<Void, Never>]] = [:]
+    /// The first pieces of each long `load` that is under way.
+    var longLoads: [[MissingPiece]] = []
     /// How many requests wait for transactions, by leaderboard.
     var holdWaiters: [UInt32: Int] = [:]
     var parking = Parking()

@@ -22,12 +22,12 @@ extension Shard {
 
     /// Evicts the least recently used leaderboards that haven't changed since they were stored, until about `byteCount`
     /// bytes are free. Returns how many were freed.
-    package func evict(byteCount: Int) -> Int {
+    package func evict(byteCount: Int, sparing awaited: AwaitedLevels? = nil) -> Int {
         guard checkpoints.snapshot == nil else { return 0 }
         var candidates: [Leaderboard] = []
         for case .resident(let leaderboard) in leaderboards.values
         where leaderboard.isClean && leaderboard.stored != nil && !drafts.isInUse(leaderboard) {
-            candidates.append(leaderboard)
+            if awaited?.contains(leaderboard) != true { candidates.append(leaderboard) }
         }
         candidates.sort { ($0.lastUse, $0.number) < ($1.lastUse, $1.number) }
         var freed = 0
@@ -44,12 +44,13 @@ extension Shard {
     }
 
     /// Evicts the boards of sealed seasons that are on disk. Folded leaderboards have none in memory.
-    package func evictSealedSeasons() {
+    package func evictSealedSeasons(sparing awaited: AwaitedLevels? = nil) {
         guard checkpoints.snapshot == nil else { return }
         for case .resident(let leaderboard) in leaderboards.values
         where !leaderboard.isResting && !drafts.isInUse(leaderboard) {
             for (index, slot) in leaderboard.seasons.enumerated()
             where slot.isClosed && slot.chunks != nil && slot.board != nil {
+                if awaited?.contains(slot, of: leaderboard) == true { continue }
                 leaderboard.setBoard(nil, at: index)
                 leaderboard.enlist()
             }

@@ -46,15 +46,19 @@ package struct OverallStandings {
     ///
     /// - Parameter now: the real time
     func missing(for selector: BoardSelector, of whole: Leaderboard, now: Timestamp) -> MissingPiece? {
-        guard let (table, source) = try? table(selector, of: whole, now: now), !table.isCurrent else { return nil }
+        guard let (table, source) = try? table(selector, of: whole, now: now) else { return nil }
+        table.isAwaited = true
+        if table.isCurrent { return nil }
         if !table.isWaiting, let piece = table.advance(source) { return piece }
         table.isWaiting = !table.isCurrent
         return table.isWaiting ? .standings(leaderboard: whole.number) : nil
     }
 
-    /// Lets the tables of a leaderboard take their next steps.
-    package func resume(_ leaderboard: UInt32) {
+    /// Lets the tables of a leaderboard take their next steps. Returns the project whose turns these use.
+    @discardableResult
+    package func resume(_ leaderboard: UInt32) -> String? {
         for (_, table) in state.caches[leaderboard]?.tables ?? [:] { table.isWaiting = false }
+        return state.caches[leaderboard]?.whole.key.project
     }
 
     /// Does whatever `missing` has left.
@@ -67,6 +71,7 @@ package struct OverallStandings {
         while !table.isCurrent {
             if table.advance(source) != nil { throw .objection(.busy) }
         }
+        table.isAwaited = false
         let isFormatted = source.rule.points == nil && whole.form.definition.notations[0] != nil
         table.totals.formatter = isFormatted ? whole.form.definition.formatter() : nil
         return BoardView(board: table.board, season: season, sharesRanks: true, standingsColumn: source.rule.columnName)
@@ -87,10 +92,22 @@ package struct OverallStandings {
     }
 
     /// Drops the tables that aren't being read. Returns how many bytes that has freed.
-    package func evict(at now: Timestamp) -> Int {
+    ///
+    /// Up to `byteCount`, those of closed seasons follow. Otherwise a player who keeps reading all seasons would push
+    /// other projects' leaderboards out of memory.
+    package func evict(byteCount: Int, at now: Timestamp) -> Int {
         let before = memoryBytes
         dropUnused(at: max(now, shard.time), isMemoryShort: true)
-        return before - memoryBytes
+        var freed = before - memoryBytes
+        let spare = state.caches.values.flatMap { cache in
+            cache.tables.filter { $0.value.isSpare }.map { (cache: cache, season: $0.key, table: $0.value) }
+        }
+        for (cache, season, table) in spare.sorted(by: { $0.table.lastUse < $1.table.lastUse }) {
+            if freed >= byteCount { break }
+            freed += table.memoryBytes
+            cache.tables.removeValue(forKey: season)?.discard()
+        }
+        return freed
     }
 
     func dropUnused(at now: Timestamp, isMemoryShort: Bool = false) {

@@ -30,6 +30,8 @@ final class StandingsTable {
     var lastUse = Timestamp(milliseconds: .min)
     /// It has used up a step, and others get a turn before the next.
     var isWaiting = false
+    /// A request has asked for it, and hasn't read it yet.
+    var isAwaited = false
 
     /// By the number of the part.
     private var levels: [UInt32: LevelShares] = [:]
@@ -57,6 +59,9 @@ final class StandingsTable {
     }
 
     var isCurrent: Bool { stale.isEmpty && leaving.isEmpty && totals.isSettled }
+
+    /// Whether it is of a closed season, and no request or export is using it.
+    var isSpare: Bool { conditions.isClosed && !isAwaited && board.exports?.isEmpty != false }
 
     var memoryBytes: Int {
         let own: Int = 2048 + board.memoryBytes + totals.memoryBytes

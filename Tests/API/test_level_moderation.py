@@ -69,6 +69,13 @@ class Rules(LevelTest):
         self.drive("cars", "ann", "oval", 45, 10, car="red")
         self.assertEqual([(one["score"], one["run_dimensions"]) for one in self.reviews("cars")], [(10, {"track": "oval", "car": "red"})])
 
+    def test_a_new_car_excuses_no_jump(self) -> None:
+        self.checked("new-car", JUMP, dimensions=[TRACK, CAR])
+        self.drive("new-car", "ann", "alps", 180, car="red")
+        self.drive("new-car", "ann", "alps", 10, car="invented")
+        self.assert_found(self.reviews("new-car"), ("alps", 10))
+        self.assert_found(self.node.on("new-car", "POST /rules/try", {"rules": [JUMP]})["found"], ("alps", 10))
+
     def test_an_outlier_is_measured_on_its_level(self) -> None:
         rule = {"rule": "outlier", "factor": 3}
         self.checked("outlier", rule)

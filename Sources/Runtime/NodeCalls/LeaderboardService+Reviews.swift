@@ -11,7 +11,7 @@ extension ScoreJudge {
             return nil
         }
         self.init(rules, column: found.definition.columns[0])
-        hasLevels = !found.definition.runDimensions.isEmpty
+        runDimensions = found.definition.dimensions.filter { found.definition.runDimensions.contains($0) }
     }
 
     /// Asks what it takes to be in the best tenth now, if a rule needs it.

@@ -66,9 +66,12 @@ final class RuleChecker {
     /// The same for a run on levels, whose `jump` and `outlier` compare within those.
     ///
     /// A car's ranking mixes all tracks, and the reverse. So a run breaks these rules only if it does in each of its levels.
+    /// A level with nothing to compare excuses it only if it is the main one: a new track does, but a new car doesn't.
     /// - Parameter levels: the all-time board of each. Nil if the run is the level's first.
+    /// - Parameter main: the index of the level whose dimension the definition lists first
     func findings(
-        for operation: SubmissionOperation, by member: UInt32?, in board: Board, levels: [Board?], at now: Timestamp
+        for operation: SubmissionOperation, by member: UInt32?, in board: Board, levels: [Board?], main: Int,
+        at now: Timestamp
     ) -> [Finding] {
         let overall = findings(for: operation, by: member, in: board, at: now, kinds: [.beyond, .pace])
         let own = levels.map { level in
@@ -77,9 +80,16 @@ final class RuleChecker {
             return findings(for: operation, by: member, in: level ?? board, at: now, kinds: kinds)
         }
         if overall.isEmpty, own.allSatisfy(\.isEmpty) { return [] }
-        return rules.compactMap { rule in
-            let found = (overall + own.joined()).filter { $0.rule == rule }
-            return rule.kind.compares && found.count < levels.count ? nil : found.first
+        return rules.compactMap { rule -> Finding? in
+            guard rule.kind.compares else { return (overall + own.joined()).first { $0.rule == rule } }
+            for case (let level?, let found) in zip(levels, own) where !found.contains(where: { $0.rule == rule }) {
+                let reference =
+                    rule.kind == .jump
+                    ? value(of: level.members.table.find(operation.user), in: level)
+                    : cutoff(in: level, for: 0, rule, at: now)
+                if reference.double > 0 { return nil }
+            }
+            return own[main].first { $0.rule == rule }
         }
     }
 

@@ -32,7 +32,9 @@ package struct ScoreJudge: Sendable {
     private let column: Column
     /// The score that it takes to be in the best tenth. Nil if there are too few to say.
     package var bestTenth: Double?
-    package var hasLevels = false
+    /// In the definition's order.
+    package var runDimensions: [String] = []
+    package var hasLevels: Bool { !runDimensions.isEmpty }
     /// `bestTenth` for each level, or 0.
     package var levelCutoffs: [FeedEvent.Dimension: Double] = [:]
     /// Each player's entry on each level, as the scores so far imply it. Events have only the overall one.
@@ -77,7 +79,13 @@ package struct ScoreJudge: Sendable {
         return rules.compactMap { rule -> Finding? in
             if rule.kind.compares, !levels.isEmpty {
                 let references = rule.kind == .jump ? entries : levels.map { levelCutoffs[$0] }
-                return finding(rule, values, references.map { $0 ?? 0 }, of: user, in: event)?.naming(levels)
+                // As in the shard, only the main level excuses a score by having nothing to compare.
+                let main = runDimensions.compactMap { name in levels.firstIndex { $0.name == name } }.first ?? 0
+                let others: [Int] = levels.indices.filter { $0 != main && (references[$0] ?? 0) > 0 }
+                let judged = [main] + others
+                return finding(
+                    rule, judged.map { values[$0] }, judged.map { references[$0] ?? 0 }, of: user, in: event)?
+                    .naming(levels)
             }
             let reference: Double? =
                 switch rule.kind {

@@ -44,7 +44,10 @@ extension Reviews {
         }
         parts.sort { $0.dimension < $1.dimension }
         let boards = parts.map { shard.number(of: $0, in: whole).map(shard.residentLeaderboard)?.allTime }
-        var findings = checker.findings(for: operation, by: member, in: whole.allTime, levels: boards, at: now)
+        let first = whole.form.definition.dimensions.first { name in parts.contains { $0.dimension == name } }
+        let main = parts.firstIndex { $0.dimension == first } ?? 0
+        var findings = checker.findings(
+            for: operation, by: member, in: whole.allTime, levels: boards, main: main, at: now)
         for index in findings.indices where findings[index].rule.kind != .pace && shard.mayWrite(revision: 3) {
             findings[index].levels = parts.map { FeedEvent.Dimension(name: $0.dimension, value: $0.value) }
         }

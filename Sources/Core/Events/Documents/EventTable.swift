@@ -12,19 +12,28 @@ package enum EventTable {
     private static func dataColumns(_ withName: Bool) -> [String] { withName ? columns + ["name"] : columns }
 
     /// The first line.
-    package static func header(withNames: Bool) -> String {
-        (["id", "type", "timestamp", "leaderboard", "user"] + dataColumns(withNames)).joined(separator: ",") + "\r\n"
+    package static func header(withNames: Bool, withLevels: Bool) -> String {
+        let names = ["id", "type", "timestamp", "leaderboard", "user"] + dataColumns(withNames)
+        return names.joined(separator: ",") + (withLevels ? ",level\r\n" : "\r\n")
     }
 
-    package static func row(_ event: EventDocument, withName: Bool) -> String {
+    package static func row(_ event: EventDocument, withName: Bool, withLevel: Bool) -> String {
         let details = event.parsedDetails
-        let cells =
+        var cells =
             [
                 event.id, event.type.name, event.at.description, TableCell.text(event.leaderboard),
                 TableCell.text(event.user ?? ""),
             ]
             + dataColumns(withName).map { name in cell(details?[name] ?? details?[name + "s"]) }
+        if withLevel { cells.append(event.type.isOptIn ? level(in: details) : "") }
         return cells.joined(separator: ",") + "\r\n"
+    }
+
+    private static func level(in details: JSONValue?) -> String {
+        guard case .string(let dimension)? = details?["dimension"], case .string(let value)? = details?["value"] else {
+            return details?["standings"] == nil ? "" : "overall"
+        }
+        return TableCell.text("\(dimension):\(value)")
     }
 
     private static func cell(_ value: JSONValue?) -> String {

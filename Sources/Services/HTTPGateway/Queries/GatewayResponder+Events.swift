@@ -64,9 +64,12 @@ extension GatewayResponder {
         // Read before the status is sent, so that an outage is a 503.
         let first = try await history.events(start)
         let hasNames = try await service.hasNames(in: inquiry.project)
+        // Other exports keep their columns, because tables are loaded from them by position.
+        let hasLevels = choice.types.contains(where: \.isOptIn)
+        let header = EventTable.header(withNames: hasNames, withLevels: hasLevels)
         let lines = ResponseBody.stream { output in
             var (wanted, page) = (start, first)
-            if isTable { try await output.write(ByteBuffer(string: EventTable.header(withNames: hasNames))) }
+            if isTable { try await output.write(ByteBuffer(string: header)) }
             while true {
                 var events = inquiry.caller.visible(page.events, choice)
                 if hasNames {
@@ -78,7 +81,7 @@ extension GatewayResponder {
                 guard self.gatekeeper.stillAdmits(inquiry.access, to: events.map(\.leaderboard)) else {
                     throw Problem(Denial.invalidCredential)
                 }
-                let part = Self.lines(events, asTable: isTable, withNames: hasNames)
+                let part = Self.lines(events, asTable: isTable, withNames: hasNames, withLevels: hasLevels)
                 if !events.isEmpty { try await output.write(part) }
                 try await pace(part.readableBytes)
                 guard page.hasMore else { break }
@@ -96,8 +99,12 @@ extension GatewayResponder {
         return Response(status: .ok, headers: headers, body: lines)
     }
 
-    private static func lines(_ events: [EventDocument], asTable: Bool, withNames: Bool) -> ByteBuffer {
-        if asTable { return ByteBuffer(string: events.map { EventTable.row($0, withName: withNames) }.joined()) }
+    private static func lines(_ events: [EventDocument], asTable: Bool, withNames: Bool, withLevels: Bool) -> ByteBuffer
+    {
+        if asTable {
+            let rows = events.map { EventTable.row($0, withName: withNames, withLevel: withLevels) }
+            return ByteBuffer(string: rows.joined())
+        }
         var writer = JSONWriter(capacity: 320 * events.count)
         for event in events {
             writer.event(event)

@@ -41,6 +41,22 @@ class LevelPages(DisplayTest):
             self.assertIn(f"1{winner}{reward}", self.words(f"{PAGE}/result?{query}&show=winners"))
             self.assertIn(f"1,{winner},,{reward}", self.words(f"{PAGE}/winners.csv?{query}"))
 
+    def test_the_preview_of_winners_keeps_levels_apart(self) -> None:
+        for query, text in {"": "mona would win Harbour <GP>.", "?level=track:oval": "rex would win Harbour <GP> on oval.",
+                            "?level=overall": "1mona2:01.0002 levels", "?level=any": "rex would win Harbour <GP>."}.items():
+            self.assertIn(text, self.words(f"{PAGE}/end{query}"))
+
+    def test_a_table_of_level_events_names_the_levels(self) -> None:
+        def last_column(types: str) -> set[str]:
+            client = self.connect()
+            client.request("GET", f"/v1/events/export?format=csv&type={types}", headers={"X-Api-Key": self.key})
+            return {line.rpartition(",")[2] for line in client.getresponse().read().decode().splitlines()}
+
+        self.do("POST", f"{BOARD}/seasons/end?window=weekly")
+        self.assertIn("hidden", last_column("score.changed"))
+        self.assertIn("level", last_column("level.settled"))
+        eventually(lambda: last_column("level.score_changed,standings.settled") == {"level", "track:alps", "track:oval", "overall"})
+
     def test_forms_bound_retire_clear_and_add_a_level(self) -> None:
         def level(*fields: str) -> list[object]:
             return [self.do("GET", f"{BOARD}/levels")["levels"][0].get(field) for field in fields]

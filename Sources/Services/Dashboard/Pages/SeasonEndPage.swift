@@ -1,6 +1,7 @@
 import Formats
 import HummingbirdCore
 import Leaderboards
+import NodeCalls
 import PageParts
 import ShardModel
 import UseCases
@@ -10,7 +11,11 @@ struct SeasonEndPage: DashboardPage {
     let state: PageState
     let definition: LeaderboardDefinition
     let board: BoardSelector
+    /// The leaderboard's own ranking, which the event reports.
     let page: Page
+    /// The chosen level or the standings, if there are any.
+    let winners: BoardSummary
+    let picker: LevelPicker
 
     private static let winnerCount = 10
 
@@ -21,13 +26,36 @@ struct SeasonEndPage: DashboardPage {
         guard let page = try await context.page(of: description, board, .from(offset: 0, limit: winnerCount)) else {
             throw AdminProblem.notFound
         }
-        return Self(state: context.state, definition: definition, board: board, page: page)
+        var winners = BoardSummary(description: description, page: page, board: board)
+        if let chosen = try await choice(of: description, context), definition.isOnLevels(chosen),
+            let summary = try await context.summary(description, at: chosen),
+            summary.page.total > 0 || context.query["level"] != nil
+        {
+            winners = summary
+        }
+        let picker = try await context.levelPicker(of: description, showing: winners.board)
+        return Self(
+            state: context.state, definition: definition, board: board, page: page, winners: winners, picker: picker)
+    }
+
+    /// By default the standings, or else the first level.
+    private static func choice(of description: LeaderboardDescription, _ context: RequestContext) async throws
+        -> BoardSelector?
+    {
+        let board = description.definition.usualBoard
+        if let level = context.query["level"] { return board.choosing(level) }
+        if description.definition.contest.standings != nil { return board.standings }
+        guard let menu = try await context.service.levelMenu(of: description, including: board, prefix: nil).first,
+            let first = menu.rows.first(where: { !$0.level.isRetired })
+        else { return nil }
+        return board.choosing("\(menu.dimension):\(first.level.value)")
     }
 
     func render() -> HTML {
+        let scope: String = picker.level.map { " on \($0.label)" } ?? ""
         let title: HTML =
-            page.entries.first.map { "<strong>\(link(to: text(of: $0.user)))</strong> would win \(thisBoard)." }
-            ?? "Nobody would win <strong>\(thisBoard)</strong> yet."
+            winners.leader.map { "<strong>\(link(to: text(of: $0.user)))</strong> would win \(thisBoard)\(scope)." }
+            ?? "Nobody would win <strong>\(thisBoard)</strong>\(scope) yet."
         let isOver = page.nextReset.map { definition.realTime(of: $0) <= now } ?? false
         let mayEnd = mayChange && page.nextReset != nil && !isOver && page.total > 0
         let lead = isOver ? "It ended" : "This is a preview. The season ends"
@@ -35,12 +63,12 @@ struct SeasonEndPage: DashboardPage {
             page.nextReset.map {
                 "\(lead) on <strong>\(Words.date($0)) at \(Words.clock($0))</strong> UTC."
             } ?? "It has no seasons, so it never ends."
-        let format = ScoreFormat(page.entries.map(\.score), of: definition)
-        let rows: [HTML] = page.entries.map { entry in
+        let format = ScoreFormat(winners.page.entries.map(\.score), of: winners.scoring)
+        let rows: [HTML] = winners.page.entries.map { entry in
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
             return
-                "<tr><td class=\"place\">\(place)</td><th scope=\"row\">\(link(to: text(of: entry.user)))</th><td class=\"num score\">\(format.text(entry.score))</td></tr>"
+                "<tr><td class=\"place\">\(place)</td><th scope=\"row\">\(link(to: text(of: entry.user)))</th><td class=\"num score\">\(format.cell(entry.score, isTotal: winners.board.isStandings))</td></tr>"
         }
         let first = page.entries.prefix(3).map { entry in
             let user = JSONValue.string(text(of: entry.user)).description
@@ -52,14 +80,12 @@ struct SeasonEndPage: DashboardPage {
               "season":"\(page.season ?? "")","entries":\(page.total),
               "first":[\(first.joined(separator: ",\n               "))\(page.total > 3 ? ", …" : "")]}}
             """
+        let mixing = definition.runDimensions.isEmpty ? "" : ", mixing all levels"
         let told: HTML? =
             page.nextReset == nil
             ? nil
-            : "<section><h2>Webhook payload</h2><div class=\"code\"><pre class=\"shown\" tabindex=\"0\"><code>\(event)</code></pre></div><p class=\"small\">Sent as an <a href=\"/docs/build/events\">event</a> with the top 100. In the event, <code>entries</code> also counts hidden players.</p></section>"
-        let levels: HTML? =
-            definition.runDimensions.isEmpty || board.window == nil
-            ? nil
-            : "<p class=\"small\">This ranking mixes all levels. <a href=\"\(boardPath)/result?\(board.query)\">See the winners of each</a>.</p>"
+            : "<section><h2>Webhook payload</h2><div class=\"code\"><pre class=\"shown\" tabindex=\"0\"><code>\(event)</code></pre></div><p class=\"small\">Sent as an <a href=\"/docs/build/events\">event</a> with the top 100\(mixing). In the event, <code>entries</code> also counts hidden players.</p></section>"
+        let levels = picker.form(to: "\(boardPath)/end", keeping: [], prefix: query.trimmed("levels"))
         return frame(
             "Projected winners of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title, remark: end,
             """

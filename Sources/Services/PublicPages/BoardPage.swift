@@ -84,10 +84,13 @@ extension BoardPages {
     ) async throws(ServiceError) -> HTML? {
         let prefix = request.levelPrefix.map { String(decoding: $0, as: UTF8.self) }
         var menu = try await service.levelMenu(
-            of: description, including: selector, prefix: prefix, ReadOptions(ageMax: .seconds(1)))
+            of: description, including: selector, prefix: prefix, ReadOptions(ageMax: .seconds(1)), seenBy: [])
         // Retiring also unlists a level that a player has invented.
         for index in menu.indices {
             menu[index].rows.removeAll { $0.level.isRetired && $0.level.value != selector.value }
+            guard let values = description.definition.allowedValues[menu[index].dimension] else { continue }
+            let listed = Set(values)
+            menu[index].rows.removeAll { $0.level.settings == nil && !listed.contains($0.level.value) }
         }
         var fields = request.user.map { [hiddenInput("user", String(decoding: $0, as: UTF8.self))] } ?? []
         if request.rows != board.rows { fields.append(hiddenInput("rows", String(request.rows))) }

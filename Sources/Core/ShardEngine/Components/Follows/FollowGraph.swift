@@ -79,15 +79,31 @@ struct FollowGraph {
         write([FollowNote.number.key(user), FollowNote.player.key(old)].map { DirectoryNote($0, nil) }, &record)
         let new = heir.flatMap(number(of:))
         if let heir, new == nil { return write(assignment(of: old, to: heir), &record) }
-        write([DirectoryNote(FollowNote.retired.key(old), PlayerNumber(new ?? old).encoded)], &record)
-        moveLinks(of: old, to: new ?? old, &record)
+        begin(Retirement(heir: new ?? old, keepsOnlyBlocks: false), of: old, &record)
     }
 
-    /// Takes one step. The links are dropped if the new number has no player.
-    func moveLinks(of old: UInt32, to new: UInt32, _ record: inout RecordBuilder) {
+    func isBlocked(_ user: [UInt8]) -> Bool { !numbers(.blockedBy, of: number(of: user), limit: 1).isEmpty }
+
+    /// Ends a player's links, except other players' blocks. Precondition: the player `isBlocked`.
+    func retireKeepingBlocks(_ user: [UInt8], _ record: inout RecordBuilder) {
+        guard let old = number(of: user) else { return }
+        write([DirectoryNote(FollowNote.number.key(user), nil)], &record)
+        let new = enroll(user, &record)
+        write([DirectoryNote(FollowNote.player.key(old), nil)], &record)
+        begin(Retirement(heir: new, keepsOnlyBlocks: true), of: old, &record)
+    }
+
+    private func begin(_ retirement: Retirement, of old: UInt32, _ record: inout RecordBuilder) {
+        write([DirectoryNote(FollowNote.retired.key(old), retirement.encoded)], &record)
+        moveLinks(of: old, retirement, &record)
+    }
+
+    /// Takes one step.
+    func moveLinks(of old: UInt32, _ retirement: Retirement, _ record: inout RecordBuilder) {
+        let new = retirement.heir
         for list in [ContactList.blocked, .blockedBy, .following, .followers] {
             let others = numbers(list, of: old, limit: list.isOwn ? .max : Self.stepCountMax)
-            if user(new) != nil {
+            if user(new) != nil, list == .blockedBy || !retirement.keepsOnlyBlocks {
                 let isBlock = list == .blocked || list == .blockedBy
                 let kept = others.filter {
                     $0 != new && !has($0, in: list, of: new) && (isBlock || !hasBlock(between: new, $0))

@@ -12,7 +12,7 @@ enum FollowNote: UInt8 {
     case chunk = 0xC7
     /// The next `PlayerNumber`, while any is in use.
     case counter = 0xC8
-    /// By a number that has lost its player, but is still in lists: the `PlayerNumber` that replaces it, or itself.
+    /// By a number that has lost its player, but is still in lists: its `Retirement`.
     case retired = 0xC9
     /// By ID: the player's `FriendCode`.
     case code = 0xCA
@@ -41,6 +41,16 @@ enum FollowNote: UInt8 {
     func withKey<Result>(_ number: UInt32, _ body: (Notes.Bytes) -> Result) -> Result {
         withUnsafeBytes(of: lead(number).bigEndian) { body(Notes.Bytes(rebasing: $0[..<5])) }
     }
+}
+
+/// Says where the links of a retired number go.
+struct Retirement: FieldCoded {
+    /// The links are dropped if this number has no player.
+    let heir: UInt32
+    /// Whether the heir gets only other players' blocks.
+    let keepsOnlyBlocks: Bool
+
+    static let layout = Layout(Self.init, .fixed(\.heir), .flag(\.keepsOnlyBlocks))
 }
 
 /// Stands for a player in lists, or for a member in a circle. Big-endian, so that keys are in its order.

@@ -36,8 +36,9 @@ extension Follows {
         let back = try plan(adding: user, to: .following, of: owner, in: graph)
         if forward != nil || back != nil { try requireStorage(links: 2, players: [user, owner], in: graph, &record) }
         forward?(&record)
-        if let back {
-            back(&record)
+        back?(&record)
+        // The owner can't see a banned player, and so couldn't stop them from using up the code.
+        if back != nil, isVisible(user, to: owner, in: project) {
             stored.usesLeft -= 1
             graph.write([DirectoryNote(FollowNote.code.key(owner), stored.encoded)], &record)
             if stored.usesLeft == 0 { endCode(of: owner, in: graph, &record) }

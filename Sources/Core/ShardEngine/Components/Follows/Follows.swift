@@ -79,8 +79,7 @@ package struct Follows {
         let graph = FollowGraph(shard: shard, directory: directory)
         guard record.hasRoomForDueWork, let note = graph.notes.first(1, withPrefix: FollowNote.retired.prefix).first
         else { return 0 }
-        graph.moveLinks(
-            of: PlayerNumber(endOf: note.key).value, to: PlayerNumber(endOf: note.value ?? []).value, &record)
+        graph.moveLinks(of: PlayerNumber(endOf: note.key).value, Note.value(validated: note.value ?? []), &record)
         record.work += Shard.dueWorkMax
         return 1
     }
@@ -155,7 +154,7 @@ extension Follows: ShardComponent {
         [
             .notes([
                 "\u{C5}": PlayerNumber.self, "\u{C6}": nil, "\u{C7}": nil, "\u{C8}": PlayerNumber.self,
-                "\u{C9}": PlayerNumber.self, "\u{CA}": FriendCode.self, "\u{CB}": nil,
+                "\u{C9}": Retirement.self, "\u{CA}": FriendCode.self, "\u{CB}": nil,
             ])
         ]
     }
@@ -166,8 +165,14 @@ extension Follows: ShardComponent {
         case .erasure(let erasure), .selfErasure(let erasure):
             guard erasure.leaderboard.kind == .playerDirectory else { return }
             let (graph, user) = (FollowGraph(shard: shard, directory: erasure.leaderboard), erasure.user)
+            // A login leads back to the same ID.
+            let keepsBlocks =
+                erasure.kind != .complete && graph.isBlocked(user)
+                && (user.mayBeLogin || shard.accounts.accountState(of: user, in: graph.directory.key.project).hasLogin)
+            if keepsBlocks { shard.profiles.keepAnonymity(after: erasure) }
             erasure.changes.append { record in
                 endCode(of: user, in: graph, &record)
+                if keepsBlocks { return graph.retireKeepingBlocks(user, &record) }
                 graph.retire(user, heir: nil, &record)
             }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:

@@ -40,6 +40,16 @@ extension Profiles {
         }
         return outcomes
     }
+
+    /// For an erasure that leaves the player's ID in other players' lists.
+    func keepAnonymity(after erasure: PlayerErasure) {
+        let (directory, user, key) = (erasure.leaderboard, erasure.user, ProfileKey(user: erasure.user))
+        guard directory.members.notes[key.anonymity] != nil else { return }
+        let notes = key.notes(storing: ProfileDetails.anonymous.fields)
+        erasure.finish(logging: 2 * key.bytes.count + 64) {
+            shard.directory.write(notes, to: directory, renaming: user, into: &$0)
+        }
+    }
 }
 
 extension ProfileKey {

@@ -144,6 +144,18 @@ class StorageShares(NodeTest):
         self.assertEqual(self.flood(1, "ann", range(80)), 80)
         self.assertLess(self.flood(1, "ann", range(80), {"padding": "x" * 1000}), 25)
 
+    def test_large_inbox_marks_count_in_full_and_leave_room_for_scores(self) -> None:
+        self.game(stored_bytes=600_000)
+        friends = [f"{number:040}" for number in range(500)]
+        self.node.ask("PUT", "/v1/players/ann/following", {"users": friends})
+        for track in range(3):
+            self.node.ask("POST", "/v1/scores/update", {"updates": [lap(user, track, score=2) for user in friends]})
+        self.assertEqual(self.flood(1, "ann", range(3)), 3)
+        receipt = {"receipt": self.act(1, "ann", "GET /players/ann/inbox")["receipt"]}
+        # A page has three marks of 6 kB, and they may use three quarters of a share of 16 kB.
+        self.assertIn("at most 12000 new", str(self.act(1, "ann", "POST /players/ann/inbox/read", receipt)))
+        self.assertNotIn("code", self.play(1, lap("ann", "new")))
+
     def test_names_groups_joins_and_transfer_codes_count(self) -> None:
         self.game({"name": "clan"}, stored_bytes=200_000)
         self.create("cup", windows=[{"name": "day", "every": "day"}], tournament={"window": "day"})

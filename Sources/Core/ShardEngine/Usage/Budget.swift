@@ -137,6 +137,7 @@ extension UsageAccount {
             throw .planLimit(what: "stored bytes", limit: limits.storedBytesMax ?? .max)
         }
         try currentShare?.require(growth)
+        currentShare?.requestedByteCount += max(growth.storedBytes, 0)
         if growth.leaderboards > 0, let limit = limits.leaderboardsMax,
             leaderboardCounter?(project, holdings.leaderboards + growth.leaderboards, limit) == false
         {

@@ -12,6 +12,8 @@ struct StorageShare {
         var partCount = 0
     }
 
+    /// What the change in `Quotas.charging` has asked of the plan.
+    var requestedByteCount = 0
     private let shard: Shard
     private let account: UsageAccount
     private let sender: GrowthLedger.Subjects
@@ -102,13 +104,24 @@ struct StorageShare {
         let own = StoragePool(
             id: UInt64(whole.number) << 2 | 3, limit: shard.settings.attachmentByteCountMax, used: used,
             shareMin: Self.byteShareMin)
-        guard var plan = planPools.bytes else { return [own] }
-        // The rest is for scores without attachments.
-        plan.share -= plan.share / 4
-        return [own, plan]
+        return poolOfExtras.map { [own, $0] } ?? [own]
     }
 
     // MARK: The plan
+
+    /// For attachments and the inbox's marks, which must leave room for scores.
+    private var poolOfExtras: StoragePool? {
+        guard var pool = planPools.bytes else { return nil }
+        pool.share -= pool.share / 4
+        return pool
+    }
+
+    func require(extraBytes count: Int) throws(Refusal) {
+        guard let pool = poolOfExtras, let bound = account.ledger.bound(on: count, in: pool, for: sender) else {
+            return
+        }
+        throw bound.refusal(Refusal.shareUsed, "stored bytes")
+    }
 
     func require(_ growth: Holdings, keepingReserve: Bool = true) throws(Refusal) {
         guard let (bound, what) = planBound(on: growth, keepingReserve: keepingReserve) else { return }
@@ -175,7 +188,8 @@ extension Quotas {
         defer { account.currentShare = nil }
         let value = try change()
         // Anything more is a snapshot that was due.
-        share.charge(Holdings(storedBytes: min(account.holdings.storedBytes - start, 2048)))
+        let byteCountMax = max(account.currentShare?.requestedByteCount ?? 0, 2048)
+        share.charge(Holdings(storedBytes: min(account.holdings.storedBytes - start, byteCountMax)))
         return value
     }
 }

@@ -1,0 +1,141 @@
+"""Levels, friends, circles and the inbox in the JavaScript client. The programs are TypeScript, so they also check its types."""
+
+from languages import program, project
+from stage import Stage, run
+
+CUP = {"columns": [{"type": "integer", "order": "asc", "format": "duration_ms"}], "dimensions": [{"name": "track", "of": "run"}],
+       "standings": {"by": "sum"}}
+START = """
+import { Laurel, type LiveQuery, type Overtaking, type Page, type Store } from 'laurel-client/social'
+
+function same(found: unknown, wanted: unknown) {
+  if (JSON.stringify(found) !== JSON.stringify(wanted)) throw new Error(`${JSON.stringify(found)} isn't ${JSON.stringify(wanted)}`)
+}
+function store(): Store {
+  const all = new Map<string, string>()
+  return { names: () => [...all.keys()], read: name => all.get(name) ?? null, write: all.set.bind(all), remove: all.delete.bind(all) }
+}
+async function guest(name: string) {
+  const laurel = new Laurel({ url, publishableKey, store: store(), delayMs: 10, pollMs: 100 })
+  await laurel.signIn()
+  await laurel.setName(name)
+  const id = laurel.user!, cup = laurel.leaderboard('cup')
+  const lap = (track: string, ms: number) => cup.submit(id, ms, { dimensions: { track }, attachment: Uint8Array.of(ms) })
+  return Object.assign(laurel, { id, cup, lap })
+}
+const refusal = (call: Promise<unknown>) => call.then(() => null, error => error.code)
+const names = (players: { name?: string }[]) => players.map(player => player.name)
+const server = new Laurel({ url, key }), cup = server.leaderboard('cup')
+const ann = await guest('Ann'), bob = await guest('Bob'), cid = await guest('Cid')
+"""
+
+
+class Social(Stage):
+    def play(self, script: str, **definition: object) -> None:
+        self.create("cup", CUP | definition)
+        folder = project("javascript")
+        given = f"const [url, key, publishableKey] = {[self.proxy.url, self.key, self.make_key('publishable')]}"
+        (folder / "social.mts").write_text(given + START + script)
+        run("tsc", "--strict", "--skipDefaultLibCheck", "--module", "node16", "--target", "es2022", "social.mts", cwd=folder)
+        run(*program("javascript", "import './social.mjs'", folder))
+
+    def test_levels_have_outcomes_standings_rewards_and_their_own_place_in_a_full_queue(self) -> None:
+        self.enter_test_project()
+        rewards = [{"name": "gold", "rank": 1, "dimension": "track", "prize": {"gold_coins": 1}},
+                   {"name": "champion", "rank": 1, "standings": True}]
+        self.play("""
+            await server.request('POST', '/v1/leaderboards/cup/clock?to=2031-03-05T12:00:00Z')
+            same((await cup.setLevel('a/b:c', { title: 'Alps', min: 10n })).min, 10)
+            await ann.lap('coast', 20), await ann.lap('a/b:c', 90), await bob.lap('a/b:c', 80)
+            const { accepted, levels: [level] } = await ann.lap('a/b:c', 70)
+            same([accepted, level.value, level.accepted, level.previousScore, level.previousRank], [false, 'a/b:c', true, 90, 2])
+            same((await cup.submit('zoe', 99)).levels, [])
+            const { levels: [alps], nextCursor } = await bob.cup.levels({ limit: 1 })
+            same([alps.title, alps.players, alps.record?.name, alps.me?.scores], ['Alps', 2, 'Ann', [80]])
+            same((await cup.levels({ cursor: nextCursor! })).levels.map(each => [each.value, each.me === null]), [['coast', true]])
+            const overall = await bob.cup.top({ standings: true, limit: 1 })
+            same([overall.entries[0].scores, (await overall.next())?.entries[0].scores], [[90, 2], [80, 1]])
+
+            await server.request('POST', '/v1/leaderboards/cup/clock?seconds=604800')
+            let rewards
+            do rewards = await ann.readInbox(() => {})
+            while (rewards.length < 3)
+            same(rewards.find(each => each.value)?.prize, { gold_coins: 1 })
+            const claims = await Promise.all(rewards.map(each => ann.cup.claim(ann.id, each.ranking)))
+            same(claims.map(each => each.value ?? each.standings).sort(), ['a/b:c', 'coast', true])
+            same(names((await cup.rewards({ window: 'weekly', standings: true })).winners), ['Ann'])
+
+            const log: string[] = [], small = store(), { write } = small
+            small.write = (name, text) => {
+              if (/^0/.test(name) && !small.read(name) && queue.count === 4) throw new DOMException('', 'QuotaExceededError')
+              write(name, text)
+            }
+            const { queue } = new Laurel({ url, key, queue: {
+              store: small, automatic: false, onUncertain() {},
+              onSent: (_, place) => log.push(`${place.levels[0].score}`),
+              onRefused: (item, error) => log.push(`${item.submission?.scores} ${error.code}`),
+            } })
+            const at = new Date('2031-03-12T11:00:00Z')
+            const enqueue = async (track: string, ms: number) => queue.submit('cup', 'dan', ms, { at, dimensions: { track } })
+            await enqueue('city', 50), await queue.flush()
+            await enqueue('coast', 40), await enqueue('a/b:c', 30), await enqueue('city', 20), await enqueue('dunes', 10)
+            same(await refusal(enqueue('forest', 5)), 'queue_full')
+            await enqueue('city', 15)
+            await cup.setLevel('coast', { retired: true })
+            same(typeof (await cup.clearLevel('a/b:c')).clearedAt, 'string')
+            await queue.flush()
+            same(log, ['50', '20 queue_full', '40 level_retired', '30 level_cleared', '10', '15'])
+            await cup.unsetLevel('coast')
+            same([await refusal(bob.lap('coast', 9)), await refusal(cup.clearLevel('moon'))], [null, 'unknown_level'])
+            """, windows=[{"name": "weekly", "every": "week"}], rewards=rewards)
+
+    def test_friends_circles_and_the_inbox_work_with_lost_responses_and_without_a_stream(self) -> None:
+        repeated = ("/friend-code", "/friends", "/circles", "/inbox/read")
+        self.proxy.otherwise = lambda seen: "drop" if "/live" in seen.path else (
+            "lose" if seen.path.endswith(repeated) and sum(each.path == seen.path for each in self.proxy.seen) <= 1 else "pass")
+        self.play("""
+            await bob.setProfile({ country: 'no', tag: 'OWL', avatar: 'fox' }), await bob.setProfile({ avatar: null })
+            same(await bob.profile(), { user: bob.id, name: 'Bob', country: 'NO', tag: 'OWL' })
+            const { code, usesLeft } = await bob.friendCode()
+            same([usesLeft, (await ann.addFriend(code)).tag, await refusal(bob.addFriend(code))], [50, 'OWL', 'follow_refused'])
+            await bob.revokeFriendCode()
+            same(await refusal(cid.addFriend(code)), 'invalid_code')
+            await cid.follow(ann.id)
+            const first = await ann.followers({ limit: 1 }), second = await ann.followers({ cursor: first.nextCursor! })
+            same(names([...first.players, ...second.players]).sort(), ['Bob', 'Cid'])
+            await ann.removeFollower(cid.id)
+            same((await cid.following()).players, [])
+            await ann.blockFollower(cid.id)
+            same([names((await ann.blockedFollowers()).players), await refusal(cid.follow(ann.id))], [['Cid'], 'follow_refused'])
+            same(await server.setFollowing([ann.id, bob.id], cid.id), [ann.id])
+            await ann.unblockFollower(cid.id), await cid.unfollow(bob.id)
+            same([(await cid.following()).players, await refusal(server.follow(ann.id))], [[], 'not_signed_in'])
+
+            const polled = (query: LiveQuery) => new Promise<Page>((resolve, reject) => {
+              const stop: () => void = ann.cup.live(query, page => (stop(), resolve(page)), reject)
+            })
+            await cid.lap('alps', 10)
+            same(await polled({ radius: 1 }).then(page => [page.entries, page.total]), [[], 1])
+            await ann.lap('alps', 30), await ann.readInbox(() => {}), await bob.lap('alps', 20), await bob.lap('coast', 15)
+            same(await polled({ radius: 1 }).then(page => [names(page.entries), page.me?.rank]), [['Bob', 'Ann'], 3])
+            for (const page of [await ann.cup.friends(ann.id, { limit: 1 }), await polled({ friends: true, limit: 1 })]) {
+              same([names(page.entries), page.me?.relativeRank, names((await page.next())!.entries)], [['Bob'], 2, ['Ann']])
+            }
+
+            same(await refusal(ann.readInbox(() => Promise.reject({ code: 'crash' }))), 'crash')
+            const news: Overtaking[] = []
+            await Promise.all([1, 2].map(() => ann.readInbox(item => news.push(item))))
+            const ghosts = await Promise.all(news.map(async item => `${item.rival.name} ${item.value} ${await ann.ghost(item)}`))
+            same(ghosts.sort(), ['Bob alps 20', 'Bob null 15'])
+
+            const { id, invitationCode } = await cid.createCircle('Class')
+            same(names((await ann.joinCircle(invitationCode!)).members), ['Cid', 'Ann'])
+            same(await refusal(ann.renameCircle(id, 'Mine')), 'not_circle_owner')
+            await cid.renameCircle(id, 'Office'), await cid.renewCircleCode(id), await server.addCircleMember(id, 'zoe')
+            same(await refusal(bob.joinCircle(invitationCode!)), 'invalid_code')
+            same((await ann.circles()).map(each => [each.name, each.memberCount]), [['Office', 3]])
+            same(names((await ann.cup.friends(ann.id, { circle: id })).entries), ['Cid', 'Ann'])
+            same(await refusal(new Promise((_, end) => ann.cup.live({ circle: id }, () => ann.leaveCircle(id), end))), 'unknown_circle')
+            await cid.deleteCircle(id)
+            same(await refusal(cid.circle(id)), 'unknown_circle')
+            """)

@@ -6,6 +6,7 @@ import re
 import shutil
 import ssl
 import unittest
+from functools import partial
 from pathlib import Path
 from unittest import mock
 
@@ -154,3 +155,35 @@ class Guide(Stage):
             do("hide")
             eventually(is_unwatched)
             game.end()
+
+    def test_the_scene_has_levels_the_overall_table_and_tabs(self) -> None:
+        def lap(user: str, track: str, seconds: int) -> None:
+            body = {"leaderboard": "harbour", "user": user, "score": seconds * 1000, "dimensions": {"track": track}}
+            self.assertIn("rank", self.ask("POST", "/v1/scores/update", body))
+
+        def see(action: list[object], text: str) -> str:
+            game.send(json.dumps(action))
+            return game.line(text)
+
+        self.create("harbour", {"title": "Cup", "columns": [{"type": "integer", "order": "asc", "format": "duration_ms"}],
+                                "dimensions": [{"name": "track", "of": "run"}], "standings": {"by": "sum"}})
+        self.ask("PUT", "/v1/leaderboards/harbour/levels/alps", {"title": "The Alps"})
+        self.ask("PUT", "/v1/leaderboards/harbour/levels/old", {"retired": True})
+        self.ask("PUT", "/v1/players/rival3", {"name": "Mona", "tag": "OWL"})
+        for number in range(1, 13):
+            lap(f"rival{number}", "alps", number)
+        lap("rival3", "bay", 30)
+        with self.play("player.gd", self.proxy.url) as game:
+            game.line("Click Run")
+            me = see(["user"], "user ").split()[1]
+        lap(me, "alps", 20)
+        self.ask("PUT", f"/v1/players/{me}/following/rival3")
+        for broken in ("/(top|around|friends)", "/live"):
+            self.proxy.otherwise = partial(lambda routes, seen: "drop" if re.search(routes, seen.path) else "pass", broken)
+            with self.subTest(broken), self.play("player.gd", self.proxy.url) as game:
+                self.assertIn("Cup | 1 [OWL] Mona 0:33.000 2 levels | 2 rival1", game.line("1 level | Overall, The Alps, bay\n"))
+                see(["level", 1], "Cup | 1 rival1 0:01.000 | 2 rival2")
+                self.assertIn("Cup | 9 rival9", see(["tab", 1], "12 rival12 0:12.000 | *13 Guest"))
+                see(["level", 2], "You have no score here yet.")
+                see(["tab", 2], "Cup | 1 [OWL] Mona 0:30.000 | Overall")
+                see(["level", 0], "Cup | 1 [OWL] Mona 0:33.000 2 levels | *2 Guest")

@@ -16,6 +16,7 @@ from pathlib import Path
 from string import Template
 
 from credentials import ConcurrentSignIn, InsecureHTTP, TokenMaking
+from friends import Friends, LevelManagement
 from languages import DRIVERS, RENEWABLE, Driver
 from proxy import Proxy, Seen
 from results import Moderation, Results
@@ -288,24 +289,24 @@ class JavaScript(Endurance, Moderation):
     client = "javascript"
 
 
-class Python(Endurance, Moderation):
+class Python(Endurance, Moderation, LevelManagement):
     client = "python"
 
 
-class AsyncPython(Rules, Moderation):
+class AsyncPython(Rules, Moderation, LevelManagement):
     client = "python_async"
 
 
-class CSharp(Endurance, ConcurrentSignIn, TokenMaking):
+class CSharp(Endurance, ConcurrentSignIn, TokenMaking, Friends):
     client = "csharp"
 
 
-class Unity(Rules, InsecureHTTP):
+class Unity(Rules, InsecureHTTP, Friends):
     client = "unity"
 
 
-class Swift(Endurance, ConcurrentSignIn, TokenMaking):
+class Swift(Endurance, ConcurrentSignIn, TokenMaking, Friends):
     client = "swift"
 
 
-del ConcurrentSignIn, InsecureHTTP, TokenMaking, Rules, Endurance, Results, Moderation
+del ConcurrentSignIn, InsecureHTTP, TokenMaking, Rules, Endurance, Results, Moderation, Friends, LevelManagement

@@ -44,12 +44,13 @@ func perform(step: Dictionary) -> Variant:
 		details["at"] = step.at / 1000.0
 	if "attachment" in step:
 		details["attachment"] = Marshalls.base64_to_raw(step.attachment)
-	var ranking := pick(step, ["window", "season", "dimension"])
+	var ranking := pick(step, ["window", "season", "dimension", "standings", "circle"])
 	var query := ranking.merged(pick(step, ["user", "limit", "cursor", "from_rank", "sorted", "min_score", "max_score", "buckets", "ranks"]))
 	var updates: Array = step.get("updates", []).map(
 		func(each: Dictionary) -> Dictionary: return {"leaderboard": each.board, "user": each.user, "score": number(each.score)}
 	)
 	match step["call"]:
+		"typed": return await typed(step, board, query)
 		"submit": return await board.submit(scores, details)
 		"together": return await concurrently(5, board.submit.bind(1, details))
 		"batch": return await laurel.submit_batch(updates)
@@ -81,16 +82,45 @@ func perform(step: Dictionary) -> Variant:
 		"erase": return await laurel.erase_user(user)
 		"request": return await laurel.request(step.method, step.path, step.get("body"), step.get("headers", {}))
 		"player_token": return LaurelToken.create(user, "default", "k", step.secret, 60, {"lb": ["race"]})
-		"live": watch(board.live(query))
+		"live": watch(board.live(query.merged(pick(step, [] if "circle" in step else ["friends", "radius"]))))
 		"stop": watched.pop_back().stop()
 		_: return await board.call(step["call"], query)
 	return null
+
+
+## The calls of Tests/SDKs/friends.py.
+func typed(step: Dictionary, board: LaurelLeaderboard, query: Dictionary) -> Variant:
+	match step.name:
+		"submit", "top", "levels", "rewards", "result": return await perform(step.merged({"call": step.name}, true))
+		"friends":
+			page = await board.friends("", query.merged({"user": null}, true))
+			return page
+		"set_profile": return await laurel.set_profile(pick(step, ["country", "avatar", "tag", "anonymous"]))
+		"following", "followers", "inbox": return await laurel.call(step.name, pick(step, ["limit", "cursor", "leaderboard"]))
+		"set_following": return (await laurel.set_following(step.arguments, step.user)).skipped
+		"circles": return (await laurel.circles()).circles
+		"ghost": return (await laurel.ghost((await laurel.inbox()).overtaken[-1])).bytes.get_string_from_utf8()
+		"claim_reward": return await laurel.claim_reward((await laurel.inbox()).rewards[-1])
+	return await laurel.callv(step.name, step.arguments)
+
+
+func properties(it: Variant) -> Variant:
+	if it is Array:
+		return it.map(properties)
+	if not it is LaurelResponse:
+		return it
+	var found := {}
+	for property: Dictionary in it.get_property_list():
+		if property.usage & PROPERTY_USAGE_SCRIPT_VARIABLE and not property.name.begins_with("_"):
+			found[property.name] = properties(it.get(property.name))
+	return found
 
 
 func describe(kind: String, it: Variant) -> Dictionary:
 	if it is Object and it.error:
 		return problem(it.error)
 	match kind:
+		"typed": return {"value": properties(it)}
 		"top", "around", "next", "prev":
 			page = it
 			return rows(page)

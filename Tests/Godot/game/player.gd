@@ -17,7 +17,10 @@ func _process(_delta: float) -> void:
 	if table.get_root():
 		for row in table.get_root().get_children():
 			var mark := "*" if row.get_custom_bg_color(0) == board.highlight else ""
-			parts.append(mark + " ".join(range(3).map(row.get_text)))
+			parts.append(mark + " ".join(range(table.columns).map(row.get_text)))
+	var picker: OptionButton = board._level_picker
+	if picker.visible:
+		parts.append(", ".join(range(picker.item_count).map(picker.get_item_text)))
 	if shown != " | ".join(parts):
 		shown = " | ".join(parts)
 		print(shown)
@@ -36,3 +39,10 @@ func act(action: Array) -> void:
 			table.item_activated.emit()
 		"hide":
 			board.hide()
+		"tab":
+			board._tab_bar.current_tab = action[1]
+		"level":
+			board._level_picker.select(action[1])
+			board._level_picker.item_selected.emit(action[1])
+		"user":
+			print("user ", board.client.user)

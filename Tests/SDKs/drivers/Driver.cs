@@ -102,9 +102,11 @@ static class Driver
         var ranking = new Ranking
         {
             Window = step.At<string>("window"), Season = step.At<string>("season"), Dimension = step.At<string>("dimension"), Metadata = true,
+            Standings = step.At<bool>("standings"),
         };
         switch (step.At<string>("call"))
         {
+            case "typed": return One("value", Fields(await Typed(step, board, scores, details, ranking, limit)));
             case "submit":
                 var place = await board.SubmitAsync(user, scores, details);
                 return new Document
@@ -153,12 +155,73 @@ static class Driver
                 var headers = step.At<Document>("headers")?.ToDictionary(pair => pair.Key, pair => (string)pair.Value);
                 var answer = await laurel.RequestAsync(step.At<string>("method"), step.At<string>("path"), step.At<object>("body"), headers);
                 return new Document { ["answer"] = answer };
-            case "live": Watch(board, limit, user, ranking, step.At<bool>("report")); break;
+            case "live": Watch(board, limit, user, ranking, step); break;
             case "stop": stops.Pop().Cancel(); break;
             case "enqueue": laurel.Queue.Submit(board.Id, user, scores, details); break;
             case "flush": await laurel.Queue.FlushAsync(); break;
         }
         return await PlayerCall(step) ?? await BoardCall(step, board, scores, ranking) ?? One("count", laurel.Queue.Count);
+    }
+
+    /// <summary>A typed response as JSON.</summary>
+    static object Fields(object value)
+    {
+        if (value == null || value is string || value is Document || value.GetType().IsPrimitive) return value;
+        if (value is Score) return ((Score)value).Double;
+        if (value is DateTimeOffset) return value.ToString();
+        if (value is byte[]) return System.Text.Encoding.UTF8.GetString((byte[])value);
+        if (value is System.Collections.IEnumerable) return ((System.Collections.IEnumerable)value).Cast<object>().Select(Fields).ToList();
+        return value.GetType().GetFields().ToDictionary(field => field.Name, field => Fields(field.GetValue(value)));
+    }
+
+    /// <summary>The calls of ../friends.py.</summary>
+    static async Task<object> Typed(Document step, Leaderboard board, Score[] scores, Details details, Ranking ranking, int limit)
+    {
+        var texts = step.At<List<object>>("arguments").Cast<string>().ToList();
+        string user = step.At<string>("user"), cursor = step.At<string>("cursor"), first = texts.FirstOrDefault();
+        var change = new ProfileChange
+        {
+            Country = step.At<string>("country"), Avatar = step.At<string>("avatar"), Tag = step.At<string>("tag"), Anonymous = step.At<bool>("anonymous"),
+        };
+        switch (step.At<string>("name"))
+        {
+            case "friends": return page = await board.FriendsAsync(user, step.At<string>("circle"), limit, ranking: ranking);
+            case "submit": return await board.SubmitAsync(user, scores, details);
+            case "top": return await board.TopAsync(ranking: ranking);
+            case "levels": return await board.LevelsAsync(user, limit: limit, cursor: cursor, ranking: ranking);
+            case "rewards": return await board.RewardsAsync(ranking);
+            case "result": return await board.ResultAsync(ranking);
+            case "set_profile": return await laurel.SetProfileAsync(change);
+            case "profile": return await laurel.ProfileAsync();
+            case "follow": await laurel.FollowAsync(first); break;
+            case "unfollow": await laurel.UnfollowAsync(first); break;
+            case "remove_follower": await laurel.RemoveFollowerAsync(first); break;
+            case "block_follower": await laurel.BlockFollowerAsync(first); break;
+            case "unblock_follower": await laurel.UnblockFollowerAsync(first); break;
+            case "delete_circle": await laurel.DeleteCircleAsync(first); break;
+            case "leave_circle": await laurel.LeaveCircleAsync(first); break;
+            case "following": return await laurel.FollowingAsync(limit: limit, cursor: cursor);
+            case "followers": return await laurel.FollowersAsync(limit: limit, cursor: cursor);
+            case "blocked_followers": return await laurel.BlockedFollowersAsync(limit: limit, cursor: cursor);
+            case "set_following": return await laurel.SetFollowingAsync(texts, user);
+            case "friend_code": return await laurel.FriendCodeAsync();
+            case "revoke_friend_code": await laurel.RevokeFriendCodeAsync(); break;
+            case "add_friend": return await laurel.AddFriendAsync(first);
+            case "circles": return await laurel.CirclesAsync();
+            case "circle": return await laurel.CircleAsync(first);
+            case "create_circle": return await laurel.CreateCircleAsync(first);
+            case "join_circle": return await laurel.JoinCircleAsync(first);
+            case "rename_circle": return await laurel.RenameCircleAsync(first, texts[1]);
+            case "renew_circle_code": return await laurel.RenewCircleCodeAsync(first);
+            case "add_circle_member": await laurel.AddCircleMemberAsync(first, texts[1]); break;
+            case "remove_circle_member": await laurel.RemoveCircleMemberAsync(first, texts[1]); break;
+            case "inbox": return await laurel.InboxAsync(leaderboard: step.At<string>("leaderboard"));
+            case "mark_inbox_read": await laurel.MarkInboxReadAsync(first); break;
+            case "ghost": return await laurel.GhostAsync((await laurel.InboxAsync()).Overtaken.Last());
+            case "claim_reward": return await laurel.ClaimRewardAsync((await laurel.InboxAsync()).Rewards.Last());
+            default: throw new ArgumentException("unknown call");
+        }
+        return null;
     }
 
     static Document One(string name, object value) => new Document { [name] = value };
@@ -226,11 +289,17 @@ static class Driver
         return null;
     }
 
-    static async void Watch(Leaderboard board, int limit, string user, Ranking ranking, bool reports)
+    static async void Watch(Leaderboard board, int limit, string user, Ranking ranking, Document step)
     {
         stops.Push(new CancellationTokenSource());
         Action<LaurelException> report = error => Tell("reconnecting", Problem(error));
-        try { await board.LiveAsync(live => Tell("page", Rows(live)), limit, 1, user, ranking, stops.Peek().Token, reports ? report : null); }
+        if (!step.At<bool>("report")) report = null;
+        Action<Page> show = live => Tell("page", Rows(live));
+        try
+        {
+            if (step.At<bool>("friends")) await board.LiveFriendsAsync(show, user, step.At<string>("circle"), limit, ranking, stops.Peek().Token, report);
+            else await board.LiveAsync(show, limit, 1, user, ranking, stops.Peek().Token, report);
+        }
         catch (LaurelException error) { Tell("ended", Problem(error)); }
     }
 }

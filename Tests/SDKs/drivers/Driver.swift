@@ -41,6 +41,17 @@ func problem(_ error: LaurelError) throws -> JSON {
     ]
 }
 
+/// A typed response as JSON.
+func fields(_ value: Any) -> JSON {
+    let mirror = Mirror(reflecting: value)
+    if mirror.displayStyle == .optional { return mirror.children.first.map { fields($0.value) } ?? .null }
+    if let score = value as? Score { return .number(score) }
+    if let data = value as? Data { return .string(String(decoding: data, as: UTF8.self)) }
+    if mirror.displayStyle == .collection { return .array(mirror.children.map { fields($0.value) }) }
+    if let plain = value as? any Encodable { return (try? json(plain)) ?? .null }
+    return .object(Dictionary(mirror.children.map { ($0.label ?? "", fields($0.value)) }) { $1 })
+}
+
 func hmac(_ message: Data, _ secret: String) -> Data {
     let (process, input, output) = (Process(), Pipe(), Pipe())
     process.executableURL = URL(filePath: "/usr/bin/openssl")
@@ -96,12 +107,14 @@ struct Driver {
         let (metadata, dimensions) = (
             step["metadata"].object, step["dimensions"].object?.mapValues { $0.string! } ?? [:]
         )
-        let ranking = Ranking(
+        let plain = Ranking(
             window: step["window"].string, season: step["season"].string, dimension: step["dimension"].string,
             metadata: true)
+        let ranking = step["standings"] == true ? .standings(window: step["window"].string) : plain
         let (window, season) = (step["window"].string ?? "", step["season"].string ?? "previous")
         let attachment = step["attachment"].string.flatMap { Data(base64Encoded: $0) }
         switch step["call"] {
+        case "typed": return try await ["value": fields(typed(step, board, ranking) as Any)]
         case "submit":
             let place = try await board.submit(
                 user: user!, scores: scores, at: at, metadata: metadata, dimensions: dimensions,
@@ -168,9 +181,13 @@ struct Driver {
         case "live":
             let task = Task {
                 do {
-                    let pages = board.live(limit: limit, user: user, in: ranking) {
+                    let report: @Sendable (LaurelError) -> Void = {
                         if step["report"] == true { say(["error": .string($0.code)], event: "reconnecting") }
                     }
+                    let pages =
+                        step["friends"] == true
+                        ? board.liveFriends(user: user!, circle: step["circle"].string, in: ranking, onWaiting: report)
+                        : board.live(limit: limit, user: user, in: ranking, onWaiting: report)
                     for try await page in pages { say(try rows(page), event: "page") }
                 } catch let error as LaurelError {
                     say(try problem(error), event: "ended")
@@ -188,6 +205,58 @@ struct Driver {
             if let answer = try await boardCall(step, board, scores, ranking) { return answer }
         }
         return try await .object(rows(page).object!.merging(["count": json(laurel.queue!.count)]) { $1 })
+    }
+
+    /// The calls of ../friends.py.
+    mutating func typed(_ step: JSON, _ board: Leaderboard, _ ranking: Ranking) async throws -> Any? {
+        let (user, cursor, limit) = (step["user"].string, step["cursor"].string, step["limit"].int ?? 10)
+        let texts = step["arguments"].array!.compactMap(\.string)
+        let (first, track) = (texts.first ?? "", step["dimensions"]["track"].string ?? "")
+        let changes: [ProfileChange] = [
+            .country(step["country"].string), .avatar(step["avatar"].string), .tag(step["tag"].string),
+            .anonymous(step["anonymous"] == true),
+        ]
+        switch step["name"].string! {
+        case "friends":
+            page = try await board.friends(user: user!, circle: step["circle"].string, limit: limit, in: ranking)
+            return page
+        case "submit":
+            return try await board.submit(user: user!, score: Int(step["score"].string!)!, dimensions: ["track": track])
+        case "top": return try await board.top(in: ranking)
+        case "levels": return try await board.levels(user: user, limit: limit, cursor: cursor, in: ranking)
+        case "rewards": return try await board.rewards(in: ranking)
+        case "result": return try await board.result(in: ranking)
+        case "set_profile": return try await laurel.setProfile(changes)
+        case "profile": return try await laurel.profile()
+        case "follow": try await laurel.follow(first)
+        case "unfollow": try await laurel.unfollow(first)
+        case "remove_follower": try await laurel.removeFollower(first)
+        case "block_follower": try await laurel.blockFollower(first)
+        case "unblock_follower": try await laurel.unblockFollower(first)
+        case "delete_circle": try await laurel.deleteCircle(first)
+        case "leave_circle": try await laurel.leaveCircle(first)
+        case "following": return try await laurel.following(limit: limit, cursor: cursor)
+        case "followers": return try await laurel.followers(limit: limit, cursor: cursor)
+        case "blocked_followers": return try await laurel.blockedFollowers(limit: limit, cursor: cursor)
+        case "set_following": return try await laurel.setFollowing(texts, user: user!)
+        case "friend_code": return try await laurel.friendCode()
+        case "revoke_friend_code": try await laurel.revokeFriendCode()
+        case "add_friend": return try await laurel.addFriend(code: first)
+        case "circles": return try await laurel.circles()
+        case "circle": return try await laurel.circle(first)
+        case "create_circle": return try await laurel.createCircle(name: first)
+        case "join_circle": return try await laurel.joinCircle(code: first)
+        case "rename_circle": return try await laurel.renameCircle(first, to: texts[1])
+        case "renew_circle_code": return try await laurel.renewCircleCode(first)
+        case "add_circle_member": try await laurel.addCircleMember(first, user: texts[1])
+        case "remove_circle_member": try await laurel.removeCircleMember(first, user: texts[1])
+        case "inbox": return try await laurel.inbox(leaderboard: step["leaderboard"].string)
+        case "mark_inbox_read": try await laurel.markInboxRead(first)
+        case "ghost": return try await laurel.ghost(laurel.inbox().overtaken.last!)
+        case "claim_reward": return try await laurel.claimReward(laurel.inbox().rewards.last!)
+        default: fatalError("unknown call")
+        }
+        return nil
     }
 
     func playerCall(_ step: JSON) async throws -> JSON? {

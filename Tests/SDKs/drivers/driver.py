@@ -91,6 +91,14 @@ def summary(call: str, found: Any) -> Document:
     return {"exact": found.exact, "rankings": [[each.window, text(each.before), text(each.after)] for each in found.rankings]}
 
 
+def fields(value: Any) -> object:
+    if isinstance(value, list):
+        return list(map(fields, value))
+    if hasattr(value, "__dict__"):
+        return {name: fields(each) for name, each in vars(value).items() if not name.startswith("_")}
+    return value.decode() if isinstance(value, bytes) else str(value) if isinstance(value, datetime) else value
+
+
 def user_of(item: Queued) -> object:
     return (item.submission or {}).get("user", "")
 
@@ -126,9 +134,12 @@ class Driver:
             details["at"] = datetime.fromtimestamp(step["at"] / 1000, UTC)
         if "attachment" in step:
             details["attachment"] = base64.b64decode(step["attachment"])
-        live = pick(step, "limit", "user", "window")
+        live = pick(step, "limit", "user", "window", "dimension", "standings", "circle")
+        follow = board.live_friends if "friends" in step else board.live
         live["on_waiting"] = lambda error: say(event="reconnecting", **problem(error)) if "report" in step else None
         match step["call"]:
+            case "typed":
+                return {"value": fields(await self.typed(step, board, scores))}
             case "submit":
                 place = await use(board.submit, user, scores, **details)
                 return {
@@ -155,10 +166,10 @@ class Driver:
             case "request":
                 return {"answer": await use(self.laurel.request, step["method"], step["path"], step.get("body"), step.get("headers"))}
             case "live" if IS_ASYNC:
-                self.stops.append(asyncio.create_task(self.watch(board.live(**live))).cancel)
+                self.stops.append(asyncio.create_task(self.watch(follow(**live))).cancel)
             case "live":
                 self.stops.append((stopped := threading.Event()).set)
-                threading.Thread(target=self.block, args=[board.live(**live), stopped], daemon=True).start()
+                threading.Thread(target=self.block, args=[follow(**live), stopped], daemon=True).start()
             case "stop":
                 self.stops.pop()()
             case "enqueue":
@@ -191,6 +202,20 @@ class Driver:
                 options |= pick(step, "group", "min_score", "max_score", "buckets", "ranks")
                 return summary(name, await use(getattr(board, name), *pick(step, "id").values(), **options))
         return {"count": self.laurel.queue.count}
+
+    async def typed(self, step: Document, board: object, scores: list[Score]) -> object:
+        """The calls of ../friends.py."""
+        name, arguments = step["name"], step["arguments"]
+        options = {option: step[option] for option in step.keys() - {"call", "name", "arguments", "board", "score"}}
+        if name in ("ghost", "claim_reward"):
+            inbox = await use(self.laurel.inbox)
+            arguments = (inbox.overtaken if name == "ghost" else inbox.rewards)[-1:]
+        elif name == "set_following":
+            arguments = [arguments]
+        elif name == "submit":
+            options["score"] = scores
+        self.page = await use(getattr(board, name, None) or getattr(self.laurel, name), *arguments, **options)
+        return self.page
 
     def show(self, page: Page | AsyncPage | None) -> Document:
         self.page = page

@@ -5,11 +5,11 @@ import json
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, TypedDict
+from typing import Any, Self, TypedDict
 
 from ._errors import LaurelError, is_passing
 from ._store import Store
-from ._values import Document, parse
+from ._values import Document, Profiled, parse, profile_in
 
 SESSIONS = "/v1/sessions"
 
@@ -23,10 +23,24 @@ class Login(AccountLogin, total=False):
     transfer_code: str
 
 
+class ProfileChange(TypedDict, total=False):
+    name: str | None
+    country: str | None
+    avatar: str | None
+    tag: str | None
+    anonymous: bool
+
+
 @dataclass(frozen=True)
-class Player:
+class Player(Profiled):
+    """`sign_in()` gives only `user` and `name`."""
+
     user: str
     name: str | None
+
+    @classmethod
+    def of(cls, row: Document) -> Self:
+        return cls(row["user"], row.get("name"), **profile_in(row))
 
 
 @dataclass(frozen=True)
@@ -105,7 +119,7 @@ class Account:
         async with self._lock:
             if profile["user"] == self.user:
                 await self._save(profile)
-        return Player(profile["user"], profile.get("name"))
+        return Player.of(profile)
 
     async def _resume(self) -> None:
         if user := self.user:

@@ -9,17 +9,36 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Self, TypeVar, Unpack
 
-from ._account import AccountLogin, Device, Login, Player, SourceGuest, TransferCode
+from ._account import AccountLogin, Device, Login, Player, ProfileChange, SourceGuest, TransferCode
 from ._client import AsyncLaurel
 from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournament
 from ._errors import LaurelError
+from ._friends import ClaimableReward, FriendCode, InboxPage, Overtaking, PlayerCircle, PlayerPage
 from ._leaderboard import AsyncLeaderboard, AsyncPage
+from ._levels import LevelPage, LevelQuery, LevelSettings, ListedLevel
 from ._queue import AsyncQueue, QueueOptions
-from ._results import ErasedPlaces, SeasonQuery, SeasonResult, Winner, Winners
+from ._results import ErasedPlaces, PlaceQuery, RewardScope, SeasonQuery, SeasonResult, Winner, Winners
 from ._session import OnWaiting, Options
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
 from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
-from ._values import Details, Document, Entry, Paging, Place, Query, Ranking, RankingName, Ranks, Rows, Scores, Selection, Update, call
+from ._values import (
+    Details,
+    Document,
+    Entry,
+    EntryQuery,
+    FriendsQuery,
+    Paging,
+    Place,
+    Query,
+    Ranking,
+    RankingName,
+    Ranks,
+    Rows,
+    Scores,
+    Selection,
+    Update,
+    call,
+)
 
 Result = TypeVar("Result")
 # By process, since a thread doesn't survive a fork.
@@ -143,6 +162,103 @@ class Laurel:
         """Players whose names start with `prefix`."""
         return wait(self._client.find_players(prefix, limit=limit))
 
+    def set_profile(self, user: str | None = None, **change: Unpack[ProfileChange]) -> Player:
+        """Changes the given fields, and keeps the others."""
+        return wait(self._client.set_profile(user, **change))
+
+    def follow(self, other: str, user: str | None = None) -> None:
+        """Can fail with `follow_refused` or, beyond 500, `limit_reached`."""
+        wait(self._client.follow(other, user))
+
+    def unfollow(self, other: str, user: str | None = None) -> None:
+        wait(self._client.unfollow(other, user))
+
+    def remove_follower(self, other: str, user: str | None = None) -> None:
+        """They may follow again."""
+        wait(self._client.remove_follower(other, user))
+
+    def block_follower(self, other: str, user: str | None = None) -> None:
+        """Ends and prevents following in both directions."""
+        wait(self._client.block_follower(other, user))
+
+    def unblock_follower(self, other: str, user: str | None = None) -> None:
+        wait(self._client.unblock_follower(other, user))
+
+    def following(self, user: str | None = None, **paging: Unpack[Paging]) -> PlayerPage:
+        return wait(self._client.following(user, **paging))
+
+    def followers(self, user: str | None = None, **paging: Unpack[Paging]) -> PlayerPage:
+        return wait(self._client.followers(user, **paging))
+
+    def blocked_followers(self, user: str | None = None, **paging: Unpack[Paging]) -> PlayerPage:
+        return wait(self._client.blocked_followers(user, **paging))
+
+    def set_following(self, users: Sequence[str], user: str) -> list[str]:
+        """Replaces the whole list, and returns the users that it skipped. Needs a secret key."""
+        return wait(self._client.set_following(users, user))
+
+    def friend_code(self, user: str | None = None) -> FriendCode:
+        """The player's current code, or a new one."""
+        return wait(self._client.friend_code(user))
+
+    def revoke_friend_code(self, user: str | None = None) -> None:
+        wait(self._client.revoke_friend_code(user))
+
+    def add_friend(self, code: str, user: str | None = None) -> Player:
+        """Makes the player and the code's owner follow each other. Can fail with `invalid_code`."""
+        return wait(self._client.add_friend(code, user))
+
+    def circles(self, user: str | None = None) -> list[PlayerCircle]:
+        return wait(self._client.circles(user))
+
+    def circle(self, circle: str) -> PlayerCircle:
+        return wait(self._client.circle(circle))
+
+    def create_circle(self, name: str, user: str | None = None) -> PlayerCircle:
+        """If the player already owns a circle of this name, returns that."""
+        return wait(self._client.create_circle(name, user))
+
+    def join_circle(self, code: str, user: str | None = None) -> PlayerCircle:
+        """Can fail with `invalid_code` or `limit_reached`."""
+        return wait(self._client.join_circle(code, user))
+
+    def rename_circle(self, circle: str, name: str) -> PlayerCircle:
+        return wait(self._client.rename_circle(circle, name))
+
+    def renew_circle_code(self, circle: str) -> PlayerCircle:
+        """The old code stops working. Members stay."""
+        return wait(self._client.renew_circle_code(circle))
+
+    def delete_circle(self, circle: str) -> None:
+        wait(self._client.delete_circle(circle))
+
+    def add_circle_member(self, circle: str, user: str) -> None:
+        """Needs a secret key."""
+        wait(self._client.add_circle_member(circle, user))
+
+    def remove_circle_member(self, circle: str, user: str) -> None:
+        """For the circle's owner."""
+        wait(self._client.remove_circle_member(circle, user))
+
+    def leave_circle(self, circle: str, user: str | None = None) -> None:
+        wait(self._client.leave_circle(circle, user))
+
+    def inbox(self, user: str | None = None, *, leaderboard: str | None = None, cursor: str | None = None) -> InboxPage:
+        """A page of who has overtaken the player, and what they can claim. Reading marks nothing."""
+        return wait(self._client.inbox(user, leaderboard=leaderboard, cursor=cursor))
+
+    def mark_inbox_read(self, receipt: str | None, user: str | None = None) -> None:
+        """Call it with the receipt of each page that you have shown, even an empty one."""
+        wait(self._client.mark_inbox_read(receipt, user))
+
+    def ghost(self, item: Overtaking) -> bytes | None:
+        """The rival's attachment, if there is one."""
+        return wait(self._client.ghost(item))
+
+    def claim_reward(self, item: ClaimableReward, user: str | None = None, *, key: str | None = None) -> Winner:
+        """Claims a reward from the inbox. Store your own key first, to retry after a crash."""
+        return wait(self._client.claim_reward(item, user, key=key))
+
     def export_user(self, user: str | None = None) -> Document:
         """Everything that the project stores about a user, as the server wrote it. Other users need the admin scope."""
         return wait(self._client.export_user(user))
@@ -205,20 +321,45 @@ class Leaderboard:
     def top(self, **query: Unpack[Query]) -> Page:
         return Page.of(wait(self._board.top(**query)))
 
-    def around(self, user: str, *, radius: int = 5, **query: Unpack[Ranking]) -> Page:
+    def around(self, user: str, *, radius: int = 5, **query: Unpack[EntryQuery]) -> Page:
         return Page.of(wait(self._board.around(user, radius=radius, **query)))
 
-    def rank(self, user: str, **query: Unpack[Ranking]) -> Entry | None:
+    def rank(self, user: str, **query: Unpack[EntryQuery]) -> Entry | None:
         """None if the user has no entry."""
         return wait(self._board.rank(user, **query))
 
-    def ranks(self, users: Sequence[str], *, by_rank: bool = False, **query: Unpack[Ranking]) -> Ranks:
+    def ranks(self, users: Sequence[str], *, by_rank: bool = False, **query: Unpack[EntryQuery]) -> Ranks:
         """Up to 500 users, in the given order, or with `by_rank` in that of their ranks."""
         return wait(self._board.ranks(users, by_rank=by_rank, **query))
 
     def live(self, *, on_waiting: OnWaiting | None = None, **query: Unpack[Query]) -> Generator[Page, None, None]:
         """Yields the newest page at once and after changes. If stream and polling fail, `on_waiting` or else the log gets the reason."""
         return (Page.of(page) for page in iterate(self._board.live(on_waiting=aside(on_waiting) if on_waiting else None, **query)))
+
+    def friends(self, user: str, **query: Unpack[FriendsQuery]) -> Page:
+        """The user and those they follow, or a circle's members. Entries have `relative_rank`."""
+        return Page.of(wait(self._board.friends(user, **query)))
+
+    def live_friends(self, user: str, *, on_waiting: OnWaiting | None = None, **query: Unpack[FriendsQuery]) -> Generator[Page, None, None]:
+        """Like `live`, for the page of `friends`."""
+        pages = self._board.live_friends(user, on_waiting=aside(on_waiting) if on_waiting else None, **query)
+        return (Page.of(page) for page in iterate(pages))
+
+    def levels(self, **query: Unpack[LevelQuery]) -> LevelPage:
+        """A page of levels with their record holders, for a level select screen."""
+        return wait(self._board.levels(**query))
+
+    def set_level(self, value: str, *, by: str | None = None, **settings: Unpack[LevelSettings]) -> ListedLevel:
+        """Replaces all settings of a level. Needs the admin scope."""
+        return wait(self._board.set_level(value, by=by, **settings))
+
+    def unset_level(self, value: str, *, by: str | None = None) -> None:
+        """Removes a level's settings, and keeps its scores. Needs the admin scope."""
+        wait(self._board.unset_level(value, by=by))
+
+    def clear_level(self, value: str, *, by: str | None = None, key: str | None = None) -> ListedLevel:
+        """Removes a level's scores from all open rankings, once for each key. Needs the admin scope."""
+        return wait(self._board.clear_level(value, by=by, key=key))
 
     def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
         """None if the user has no entry, or the entry has no attachment."""
@@ -276,7 +417,7 @@ class Leaderboard:
         """A season's state and a page of its places. Needs the admin scope."""
         return wait(self._board.result(window=window, **query))
 
-    def erased_places(self, window: str, season: str = "previous", **paging: Unpack[Paging]) -> ErasedPlaces:
+    def erased_places(self, window: str, season: str = "previous", **paging: Unpack[PlaceQuery]) -> ErasedPlaces:
         """A page of the places of erased players. Hide a place's `user` to free it. Needs the admin scope."""
         return wait(self._board.erased_places(window=window, season=season, **paging))
 
@@ -288,13 +429,13 @@ class Leaderboard:
         """A page of a season's winners."""
         return wait(self._board.rewards(window=window, **query))
 
-    def claim(self, user: str, window: str, season: str, *, key: str | None = None) -> Winner:
+    def claim(self, user: str, window: str, season: str, *, key: str | None = None, **scope: Unpack[RewardScope]) -> Winner:
         """Succeeds for only one idempotency key, by default a random one. Store your own first, to retry after a crash."""
-        return wait(self._board.claim(user, window=window, season=season, key=key))
+        return wait(self._board.claim(user, window=window, season=season, key=key, **scope))
 
-    def upgrade(self, user: str, window: str, season: str, *, key: str | None = None) -> Winner:
+    def upgrade(self, user: str, window: str, season: str, *, key: str | None = None, **scope: Unpack[RewardScope]) -> Winner:
         """Replaces a claim with the better reward that the user's place has earned since. Needs the admin scope."""
-        return wait(self._board.upgrade(user, window=window, season=season, key=key))
+        return wait(self._board.upgrade(user, window=window, season=season, key=key, **scope))
 
     def scores(self, user: str, **query: Unpack[Paging]) -> ScorePage:
         """A user's submitted scores, newest first. Needs the admin scope."""

@@ -4,13 +4,15 @@ from collections.abc import AsyncGenerator, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Self, Unpack
 
-from ._account import AccountLogin, Device, Login, Player, SourceGuest, TransferCode, proof_of
+from ._account import AccountLogin, Device, Login, Player, ProfileChange, SourceGuest, TransferCode, proof_of
 from ._errors import LaurelError, error_of
+from ._friends import ClaimableReward, FriendCode, InboxPage, Overtaking, PlayerCircle, PlayerPage
 from ._leaderboard import AsyncLeaderboard
 from ._live import LiveBoards
 from ._queue import AsyncQueue, QueueOptions
+from ._results import Winner
 from ._session import OnWaiting, Options, Session
-from ._values import Document, Place, Update, moment, search, segment, submission
+from ._values import Document, Paging, Place, Update, moment, search, segment, submission
 
 
 class AsyncLaurel:
@@ -106,7 +108,109 @@ class AsyncLaurel:
     async def find_players(self, prefix: str, *, limit: int | None = None) -> list[Player]:
         """Players whose names start with `prefix`."""
         answer = await self.request("GET", "/v1/players?" + search({"prefix": prefix, "limit": limit}))
-        return [Player(row["user"], row.get("name")) for row in answer["players"]]
+        return [Player.of(row) for row in answer["players"]]
+
+    async def set_profile(self, user: str | None = None, **change: Unpack[ProfileChange]) -> Player:
+        """Changes the given fields, and keeps the others."""
+        return await self._account.remember(await self.request("PUT", self._player(user), change))
+
+    async def follow(self, other: str, user: str | None = None) -> None:
+        """Can fail with `follow_refused` or, beyond 500, `limit_reached`."""
+        await self.request("PUT", f"{self._player(user)}/following/{segment(other)}")
+
+    async def unfollow(self, other: str, user: str | None = None) -> None:
+        await self.request("DELETE", f"{self._player(user)}/following/{segment(other)}")
+
+    async def remove_follower(self, other: str, user: str | None = None) -> None:
+        """They may follow again."""
+        await self.request("DELETE", f"{self._player(user)}/followers/{segment(other)}")
+
+    async def block_follower(self, other: str, user: str | None = None) -> None:
+        """Ends and prevents following in both directions."""
+        await self.request("PUT", f"{self._player(user)}/blocked/{segment(other)}")
+
+    async def unblock_follower(self, other: str, user: str | None = None) -> None:
+        await self.request("DELETE", f"{self._player(user)}/blocked/{segment(other)}")
+
+    async def following(self, user: str | None = None, **paging: Unpack[Paging]) -> PlayerPage:
+        return PlayerPage.of(await self.request("GET", f"{self._player(user)}/following?{search(paging)}"))
+
+    async def followers(self, user: str | None = None, **paging: Unpack[Paging]) -> PlayerPage:
+        return PlayerPage.of(await self.request("GET", f"{self._player(user)}/followers?{search(paging)}"))
+
+    async def blocked_followers(self, user: str | None = None, **paging: Unpack[Paging]) -> PlayerPage:
+        return PlayerPage.of(await self.request("GET", f"{self._player(user)}/blocked?{search(paging)}"))
+
+    async def set_following(self, users: Sequence[str], user: str) -> list[str]:
+        """Replaces the whole list, and returns the users that it skipped. Needs a secret key."""
+        return list((await self.request("PUT", f"{self._player(user)}/following", {"users": users}))["skipped"])
+
+    async def friend_code(self, user: str | None = None) -> FriendCode:
+        """The player's current code, or a new one."""
+        answer = await self.request("POST", f"{self._player(user)}/friend-code")
+        return FriendCode(answer["friend_code"], answer["uses_left"])
+
+    async def revoke_friend_code(self, user: str | None = None) -> None:
+        await self.request("DELETE", f"{self._player(user)}/friend-code")
+
+    async def add_friend(self, code: str, user: str | None = None) -> Player:
+        """Makes the player and the code's owner follow each other. Can fail with `invalid_code`."""
+        return Player.of(await self.request("POST", f"{self._player(user)}/friends", {"friend_code": code}))
+
+    async def circles(self, user: str | None = None) -> list[PlayerCircle]:
+        return list(map(PlayerCircle.of, (await self.request("GET", f"{self._player(user)}/circles"))["circles"]))
+
+    async def circle(self, circle: str) -> PlayerCircle:
+        return PlayerCircle.of(await self.request("GET", f"/v1/circles/{segment(circle)}"))
+
+    async def create_circle(self, name: str, user: str | None = None) -> PlayerCircle:
+        """If the player already owns a circle of this name, returns that."""
+        return PlayerCircle.of(await self.request("POST", "/v1/circles", {"name": name, "owner": self._account.user_or_own(user)}))
+
+    async def join_circle(self, code: str, user: str | None = None) -> PlayerCircle:
+        """Can fail with `invalid_code` or `limit_reached`."""
+        return PlayerCircle.of(await self.request("POST", f"{self._player(user)}/circles", {"invitation_code": code}))
+
+    async def rename_circle(self, circle: str, name: str) -> PlayerCircle:
+        return PlayerCircle.of(await self.request("PUT", f"/v1/circles/{segment(circle)}", {"name": name}))
+
+    async def renew_circle_code(self, circle: str) -> PlayerCircle:
+        """The old code stops working. Members stay."""
+        return PlayerCircle.of(await self.request("POST", f"/v1/circles/{segment(circle)}/code"))
+
+    async def delete_circle(self, circle: str) -> None:
+        await self.request("DELETE", f"/v1/circles/{segment(circle)}")
+
+    async def add_circle_member(self, circle: str, user: str) -> None:
+        """Needs a secret key."""
+        await self.request("PUT", f"/v1/circles/{segment(circle)}/members/{segment(user)}")
+
+    async def remove_circle_member(self, circle: str, user: str) -> None:
+        """For the circle's owner."""
+        await self.request("DELETE", f"/v1/circles/{segment(circle)}/members/{segment(user)}")
+
+    async def leave_circle(self, circle: str, user: str | None = None) -> None:
+        await self.remove_circle_member(circle, self._account.user_or_own(user))
+
+    async def inbox(self, user: str | None = None, *, leaderboard: str | None = None, cursor: str | None = None) -> InboxPage:
+        """A page of who has overtaken the player, and what they can claim. Reading marks nothing."""
+        query = search({"leaderboard": leaderboard, "cursor": cursor})
+        return InboxPage.of(await self.request("GET", f"{self._player(user)}/inbox?{query}"))
+
+    async def mark_inbox_read(self, receipt: str | None, user: str | None = None) -> None:
+        """Call it with the receipt of each page that you have shown, even an empty one."""
+        if receipt:
+            await self.request("POST", f"{self._player(user)}/inbox/read", {"receipt": receipt})
+
+    async def ghost(self, item: Overtaking) -> bytes | None:
+        """The rival's attachment, if there is one."""
+        return await self.leaderboard(item.leaderboard).attachment(item.rival.user, **item.ranking) if item.rival.attachment_bytes else None
+
+    async def claim_reward(self, item: ClaimableReward, user: str | None = None, *, key: str | None = None) -> Winner:
+        """Claims a reward from the inbox. Store your own key first, to retry after a crash."""
+        level = f"{item.dimension}:{item.value}" if item.dimension else None
+        return await self.leaderboard(item.leaderboard).claim(
+            self._account.user_or_own(user), item.window, item.season, key=key, dimension=level, standings=item.standings or None)
 
     async def export_user(self, user: str | None = None) -> Document:
         """Everything that the project stores about a user, as the server wrote it. Other users need the admin scope."""

@@ -8,8 +8,9 @@ from typing import Any, Unpack
 
 from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournament
 from ._errors import LaurelError
+from ._levels import LevelPage, LevelQuery, LevelSettings, ListedLevel
 from ._live import LiveBoards
-from ._results import ErasedPlaces, SeasonQuery, SeasonResult, Winner, Winners
+from ._results import ErasedPlaces, PlaceQuery, RewardScope, SeasonQuery, SeasonResult, Winner, Winners
 from ._session import OnWaiting, Session
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
 from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
@@ -17,6 +18,8 @@ from ._values import (
     Details,
     Document,
     Entry,
+    EntryQuery,
+    FriendsQuery,
     Paging,
     Place,
     Query,
@@ -57,10 +60,10 @@ class AsyncLeaderboard:
     async def top(self, **query: Unpack[Query]) -> AsyncPage:
         return self._page(await self._read("top", query), query)
 
-    async def around(self, user: str, *, radius: int = 5, **query: Unpack[Ranking]) -> AsyncPage:
+    async def around(self, user: str, *, radius: int = 5, **query: Unpack[EntryQuery]) -> AsyncPage:
         return self._page(await self._read(f"around/{segment(user)}", {**query, "radius": radius}), {**query, "user": user})
 
-    async def rank(self, user: str, **query: Unpack[Ranking]) -> Entry | None:
+    async def rank(self, user: str, **query: Unpack[EntryQuery]) -> Entry | None:
         """None if the user has no entry."""
         try:
             return Entry.of(await self._read(f"rank/{segment(user)}", query))
@@ -69,7 +72,7 @@ class AsyncLeaderboard:
                 return None
             raise
 
-    async def ranks(self, users: Sequence[str], *, by_rank: bool = False, **query: Unpack[Ranking]) -> Ranks:
+    async def ranks(self, users: Sequence[str], *, by_rank: bool = False, **query: Unpack[EntryQuery]) -> Ranks:
         """Up to 500 users, in the given order, or with `by_rank` in that of their ranks."""
         answer = await self._session.request("POST", self._path("ranks", {**query, "sorted": by_rank or None}), {"users": users})
         return Ranks([Entry.of(row) for row in answer["entries"]], answer["not_found"], answer["total"])
@@ -83,6 +86,39 @@ class AsyncLeaderboard:
         async with aclosing(self._live.pages(search({**query, "board": self.id}), read, on_waiting)) as pages:
             async for page in pages:
                 yield self._page(page, query)
+
+    async def friends(self, user: str, **query: Unpack[FriendsQuery]) -> AsyncPage:
+        """The user and those they follow, or a circle's members. Entries have `relative_rank`."""
+        route = f"friends/{segment(user)}"
+        return self._page(await self._read(route, query), query, route)
+
+    async def live_friends(
+        self, user: str, *, on_waiting: OnWaiting | None = None, **query: Unpack[FriendsQuery],
+    ) -> AsyncGenerator[AsyncPage, None]:
+        """Like `live`, for the page of `friends`."""
+        route = f"friends/{segment(user)}"
+        query.setdefault("limit", 100)
+        text = search({**query, "board": self.id, "user": user, "friends": None if query.get("circle") else True})
+        async with aclosing(self._live.pages(text, lambda: self._read(route, query), on_waiting)) as pages:
+            async for page in pages:
+                yield self._page(page, query, route)
+
+    async def levels(self, **query: Unpack[LevelQuery]) -> LevelPage:
+        """A page of levels with their record holders, for a level select screen."""
+        return LevelPage.of(await self._read("levels", query))
+
+    async def set_level(self, value: str, *, by: str | None = None, **settings: Unpack[LevelSettings]) -> ListedLevel:
+        """Replaces all settings of a level. Needs the admin scope."""
+        return ListedLevel.of(await self._session.request("PUT", self._path(f"levels/{segment(value)}", {"by": by}), settings))
+
+    async def unset_level(self, value: str, *, by: str | None = None) -> None:
+        """Removes a level's settings, and keeps its scores. Needs the admin scope."""
+        await self._session.request("DELETE", self._path(f"levels/{segment(value)}", {"by": by}))
+
+    async def clear_level(self, value: str, *, by: str | None = None, key: str | None = None) -> ListedLevel:
+        """Removes a level's scores from all open rankings, once for each key. Needs the admin scope."""
+        path = self._path(f"levels/{segment(value)}/clear", {"by": by})
+        return ListedLevel.of(await self._session.request("POST", path, key=key or secrets.token_hex(16)))
 
     async def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
         """None if the user has no entry, or the entry has no attachment."""
@@ -148,7 +184,7 @@ class AsyncLeaderboard:
         """A season's state and a page of its places. Needs the admin scope."""
         return SeasonResult.of(await self._read("result", {**query, "window": window}))
 
-    async def erased_places(self, window: str, season: str = "previous", **paging: Unpack[Paging]) -> ErasedPlaces:
+    async def erased_places(self, window: str, season: str = "previous", **paging: Unpack[PlaceQuery]) -> ErasedPlaces:
         """A page of the places of erased players. Hide a place's `user` to free it. Needs the admin scope."""
         return ErasedPlaces.of(await self._read("result/erased", {**paging, "window": window, "season": season}))
 
@@ -160,13 +196,13 @@ class AsyncLeaderboard:
         """A page of a season's winners."""
         return Winners.of(await self._read("rewards", {**query, "window": window}))
 
-    async def claim(self, user: str, window: str, season: str, *, key: str | None = None) -> Winner:
+    async def claim(self, user: str, window: str, season: str, *, key: str | None = None, **scope: Unpack[RewardScope]) -> Winner:
         """Succeeds for only one idempotency key, by default a random one. Store your own first, to retry after a crash."""
-        return await self._pay("claim", user, window, season, key)
+        return await self._pay("claim", user, {**scope, "window": window, "season": season}, key)
 
-    async def upgrade(self, user: str, window: str, season: str, *, key: str | None = None) -> Winner:
+    async def upgrade(self, user: str, window: str, season: str, *, key: str | None = None, **scope: Unpack[RewardScope]) -> Winner:
         """Replaces a claim with the better reward that the user's place has earned since. Needs the admin scope."""
-        return await self._pay("upgrade", user, window, season, key)
+        return await self._pay("upgrade", user, {**scope, "window": window, "season": season}, key)
 
     async def scores(self, user: str, **query: Unpack[Paging]) -> ScorePage:
         """A user's submitted scores, newest first. Needs the admin scope."""
@@ -184,13 +220,15 @@ class AsyncLeaderboard:
         """Undoes a strike. Needs the admin scope."""
         return StrikeOutcome.of(await self._session.request("DELETE", self._path(f"strikes/{segment(score_id)}", options)))
 
-    async def _pay(self, action: str, user: str, window: str, season: str, key: str | None) -> Winner:
-        path = self._path(f"rewards/{segment(user)}/{action}", {"window": window, "season": season})
+    async def _pay(self, action: str, user: str, query: Mapping[str, object], key: str | None) -> Winner:
+        path = self._path(f"rewards/{segment(user)}/{action}", query)
         return Winner.of(await self._session.request("POST", path, key=key or secrets.token_hex(16)))
 
-    def _page(self, page: Document, query: Mapping[str, object]) -> AsyncPage:
+    def _page(self, page: Document, query: Mapping[str, object], route: str = "top") -> AsyncPage:
         async def turn(way: str) -> AsyncPage | None:
-            return self._page(await self._read("top", {**query, "from_rank": None, "cursor": page[way]}), query) if page[way] else None
+            if not page[way]:
+                return None
+            return self._page(await self._read(route, {**query, "from_rank": None, "cursor": page[way]}), query, route)
 
         me = Entry.of(page["me"]) if page.get("me") else None
         return AsyncPage([Entry.of(row) for row in page["entries"]], me, page["total"], page["season"], moment(page["next_reset"]), turn)

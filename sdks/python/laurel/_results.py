@@ -2,18 +2,29 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Literal, Self
+from typing import Literal, Self, TypedDict
 
-from ._values import Document, Paging, Scored, moment, scores
+from ._values import Document, Paging, Profiled, Scored, moment, profile_in, scores
 
 
-class SeasonQuery(Paging, total=False):
+class RewardScope(TypedDict, total=False):
+    """Where a reward is won. By default in the leaderboard's own ranking."""
+
+    dimension: str | None  # A level, such as "track:alps".
+    standings: bool | None
+
+
+class PlaceQuery(Paging, RewardScope):
+    pass
+
+
+class SeasonQuery(PlaceQuery, total=False):
     season: str  # Default "previous".
     user: str  # Returns only this user.
 
 
 @dataclass(frozen=True)
-class Winner:
+class Winner(Profiled):
     user: str
     reward: str
     rank: int
@@ -21,11 +32,15 @@ class Winner:
     claimed_at: datetime | None
     replaces: "Winner | None"  # The earlier claim. Only `upgrade()` sets it.
     name: str | None = None
+    dimension: str | None = None
+    value: str | None = None  # The level on which it was won.
+    standings: bool = False
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
-            row["user"], row["reward"], row["rank"], row["prize"], moment(row["claimed_at"]), claim_in(row, "replaces"), row.get("name"))
+            row["user"], row["reward"], row["rank"], row["prize"], moment(row["claimed_at"]), claim_in(row, "replaces"), row.get("name"),
+            row.get("dimension"), row.get("value"), row.get("standings", False), **profile_in(row))
 
 
 @dataclass(frozen=True)
@@ -41,7 +56,7 @@ class Winners:
 
 
 @dataclass(frozen=True)
-class Placing(Scored):
+class Placing(Profiled, Scored):
     rank: int  # Within the cohort, if there is one.
     user: str
     cohort: int | None
@@ -57,7 +72,7 @@ class Placing(Scored):
     def of(cls, row: Document) -> Self:
         return cls(
             scores(row), row["rank"], row["user"], row["cohort"], row["league"], row["next_league"], row["reward"], row["prize"],
-            claim_in(row, "claimed"), row["upgradable"], row.get("name"))
+            claim_in(row, "claimed"), row["upgradable"], row.get("name"), **profile_in(row))
 
 
 @dataclass(frozen=True)

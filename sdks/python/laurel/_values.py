@@ -4,7 +4,7 @@ import base64
 import inspect
 import json
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, Required, Self, TypedDict
 from urllib.parse import quote, urlencode
@@ -47,7 +47,17 @@ class Ranking(Selection, total=False):
     metadata: bool  # Whether entries carry their metadata.
 
 
-class Query(Ranking, total=False):
+class EntryQuery(Ranking, total=False):
+    standings: bool  # The overall table, whose scores are a total and a number of levels.
+
+
+class FriendsQuery(EntryQuery, total=False):
+    circle: str  # Ranks this circle's members instead.
+    limit: int  # By default all, or 100 if live.
+    from_rank: int  # Among the friends.
+
+
+class Query(EntryQuery, total=False):
     limit: int  # 1 to 1000, or to 100 if live. Default 10.
     from_rank: int
     user: str  # Whose entry is `me`.
@@ -67,9 +77,17 @@ class Scored:
         return self.scores[0]
 
 
+@dataclass(frozen=True, kw_only=True)
+class Profiled:
+    country: str | None = None  # Two letters.
+    avatar: str | None = None  # An ID that the game maps to a picture.
+    tag: str | None = None
+    anonymous: bool = False  # Other players then get an alias as `user`.
+
+
 @dataclass(frozen=True)
-class Entry(Scored):
-    """Only `rank()` gives `total` and `percentile`, and only `ranks(by_rank=True)` gives `relative_rank`."""
+class Entry(Profiled, Scored):
+    """Only `rank()` gives `total` and `percentile`, and only `friends()` and `ranks(by_rank=True)` give `relative_rank`."""
 
     rank: int
     user: str
@@ -87,7 +105,8 @@ class Entry(Scored):
     def of(cls, row: Document) -> Self:
         return cls(
             scores(row), row["rank"], row["user"], moment(row["updated_at"]), row.get("metadata"), row.get("total"), row.get("percentile"),
-            row.get("relative_rank"), row.get("name"), row.get("display"), row.get("attachment_bytes"), row.get("counts"))
+            row.get("relative_rank"), row.get("name"), row.get("display"), row.get("attachment_bytes"), row.get("counts"),
+            **profile_in(row))
 
 
 @dataclass(frozen=True)
@@ -108,6 +127,25 @@ class WindowPlace:
 
 
 @dataclass(frozen=True)
+class LevelPlace(Scored):
+    """The user's entry on one level after a submission. It is `accepted` if the score improved it."""
+
+    dimension: str
+    value: str
+    accepted: bool
+    rank: int | None
+    previous_rank: int | None
+    previous_scores: list[Score]
+    windows: list[WindowPlace]
+
+    @classmethod
+    def of(cls, row: Document) -> Self:
+        return cls(
+            scores(row), row["dimension"], row["value"], row["accepted"], row["rank"], row["previous_rank"], scores(row, "previous_score"),
+            [WindowPlace.of(window) for window in row["windows"]])
+
+
+@dataclass(frozen=True)
 class Place(Scored):
     """The user's entry after a submission. Not `accepted` if it was as good or better; `replayed` if an earlier try had entered it."""
 
@@ -119,12 +157,13 @@ class Place(Scored):
     windows: list[WindowPlace]
     name_error: str | None = None
     """The error code if `metadata.name` wasn't stored as the player's name."""
+    levels: list[LevelPlace] = field(default_factory=list)
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
             scores(row), row["accepted"], row.get("replayed", False), row["rank"], row["previous_rank"], scores(row, "previous_score"),
-            [WindowPlace.of(window) for window in row["windows"]], row.get("name_error"))
+            [WindowPlace.of(window) for window in row["windows"]], row.get("name_error"), list(map(LevelPlace.of, row.get("levels", []))))
 
 
 @dataclass(frozen=True)
@@ -152,6 +191,10 @@ async def call(function: Callable[..., Any], *arguments: object) -> Any:
 def scores(row: Document, name: str = "score") -> list[Score]:
     values = row.get(name + "s") or [row.get(name)]
     return [float(value) if isinstance(value, str) else value for value in values if value is not None]
+
+
+def profile_in(row: Document) -> Document:
+    return {name: row[name] for name in ("country", "avatar", "tag", "anonymous") if name in row}
 
 
 def moment(text: str | None) -> datetime | None:

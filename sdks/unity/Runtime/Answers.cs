@@ -5,7 +5,7 @@ using System.Threading.Tasks;
 
 namespace Laurel
 {
-    public sealed class Entry
+    public sealed class Entry : Profiled
     {
         public readonly long Rank;
         public readonly string User;
@@ -24,10 +24,10 @@ namespace Laurel
         public readonly long? Total;
         /// <summary>Only RankAsync gives it.</summary>
         public readonly double? Percentile;
-        /// <summary>The rank among the given users. Only RanksAsync with sorted gives it.</summary>
+        /// <summary>The rank among friends, or among the users of RanksAsync with sorted.</summary>
         public readonly long? RelativeRank;
 
-        internal Entry(object json)
+        internal Entry(object json) : base(json)
         {
             Rank = json.RequiredNumber("rank");
             User = json.Text("user");
@@ -69,11 +69,29 @@ namespace Laurel
         public readonly string NameError;
         public readonly IReadOnlyList<Score> PreviousScores;
         public readonly IReadOnlyList<WindowPlace> Windows;
+        /// <summary>One for each level that the score names.</summary>
+        public readonly IReadOnlyList<LevelPlace> Levels;
 
         internal Place(object json) : base(json)
         {
             Replayed = json.Flag("replayed");
             NameError = json.Text("name_error");
+            PreviousScores = json.Scores("previous_score");
+            Windows = json.List("windows", window => new WindowPlace(window));
+            Levels = json.OptionalList("levels", level => new LevelPlace(level));
+        }
+    }
+
+    public sealed class LevelPlace : Standing
+    {
+        public readonly string Dimension, Value;
+        public readonly IReadOnlyList<Score> PreviousScores;
+        public readonly IReadOnlyList<WindowPlace> Windows;
+
+        internal LevelPlace(object json) : base(json)
+        {
+            Dimension = json.Text("dimension");
+            Value = json.Text("value");
             PreviousScores = json.Scores("previous_score");
             Windows = json.List("windows", window => new WindowPlace(window));
         }

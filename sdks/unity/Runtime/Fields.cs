@@ -36,6 +36,9 @@ namespace Laurel
             throw LaurelException.BadAnswer(null);
         }
 
+        public static List<T> OptionalList<T>(this object json, string name, Func<object, T> read) =>
+            json.Get(name) == null ? new List<T>() : json.List(name, read);
+
         public static List<Score> Scores(this object json, string name = "score") =>
             (json.Get(name + "s") as List<object> ?? new List<object> { json.Get(name) }).Where(value => value != null).Select(Score.Of).ToList();
     }

@@ -34,6 +34,14 @@ namespace Laurel
         public bool Metadata;
         /// <summary>How old the answer may be.</summary>
         public int? MaxAgeMs;
+        /// <summary>The overall table, whose scores are a total and a number of levels.</summary>
+        public bool Standings;
+
+        internal static Ranking Of(object item) => new Ranking
+        {
+            Window = item.Text("window"), Season = item.Text("season"), Standings = item.Flag("standings"),
+            Dimension = item.Text("dimension") == null ? null : item.Text("dimension") + ":" + item.Text("value"),
+        };
     }
 
     public sealed partial class Leaderboard
@@ -118,41 +126,75 @@ namespace Laurel
                 "board=" + Uri.EscapeDataString(Id) + first, top, page => onPage(PageOf(page, query)), onWaiting ?? Session.LogReconnection, cancel);
         }
 
+        /// <summary>The user and those they follow, or a circle's members. Entries have RelativeRank.</summary>
+        public Task<Page> FriendsAsync(
+            string user, string circle = null, int? limit = null, long fromRank = 1, Ranking ranking = null,
+            CancellationToken cancel = default(CancellationToken))
+        {
+            string route = "friends/" + Segment(user), query = Query(ranking) + Pair("circle", circle) + Pair("limit", limit);
+            return PageAsync(Path(route, query + Pair("from_rank", fromRank)), query, cancel, route);
+        }
+
+        /// <summary>Like LiveAsync, for the page of FriendsAsync.</summary>
+        public Task LiveFriendsAsync(
+            Action<Page> onPage, string user, string circle = null, int limit = 100, Ranking ranking = null,
+            CancellationToken cancel = default(CancellationToken), Action<LaurelException> onWaiting = null)
+        {
+            string route = "friends/" + Segment(user), query = Query(ranking) + Pair("circle", circle) + Pair("limit", limit);
+            var text = "board=" + Uri.EscapeDataString(Id) + query + Pair("user", user) + Pair("friends", circle == null ? "true" : null);
+            return session.Live.FollowAsync(
+                text, () => Path(route, query), page => onPage(PageOf(page, query, route)), onWaiting ?? Session.LogReconnection, cancel);
+        }
+
         /// <summary>Needs the admin scope. With a user, returns only their place.</summary>
-        public async Task<SeasonResult> ResultAsync(
+        public Task<SeasonResult> ResultAsync(
             string window, string season = "previous", string user = null, int limit = 100, string cursor = null,
             CancellationToken cancel = default(CancellationToken)) =>
-            new SeasonResult(await ReadSeasonAsync("result", window, season, user, limit, cursor, cancel));
+            ResultAsync(new Ranking { Window = window, Season = season }, user, limit, cursor, cancel);
+
+        /// <summary>The same for a level or the standings. The ranking needs a window.</summary>
+        public async Task<SeasonResult> ResultAsync(
+            Ranking ranking, string user = null, int limit = 100, string cursor = null, CancellationToken cancel = default(CancellationToken)) =>
+            new SeasonResult(await ReadSeasonAsync("result", ranking, user, limit, cursor, cancel));
 
         /// <summary>A page of a season's winners. With a user, returns only their reward.</summary>
-        public async Task<WinnerPage> RewardsAsync(
+        public Task<WinnerPage> RewardsAsync(
             string window, string season = "previous", string user = null, int limit = 100, string cursor = null,
             CancellationToken cancel = default(CancellationToken)) =>
-            new WinnerPage(await ReadSeasonAsync("rewards", window, season, user, limit, cursor, cancel));
+            RewardsAsync(new Ranking { Window = window, Season = season }, user, limit, cursor, cancel);
+
+        /// <summary>The same for a level or the standings. The ranking needs a window.</summary>
+        public async Task<WinnerPage> RewardsAsync(
+            Ranking ranking, string user = null, int limit = 100, string cursor = null, CancellationToken cancel = default(CancellationToken)) =>
+            new WinnerPage(await ReadSeasonAsync("rewards", ranking, user, limit, cursor, cancel));
 
         /// <summary>
         /// Succeeds for one idempotency key, by default a random one. Any other fails with already_claimed, so store your own first
         /// to retry after a crash. The season is an ID such as 2026-W47.
         /// </summary>
-        public async Task<Winner> ClaimAsync(
-            string user, string window, string season, string key = null, CancellationToken cancel = default(CancellationToken))
+        public Task<Winner> ClaimAsync(
+            string user, string window, string season, string key = null, CancellationToken cancel = default(CancellationToken)) =>
+            ClaimAsync(user, new Ranking { Window = window, Season = season }, key, cancel);
+
+        /// <summary>The same for a level or the standings. The ranking needs a window and a season.</summary>
+        public async Task<Winner> ClaimAsync(string user, Ranking ranking, string key = null, CancellationToken cancel = default(CancellationToken))
         {
-            var path = Path($"rewards/{Segment(user)}/claim", Pair("window", window) + Pair("season", season));
+            var path = Path($"rewards/{Segment(user)}/claim", Selection(ranking));
             var headers = new Dictionary<string, string> { { "Idempotency-Key", key ?? Request.RandomKey() } };
             return new Winner(await session.RequestAsync(new Request("POST", path, null, headers), 0, cancel));
         }
 
-        Task<object> ReadSeasonAsync(string route, string window, string season, string user, int limit, string cursor, CancellationToken cancel)
+        Task<object> ReadSeasonAsync(string route, Ranking ranking, string user, int limit, string cursor, CancellationToken cancel)
         {
-            var query = Pair("window", window) + Pair("season", season) + Pair("user", user) + Pair("limit", limit) + Pair("cursor", cursor);
+            var query = Selection(ranking) + Pair("user", user) + Pair("limit", limit) + Pair("cursor", cursor);
             return session.RequestAsync(new Request("GET", Path(route, query)), 0, cancel);
         }
 
-        async Task<Page> PageAsync(string path, string query, CancellationToken cancel) =>
-            PageOf(await session.RequestAsync(new Request("GET", path), 0, cancel), query);
+        async Task<Page> PageAsync(string path, string query, CancellationToken cancel, string route = "top") =>
+            PageOf(await session.RequestAsync(new Request("GET", path), 0, cancel), query, route);
 
-        Page PageOf(object json, string query) => new Page(json, (cursor, cancel) =>
-            cursor == null ? Task.FromResult<Page>(null) : PageAsync(Path("top", query + Pair("cursor", cursor)), query, cancel));
+        Page PageOf(object json, string query, string route = "top") => new Page(json, (cursor, cancel) =>
+            cursor == null ? Task.FromResult<Page>(null) : PageAsync(Path(route, query + Pair("cursor", cursor)), query, cancel, route));
 
         string Path(string route, string query) => $"/v1/leaderboards/{Segment(Id)}/{route}?{query.TrimStart('&')}";
 
@@ -160,7 +202,9 @@ namespace Laurel
             session.RequestAsync(new Request(method, Path(route, query)), 0, cancel);
 
         // Routes reject parameters that they don't use.
-        static string Selection(Ranking ranking) => Pair("window", ranking?.Window) + Pair("season", ranking?.Season) + Pair("dimension", ranking?.Dimension);
+        static string Selection(Ranking ranking) =>
+            Pair("window", ranking?.Window) + Pair("season", ranking?.Season) + Pair("dimension", ranking?.Dimension)
+            + Pair("standings", ranking != null && ranking.Standings ? "true" : null);
         static string StatisticsQuery(Ranking ranking) => Selection(ranking) + Pair("max_age_ms", ranking?.MaxAgeMs);
         static string Query(Ranking ranking) => StatisticsQuery(ranking) + Pair("metadata", ranking != null && ranking.Metadata ? "true" : null);
 

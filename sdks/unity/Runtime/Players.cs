@@ -6,13 +6,42 @@ using static Laurel.Leaderboard;
 
 namespace Laurel
 {
-    public sealed class PlayerProfile
+    /// <summary>What comes with a player's name. Texts are null unless they are set.</summary>
+    public abstract class Profiled
+    {
+        public readonly string Country, Avatar, Tag;
+        /// <summary>Other players then get an alias as User.</summary>
+        public readonly bool Anonymous;
+
+        internal Profiled(object json)
+        {
+            Country = json.Text("country");
+            Avatar = json.Text("avatar");
+            Tag = json.Text("tag");
+            Anonymous = json.Flag("anonymous");
+        }
+    }
+
+    /// <summary>Only the fields that you set change. Null removes one.</summary>
+    public sealed class ProfileChange
+    {
+        internal readonly Dictionary<string, object> Body = new Dictionary<string, object>();
+
+        public string Name { set { Body["name"] = value; } }
+        public string Country { set { Body["country"] = value; } }
+        public string Avatar { set { Body["avatar"] = value; } }
+        public string Tag { set { Body["tag"] = value; } }
+        public bool Anonymous { set { Body["anonymous"] = value; } }
+    }
+
+    /// <summary>SignInAsync gives only User and Name.</summary>
+    public sealed class PlayerProfile : Profiled
     {
         public readonly string User;
         /// <summary>Null if the player has none.</summary>
         public readonly string Name;
 
-        internal PlayerProfile(object json)
+        internal PlayerProfile(object json) : base(json)
         {
             User = json.Text("user");
             Name = json.Text("name");
@@ -83,10 +112,12 @@ namespace Laurel
             new PlayerProfile(await RequestAsync("GET", PlayerPath(user), cancel: cancel));
 
         /// <summary>Null removes the name. Can fail with name_taken, name_blocked or invalid_name.</summary>
-        public async Task<PlayerProfile> SetNameAsync(string name, string user = null, CancellationToken cancel = default(CancellationToken))
+        public Task<PlayerProfile> SetNameAsync(string name, string user = null, CancellationToken cancel = default(CancellationToken)) =>
+            SetProfileAsync(new ProfileChange { Name = name }, user, cancel);
+
+        public async Task<PlayerProfile> SetProfileAsync(ProfileChange change, string user = null, CancellationToken cancel = default(CancellationToken))
         {
-            var body = new Dictionary<string, object> { ["name"] = name };
-            var profile = new PlayerProfile(await RequestAsync("PUT", PlayerPath(user), body, null, cancel));
+            var profile = new PlayerProfile(await RequestAsync("PUT", PlayerPath(user), change.Body, null, cancel));
             session.Account?.Remember(profile.User, profile.Name);
             return profile;
         }

@@ -38,7 +38,7 @@ namespace Laurel
         }
     }
 
-    public sealed class Placing
+    public sealed class Placing : Profiled
     {
         /// <summary>Within the cohort, if there is one.</summary>
         public readonly long Rank;
@@ -53,7 +53,7 @@ namespace Laurel
         public readonly Winner Claimed;
         public readonly bool Upgradable;
 
-        internal Placing(object json)
+        internal Placing(object json) : base(json)
         {
             Rank = json.RequiredNumber("rank");
             User = json.Text("user");
@@ -69,14 +69,17 @@ namespace Laurel
         }
     }
 
-    public sealed class Winner
+    public sealed class Winner : Profiled
     {
         public readonly string User, Name, Reward;
         public readonly long Rank;
         public readonly Dictionary<string, object> Prize;
         public readonly DateTimeOffset? ClaimedAt;
+        /// <summary>The level on which it was won, or null.</summary>
+        public readonly string Dimension, Value;
+        public readonly bool Standings;
 
-        internal Winner(object json, string user = null)
+        internal Winner(object json, string user = null) : base(json)
         {
             User = user ?? json.Text("user");
             Name = json.Text("name");
@@ -84,6 +87,9 @@ namespace Laurel
             Rank = json.RequiredNumber("rank");
             Prize = json.Get("prize") as Dictionary<string, object>;
             ClaimedAt = json.Time("claimed_at");
+            Dimension = json.Text("dimension");
+            Value = json.Text("value");
+            Standings = json.Flag("standings");
         }
     }
 

@@ -97,7 +97,15 @@ func profile(player := "") -> LaurelPlayer:
 
 ## An empty name removes it. Can fail with name_taken, name_blocked or invalid_name.
 func set_player_name(player_name: String, player := "") -> LaurelPlayer:
-	var body := {"name": player_name} if player_name else {"name": null}
+	return await set_profile({"name": player_name}, player)
+
+
+## Changes the given ones of "name", "country", "avatar", "tag" and "anonymous". Null or an empty
+## text removes one.
+func set_profile(change: Dictionary, player := "") -> LaurelPlayer:
+	var body := {}
+	for field: String in change:
+		body[field] = null if str(change[field]).is_empty() else change[field]
 	var response := await _request_for(player, "PUT", "/v1/players/{user}", body)
 	var updated: LaurelPlayer = response._as(LaurelPlayer, "user")
 	if updated.error == null:
@@ -115,6 +123,143 @@ func reset_player_name(player := "") -> LaurelResponse:
 func find_players(prefix: String, limit := 10) -> LaurelPlayer.List:
 	var path := "/v1/players" + _Wire.query({"prefix": prefix, "limit": limit})
 	return (await request("GET", path))._as(LaurelPlayer.List, "players")
+
+
+## Can fail with follow_refused or, beyond 500, limit_reached.
+func follow(other: String, player := "") -> LaurelResponse:
+	return await _change_list(player, "PUT", "following", other)
+
+
+func unfollow(other: String, player := "") -> LaurelResponse:
+	return await _change_list(player, "DELETE", "following", other)
+
+
+## They may follow again.
+func remove_follower(other: String, player := "") -> LaurelResponse:
+	return await _change_list(player, "DELETE", "followers", other)
+
+
+## Ends and prevents following in both directions.
+func block_follower(other: String, player := "") -> LaurelResponse:
+	return await _change_list(player, "PUT", "blocked", other)
+
+
+func unblock_follower(other: String, player := "") -> LaurelResponse:
+	return await _change_list(player, "DELETE", "blocked", other)
+
+
+func following(query := {}, player := "") -> LaurelPlayer.List:
+	return await _read_list(player, "following", query)
+
+
+func followers(query := {}, player := "") -> LaurelPlayer.List:
+	return await _read_list(player, "followers", query)
+
+
+func blocked_followers(query := {}, player := "") -> LaurelPlayer.List:
+	return await _read_list(player, "blocked", query)
+
+
+## Replaces the whole list, and returns the users that it skipped. Needs a secret key.
+func set_following(users: PackedStringArray, player: String) -> LaurelPlayer.Skipped:
+	var response := await _request_for(player, "PUT", "/v1/players/{user}/following", {"users": users})
+	return response._as(LaurelPlayer.Skipped, "skipped")
+
+
+## The player's current code, or a new one.
+func friend_code(player := "") -> LaurelPlayer.FriendCode:
+	var response := await _request_for(player, "POST", "/v1/players/{user}/friend-code")
+	return response._as(LaurelPlayer.FriendCode, "friend_code")
+
+
+func revoke_friend_code(player := "") -> LaurelResponse:
+	return await _request_for(player, "DELETE", "/v1/players/{user}/friend-code")
+
+
+## Makes the player and the code's owner follow each other. Can fail with invalid_code.
+func add_friend(code: String, player := "") -> LaurelPlayer:
+	var body := {"friend_code": code}
+	var response := await _request_for(player, "POST", "/v1/players/{user}/friends", body)
+	return response._as(LaurelPlayer, "user")
+
+
+func circles(player := "") -> LaurelCircle.List:
+	var response := await _request_for(player, "GET", "/v1/players/{user}/circles")
+	return response._as(LaurelCircle.List, "circles")
+
+
+func circle(id: String) -> LaurelCircle:
+	var response := await request("GET", _circle_path(id))
+	return response._as(LaurelCircle, "id")
+
+
+## If the player already owns a circle of this name, returns that.
+func create_circle(circle_name: String, player := "") -> LaurelCircle:
+	var body := {"name": circle_name, "owner": player} if player else {"name": circle_name}
+	var response := await request("POST", "/v1/circles", body)
+	return response._as(LaurelCircle, "id")
+
+
+## Can fail with invalid_code or limit_reached.
+func join_circle(code: String, player := "") -> LaurelCircle:
+	var body := {"invitation_code": code}
+	var response := await _request_for(player, "POST", "/v1/players/{user}/circles", body)
+	return response._as(LaurelCircle, "id")
+
+
+func rename_circle(id: String, circle_name: String) -> LaurelCircle:
+	var response := await request("PUT", _circle_path(id), {"name": circle_name})
+	return response._as(LaurelCircle, "id")
+
+
+## The old code stops working. Members stay.
+func renew_circle_code(id: String) -> LaurelCircle:
+	var response := await request("POST", _circle_path(id) + "/code")
+	return response._as(LaurelCircle, "id")
+
+
+func delete_circle(id: String) -> LaurelResponse:
+	return await request("DELETE", _circle_path(id))
+
+
+## Needs a secret key.
+func add_circle_member(id: String, member: String) -> LaurelResponse:
+	return await request("PUT", _circle_path(id) + "/members/" + _Wire.segment(member))
+
+
+## For the circle's owner.
+func remove_circle_member(id: String, member: String) -> LaurelResponse:
+	return await request("DELETE", _circle_path(id) + "/members/" + _Wire.segment(member))
+
+
+func leave_circle(id: String, player := "") -> LaurelResponse:
+	return await _request_for(player, "DELETE", _circle_path(id) + "/members/{user}")
+
+
+## A page of who has overtaken the player, and what they can claim. Reading marks nothing.
+func inbox(query := {}, player := "") -> LaurelInbox:
+	var response := await _request_for(player, "GET", "/v1/players/{user}/inbox" + _Wire.query(query))
+	return response._as(LaurelInbox, "overtaken")
+
+
+## Call it with the receipt of each page that you have shown, even an empty one.
+func mark_inbox_read(receipt: String, player := "") -> LaurelResponse:
+	if receipt.is_empty():
+		return LaurelResponse.new()
+	return await _request_for(player, "POST", "/v1/players/{user}/inbox/read", {"receipt": receipt})
+
+
+## The response's bytes are the rival's attachment, or empty.
+func ghost(item: LaurelInbox.Overtaking) -> LaurelResponse:
+	if item.rival.attachment_bytes == 0:
+		return LaurelResponse.new()
+	return await leaderboard(item.leaderboard).attachment(item.rival.user, item.ranking())
+
+
+## Claims a reward from the inbox. Store your own key first, to retry after a crash.
+func claim_reward(item: LaurelInbox.ClaimableReward, claim_key := "", player := "") -> LaurelWinner:
+	var board := leaderboard(item.leaderboard)
+	return await board.claim(item.window, item.season, claim_key, player, item.ranking())
 
 
 ## The data is in the response's json.
@@ -167,6 +312,20 @@ func _request_for(
 		if player.is_empty():
 			return LaurelResponse._failed(LaurelError._not_signed_in())
 	return await request(method, path.replace("{user}", _Wire.segment(player)), body, headers)
+
+
+func _change_list(player: String, method: String, list: String, other: String) -> LaurelResponse:
+	var path := "/v1/players/{user}/%s/%s" % [list, _Wire.segment(other)]
+	return await _request_for(player, method, path)
+
+
+func _read_list(player: String, list: String, query: Dictionary) -> LaurelPlayer.List:
+	var path := "/v1/players/{user}/" + list + _Wire.query(query)
+	return (await _request_for(player, "GET", path))._as(LaurelPlayer.List, "players")
+
+
+func _circle_path(id: String) -> String:
+	return "/v1/circles/" + _Wire.segment(id)
 
 
 func _submission(id: String, score: Variant, details: Dictionary) -> Dictionary:

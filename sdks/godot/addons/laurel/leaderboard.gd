@@ -3,7 +3,7 @@ extends RefCounted
 ## The calls for one leaderboard.
 ##
 ## A [code]query[/code] has the route's HTTP parameters, such as "window", "season", "dimension",
-## "limit" and "metadata". Every [code]user[/code] defaults to the signed-in player.
+## "standings", "limit" and "metadata". Every [code]user[/code] defaults to the signed-in player.
 
 const _Wire := preload("internal/wire.gd")
 
@@ -56,11 +56,26 @@ func ranks(users: PackedStringArray, query := {}) -> LaurelEntry.List:
 	return response._as(LaurelEntry.List, "entries")
 
 
-## Follows the page of [method top]. Connect [signal LaurelLive.page_changed].
+## The user and those they follow, or the members of the query's "circle". Entries have
+## [member LaurelEntry.relative_rank].
+func friends(user := "", query := {}) -> LaurelPage:
+	var response := await _call("GET", "/friends/{user}", query, user)
+	var page: LaurelPage = response._as(LaurelPage, "entries")
+	return page._bind(self, query.merged({"friends": true, "user": user}))
+
+
+## A page of levels with their record holders, and the entries of the query's "user".
+func levels(query := {}) -> LaurelLevel.List:
+	var response := await _call("GET", "/levels", query.merged({"user": _client.user}))
+	return response._as(LaurelLevel.List, "levels")
+
+
+## Follows the page of [method top], that of [method around] with "radius", or that of
+## [method friends] with "friends" or "circle". Connect [signal LaurelLive.page_changed].
 func live(query := {}) -> LaurelLive:
 	var stream := LaurelLive.new()
 	stream._board = self
-	stream._query = query.duplicate()
+	stream._query = query.merged({"limit": 100} if _is_among_friends(query) else {})
 	stream._subscription = _Wire.query(query.merged({"board": id})).substr(1)
 	_client._live_boards.follow(stream)
 	return stream
@@ -108,8 +123,9 @@ func rewards(window: String, query := {}) -> LaurelWinner.List:
 
 ## Succeeds for one idempotency key, by default a random one. Any other fails with already_claimed,
 ## so store your own first to retry after a crash. The season is an ID such as 2026-W47.
-func claim(window: String, season: String, key := "", user := "") -> LaurelWinner:
-	var path := _path("/rewards/{user}/claim", {"window": window, "season": season})
+## The query selects a level with "dimension", or the overall table with "standings".
+func claim(window: String, season: String, key := "", user := "", query := {}) -> LaurelWinner:
+	var path := _path("/rewards/{user}/claim", query.merged({"window": window, "season": season}))
 	var headers := {"idempotency-key": key if key else _Wire.random_key()}
 	var response := await _client._request_for(user, "POST", path, null, headers)
 	return response._as(LaurelWinner, "reward")
@@ -161,6 +177,21 @@ func tiers(query: Dictionary) -> LaurelStatistics.Tiers:
 ## The scores needed for the top 1%, 5%, 10% and so on.
 func distribution(query := {}) -> LaurelStatistics.Distribution:
 	return (await _call("GET", "/distribution", query))._as(LaurelStatistics.Distribution, "marks")
+
+
+func _is_among_friends(query: Dictionary) -> bool:
+	return query.get("friends") or query.get("circle")
+
+
+# Where to read the page of a live query. Empty if that needs a user, and there is none.
+func _page_path(query: Dictionary) -> String:
+	var user: String = query.user if query.get("user") else _client._account.acting_user()
+	var rest := query.merged({"friends": null, "user": null}, true)
+	if _is_among_friends(query) or query.get("radius") != null:
+		var route := "/friends/" if _is_among_friends(query) else "/around/"
+		return _path(route + _Wire.segment(user), rest) if user else ""
+	# Unlike a stream, top has "me" only for a named user.
+	return _path("/top", rest.merged({"user": user}, true))
 
 
 func _call(method: String, route: String, query: Dictionary, user := "") -> LaurelResponse:

@@ -7,11 +7,23 @@ extends PanelContainer
 ## A row was double-clicked or confirmed with the keyboard or gamepad.
 signal entry_activated(entry: LaurelEntry)
 
+enum ViewTab { TOP, AROUND_ME, FRIENDS }
+
+const _OVERALL := "overall"
+const _ANY := "any"
+
 @export var leaderboard := ""
 ## Empty for the all-time ranking.
 @export var window := ""
-## Such as country:NO.
+## Such as country:NO. It turns the level picker off.
 @export var dimension := ""
+## The picker's choice: a level such as track:alps, "overall" for the standings, or "any" for all
+## levels mixed. By default the standings, if there are any.
+@export var selected_level := ""
+@export var selected_tab := ViewTab.TOP
+@export var show_level_picker := true
+## The tabs appear once the player is known.
+@export var show_tabs := true
 @export_range(1, 100) var rows := 10
 ## By default the leaderboard's title.
 @export var title := ""
@@ -20,11 +32,17 @@ signal entry_activated(entry: LaurelEntry)
 @export var client: LaurelClient
 
 var _live: LaurelLive
-var _needs_title := false
+var _needs_definition := false
+var _has_standings := false
+# Tells responses for an earlier refresh apart.
+var _refreshes := 0
 
 @onready var _title: Label = %Title
 @onready var _table: Tree = %Table
 @onready var _status: Label = %Status
+# Made here, so that a game's own copy of the scene needn't have them.
+@onready var _level_picker := OptionButton.new()
+@onready var _tab_bar := TabBar.new()
 
 
 func _ready() -> void:
@@ -36,29 +54,100 @@ func _ready() -> void:
 	_table.set_column_clip_content(1, true)
 	_table.set_column_expand(2, false)
 	_table.item_activated.connect(func() -> void: entry_activated.emit(_selected()))
+	_add_controls()
 	visibility_changed.connect(refresh)
 	tree_entered.connect(refresh)
 	refresh()
 
 
 func _exit_tree() -> void:
-	if _live:
-		_live.stop()
+	_stop_watching()
 
 
 func refresh() -> void:
-	if _live:
-		_live.stop()
+	_stop_watching()
 	if not is_node_ready() or not is_inside_tree() or not is_visible_in_tree():
 		return
 	_table.clear()
+	_level_picker.hide()
+	_tab_bar.hide()
 	_title.text = title if title else leaderboard
-	_needs_title = title.is_empty()
 	if client == null or leaderboard.is_empty():
 		_status.text = "Enable the Laurel plugin, and set this node's leaderboard."
 		return
 	_status.text = "Loading…"
-	var query := {"window": window, "dimension": dimension, "limit": rows, "user": client.user}
+	_has_standings = false
+	# Lets the parent's _ready set the client's options.
+	_load_definition.call_deferred(_refreshes)
+
+
+## The query that selects the shown ranking, for example to fetch an entry's attachment. The
+## overall table has no attachments.
+func ranking() -> Dictionary:
+	if dimension:
+		return {"window": window, "dimension": dimension}
+	if _shown_level() == _OVERALL:
+		return {"window": window, "standings": true}
+	return {"window": window, "dimension": "" if _shown_level() == _ANY else selected_level}
+
+
+func _add_controls() -> void:
+	for label: String in ["Top", "Around me", "Friends"]:
+		_tab_bar.add_tab(label)
+	_tab_bar.clip_tabs = false
+	_level_picker.fit_to_longest_item = false
+	_level_picker.text_overrun_behavior = TextServer.OVERRUN_TRIM_ELLIPSIS
+	_title.add_sibling(_level_picker)
+	_level_picker.add_sibling(_tab_bar)
+	_tab_bar.tab_changed.connect(_on_tab_picked)
+	_level_picker.item_selected.connect(_on_level_picked)
+
+
+func _on_tab_picked(index: int) -> void:
+	if index != selected_tab:
+		selected_tab = index as ViewTab
+		_watch()
+
+
+func _on_level_picked(index: int) -> void:
+	selected_level = _level_picker.get_item_metadata(index)
+	_watch()
+
+
+func _shown_level() -> String:
+	if selected_level:
+		return selected_level
+	return _OVERALL if _has_standings else _ANY
+
+
+func _shown_tab() -> ViewTab:
+	return selected_tab if client._account.acting_user() else ViewTab.TOP
+
+
+func _stop_watching() -> void:
+	_refreshes += 1
+	if _live:
+		_live.stop()
+	_live = null
+
+
+func _watch() -> void:
+	if _live:
+		_live.stop()
+	_table.clear()
+	_table.columns = 4 if "standings" in ranking() else 3
+	_table.set_column_expand(_table.columns - 1, false)
+	_status.text = "Loading…"
+	_tab_bar.visible = show_tabs and client._account.acting_user() != ""
+	_tab_bar.current_tab = selected_tab
+	var query := ranking().merged({"user": client.user})
+	match _shown_tab():
+		ViewTab.TOP:
+			query["limit"] = rows
+		ViewTab.AROUND_ME:
+			query["radius"] = floori((rows - 1) / 2.0)
+		ViewTab.FRIENDS:
+			query.merge({"friends": true, "limit": rows})
 	_live = client.leaderboard(leaderboard).live(query)
 	_live.page_changed.connect(_show_page)
 	_live.waiting.connect(_show_error.bind("Offline. Reconnecting…"))
@@ -78,17 +167,24 @@ func _show_page(page: LaurelPage) -> void:
 		if selected and selected.user == entry.user:
 			row.select(0)
 	_status.text = tr_n("%d player", "%d players", page.total) % page.total if entries else "No scores yet."
-	if _needs_title:
-		_load_title()
+	if _shown_tab() == ViewTab.AROUND_ME and entries.is_empty():
+		_status.text = "You have no score here yet."
+	elif _shown_tab() == ViewTab.FRIENDS and page.total == (1 if me else 0):
+		_status.text = "No friend has a score here yet."
+	if _needs_definition:
+		_load_definition(_refreshes)
 
 
 func _add_row(entry: LaurelEntry, is_mine: bool) -> TreeItem:
 	var row := _table.create_item()
 	row.set_metadata(0, entry)
-	row.set_text(0, str(entry.rank))
-	row.set_text(1, _name_of(entry))
+	row.set_text(0, str(entry.relative_rank if entry.relative_rank else entry.rank))
+	row.set_text(1, ("[%s] " % entry.tag if entry.tag else "") + _name_of(entry))
 	row.set_text(2, entry.display)
-	for column: int in [0, 2]:
+	if _table.columns == 4:
+		row.set_text(2, entry.json.get("display", str(entry.score)))
+		row.set_text(3, tr_n("%d level", "%d levels", entry.scores[1]) % entry.scores[1])
+	for column: int in [0] + range(2, _table.columns):
 		row.set_text_alignment(column, HORIZONTAL_ALIGNMENT_RIGHT)
 		row.set_text_overrun_behavior(column, TextServer.OVERRUN_NO_TRIMMING)
 	if is_mine:
@@ -108,12 +204,52 @@ func _selected() -> LaurelEntry:
 	return row.get_metadata(0) if row else null
 
 
-func _load_title() -> void:
-	_needs_title = false
-	var stream := _live
+# If it fails, the live board reports why, and its next page tries again.
+func _load_definition(turn: int) -> void:
+	if turn != _refreshes:
+		return
+	_needs_definition = false
 	var definition := await client.leaderboard(leaderboard).describe()
-	if stream == _live and definition.title:
+	if turn != _refreshes:
+		return
+	_needs_definition = definition.error != null
+	if definition.title and title.is_empty():
 		_title.text = definition.title
+	var rule: Variant = definition.json.get("standings")
+	_has_standings = rule is Dictionary
+	if _live == null or definition.error == null:
+		_watch()
+	var is_run := func(each: Variant) -> bool: return each is Dictionary and each.get("of") == "run"
+	var dimensions: Variant = definition.json.get("dimensions")
+	if show_level_picker and dimension.is_empty() and dimensions and dimensions.any(is_run):
+		_load_levels(turn, rule.dimension if rule else "")
+
+
+func _load_levels(turn: int, by: String) -> void:
+	_level_picker.clear()
+	if _has_standings:
+		_add_level("Overall", _OVERALL)
+	if not _has_standings or selected_level == _ANY:
+		_add_level("All levels", _ANY)
+	_level_picker.show()
+	var query := {"by": by, "limit": 1000, "user": null}
+	while query.get("cursor") != "":
+		var page := await client.leaderboard(leaderboard).levels(query)
+		if turn != _refreshes:
+			return
+		for level in page.levels:
+			var choice := page.by + ":" + level.value
+			if not level.retired or choice == selected_level:
+				_add_level(level.title if level.title else level.value, choice)
+		query["cursor"] = page.next_cursor
+
+
+func _add_level(label: String, choice: String) -> void:
+	var index := _level_picker.item_count
+	_level_picker.add_item(label)
+	_level_picker.set_item_metadata(index, choice)
+	if choice == _shown_level():
+		_level_picker.select(index)
 
 
 func _show_error(error: LaurelError, message: String) -> void:

@@ -4,6 +4,11 @@ public struct Entry: Sendable, Hashable {
     public let rank: Int
     public let user: String
     public let name: String?
+    public let country: String?
+    public let avatar: String?
+    public let tag: String?
+    /// Other players then get an alias as `user`.
+    public let isAnonymous: Bool
     /// The formatted score, such as `1:23.456`. Nil unless a column has a format or unit.
     public let display: String?
     /// Nil without an attachment.
@@ -17,7 +22,7 @@ public struct Entry: Sendable, Hashable {
     public let total: Int?
     /// Only `rank` gives it.
     public let percentile: Double?
-    /// The rank among the given users. Only `ranks` with `sorted` gives it.
+    /// The rank among `friends`, or among the users of `ranks` with `sorted`.
     public let relativeRank: Int?
 
     init(_ json: JSON) throws {
@@ -25,6 +30,7 @@ public struct Entry: Sendable, Hashable {
         user = try required(json["user"].string)
         scores = try required(json.scores())
         name = json["name"].string
+        (country, avatar, tag, isAnonymous) = json.profile
         display = json["display"].string
         attachmentBytes = json["attachment_bytes"].int
         updatedAt = json["updated_at"].date
@@ -46,6 +52,39 @@ public struct Place: Sendable, Hashable {
         public let rank: Int?
         public let previousRank: Int?
         public let scores: [Score]
+
+        init(_ json: JSON) throws {
+            window = try required(json["window"].string)
+            season = try required(json["season"].string)
+            accepted = json["accepted"] == true
+            late = json["late"] == true
+            rank = json["rank"].int
+            previousRank = json["previous_rank"].int
+            scores = json.scores() ?? []
+        }
+    }
+
+    public struct Level: Sendable, Hashable {
+        public let dimension: String
+        public let value: String
+        /// Whether the score improved the user's entry on this level.
+        public let accepted: Bool
+        public let rank: Int?
+        public let previousRank: Int?
+        public let scores: [Score]
+        public let previousScores: [Score]
+        public let windows: [Window]
+
+        init(_ json: JSON) throws {
+            dimension = try required(json["dimension"].string)
+            value = try required(json["value"].string)
+            accepted = json["accepted"] == true
+            rank = json["rank"].int
+            previousRank = json["previous_rank"].int
+            scores = json.scores() ?? []
+            previousScores = json.scores("previous_score") ?? []
+            windows = try json["windows"].list(Window.init)
+        }
     }
 
     /// False if the entry was as good or better.
@@ -60,6 +99,8 @@ public struct Place: Sendable, Hashable {
     public var score: Score { scores[0] }
     public let previousScores: [Score]
     public let windows: [Window]
+    /// One for each level that the score names.
+    public let levels: [Level]
 
     init(_ json: JSON) throws {
         accepted = json["accepted"] == true
@@ -69,13 +110,8 @@ public struct Place: Sendable, Hashable {
         previousRank = json["previous_rank"].int
         scores = try required(json.scores())
         previousScores = json.scores("previous_score") ?? []
-        windows = try required(json["windows"].array).map {
-            try Window(
-                window: required($0["window"].string), season: required($0["season"].string),
-                accepted: $0["accepted"] == true,
-                late: $0["late"] == true, rank: $0["rank"].int, previousRank: $0["previous_rank"].int,
-                scores: $0.scores() ?? [])
-        }
+        windows = try json["windows"].list(Window.init)
+        levels = try (json["levels"].array ?? []).map(Level.init)
     }
 }
 
@@ -131,6 +167,10 @@ extension JSON {
     func list<Element>(_ read: (JSON) throws -> Element) throws -> [Element] { try required(array).map(read) }
 
     func optional<Value>(_ read: (JSON) throws -> Value) rethrows -> Value? { self == .null ? nil : try read(self) }
+
+    var profile: (country: String?, avatar: String?, tag: String?, isAnonymous: Bool) {
+        (self["country"].string, self["avatar"].string, self["tag"].string, self["anonymous"] == true)
+    }
 
     var date: Date? {
         string.flatMap { try? Date.ISO8601FormatStyle(includingFractionalSeconds: $0.contains(".")).parse($0) }

@@ -2,7 +2,7 @@ import Foundation
 
 /// Which ranking to read. By default the all-time one.
 public struct Ranking: Sendable {
-    let query: Query
+    private(set) var query: Query
 
     /// - Parameters:
     ///   - season: such as `2026-W47` or `previous`
@@ -18,6 +18,15 @@ public struct Ranking: Sendable {
             ("max_age_ms", maxAge.map { "\(Int64($0 / .milliseconds(1)))" }),
         ]
     }
+
+    /// The overall table, whose scores are a total and a number of levels.
+    public static func standings(window: String? = nil, season: String? = nil, maxAge: Duration? = nil) -> Self {
+        var ranking = Self(window: window, season: season, maxAge: maxAge)
+        ranking.query.append(("standings", "true"))
+        return ranking
+    }
+
+    var selection: Query { query(without: "metadata", "max_age_ms") }
 
     /// Routes reject parameters that they don't use.
     func query(without names: String...) -> Query { query.filter { !names.contains($0.name) } }
@@ -82,8 +91,7 @@ public struct Leaderboard: Sendable {
     /// Nil if the user has no entry, or the entry has no attachment.
     public func attachment(user: String, in ranking: Ranking = Ranking()) async throws -> Data? {
         do {
-            let json = try await read(
-                "entries/\(segment(user))/attachment", ranking.query(without: "metadata", "max_age_ms"))
+            let json = try await read("entries/\(segment(user))/attachment", ranking.selection)
             return try required(json.string.flatMap { Data(base64Encoded: $0) }) as Data
         } catch let error as LaurelError where ["unknown_user", "attachment_not_found"].contains(error.code) {
             return nil
@@ -120,9 +128,33 @@ public struct Leaderboard: Sendable {
         }
     }
 
-    private func page(_ json: JSON, _ query: Query) throws -> Page {
+    /// The user and those they follow, or a circle's members. Entries have `relativeRank`.
+    public func friends(
+        user: String, circle: String? = nil, limit: Int? = nil, fromRank: Int = 1, in ranking: Ranking = Ranking()
+    ) async throws -> Page {
+        let route = "friends/\(segment(user))"
+        let query: Query = ranking.query + [("circle", circle), ("limit", limit?.description)]
+        return try await page(read(route, query + [("from_rank", "\(fromRank)")]), query, route: route)
+    }
+
+    /// Like `live`, for the page of `friends`.
+    public func liveFriends(
+        user: String, circle: String? = nil, limit: Int = 100, in ranking: Ranking = Ranking(),
+        onWaiting: (@Sendable (LaurelError) -> Void)? = nil
+    ) -> AsyncThrowingStream<Page, any Error> {
+        let route = "friends/\(segment(user))"
+        let query: Query = ranking.query + [("circle", circle), ("limit", "\(limit)")]
+        let subject: Query = [("board", id), ("user", user), ("friends", circle == nil ? "true" : nil)]
+        let text = String(queryString(query + subject).dropFirst())
+        return AsyncThrowingStream(keeping: 1) { yield in
+            let pages = await liveBoards.pages(of: text, onWaiting: onWaiting) { try await read(route, query) }
+            for try await json in pages { yield(try page(json, query, route: route)) }
+        }
+    }
+
+    private func page(_ json: JSON, _ query: Query, route: String = "top") throws -> Page {
         try Page(json) { cursor in
-            cursor == nil ? nil : try await page(read("top", query + [("cursor", cursor)]), query)
+            cursor == nil ? nil : try await page(read(route, query + [("cursor", cursor)]), query, route: route)
         }
     }
 

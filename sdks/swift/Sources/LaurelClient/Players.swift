@@ -1,12 +1,40 @@
 import Foundation
 
+/// `signIn` gives only `user` and `name`.
 public struct PlayerProfile: Sendable, Hashable {
     public let user: String
     public let name: String?
+    public let country: String?
+    public let avatar: String?
+    public let tag: String?
+    /// Other players then get an alias as `user`.
+    public let isAnonymous: Bool
 
     init(_ json: JSON) throws {
         user = try required(json["user"].string)
         name = json["name"].string
+        (country, avatar, tag, isAnonymous) = json.profile
+    }
+}
+
+/// A new value for one field of a profile. Nil removes it.
+public enum ProfileChange: Sendable, Hashable {
+    case name(String?)
+    /// Two letters.
+    case country(String?)
+    /// An ID that the game maps to a picture.
+    case avatar(String?)
+    case tag(String?)
+    case anonymous(Bool)
+
+    var member: (String, JSON) {
+        switch self {
+        case .name(let text): ("name", text.map(JSON.string) ?? .null)
+        case .country(let text): ("country", text.map(JSON.string) ?? .null)
+        case .avatar(let text): ("avatar", text.map(JSON.string) ?? .null)
+        case .tag(let text): ("tag", text.map(JSON.string) ?? .null)
+        case .anonymous(let isOn): ("anonymous", .bool(isOn))
+        }
     }
 }
 
@@ -73,8 +101,14 @@ extension Laurel {
     /// Nil removes the name. Can fail with `name_taken`, `name_blocked` or `invalid_name`.
     @discardableResult
     public func setName(_ name: String?, user: String? = nil) async throws -> PlayerProfile {
-        let profile = try await PlayerProfile(
-            request("PUT", playerPath(user), ["name": name.map(JSON.string) ?? .null]))
+        try await setProfile([.name(name)], user: user)
+    }
+
+    /// Changes the given fields, and keeps the others.
+    @discardableResult
+    public func setProfile(_ changes: [ProfileChange], user: String? = nil) async throws -> PlayerProfile {
+        let body = JSON.object(Dictionary(changes.map(\.member)) { $1 })
+        let profile = try await PlayerProfile(request("PUT", playerPath(user), body))
         try await session.account?.remember(profile)
         return profile
     }
@@ -116,10 +150,10 @@ extension Laurel {
         return account
     }
 
-    private func resolve(_ user: String?) throws -> String {
+    func resolve(_ user: String?) throws -> String {
         guard let user = try user ?? self.user else { throw LaurelError.notSignedIn }
         return user
     }
 
-    private func playerPath(_ user: String?) throws -> String { try "/v1/players/" + segment(resolve(user)) }
+    func playerPath(_ user: String?) throws -> String { try "/v1/players/" + segment(resolve(user)) }
 }

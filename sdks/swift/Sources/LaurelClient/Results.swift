@@ -44,6 +44,11 @@ public struct Placing: Sendable, Hashable {
     public let rank: Int
     public let user: String
     public let name: String?
+    public let country: String?
+    public let avatar: String?
+    public let tag: String?
+    /// Other players then get an alias as `user`.
+    public let isAnonymous: Bool
     public let scores: [Score]
     public var score: Score { scores[0] }
     public let cohort: Int?
@@ -59,6 +64,7 @@ public struct Placing: Sendable, Hashable {
         rank = try required(json["rank"].int)
         user = try required(json["user"].string)
         name = json["name"].string
+        (country, avatar, tag, isAnonymous) = json.profile
         scores = try required(json.scores())
         cohort = json["cohort"].int
         league = json["league"].string
@@ -73,18 +79,31 @@ public struct Placing: Sendable, Hashable {
 public struct Winner: Sendable, Hashable {
     public let user: String
     public let name: String?
+    public let country: String?
+    public let avatar: String?
+    public let tag: String?
+    /// Other players then get an alias as `user`.
+    public let isAnonymous: Bool
     public let reward: String
     public let rank: Int
     public let prize: JSON
     public let claimedAt: Date?
+    public let dimension: String?
+    /// The level on which it was won.
+    public let value: String?
+    public let isStandings: Bool
 
     init(_ json: JSON, user: String? = nil) throws {
         self.user = try required(user ?? json["user"].string)
         name = json["name"].string
+        (country, avatar, tag, isAnonymous) = json.profile
         reward = try required(json["reward"].string)
         rank = try required(json["rank"].int)
         prize = json["prize"]
         claimedAt = json["claimed_at"].date
+        dimension = json["dimension"].string
+        value = json["value"].string
+        isStandings = json["standings"] == true
     }
 }
 
@@ -109,14 +128,28 @@ extension Leaderboard {
     public func result(
         window: String, season: String = "previous", user: String? = nil, limit: Int = 100, cursor: String? = nil
     ) async throws -> SeasonResult {
-        try await SeasonResult(read("result", seasonQuery(window, season, user, limit, cursor)))
+        try await result(in: Ranking(window: window, season: season), user: user, limit: limit, cursor: cursor)
+    }
+
+    /// The same for a level or the standings. The ranking needs a window.
+    public func result(
+        in ranking: Ranking, user: String? = nil, limit: Int = 100, cursor: String? = nil
+    ) async throws -> SeasonResult {
+        try await SeasonResult(read("result", seasonQuery(ranking, user, limit, cursor)))
     }
 
     /// A page of a season's winners. With `user`, returns only their reward.
     public func rewards(
         window: String, season: String = "previous", user: String? = nil, limit: Int = 100, cursor: String? = nil
     ) async throws -> Winners {
-        try await Winners(read("rewards", seasonQuery(window, season, user, limit, cursor)))
+        try await rewards(in: Ranking(window: window, season: season), user: user, limit: limit, cursor: cursor)
+    }
+
+    /// The same for a level or the standings. The ranking needs a window.
+    public func rewards(
+        in ranking: Ranking, user: String? = nil, limit: Int = 100, cursor: String? = nil
+    ) async throws -> Winners {
+        try await Winners(read("rewards", seasonQuery(ranking, user, limit, cursor)))
     }
 
     /// Succeeds for one idempotency key. Any other fails with `already_claimed`.
@@ -125,13 +158,17 @@ extension Leaderboard {
     ///   - season: an ID such as `2026-W47`, not `previous`
     ///   - key: by default a random one. Store your own first, so that you can retry after a crash.
     public func claim(user: String, window: String, season: String, key: String? = nil) async throws -> Winner {
-        let path = path("rewards/\(segment(user))/claim", [("window", window), ("season", season)])
+        try await claim(user: user, in: Ranking(window: window, season: season), key: key)
+    }
+
+    /// The same for a level or the standings. The ranking needs a window and a season.
+    public func claim(user: String, in ranking: Ranking, key: String? = nil) async throws -> Winner {
+        let path = path("rewards/\(segment(user))/claim", ranking.selection)
         let request = Request("POST", path, headers: ["idempotency-key": key ?? randomKey()])
         return try await Winner(session.request(request))
     }
 }
 
-private func seasonQuery(_ window: String, _ season: String, _ user: String?, _ limit: Int, _ cursor: String?) -> Query
-{
-    [("window", window), ("season", season), ("user", user), ("limit", "\(limit)"), ("cursor", cursor)]
+private func seasonQuery(_ ranking: Ranking, _ user: String?, _ limit: Int, _ cursor: String?) -> Query {
+    ranking.selection + [("user", user), ("limit", "\(limit)"), ("cursor", cursor)]
 }

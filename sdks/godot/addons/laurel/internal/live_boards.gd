@@ -45,13 +45,7 @@ func follow(live: LaurelLive) -> void:
 
 
 func _refresh(live: LaurelLive) -> LaurelError:
-	var query := live._query.duplicate()
-	# Unlike a stream, top has "me" only for a named user.
-	if not query.get("user"):
-		query["user"] = _client._account.acting_user()
-	var request := Session.Request.new("GET", live._board._path("/top", query))
-	request.poller = live
-	var response := await _session.send(request)
+	var response := await _poll(live)
 	if _session._is_wanted(live) and not live._is_streamed:
 		if response.error:
 			live._report(response.error)
@@ -61,6 +55,23 @@ func _refresh(live: LaurelLive) -> LaurelError:
 			if live._is_refused:
 				_reconnect()
 	return response.error
+
+
+func _poll(live: LaurelLive) -> LaurelResponse:
+	var path := live._board._page_path(live._query)
+	if path.is_empty():
+		# Any request fetches the token, which names the user.
+		var error := (await live._board.describe()).error
+		path = live._board._page_path(live._query)
+		if path.is_empty():
+			return LaurelResponse._failed(error if error else LaurelError._not_signed_in())
+	var request := Session.Request.new("GET", path)
+	request.poller = live
+	var response := await _session.send(request)
+	# As in a stream, nobody is around a player without an entry.
+	if response.error and response.error.code == "unknown_user":
+		return LaurelResponse.new()._read({"entries": [], "me": null, "next": null, "prev": null})
+	return response
 
 
 func _reconnect() -> void:

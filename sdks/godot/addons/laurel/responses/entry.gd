@@ -6,6 +6,11 @@ var rank: int
 var user: String
 ## Empty if the player has none.
 var name: String
+var country: String
+var avatar: String
+var tag: String
+## Other players then get an alias as the user.
+var anonymous: bool
 ## The score as text, such as 1:23.456 if the column has that format.
 var display: String
 var updated_at: float
@@ -16,7 +21,7 @@ var attachment_bytes: int
 var total: int
 ## Only from [method LaurelLeaderboard.rank].
 var percentile: float
-## The rank among the users given to [method LaurelLeaderboard.ranks], with "sorted".
+## The rank among friends, or among the users of [method LaurelLeaderboard.ranks], with "sorted".
 var relative_rank: int
 
 

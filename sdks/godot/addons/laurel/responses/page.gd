@@ -25,7 +25,13 @@ func prev() -> LaurelPage:
 func _turn(cursor: Variant) -> LaurelPage:
 	if cursor == null:
 		return null
-	return await _board.top({"cursor": cursor, "from_rank": null, "radius": null}.merged(_query))
+	var query := {"cursor": cursor, "from_rank": null, "radius": null, "friends": null}.merged(_query)
+	if _board._is_among_friends(_query):
+		var user: String = query.user if query.get("user") else _board._client._account.acting_user()
+		query.erase("user")
+		query.erase("friends")
+		return await _board.friends(user, query)
+	return await _board.top(query)
 
 
 func _bind(board: LaurelLeaderboard, query: Dictionary) -> LaurelPage:

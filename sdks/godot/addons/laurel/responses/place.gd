@@ -12,6 +12,25 @@ var rank: int
 var previous_rank: int
 var previous_scores: Array
 var windows: Array[WindowPlace]
+## One for each level that the score names.
+var levels: Array[LevelPlace]
+
+
+class LevelPlace:
+	extends LaurelScored
+	var dimension: String
+	var value: String
+	## Whether the score improved the player's entry on this level.
+	var accepted: bool
+	var rank: int
+	var previous_rank: int
+	var previous_scores: Array
+	var windows: Array[WindowPlace]
+
+	func _read(fields: Dictionary) -> LaurelResponse:
+		super(fields)
+		previous_scores = _scores("previous_score")
+		return self
 
 
 class WindowPlace:

@@ -42,7 +42,10 @@ func _on_name_submitted(text: String) -> void:
 
 
 func _on_entry_activated(entry: LaurelEntry) -> void:
-	var ghost := await _laurel.leaderboard(LEADERBOARD).attachment(entry.user)
+	if entry.attachment_bytes == 0:
+		%News.text = "That row has no ghost."
+		return
+	var ghost := await _laurel.leaderboard(LEADERBOARD).attachment(entry.user, $Board.ranking())
 	# Another player's device wrote these bytes, so check them.
 	if ghost.bytes.size() == STEPS * 4:
 		_ghost = ghost.bytes.to_int32_array()

@@ -16,8 +16,8 @@ from pathlib import Path
 from string import Template
 
 from credentials import ConcurrentSignIn, InsecureHTTP, TokenMaking
-from friends import Friends, LevelManagement
 from languages import DRIVERS, RENEWABLE, Driver
+from levels_and_friends import Friends, LevelManagement
 from proxy import Proxy, Seen
 from results import Moderation, Results
 from stage import PATIENCE, REPOSITORY, SECRET, SUM, Document, eventually, run, token

@@ -88,7 +88,7 @@ func perform(step: Dictionary) -> Variant:
 	return null
 
 
-## The calls of Tests/SDKs/friends.py.
+## The calls of Tests/SDKs/levels_and_friends.py.
 func typed(step: Dictionary, board: LaurelLeaderboard, query: Dictionary) -> Variant:
 	match step.name:
 		"submit", "top", "levels", "rewards", "result": return await perform(step.merged({"call": step.name}, true))

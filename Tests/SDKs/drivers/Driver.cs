@@ -174,7 +174,7 @@ static class Driver
         return value.GetType().GetFields().ToDictionary(field => field.Name, field => Fields(field.GetValue(value)));
     }
 
-    /// <summary>The calls of ../friends.py.</summary>
+    /// <summary>The calls of ../levels_and_friends.py.</summary>
     static async Task<object> Typed(Document step, Leaderboard board, Score[] scores, Details details, Ranking ranking, int limit)
     {
         var texts = step.At<List<object>>("arguments").Cast<string>().ToList();

@@ -207,7 +207,7 @@ struct Driver {
         return try await .object(rows(page).object!.merging(["count": json(laurel.queue!.count)]) { $1 })
     }
 
-    /// The calls of ../friends.py.
+    /// The calls of ../levels_and_friends.py.
     mutating func typed(_ step: JSON, _ board: Leaderboard, _ ranking: Ranking) async throws -> Any? {
         let (user, cursor, limit) = (step["user"].string, step["cursor"].string, step["limit"].int ?? 10)
         let texts = step["arguments"].array!.compactMap(\.string)

@@ -204,7 +204,7 @@ class Driver:
         return {"count": self.laurel.queue.count}
 
     async def typed(self, step: Document, board: object, scores: list[Score]) -> object:
-        """The calls of ../friends.py."""
+        """The calls of ../levels_and_friends.py."""
         name, arguments = step["name"], step["arguments"]
         options = {option: step[option] for option in step.keys() - {"call", "name", "arguments", "board", "score"}}
         if name in ("ghost", "claim_reward"):

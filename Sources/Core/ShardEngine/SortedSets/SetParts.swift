@@ -5,10 +5,16 @@ package struct SetParts {
     private let leaderboards: [Leaderboard]
     /// By member. Only if that is cheaper than looking for each of the command's members in each part.
     private var index: [[UInt8]: [Leaderboard]]?
+    /// How many seasons the whole has closed before its parts. A removal closes them first.
+    package private(set) var laggingSeasonCount = 0
 
-    init(_ leaderboards: [Leaderboard], lookupCount: Int) {
+    init(_ leaderboards: [Leaderboard], of whole: Leaderboard, lookupCount: Int) {
         self.leaderboards = leaderboards
-        let slotCount = leaderboards.reduce(0) { $0 + $1.members.table.slotCapacity }
+        var slotCount = 0
+        for part in leaderboards {
+            slotCount += part.members.table.slotCapacity
+            laggingSeasonCount += whole.laggingSeasons(of: part).count
+        }
         guard lookupCount * leaderboards.count > 8 * slotCount else { return }
         var index: [[UInt8]: [Leaderboard]] = [:]
         for part in leaderboards {

@@ -130,7 +130,9 @@ extension Shard {
     ) -> Bool {
         guard set.score(of: member) != nil else { return false }
         _ = removeFromOpenBoards(member, of: set.leaderboard, into: &record)
-        for part in (parts ?? self.parts(of: set, toRemove: 1)).candidates(for: member) {
+        for part in (parts ?? self.parts(of: set, toRemove: 1)).candidates(for: member)
+        where part.findMember(member) != nil {
+            results.closeLaggingSeasons(of: part, in: set.leaderboard, into: &record)
             _ = removeFromOpenBoards(member, of: part, into: &record)
         }
         if set.isPlain, set.count == 0 { delete(set, into: &record) }
@@ -139,7 +141,7 @@ extension Shard {
 
     /// The parts of a set's leaderboard, to be looked up once for all members that a command removes.
     package func parts(of set: SortedSet, toRemove count: Int) -> SetParts {
-        SetParts(partNumbers(of: set.leaderboard).map(residentLeaderboard), lookupCount: count)
+        SetParts(partNumbers(of: set.leaderboard).map(residentLeaderboard), of: set.leaderboard, lookupCount: count)
     }
 
     /// Deletes a set, or a leaderboard with all its boards.

@@ -158,6 +158,46 @@ class Rivals(PlayerTest, BoardTest):
         self.play(ida=1)
         self.assertEqual(self.news("ida"), [])
 
+    def test_a_record_is_news_to_a_holder_who_saw_it(self) -> None:
+        self.begin("seen")
+        self.play(ann=5)
+        first = self.inbox()
+        self.play(zoe=6)
+        self.mark(first)
+        self.assertEqual([self.news(), self.news()], [["zoe!"], []])
+        self.do("PUT /hidden/zoe")
+        self.assertEqual(self.news(), [])
+        self.do("DELETE /hidden/zoe")
+        self.assertEqual([self.news(), self.news()], [["zoe!"], []])
+
+    def test_moving_a_test_clock_keeps_the_time_of_a_read(self) -> None:
+        self.begin("clock", now=LEVELS["now"])
+        self.submit("clock", "zoe", 99, at="2031-03-01T00:00:00Z")
+        self.play(ann=5)
+        self.assertEqual(self.news(), [])
+        self.play(bob=6)
+        self.follow("bob")
+        self.next_day()
+        self.assertEqual(self.news(), ["bob"])
+
+    def test_marks_and_records_end_with_a_removal_or_an_expiry(self) -> None:
+        for board in ("removal", "expiry"):
+            with self.subTest(board):
+                self.begin(board, **LEVELS, expire={"idle_days": 2})
+                self.play(ann=5)
+                self.mark(old := self.inbox())
+                self.next_day()
+                self.play(bob=6)
+                if board == "removal":
+                    self.do("DELETE /entries/ann")
+                self.next_day()
+                self.next_day()
+                eventually(lambda: self.do("GET /top")["total"] == 1)
+                self.mark(old)
+                self.node.restart(orderly=False)
+                self.play(ann=1)
+                self.assertEqual(self.news(), [])
+
     def test_levels_and_seasons_have_ghosts_and_rewards(self) -> None:
         rewards = [{"name": "cup", "rank": 1}, {"name": "medal", "rank": 1, "dimension": "track"},
                    {"name": "crown", "rank": 1, "standings": True}]

@@ -59,6 +59,8 @@ extension Shard {
         if leaderboard.kind.isPart, let number = numbers[self.whole(of: leaderboard.key)] {
             guard case .resident(let loaded)? = leaderboards[number] else { return 0 }
             whole = loaded
+            // Parts don't know that a tournament closes early.
+            if record.hasRoomForDueWork { results.closeLaggingSeasons(of: leaderboard, in: loaded, into: &record) }
         }
         let leaders = leaders(of: leaderboard)
         let (outer, leading) = (record.cause, Set(leadingMembers(of: leaderboard).values))
@@ -113,6 +115,7 @@ extension Shard {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         savepoint?.willChange(operation.user, in: leaderboard)
         strikes.noteRemovalInStrikes(of: operation.user, from: leaderboard, includingSealed: false)
+        inboxes.dropNotes(of: operation.user, from: leaderboard)
         let wasThere = leaderboard.remove(operation.user, at: time)
         if wasThere, leaderboard.isPlainSet { leaderboard.account?.counters.setEntriesChanged &+= 1 }
         changed(leaderboard)
@@ -127,6 +130,7 @@ extension Shard {
         else { return false }
         strikes.noteRemovalInStrikes(
             of: operation.user, from: leaderboard, includingSealed: operation.reach != .expired)
+        inboxes.dropNotes(of: operation.user, from: leaderboard)
         let wasThere =
             operation.reach == .expired
             ? leaderboard.remove(operation.user, at: time)

@@ -23,6 +23,10 @@ package struct ReadMark: FieldCoded {
 
     let season: String?
     let at: Timestamp
+    /// By the leaderboard's clock, which dates its entries. A test clock may have moved since.
+    let clockTime: Timestamp
+    /// A lead that no score has begun or ended leaves no `HeldRecord`.
+    let isFirst: Bool
     /// Changes when the player follows somebody else.
     let followingHash: UInt32
     let ahead: [Ahead]
@@ -30,7 +34,8 @@ package struct ReadMark: FieldCoded {
     var lostCount: Int
 
     package static let layout = Layout(
-        Self.init, .optionalText(\.season), .time(\.at), .fixed(\.followingHash), .value(\.ahead), .count(\.lostCount))
+        Self.init, .optionalText(\.season), .time(\.at), .time(\.clockTime), .flag(\.isFirst), .fixed(\.followingHash),
+        .value(\.ahead), .count(\.lostCount))
 }
 
 /// Says that a player has been first in a ranking.
@@ -43,7 +48,7 @@ struct HeldRecord: FieldCoded {
     static let layout = Layout(Self.init, .optionalText(\.season), .time(\.at), .count(\.count))
 }
 
-/// Since when a leaderboard notes its record holders.
+/// Since when a leaderboard notes its record holders, by its own clock.
 struct InboxStart: FieldCoded {
     let at: Timestamp
 

@@ -44,10 +44,13 @@ struct InboxReader {
         }
 
         var next = ReadMark(
-            season: season, at: now, followingHash: followingHash, ahead: ahead, lostCount: mark?.lostCount ?? 0)
+            season: season, at: now, clockTime: whole.time(at: now), isFirst: rank.number == 1,
+            followingHash: followingHash, ahead: ahead, lostCount: mark?.lostCount ?? 0)
         var record = InboxNews.Overtaking.Record.notHeld
         if rank.number > 1, let held, held.count != next.lostCount {
             (record, next.lostCount) = (.lost, held.count)
+        } else if rank.number > 1, mark?.isFirst == true {
+            record = .lost
         } else if rank.number > 1, mark == nil, mayHaveLedUnnoted(own, in: board) {
             record = .presumablyLost
         }
@@ -60,7 +63,7 @@ struct InboxReader {
                     isByFriend: passed.contains(slot), record: slot == leader ? record : .notHeld))
         }
         let isKnown = rivals.isEmpty && mark?.ahead == ahead && mark?.followingHash == followingHash
-        return isKnown ? nil : .init(ranking: ranking, mark: next)
+        return isKnown && mark?.isFirst == next.isFirst ? nil : .init(ranking: ranking, mark: next)
     }
 
     /// Whether a friend who is ahead now has been behind the player since the mark.
@@ -73,7 +76,7 @@ struct InboxReader {
             return false
         }
         guard let mark else { return theirTime >= ownTime }
-        let readAt = whole.time(at: mark.at)
+        let readAt = mark.clockTime
         // Times would miss a score from an offline queue, so they only rule out those who were just followed.
         guard let knownKey else { return mark.followingHash == followingHash || theirTime >= readAt }
         // The player has beaten the known score, and the friend has answered. Further columns aren't known.
@@ -86,9 +89,7 @@ struct InboxReader {
         guard let time = board.updateTime(of: own), let index = board.ranking.index(of: own),
             index < Self.presumedPlaceMax
         else { return false }
-        if let start: InboxStart = whole.members.notes.decoded(InboxNote.start), time > whole.time(at: start.at) {
-            return false
-        }
+        if let start: InboxStart = whole.members.notes.decoded(InboxNote.start), time > start.at { return false }
         var isOldest = true
         board.ranking.forEach(in: 0, at: 0..<index) {
             isOldest = board.updateTime(of: $0.slot) ?? time >= time

@@ -14,11 +14,12 @@ package struct Inboxes {
     ) throws(Refusal) {
         guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let whole = try shard.resident(key, at: record.time)
-        // The player may have been erased since the read.
-        guard whole.kind == .leaderboard, whole.members.find(user) != nil else { return }
+        // The player may have been removed since the read.
+        guard whole.kind == .leaderboard, let member = whole.members.find(user), whole.allTime.slot(of: member) != nil
+        else { return }
         var changes = obsoleteNotes(of: user, in: whole).map { DirectoryNote($0, nil) }
         if whole.members.notes[InboxNote.start] == nil {
-            changes.append(DirectoryNote(InboxNote.start, InboxStart(at: record.time).encoded))
+            changes.append(DirectoryNote(InboxNote.start, InboxStart(at: whole.time(at: record.time)).encoded))
         }
         for update in updates {
             let key = InboxNote.marks(of: user) + update.ranking.encoded
@@ -30,9 +31,21 @@ package struct Inboxes {
             growth += self.growth(by: change, in: whole)
             logged += record.measure(NoteOperation(leaderboard: whole.number, key: change.key, value: change.value))
         }
+        try shard.account(of: key.project).currentShare?.require(extraBytes: growth)
         try shard.account(of: key.project).require(Holdings(storedBytes: growth))
         try record.reserve(logged)
         for change in changes { shard.setNote(change.key, change.value, in: whole, &record) }
+    }
+
+    /// Part of applying a player's removal or expiry, so it logs nothing.
+    func dropNotes(of user: UnsafeRawBufferPointer, from leaderboard: Leaderboard) {
+        guard leaderboard.hasNotes, leaderboard.kind == .leaderboard,
+            user.count <= LeaderboardDefinition.userByteCountMax
+        else { return }
+        for prefix in [InboxNote.marks(of: Array(user)), InboxNote.records(of: Array(user))]
+        where leaderboard.members.notes.contains(prefix: prefix) {
+            leaderboard.changeNotes { $0.removeAll(withPrefix: prefix) }
+        }
     }
 
     private func growth(by change: DirectoryNote, in whole: Leaderboard) -> Int {

@@ -131,9 +131,19 @@ class Friends(PlayerTest):
         self.assertNotIn("code", self.node.ask("DELETE", f"/v1/users/{user}", key=guest["token"]))
         self.assertEqual([fan for fan in fans[::20] if self.listed(fan)], [])
         self.node.restart(orderly=False)
-        self.assertEqual((self.listed(fans[-1]), self.listed("idol", "followers"), self.listed("foe", "blocked")), ([], [], []))
+        self.assertEqual((self.listed(fans[-1]), self.listed("idol", "followers"), self.listed("foe", "blocked")), ([], [], [user]))
         self.assertEqual(self.do(f"GET {path}")["members"], [{"user": "heir"}])
         self.assertEqual(self.act("pal", "POST friends", {"friend_code": export["friend_code"]})["code"], "invalid_code")
+
+    def test_no_profile_of_a_linked_login_outlasts_its_guest(self) -> None:
+        self.configure(**SIGN_IN)
+        guest = self.node.ask("POST", "/v1/sessions", {}, key=self.node.make_key("play", "publishable"))
+        self.do("PUT /players/_club:owl", {"country": "no", "tag": "OWL"})
+        linked = self.node.ask("POST", f"/v1/players/{guest['user']}/links", {"id_token": id_token("owl", "play")}, key=guest["token"])
+        self.assertNotIn("code", linked)
+        self.do(f"DELETE /users/{guest['user']}")
+        eventually(lambda: self.do("GET /players/_club:owl")["user"] == "_club:owl")
+        self.assertNotIn("tag", self.do("GET /players/_club:owl"))
 
     def test_an_anonymous_player_is_masked_but_can_be_removed(self) -> None:
         self.do("PUT /players/shy", {"name": "Shy", "anonymous": True})

@@ -103,6 +103,7 @@ struct LinkRequest: LeaderboardChange, FieldCoded {
         if shard.accounts.guest(linkedTo: login, in: project) == guest {
             shard.follows.merge(login, into: guest, in: project, into: &record)
             shard.circles.merge(login, into: guest, in: project, into: &record)
+            shard.profiles.removeDetails(of: login, in: project, into: &record)
         }
         return Answer(wasEverBanned: !bans.ids.isEmpty, account: shard.accounts.accountState(of: login, in: project))
     }

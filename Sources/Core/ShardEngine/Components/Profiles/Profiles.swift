@@ -52,6 +52,15 @@ package struct Profiles {
         return true
     }
 
+    /// For a login that now stands for a guest. No request could reach its own details, nor would the guest's erasure.
+    package func removeDetails(of login: [UInt8], in project: String, into record: inout RecordBuilder) {
+        guard details(of: login, in: project) != nil, let directory = shard.directory.leaderboard(of: project) else {
+            return
+        }
+        let notes = ProfileKey(user: login).notes(storing: ProfileFields())
+        shard.directory.write(notes, to: directory, renaming: login, into: &record)
+    }
+
     /// - Parameter keepsResets: for players who erase themselves, which must not undo moderation
     private func erase(
         _ user: [UInt8], from directory: Leaderboard, keepsResets: Bool, into record: inout RecordBuilder

@@ -8,7 +8,7 @@ from described.description import OPERATIONS
 from sweep.admin_routes import API as ADMIN_API
 from twin import admin_routes
 from twin.batch import INTERRUPTIONS, Batch
-from twin.definitions import EXTRA_FEATURES
+from twin.definitions import EXTRA_FEATURES, FIRST_LEVEL_SEED
 from twin.events import Journal
 from twin.reviews import Moderation
 from twin.rewards import Payout
@@ -35,7 +35,12 @@ OUTCOMES = [
     "player.transfer-code", "player.sign-out", "device-key.retire", "secret replaced", "player_blocked",
     "line accepted", "line rejected", "line skipped", "snapshot read", "strike in a snapshot", "score rolled back",
     "reward.upgraded", "review replaced", "unseen breach not kept",
-    "submit_twice", "claim_twice", "redeem_twice", "submit_during_ban", "link_during_ban", "score stopped by an erasure"]
+    "submit_twice", "claim_twice", "redeem_twice", "submit_during_ban", "link_during_ban", "score stopped by an erasure",
+    "level.score_changed", "level.leader_changed", "level.set", "level.clear", "level_retired", "level_cleared", "flagged on a level",
+    "standings by sum", "standings by points", "level.settled", "standings.settled", "level.reward_claimed", "standings.reward_claimed",
+    "place kept on a level", "replay changed a level"]
+
+LEVEL_SEEDS = range(FIRST_LEVEL_SEED, FIRST_LEVEL_SEED + 6)
 
 # Routes of docs/openapi.yaml, other than GET, that the twin needn't call.
 WITHOUT_STEP = {
@@ -60,7 +65,7 @@ class Twin(unittest.TestCase):
         return batch
 
     def test_random_histories_through_crashes_and_a_restore(self) -> None:
-        batch = self.play(Batch(list(range(40)), 300))
+        batch = self.play(Batch([*range(40), *LEVEL_SEEDS], 300))
         self.assertEqual(uncalled_routes(batch.writes), set(WITHOUT_STEP), "A route that changes state needs a step or a reason.")
         self.assertEqual([outcome for outcome in OUTCOMES if batch.seen[outcome] < 3], [])
 
@@ -81,7 +86,7 @@ class Twin(unittest.TestCase):
         self.play(Batch([151, 305, 732, 1581], 100, set(EXTRA_FEATURES)))
 
     def test_random_histories_on_a_cluster_with_postgres(self) -> None:
-        self.play(Batch(list(range(6)), 60, {"restart", "restore"}, is_cluster=True))
+        self.play(Batch([*range(6), *LEVEL_SEEDS[:2]], 60, {"restart", "restore"}, is_cluster=True))
 
     def test_canary_a_twin_with_a_wrong_rule_differs(self) -> None:
         wrong = {

@@ -6,8 +6,9 @@ from datetime import date, datetime, timedelta
 from stage import Document
 
 from twin.definitions import has_cars
-from twin.entries import RefusedError, Score, combine, ranked, rounded, row_of, written
+from twin.entries import Entry, RefusedError, Score, combine, ranked, rounded, row_of, written
 from twin.events import Journal
+from twin.levels import Levels
 from twin.reviews import Moderation
 from twin.seasons import OFFLINE_AGE, Season, Window
 from twin.snapshots import Snapshots
@@ -15,6 +16,11 @@ from twin.tables import Table
 from twin.tournament import Tournament
 
 SMALL_OPEN_SEASONS, SMALL_RUN_VALUES = 10, 12
+LATE: Document = {"accepted": False, "late": True, "rank": None}
+
+
+def in_season(outcome: Document) -> Document:
+    return {name: value for name, value in outcome.items() if "previous_score" not in name}
 
 
 class Board:
@@ -28,6 +34,9 @@ class Board:
         self.snapshots = Snapshots(self.all_time, self.journal, is_on=has_snapshots)
         self.has_cars = has_cars(definition)
         self.cars: set[str] = set()
+        self.levels = Levels()
+        self.is_announcing = False
+        """A season has just settled, and its levels may have yet to."""
         self.stand_ins: list[str] = []
         """The model's names for the pseudonyms of erased players. Each sorts like the former ID, which may return as a new player."""
         self.scores: list[Score] = []
@@ -82,8 +91,15 @@ class Board:
         """A tournament that closes after its duration does so even without prizes."""
         return self.has_result(season) or (season.is_sealed and not season.is_backfill and bool(self.windows[season.window].duration))
 
+    def keeps_level_places(self) -> bool:
+        """Whether standings or rewards depend on the levels of a closed season."""
+        return bool(self.definition.get("standings")) or any(
+            self.rules(season).get("standings") or (self.has_result(season) and any("dimension" in each for each in self.rewards(season)))
+            for season in self.seasons() if season.is_sealed)
+
     def has_played(self, user: str, now: datetime) -> bool:
-        return (any(user in table.entries for table in self.tables()) or any(user in season.claims for season in self.seasons())
+        return (any(user in table.entries for table in self.tables())
+                or any(user in claims for season in self.seasons() for claims in season.all_claims)
                 or bool(self.tournament and self.tournament.seat(user, now)))
 
     def has_rows_of(self, stand_in: str) -> bool:
@@ -106,6 +122,14 @@ class Board:
                 return True
         return len((self.used_cars() | {body.get("dimensions", {}).get("car") for body in bodies}) - {None}) > SMALL_RUN_VALUES
 
+    def check_bounds(self, body: Document, now: datetime) -> None:
+        """And whatever else a level requires."""
+        column = self.definition["columns"][0]
+        if (value := rounded(body["scores"][0], column)) > column.get("max", 1000):
+            raise RefusedError("score_out_of_bounds")
+        if car := body.get("dimensions", {}).get("car"):
+            self.levels.admit(car, value, datetime.fromisoformat(body["at"]) if "at" in body else now)
+
     def admit(self, body: Document, now: datetime, *, by_player: bool = False) -> tuple[Score, dict[Season, bool]]:
         """Changes nothing. Returns the score and, for each of its seasons, whether it is late."""
         at = datetime.fromisoformat(body["at"]) if "at" in body else now
@@ -114,9 +138,8 @@ class Board:
                    for window in self.windows.values() for season in [window.at(at)]
                    if season.start <= at < season.end or season.start <= granted < season.end}
         self.seen.update({"offline too long": granted > at, "late for a player": by_player and any(seasons.values())})
-        builds, column = self.definition["builds"], self.definition["columns"][0]
-        if rounded(body["scores"][0], column) > column.get("max", 1000):
-            raise RefusedError("score_out_of_bounds")
+        self.check_bounds(body, now)
+        builds = self.definition["builds"]
         if body.get("build") in builds["refused"] or (builds["required"] and "build" not in body):
             raise RefusedError("build_refused")
         if "if" in body:
@@ -145,27 +168,33 @@ class Board:
         answer = {"leaderboard": body["leaderboard"], "user": user, **self.enter(self.all_time, score), "windows": []}
         for season, is_late in seasons.items():
             window = self.windows[season.window]
-            outcome: Document = {"accepted": False, "late": True, "rank": None}
+            outcome = LATE
             if not is_late:
                 if not season.seals_at:
                     window.open(season, now)
                     self.journal.add("season.opened", **season.query, backfill=season.is_backfill or None)
-                outcome = {key: value for key, value in self.enter(season.table, score).items() if "previous_score" not in key}
+                outcome = in_season(self.enter(season.table, score))
                 if seat and seat.cohort and seat.season is season:
                     season.table.values[user]["cohort"] = str(seat.cohort)
             self.seen.update({"late": season.is_sealed, "within grace": season.end <= now < season.end + window.grace})
             answer["windows"].append({**season.query, **outcome})
+        if score.car:
+            answer["levels"] = [self.enter_level(score.car, score, seasons)]
         if is_accepted := any(outcome["accepted"] for outcome in [answer, *answer["windows"]]):
             self.set_values(user, score.values, now)
         entry = self.all_time.entries[user]
         self.journal.add("score.changed" if is_accepted else "score.kept", score, user=user, metadata=body["metadata"],
                          **written(entry.score, self.definition["columns"]))
         score.checked = (rounded(body["scores"][0], column), entry.score[0])
-        self.moderation.judge(user, self.reviewed_value(score), before, column)
+        self.journal.add_levels(answer, body)
+        own = len(tables) if score.car else 0
+        values = self.reviewed_value(score), self.reviewed_value(score, rankings[own][user])
+        self.moderation.judge(score, values, before[own], before, column)
         return answer
 
-    def reviewed_value(self, score: Score) -> float:
-        submitted, result = score.checked
+    def reviewed_value(self, score: Score, entry: Entry | None = None) -> float:
+        """An increment is judged by its result, which is `entry` on a level."""
+        submitted, result = score.checked[0], entry.score[0] if entry else score.checked[1]
         return result if score.body.get("operator") == "sum" != self.definition["columns"][0]["operator"] else submitted
 
     def require(self, condition: Document, user: str, seasons: dict[Season, bool]) -> None:
@@ -185,9 +214,6 @@ class Board:
     def enter(self, table: Table, score: Score) -> Document:
         user, columns = score.user, table.order["columns"]
         table.scores.setdefault(user, []).append(score)
-        if score.car:
-            runs = table.runs[score.car]
-            runs[user] = combine(runs.get(user), score, columns) or runs[user]
         old = table.entries.get(user)
         before = after = row_of(user, self.rows(table, user)) if old else None
         if new := combine(old, score, columns):
@@ -199,6 +225,13 @@ class Board:
             table.values[user] = self.values[user] | score.values
         return {"accepted": bool(new), **written(table.entries[user].score, columns), "rank": after and after["rank"],
                 **written(old.score if old else None, columns, "previous_"), "previous_rank": before and before["rank"]}
+
+    def enter_level(self, car: str, score: Score, seasons: dict[Season, bool]) -> Document:
+        def enter(table: Table) -> Document:
+            return self.enter(Table(table.order, table.runs[car]), score)
+
+        windows = [season.query | (LATE if is_late else in_season(enter(season.table))) for season, is_late in seasons.items()]
+        return {"dimension": "car", "value": car, **enter(self.all_time), "windows": windows}
 
     def set_values(self, user: str, values: dict[str, str], now: datetime) -> None:
         """An empty value is none."""
@@ -227,18 +260,30 @@ class Board:
         for table in self.tables() + [season.table for season in self.snapshots.taken]:
             table.remove(user)
 
+    def clear_level(self, car: str, now: datetime) -> None:
+        self.levels.cleared_at[car] = now
+        for table in [self.all_time] + [season.table for season in self.seasons() if not season.is_sealed]:
+            players = set(table.entries)
+            for user, scores in table.scores.items():
+                table.scores[user] = [score for score in scores if score.car != car]
+                table.recompute(user)
+            table.struck_out |= players - table.entries.keys()
+
     def strike(self, score: Score, now: datetime) -> None:
         """Or restores it, if it is struck."""
         score.is_struck = not score.is_struck
         if score.is_struck:
             remaining = [other for other in self.scores if other.user == score.user and not (other.is_struck or other.is_removed)]
-            self.moderation.strike(score.user, self.reviewed_value(score), [self.reviewed_value(other) for other in remaining],
+            self.moderation.strike(score, self.reviewed_value(score), [(self.reviewed_value(other), other.car) for other in remaining],
                                    self.definition["columns"][0])
         if score.user not in self.all_time.entries:
             self.last_days[score.user] = now.date()
         for table in self.tables():
-            old = table.entries.get(score.user)
+            runs = table.runs[score.car] if score.car else {}
+            old, old_run = table.entries.get(score.user), runs.get(score.user)
             table.recompute(score.user)
+            if (run := runs.get(score.user)) and run.score != (old_run and old_run.score):
+                table.pass_erased(score.user, score.car)
             if (new := table.entries.get(score.user)) and new.score != (old and old.score):
                 table.pass_erased(score.user)
             elif old and not new:
@@ -270,13 +315,16 @@ class Board:
             moderation.by_hand.add(stand_in)
         for season in sealed:
             if user in season.table.entries:
-                season.table.keep_place(stand_in, season.table.entries[user], season.table.values[user])
+                runs = season.table.counted(user) if self.keeps_level_places() else []
+                season.table.keep_place(stand_in, season.table.entries[user], season.table.values[user], runs)
+                self.seen["place kept on a level"] += bool(runs)
                 self.seen.update({"place kept": 1, "hold outlasted an erasure": season.hold == "reviews" and bool(reviews)})
         return stand_in
 
     def erase(self, user: str, now: datetime, *, keeps_seat: bool) -> None:
         for season in self.seasons():
-            season.claims.pop(user, None)
+            for claims in season.all_claims:
+                claims.pop(user, None)
         self.remove(user)
         self.scores = [score for score in self.scores if score.user != user]
         self.moderation.reviews = [review for review in self.moderation.reviews if review.user != user]

@@ -62,20 +62,21 @@ class BulkSteps(ScoreSteps):
                 else:
                     tally["accepted" if result["accepted"] else "unchanged"] += 1
                     tally["late"] += any("late" in window for window in result["windows"])
+                    tally["levels_accepted"] += any(level["accepted"] for level in result.get("levels", []))
                     counted.add(line)
             self.seen.update({f"line {name}": count for name, count in tally.items()})
             body = Lines("".join(json.dumps(score) + "\n" for score in scores[first - 1:end]))
             retries, answer = self.client.retries, self.ask(UPLOAD, body, key=player, once=key, from_line=first)
             # A retry skips what had counted before the interruption.
-            counts = {**tally, "late": tally["late"] or None} if self.client.retries == retries else {}
-            self.compare(UPLOAD, answer, counts | {"errors": errors, "error": None}, body)
+            counts = {**tally, **{name: tally[name] or None for name in ("late", "levels_accepted")}}
+            self.compare(UPLOAD, answer, (counts if self.client.retries == retries else {}) | {"errors": errors, "error": None}, body)
 
     # Limits
 
     def plain_score(self, user: str, **fields: object) -> Document:
         score = self.score(self.name, user, is_dated=True)
         plain = {name: score[name] for name in ("leaderboard", "user", "scores", "metadata")}
-        return plain | {"build": "2.0", "at": text(self.now - timedelta(minutes=5))} | fields
+        return self.on_level(plain) | {"build": "2.0", "at": text(self.now - timedelta(minutes=5))} | fields
 
     def escalate(self) -> None:
         """One player breaks the rules with ever better scores, until new reviews must replace older ones."""

@@ -8,7 +8,7 @@ from stage import Document
 
 from twin.attachments import Attachments
 from twin.comparison import difference
-from twin.definitions import VALUES
+from twin.definitions import LEVELS, VALUES
 from twin.entries import text
 from twin.reads import View
 from twin.rewards import Payout
@@ -50,7 +50,8 @@ class Checks(Attachments):
                 self.check_attachments(request, response["entries"])
 
     def check_slices(self, name: str) -> None:
-        board, dimension = self.board, f"{name}:{self.sampling.choice(VALUES[name])}"
+        values = LEVELS if name == "car" and "levels" in self.features else VALUES[name]
+        board, dimension = self.board, f"{name}:{self.sampling.choice(values)}"
         views = {self.target("GET /top", dimension=dimension, **query): View(board, table, dimension=dimension)
                  for table, query in [(board.all_time, {}), *((season.table, season.query) for season in board.seasons())]}
         for (request, view), response in zip(views.items(), self.client.read_all(list(views))):

@@ -26,6 +26,7 @@ def pass_time(board: Board, now: datetime) -> None:
 
 def close(board: Board, season: Season, now: datetime) -> None:
     season.definition, season.review_count = dict(board.definition), board.moderation.count
+    season.retired = board.levels.retired()
     board.journal.add_closing(season.query, board.rows(season.table), is_backfill=season.is_backfill)
     if board.settles(season):
         season.hold = board.definition.get("hold_claims")

@@ -48,7 +48,7 @@ class ConcurrentSteps(GuestSteps, ContestSteps):
 
     def claim_twice(self) -> None:
         payout, user = self.chance.choice(self.unclaimed_prizes() or [(self.some_payout(), self.user)])
-        request = self.target(f"POST /rewards/{user}/claim", **payout.season.query)
+        request = self.target(f"POST /rewards/{user}/claim", **payout.query)
         self.together(*(Call(request, partial(payout.claim, user, key), once=key) for key in ("phone", "tablet")))
 
     def redeem_twice(self) -> None:

@@ -1,5 +1,6 @@
 """Steps of tournaments, groups, definitions, time and rewards."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 from stage import Document
@@ -8,7 +9,8 @@ from twin.closing import pass_time
 from twin.definitions import VALUES, changeable_rules, some
 from twin.entries import RefusedError, text
 from twin.moderation_steps import ModerationSteps
-from twin.rewards import Payout
+from twin.rewards import Payout, payouts
+from twin.seasons import Season
 
 
 class ContestSteps(ModerationSteps):
@@ -89,42 +91,46 @@ class ContestSteps(ModerationSteps):
 
     # Rewards
 
+    def payout_of(self, season: Season) -> Payout:
+        found = payouts(self.board, season, self.now)
+        return self.chance.choice(found) if found[1:] else found[0]
+
     def some_payout(self) -> Payout:
         sealed = [season for season in self.board.seasons() if season.is_sealed]
-        claimed = [season for season in sealed if season.claims]
-        return Payout(self.board, self.chance.choice([self.some_season()[0], *sealed[-3:], *claimed]), self.now)
+        claimed = [season for season in sealed if any(season.all_claims)]
+        return self.payout_of(self.chance.choice([self.some_season()[0], *sealed[-3:], *claimed]))
 
     def claim(self) -> None:
         payout = self.some_payout()
-        user = self.chance.choice([self.user, *payout.season.claims, *list(payout.places)[:3]])
+        user = self.chance.choice([self.user, *payout.claims, *list(payout.places)[:3]])
         key = self.chance.choice([None, "other", "usual", "usual", "usual"])
         token = device.token if (device := self.accounts.device(user)) else None
-        answer = self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, key), once=key, key=token, **payout.season.query)
+        answer = self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, key), once=key, key=token, **payout.query)
         self.seen["claimed with a session"] += bool(device) and "code" not in answer
 
     def upgrade(self) -> None:
-        payouts = [Payout(self.board, season, self.now) for season in self.board.seasons()]
-        if claims := [(payout, user) for payout in payouts for user in payout.season.claims]:
+        found = [payout for season in self.board.seasons() for payout in payouts(self.board, season, self.now)]
+        if claims := [(payout, user) for payout in found for user in payout.claims]:
             moved = [(payout, user) for payout, user in claims
-                     if payout.places.get(user, {}).get("rank", 9) < payout.season.claims[user][-1][1]["rank"]]
+                     if payout.places.get(user, {}).get("rank", 9) < payout.claims[user][-1][1]["rank"]]
             self.upgrade_claim(*self.chance.choice(moved or claims))
 
     def upgrade_claim(self, payout: Payout, user: str) -> None:
-        answer = self.check(f"POST /rewards/{user}/upgrade", lambda: payout.upgrade(user), **payout.season.query)
+        answer = self.check(f"POST /rewards/{user}/upgrade", lambda: payout.upgrade(user), **payout.query)
         self.audited["player.upgrade-reward"] += "code" not in answer
 
     def unclaimed_prizes(self) -> list[tuple[Payout, str]]:
-        payouts = [Payout(self.board, each, self.now) for each in self.board.seasons() if self.board.has_result(each) and not each.hold]
-        return [(payout, user) for payout in payouts for user in payout.places if user not in payout.season.claims and payout.prize(user)]
+        found = [self.payout_of(each) for each in self.board.seasons() if self.board.has_result(each) and not each.hold]
+        return [(payout, user) for payout in found for user in payout.places if user not in payout.claims and payout.prize(user)]
 
     def ban_winner(self) -> None:
         """The runner-up has claimed by then, and asks for the better prize."""
         if prizes := [(payout, user) for payout, user in self.unclaimed_prizes()
                       if payout.places[user]["reward"] != next(iter(payout.places.values()))["reward"]]:
             payout, user = self.chance.choice(prizes)
-            if "code" not in self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, None), **payout.season.query):
+            if "code" not in self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, None), **payout.query):
                 self.set_ban(next(iter(payout.places)), self.name, is_banned=True)
-                self.upgrade_claim(Payout(self.board, payout.season, self.now), user)
+                self.upgrade_claim(replace(payout), user)
 
     def confirm(self) -> None:
         payout = self.some_payout()
@@ -134,4 +140,5 @@ class ContestSteps(ModerationSteps):
     def read_rewards(self) -> None:
         season, name = self.some_season()
         user = self.chance.choice([None, None, self.user])
-        self.check("GET /rewards", lambda: Payout(self.board, season, self.now).winners(user), window=season.window, season=name, user=user)
+        payout = self.payout_of(season)
+        self.check("GET /rewards", lambda: payout.winners(user), user=user, **payout.query | {"season": name})

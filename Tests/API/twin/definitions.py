@@ -11,11 +11,14 @@ FEATURES = ["tokens", "late", "groups", "tournaments", "early-ends", "fixed-date
             "strikes", "erasures", "exports", "results", "replays", "new-rules"]
 # These and their steps are drawn from another generator, so that a seed without them keeps the history with which it found a fault.
 EXTRA_FEATURES = ["guests", "support", "uploads", "snapshots", "concurrency", "rollbacks", "limits", "cheaters"]
+# Only seeds from this one have these features, for the same reason. The second needs the first.
+FIRST_LEVEL_SEED, LEVEL_FEATURES = 2000, ["levels", "level-clears"]
 # Ten minutes after the hour, some days before Europe's summer time.
 START = datetime(2031, 3, 26, 1, 10, tzinfo=UTC)
 TIES = ["first", "last", "member", "shared_with_gap", "shared_dense"]
 OPERATORS = ["best", "best", "latest", "sum", "sum", "min", "max"]
 VALUES = {"country": ["no", "se"], "clan": ["owls", "bees", "cats"], "car": ["red", "blue"]}
+LEVELS = [*VALUES["car"], "green"]
 BUILDS = ["1.0", "1.1", "1.2", "1.3", "1.4", "1.5"]
 
 
@@ -32,8 +35,7 @@ def has_cars(made: Document) -> bool:
 
 
 def definition(chance: Random, name: str, tie: str, features: set[str]) -> Document:
-    # A leaderboard with a run dimension can't be replayed.
-    with_cars = chance.random() < (0.1 if "replays" in features else 0.7)
+    with_cars = chance.random() < (0.1 if "replays" in features else 0.7) or "levels" in features
     made: Document = {
         "id": name, "tie": tie, "dimensions": ["country", "clan", *[{"name": "car", "of": "run"}] * with_cars],
         "columns": [
@@ -45,6 +47,10 @@ def definition(chance: Random, name: str, tie: str, features: set[str]) -> Docum
         "groups": [
             {"dimension": dimension, "score": chance.choice(["sum", "average"]), "switching": chance.choice(["at_once", "next_season"]),
              **some(chance, 0.5, top=2)} for dimension in ["clan", "country"][:chance.randint(1, 2)]]}
+    if "level-clears" in features:
+        # Otherwise an entry may keep the time of a cleared score that added nothing to it.
+        for column in made["columns"][1:]:
+            column["operator"] = chance.choice(["sum", "count"])
     if "tournaments" in features and chance.random() < 0.6:
         made["tournament"] = tournament(chance)
     if "fixed-dates" in features and chance.random() < 0.5:
@@ -89,4 +95,19 @@ def changeable_rules(chance: Random, made: Document, features: set[str]) -> Docu
         "groups": [rule | some(chance, 0.3, score=chance.choice(["sum", "average"])) for rule in made["groups"]]}
     if "results" in features:
         rules["hold_claims"] = chance.choice([None, "reviews", "reviews", "confirmation"])
+    if "levels" in features:
+        points = chance.choice([None, None, [3, 2, 1], [2, 1, 1, 0], [5]])
+        standings = {"dimension": "car", "by": "points" if points else "sum", "points": points}
+        rules["standings"] = standings if chance.random() < 0.85 else None
+        rules["rewards"] += [reward | {"window": window["name"]} for window in made["windows"] if chance.random() < 0.8
+                             for reward in level_rewards(chance) if rules["standings"] or "standings" not in reward]
     return rules
+
+
+def level_rewards(chance: Random) -> list[Document]:
+    rewards: list[Document] = [
+        {"name": "flag", "rank": 1, "dimension": "car", "value": chance.choice(LEVELS)},
+        {"name": "wreath", "rank": 1, "dimension": "car", "prize": {"coins": chance.randrange(99)}, **some(chance, 0.2, min_score=1)},
+        {"name": "pin", "percent": 75, "dimension": "car"},
+        {"name": "crown", "rank": 1, "standings": True}, {"name": "sash", "percent": 75, "standings": True}]
+    return [reward for reward in rewards if chance.random() < 0.75]

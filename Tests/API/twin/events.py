@@ -10,7 +10,8 @@ from twin.entries import Score
 
 MODELLED = {"score.changed", "score.kept", "score.struck", "score.restored", "entry.removed", "entry.expired", "entry.hidden",
             "entry.shown", "season.opened", "season.closed", "season.settled", "season.removed", "reward.claimed", "reward.upgraded",
-            "leaderboard.deleted"}
+            "leaderboard.deleted", "level.score_changed", "level.settled", "level.reward_claimed", "level.reward_upgraded",
+            "standings.settled", "standings.reward_claimed", "standings.reward_upgraded"}
 
 
 @dataclass
@@ -23,7 +24,7 @@ class Event:
 
 
 def subject(kind: str, data: Document) -> str:
-    return " ".join(filter(None, [kind, data.get("user"), data.get("window"), data.get("season"), data.get("metadata", {}).get("run")]))
+    return " ".join(filter(None, [kind, *map(data.get, ["user", "window", "season", "value"]), data.get("metadata", {}).get("run")]))
 
 
 class Journal:
@@ -38,6 +39,12 @@ class Journal:
         if source:
             source.is_recorded, source.is_lost = self.events[-1].is_required, self.history == "none"
 
+    def add_levels(self, response: Document, body: Document) -> None:
+        for level in response.get("levels") or []:
+            if any(each["accepted"] for each in [level, *level["windows"]]):
+                fields = {name: level[name] for name in ("dimension", "value", "score", "scores") if name in level}
+                self.add("level.score_changed", user=body["user"], metadata=body["metadata"], **fields)
+
     def add_closing(self, query: Document, rows: list[Document], *, is_backfill: bool = False) -> None:
         first = [{name: row[name] for name in row if name != "updated_at"} for row in rows]
         self.add("season.closed", **query, first=first, backfill=is_backfill or None)
@@ -45,6 +52,8 @@ class Journal:
     def erase(self, user: str) -> None:
         self.events = [event for event in self.events if event.data.get("user") != user]
         for event in self.events:
+            if event.data.get("previous_leader") == {"user": user}:
+                event.data["previous_leader"] = None
             if "first" in event.data:
                 event.data["first"] = [row for row in event.data["first"] if row["user"] != user]
 
@@ -54,8 +63,11 @@ class Journal:
         for each in listed:
             found[subject(each["type"], each["data"])].append(each)
         pairs = []
-        for event in [event for wanted in (True, False) for event in reversed(self.events) if event.is_required == wanted]:
+        for event in sorted(self.events, key=lambda event: (event.is_required, "previous_leader" in event.data))[::-1]:
             name = subject(event.type, event.data)
+            # The model has only some changes of leader, so their order doesn't pair them.
+            if "previous_leader" in event.data:
+                found[name].sort(key=lambda each: not difference(each["data"], event.data))
             if found[name]:
                 pairs.append((event, found[name].pop()))
                 if problem := difference(pairs[-1][1]["data"], event.data):

@@ -4,9 +4,12 @@ import contextlib
 import time
 from collections.abc import Callable
 
+from stage import Document
+
 from twin.bulk_steps import BulkSteps
 from twin.concurrent_steps import ConcurrentSteps
 from twin.entries import text
+from twin.level_steps import LevelSteps
 from twin.read_steps import ReadSteps
 from twin.replay_steps import ReplaySteps
 from twin.restore_steps import RestoreSteps
@@ -19,12 +22,12 @@ Step = Callable[[], None]
 ERASURES = {"erase", "erase_self", "evade_review", "unlink", "submit_during_erasure", "retry_erasure"}
 BANS = {"hide", "ban", "ban_by_login", "ban_suspect", "ban_winner", "free_place", "submit_during_ban", "link_during_ban"}
 LISTS = {"submit_atomically", "submit_batch", "upload"}
-REWRITES = {"strike", "strike_suspect", "replay", "retry_exchange"}
+REWRITES = {"strike", "strike_suspect", "replay", "retry_exchange", "clear_level"}
 # These tell a player's IDs apart. The others must treat them as one.
 LITERAL = ERASURES | BANS | {"export", "link", "read_as_player"}
 # These change no leaderboard.
 UNRANKED = {"read_ranking", "read_rewards", "read_standing", "read_groups", "read_as_player", "log_in", "renew", "offer_code",
-            "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "rename_many"}
+            "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "rename_many", "read_levels"}
 # These can change both leaderboards.
 PROJECT_WIDE = ERASURES | LISTS | {"wait", "end_season", "ban", "ban_by_login", "ban_suspect", "link", "link_during_ban"}
 # These can change the leader more than once.
@@ -36,7 +39,7 @@ ROUTINE = {"submit", "submit_atomically", "submit_batch", "submit_twice", "claim
 RARELY_POSSIBLE = {"evade_review", "free_place", "ban_winner", "escalate"}
 
 
-class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, TrashSteps):
+class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps, ReadSteps, TrashSteps):
     is_thorough = False
     """Checks every ranking and waits for the events after every step."""
 
@@ -87,6 +90,7 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, 
             "concurrency": {self.submit_twice: 1, self.claim_twice: 1, self.submit_during_ban: 0.3},
             "uploads": {self.upload: 1.5, self.submit_batch: 0.5, self.rename_many: 0.5},
             "cheaters": {self.evade_review: 2, self.free_place: 4, self.ban_winner: 4},
+            "levels": {self.set_level: 3, self.read_levels: 4, self.claim: 4}, "level-clears": {self.clear_level: 2},
             "limits": {self.escalate: 2}, "": {self.fill_to_limit: 3 * self.server.has_small_limits}}
         return {step: weight for names, steps in optional.items() if self.features >= {*names.split()} for step, weight in steps.items()}
 
@@ -113,8 +117,8 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, 
             toggled = set() if kind in ERASURES else hidden ^ self.board.moderation.hidden_here()
             for user in sorted(toggled):
                 self.board.journal.add("entry.shown" if user in hidden else "entry.hidden", user=user)
-            if kind not in COMPOUND and name != deleted and (leaders := self.leaders(name)) and not set(leaders) & set(former):
-                self.board.journal.add("leader.changed", user=leaders[0])
+            if kind not in COMPOUND and name != deleted:
+                self.announce_leaders(former)
             is_sample = (kind in ROUTINE or len(self.log) == length) and not toggled and not self.is_thorough
             if kind in ERASURES or (kind in ("free_place", "replay", "retry_exchange") and len(self.log) > length):
                 self.check_erased_places()
@@ -127,9 +131,20 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, ReadSteps, 
             if self.is_thorough:
                 self.check_events()
 
-    def leaders(self, name: str) -> list[str]:
+    def leaders(self, name: str) -> dict[str | None, list[str]]:
+        """Of all time: on each level, and under None overall."""
         board = self.boards[name]
-        return [row["user"] for row in board.rows(board.all_time) if row["rank"] == 1]
+        rows = board.rows(board.all_time)
+        rankings = {None: rows} | {car: board.all_time.level_rows(car, {row["user"] for row in rows}) for car in board.cars}
+        return {car: [row["user"] for row in rows if row["rank"] == 1] for car, rows in rankings.items()}
+
+    def announce_leaders(self, before: dict[str | None, list[str]]) -> None:
+        for car, leaders in self.leaders(self.name).items():
+            if leaders and not set(leaders) & set(former := before.get(car, [])):
+                fields: Document = {"user": leaders[0], "value": car}
+                if self.step == "submit" and len(former) == 1 and self.history != "none":
+                    fields["previous_leader"] = None if former[0] in self.board.moderation.hidden() else {"user": former[0]}
+                self.board.journal.add("level.leader_changed" if car else "leader.changed", **fields)
 
     def check_all(self, *checks: Callable[[], object]) -> None:
         for name in self.boards:

@@ -156,7 +156,7 @@ class ModerationSteps(ScoreSteps):
                     for season in board.snapshots.taken if (entry := season.table.entries.get(user))]
         listed = [entry for entry in found["entries"] if "dimension" not in entry and "replay" not in entry]
         self.compare_sets(request, listed, entries, "window", "season")
-        claims = [season.query | {"reward": reward} for season in board.seasons() if user in season.claims
-                  for reward in {season.claims[user][index][1]["reward"] for index in (0, -1)}]
+        claims = [season.query | {"reward": reward} for season in board.seasons() for own in season.all_claims if user in own
+                  for reward in {own[user][index][1]["reward"] for index in (0, -1)}]
         self.compare_sets(request, found["claims"], claims, "window", "season", "reward")
         return found

@@ -9,6 +9,7 @@ from stage import Document
 from twin.closing import pass_time
 from twin.definitions import BUILDS, OPERATORS, TIES, some
 from twin.entries import RefusedError, text
+from twin.reads import View
 from twin.replays import Replay
 from twin.score_steps import UPDATE, ScoreSteps
 from twin.session import MismatchError
@@ -38,7 +39,7 @@ class ReplaySteps(ScoreSteps):
         return body
 
     def start_replay(self) -> None:
-        if self.board.has_cars or self.board.snapshots.rules:
+        if not self.may_replay(self.board.definition):
             return
         self.replays[self.name] = replay = Replay(self.board, self.replay_body())
         has_gaps = replay.needs_history and (self.history != "all" or not all(score.is_recorded for score in self.board.scores))
@@ -47,8 +48,9 @@ class ReplaySteps(ScoreSteps):
         replay.id = self.check("POST /replays", dict, replay.body)["id"]
         if has_gaps:
             is_complete = self.wait_for_replay(replay)["complete"]
-            self.exchange(replay, replay.exchange if is_complete else replay.adopt_with_gaps)
-            self.exchange(replay, replay.exchange)
+            if is_complete or not self.board.has_cars:
+                self.exchange(replay, replay.exchange if is_complete else replay.adopt_with_gaps)
+                self.exchange(replay, replay.exchange)
             self.drop_replay()
 
     def drop_replay(self) -> None:
@@ -68,10 +70,10 @@ class ReplaySteps(ScoreSteps):
         """The preview must announce every ranking that changes."""
         board, action = self.board, replay.action
         preview = self.wait_for_replay(replay).get("comparison")
-        tables = {(None, None): board.all_time} | {(season.window, season.id): season.table for season in board.seasons()}
-        before = {name: board.rows(table) for name, table in tables.items()}
+        before = self.all_rows()
         self.check(f"POST /replays/{replay.id}/{action}", model)
-        changed = {name for name, table in tables.items() if board.rows(table) != before[name]}
+        changed = {name for name, rows in self.all_rows().items() if rows != before[name]}
+        self.seen["replay changed a level"] += any(level for _, _, level in changed)
         is_filter = replay.body.keys() - {"tie", "columns"} or "max" in replay.body.get("columns", [{}])[0]
         # Filters and fraud rules treat a score differently before and after the exchange.
         if has_traffic and self.history == "all" and not board.moderation.rules and not is_filter:
@@ -83,9 +85,16 @@ class ReplaySteps(ScoreSteps):
         self.check_settings()
         self.seen["replay changed a ranking" if changed else "replay changed nothing"] += 1
         if preview and "results" not in self.without:
-            announced = {(each["window"], each["season"]) for each in preview["rankings"] if not each["same"]}
+            announced = {(each["window"], each["season"], each.get("dimension")) for each in preview["rankings"] if not each["same"]}
             if changed - announced or (preview["same"] and changed) or not (preview["same"] or replay.body):
                 raise MismatchError(f"the preview announced {announced}, but {action} changed {changed}\n  {preview}")
+
+    def all_rows(self) -> dict[tuple[str | None, str | None, str | None], list[Document]]:
+        """By window, season and level."""
+        board = self.board
+        tables = {(None, None): board.all_time} | {(season.window, season.id): season.table for season in board.seasons()}
+        return {(*name, level): View(board, table, dimension=level).rows()
+                for name, table in tables.items() for level in [None, *(f"car:{car}" for car in board.cars)]}
 
     def finish_exchange(self, replay: Replay) -> None:
         self.wait_for_replay(replay)
@@ -97,14 +106,17 @@ class ReplaySteps(ScoreSteps):
 
     def race(self, user: str) -> None:
         """Submits during an exchange. The response may follow either rules, but the score must count once under both."""
-        score = {name: value for name, value in self.score(self.name, user).items() if name not in ("if", "dimensions")}
+        score = self.on_level({name: value for name, value in self.score(self.name, user).items() if name not in ("if", "dimensions")})
         try:
             self.board.submit(score, self.now)
         except RefusedError:
             return
+        if self.board.journal.events[-1].type == "level.score_changed":
+            self.board.journal.events.pop()
         answer, event = self.check(UPDATE, dict, score), self.board.journal.events[-1]
         event.type = "score.changed" if any(each["accepted"] for each in [answer, *answer["windows"]]) else "score.kept"
         event.data = {"user": user, "metadata": score["metadata"]}
+        self.board.journal.add_levels(answer, score)
         self.seen["score during an exchange"] += 1
         time.sleep(0.05)
 

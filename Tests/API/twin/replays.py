@@ -21,7 +21,7 @@ class Replay:
     """The order and exclusions of each table before the adoption."""
     results: set[Table] = field(default_factory=set)
     """The tables that were final at the adoption."""
-    erased: list[tuple[Table, str, Entry, dict[str, str]]] = field(default_factory=list)
+    erased: list[tuple[Table, str, Entry, dict[str, str], list[Score]]] = field(default_factory=list)
     """The places that an undo returns to players who were left out and then erased."""
 
     def __post_init__(self) -> None:
@@ -57,7 +57,7 @@ class Replay:
             elif user in without and table in self.results and stand_in:
                 scores = [score for score in table.scores.get(user, []) if not score.is_struck and score not in self.former[table][1]]
                 if entry := table.fold(scores):
-                    self.erased.append((table, stand_in, entry, table.values[user]))
+                    self.erased.append((table, stand_in, entry, table.values[user], scores if self.board.keeps_level_places() else []))
         if user in without:
             self.body = self.body | {"without_users": []}
 

@@ -36,6 +36,7 @@ class RestoreSteps(ErasureSteps, ContestSteps):
             answer = self.check(UPDATE, dict, score)
             is_accepted = any(each["accepted"] for each in [answer, *answer["windows"]])
             board.journal.add("score.changed" if is_accepted else "score.kept", user=score["user"], metadata=score["metadata"])
+            board.journal.add_levels(answer, score)
             board.journal.events.append(Event("entry.hidden", {"user": "other"}, is_required=False))
             self.seen["score rolled back"] += 1
 

@@ -8,6 +8,7 @@ from functools import partial
 from stage import Document
 
 from twin.accounts import Bans
+from twin.entries import Score
 
 REVIEWS_PER_RULE_MAX = 8
 
@@ -21,6 +22,7 @@ class Review:
     then: str
     is_breach: Callable[[float, int], bool]
     """Whether another value would have broken the rule, given the sign of the order."""
+    car: str | None = None
     state: str = "open"
     is_lifted: bool = False
     outlived_ban: bool = False
@@ -30,11 +32,12 @@ class Review:
     def hides(self) -> bool:
         return not self.is_lifted and (self.state == "hidden" or (self.state, self.then) == ("open", "hide"))
 
-    def is_about(self, value: float) -> bool:
-        return not self.is_struck and self.score == value
+    def is_about(self, value: float, car: str | None) -> bool:
+        return not self.is_struck and self.score == value and self.car in (None, car)
 
     def document(self) -> Document:
-        return {"user": self.user, "rule": self.rule, "score": self.score, "state": self.state, "hidden": self.hides}
+        return {"user": self.user, "rule": self.rule, "score": self.score, "state": self.state, "hidden": self.hides,
+                "run_dimensions": self.car and {"car": self.car}}
 
 
 def breaks(rule: Document, previous: float | None, value: float, sign: int) -> bool:
@@ -67,36 +70,46 @@ class Moderation:
     def undecided(self, count: int) -> list[Review]:
         return [review for review in self.reviews if review.state == "open" and review.number <= count]
 
-    def judge(self, user: str, value: float, before: list[float | None], column: Document) -> None:
-        """`before` has the player's value in each ranking that the score entered, all-time first."""
-        sign, is_sum = -1 if column["order"] == "asc" else 1, column["operator"] == "sum"
-        previous, is_gain = before[0], any(old is None or sign * value > sign * old for old in before)
-        self.paces[user] += 1
-        for rule in self.rules:
-            review = Review(self.count + 1, user, rule["rule"], value, rule["then"], partial(breaks, rule, previous))
-            if rule["rule"] == "pace":
-                is_broken = self.paces[user] > rule["scores"]
-            else:
-                is_broken = review.is_breach(value, sign) and (rule["rule"], sign, is_sum) != ("jump", -1, True)
-            if is_broken and self.flag(review, sign, is_gain=is_sum or is_gain):
-                self.count += 1
+    def judge(self, score: Score, values: tuple[float, float], previous: float | None, before: list[float | None],
+              column: Document) -> None:
+        """`values` are the score overall and on its level, and `previous` the player's all-time value on that level.
 
-    def strike(self, user: str, value: float, remaining: list[float], column: Document) -> None:
-        """The best remaining breach that no review stands for gets its own."""
+        `before` has their value in each ranking that the score entered.
+        """
         sign, is_sum = -1 if column["order"] == "asc" else 1, column["operator"] == "sum"
-        own = [review for review in self.reviews if review.user == user and review.rule != "pace" and review.is_about(value)]
+        self.paces[score.user] += 1
+        broken = []
+        for rule in self.rules:
+            if rule["rule"] == "pace":
+                broken += [(rule, values[0])] * (self.paces[score.user] > rule["scores"])
+            elif (rule["rule"], sign, is_sum) != ("jump", -1, True):
+                judged = values[1:] if rule["rule"] == "jump" else values
+                broken += [(rule, value) for value in judged if breaks(rule, previous, value, sign)][:1]
+        for rule, value in broken:
+            car = None if rule["rule"] == "pace" else score.car
+            review = Review(self.count + 1, score.user, rule["rule"], value, rule["then"], partial(breaks, rule, previous), car)
+            if self.flag(review, sign, is_gain=is_sum or any(old is None or sign * broken[0][1] > sign * old for old in before)):
+                self.count += 1
+                self.seen["flagged on a level"] += bool(car)
+
+    def strike(self, score: Score, value: float, remaining: list[tuple[float, str | None]], column: Document) -> None:
+        """The best remaining breach that no review stands for gets its own. A jump stays within its level."""
+        user, sign, is_sum = score.user, -1 if column["order"] == "asc" else 1, column["operator"] == "sum"
+        own = [review for review in self.reviews if review.user == user and review.rule != "pace" and review.is_about(value, score.car)]
         for review in own:
             review.is_struck = True
         for review in own:
-            for other in sorted(remaining, reverse=sign == 1):
-                has_own = any((each.user, each.rule) == (user, review.rule) and each.is_about(other) for each in self.reviews)
-                new = Review(review.number, user, review.rule, other, review.then, review.is_breach)
+            for other, car in sorted(remaining, key=lambda each: -sign * each[0]):
+                if review.rule == "jump" and review.car not in (None, car):
+                    continue
+                has_own = any((each.user, each.rule) == (user, review.rule) and each.is_about(other, car) for each in self.reviews)
+                new = Review(review.number, user, review.rule, other, review.then, review.is_breach, review.car and car)
                 if not has_own and review.is_breach(other, sign) and self.flag(new, sign, is_gain=is_sum):
                     break
 
     def flag(self, new: Review, sign: int, *, is_gain: bool) -> bool:
         earlier = [review for review in self.reviews if (review.user, review.rule) == (new.user, new.rule)]
-        for review in earlier:
+        for review in [review for review in earlier if review.car == new.car]:
             is_excused = (review.state == "kept" or review.is_lifted) and new.rule != "pace" and not is_gain
             is_pending = review.hides or (review.state, new.then) == ("open", "note")
             if (new.rule == "pace" or sign * review.score >= sign * new.score) and (is_pending or is_excused) and not review.is_struck:
@@ -105,10 +118,11 @@ class Moderation:
             new.state = "hidden"
         kept = [review for review in earlier if review.state == "kept"]
         alike = [review for review in earlier if (review.state, review.hides) == (new.state, new.hides)]
+        alike.sort(key=lambda review: review.car == new.car)
         for old in (kept[:1] or alike[-1:]) if len(earlier) >= REVIEWS_PER_RULE_MAX else []:
             self.reviews.remove(old)
             new.number = min(new.number, old.number) if old.state == "open" else new.number
-            if (old.rule, old.then) == ("jump", new.then) and old.state != "kept" and not old.is_struck:
+            if (old.rule, old.then, old.car) == ("jump", new.then, new.car) and old.state != "kept" and not old.is_struck:
                 new.is_breach = old.is_breach
             self.seen["review replaced"] += 1
         self.reviews.append(new)

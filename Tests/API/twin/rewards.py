@@ -7,8 +7,10 @@ from functools import cached_property
 from stage import Document
 
 from twin.board import Board
+from twin.definitions import LEVELS
 from twin.entries import RefusedError, last_rank_within, reaches, row_of, text
-from twin.seasons import Season
+from twin.seasons import Claims, Season
+from twin.standings import Standings
 
 
 @dataclass
@@ -16,6 +18,26 @@ class Payout:
     board: Board
     season: Season
     now: datetime
+
+    @property
+    def claims(self) -> Claims:
+        return self.season.claims
+
+    @property
+    def query(self) -> Document:
+        return self.season.query
+
+    def rewards(self) -> list[Document]:
+        return [reward for reward in self.board.rewards(self.season) if not reward.keys() & {"dimension", "standings"}]
+
+    def announce(self, event: str, fields: Document) -> None:
+        self.board.journal.add(event, **self.season.query, **fields)
+
+    def player_count(self) -> int:
+        return len(self.board.places(self.season))
+
+    def moves(self, user: str) -> Document:
+        return self.board.tournament.moves(self.season, user) if self.board.tournament else {}
 
     def is_closed(self) -> bool:
         season = self.season
@@ -31,8 +53,9 @@ class Payout:
     def settle(self, by: str) -> None:
         self.season.has_waited = bool(self.season.hold) and by != "moderator"
         self.season.hold, self.season.settled_by = None, by
-        first = [{name: place[name] for name in ("user", "rank", "reward")} for place in self.places.values()]
-        self.board.journal.add("season.settled", **self.season.query, settled_by=by, first=first)
+        for payout in payouts(self.board, self.season, self.now):
+            first = [{name: place[name] for name in ("user", "rank", "reward")} for place in payout.places.values()]
+            payout.announce("season.settled", {"settled_by": by, "first": first})
         self.board.seen[f"settled by {by}"] += 1
 
     @cached_property
@@ -41,7 +64,7 @@ class Payout:
         board, season, table = self.board, self.season, self.season.table
         cohorts = {row["user"]: table.values[row["user"]].get("cohort") for row in board.rows(table)}
         rivals = {cohort: board.rivals(season, cohort) for cohort in set(cohorts.values())}
-        rewards = [] if season.is_backfill else board.rewards(season)
+        rewards = [] if season.is_backfill else self.rewards()
         board.seen["backfill without reward"] += season.is_backfill
         places = {}
         for user, cohort in cohorts.items():
@@ -57,8 +80,8 @@ class Payout:
         return places
 
     def prize(self, user: str) -> Document | None:
-        if user in self.season.claims:
-            return self.season.claims[user][-1][1]
+        if user in self.claims:
+            return self.claims[user][-1][1]
         return self.places[user] | {"claimed_at": None} if self.places.get(user, {}).get("reward") else None
 
     def winners(self, user: str | None = None) -> Document:
@@ -66,14 +89,13 @@ class Payout:
         return {"season": self.season.id, "final": self.is_closed() and not self.season.hold, "winners": winners, "next": None}
 
     def result(self) -> Document:
-        season, tournament, places = self.season, self.board.tournament, []
+        season, places = self.season, []
         for user, place in self.places.items():
-            claim = {name: value for name, value in season.claims[user][-1][1].items() if name != "user"} if user in season.claims else None
-            moves = tournament.moves(season, user) if tournament else {}
-            places.append(place | moves | {"claimed": claim})
+            claim = {name: value for name, value in self.claims[user][-1][1].items() if name != "user"} if user in self.claims else None
+            places.append(place | self.moves(user) | {"claimed": claim})
         return {"state": "held" if season.hold else "settled" if self.is_closed() else "open", "places": places,
                 **({"open_reviews": self.open_reviews()} if season.hold else {}),
-                **({"settled_by": season.settled_by, "players": len(self.board.places(season))} if self.board.has_result(season) else {})}
+                **({"settled_by": season.settled_by, "players": self.player_count()} if self.board.has_result(season) else {})}
 
     def confirm(self) -> Document:
         if not self.is_closed():
@@ -91,17 +113,17 @@ class Payout:
             raise RefusedError("claims_held")
         if not self.prize(user):
             raise RefusedError("no_reward")
-        if user not in self.season.claims:
+        if user not in self.claims:
             self.pay("reward.claimed", user, key)
-        elif key and key == self.season.claims[user][0][0]:
+        elif key and key == self.claims[user][0][0]:
             self.board.seen["claim repeated"] += 1
         else:
             raise RefusedError("already_claimed")
-        return {"season": self.season.id, **self.season.claims[user][0][1]}
+        return {"season": self.season.id, **self.claims[user][0][1]}
 
     def upgrade(self, user: str) -> Document:
         """For a player who has claimed."""
-        names, claimed = [reward["name"] for reward in self.board.rewards(self.season)], self.season.claims[user][-1][1]["reward"]
+        names, claimed = [reward["name"] for reward in self.rewards()], self.claims[user][-1][1]["reward"]
         if not (earned := self.places.get(user, {}).get("reward")):
             raise RefusedError("no_reward")
         if names.index(earned) >= names.index(claimed):
@@ -113,5 +135,63 @@ class Payout:
         is_suspect = any(review.user == user for review in self.board.moderation.undecided(self.season.review_count))
         if is_suspect and self.season.has_waited:
             raise RefusedError("claims_held")
-        self.season.claims.setdefault(user, []).append((key, self.places[user] | {"claimed_at": text(self.now)}))
-        self.board.journal.add(event, **self.season.query, **self.places[user])
+        self.claims.setdefault(user, []).append((key, self.places[user] | {"claimed_at": text(self.now)}))
+        self.announce(event, self.places[user])
+
+
+@dataclass
+class LevelPayout(Payout):
+    """It shares the season's hold, and ignores cohorts."""
+
+    car: str | None
+    """None for the overall standings."""
+
+    @property
+    def claims(self) -> Claims:
+        return self.season.level_claims.setdefault(self.car, {})
+
+    @property
+    def query(self) -> Document:
+        return self.season.query | ({"dimension": f"car:{self.car}"} if self.car else {"standings": "true"})
+
+    def rewards(self) -> list[Document]:
+        return [reward for reward in self.board.rewards(self.season)
+                if ("dimension" if self.car else "standings") in reward and reward.get("value", self.car) == self.car]
+
+    def announce(self, event: str, fields: Document) -> None:
+        kind = "settled" if event == "season.settled" else event.replace(".", "_")
+        self.board.is_announcing |= kind == "settled"
+        if not self.car:
+            super().announce(f"standings.{kind}", fields | {"standings": True})
+            return
+        super().announce(f"level.{kind}", fields | {"dimension": "car", "value": self.car})
+        # A level whose scores are all gone may still have the season.
+        self.board.journal.events[-1].is_required &= bool(self.rivals)
+
+    def player_count(self) -> int:
+        return len(self.rivals)
+
+    def moves(self, _user: str) -> Document:
+        return {}
+
+    @cached_property
+    def rivals(self) -> list[Document]:
+        board, season = self.board, self.season
+        return season.table.level_rows(self.car, board.places(season)) if self.car else Standings(board, season).rows()
+
+    @cached_property
+    def places(self) -> dict[str, Document]:
+        table, places = self.season.table, {}
+        visible = table.entries.keys() - self.board.moderation.hidden()
+        for user, rank in [(row["user"], row["rank"]) for row in self.rivals if row["user"] in visible]:
+            reward = next((
+                reward for reward in self.rewards() if rank <= (reward.get("rank") or last_rank_within(reward["percent"], self.rivals))
+                and not self.season.is_backfill and (not self.car or reaches(table.runs[self.car][user], reward, table.order))), {})
+            places[user] = {"user": user, "rank": rank, "reward": reward.get("name"), "prize": reward.get("prize")}
+        return places
+
+
+def payouts(board: Board, season: Season, now: datetime) -> list[Payout]:
+    """The leaderboard's own, and then those of the levels and standings that have rewards."""
+    others = [LevelPayout(board, season, now, car) for car in [*LEVELS, None] if board.has_cars]
+    return [Payout(board, season, now), *(payout for payout in others if payout.rewards())]

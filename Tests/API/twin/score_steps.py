@@ -5,7 +5,7 @@ from datetime import timedelta
 from stage import Document
 
 from twin.checks import Checks
-from twin.definitions import BUILDS, VALUES, some
+from twin.definitions import BUILDS, LEVELS, VALUES, some
 from twin.entries import RefusedError, text
 from twin.seasons import MOMENT, Season
 from twin.session import outcome
@@ -30,7 +30,7 @@ class ScoreSteps(Checks):
         if any(self.boards[name].has_expired(window.at(earlier)) for window in self.boards[name].windows.values()):
             earlier += timedelta(hours=hours)
         conditions: list[Document] = [{"exists": True}, {"exists": False}, {"score": 1}, {"min_score": 2}, {"max_score": 3}]
-        return {
+        return self.on_level({
             "leaderboard": name, "user": user,
             "scores": [round(chance.randrange(-1, 5) * (0.35 if "decimals" in column else 0.5 if column["type"] == "decimal" else 1), 2)
                        for column in made["columns"]],
@@ -38,7 +38,16 @@ class ScoreSteps(Checks):
             **some(chance, 0.95 if made["builds"]["required"] else 0.3, build=chance.choice(BUILDS)),
             **some(chance, 1 if is_dated else 0.25, at=text(earlier)),
             **some(chance, 0.1, operator=chance.choice(["set", "best", "sum", "min", "max"])),
-            **some(chance, 0.12, **{"if": chance.choice(conditions) | some(chance, 0.4, window="day")})}
+            **some(chance, 0.12, **{"if": chance.choice(conditions) | some(chance, 0.4, window="day")})})
+
+    def on_level(self, score: Document) -> Document:
+        """A clear uses entries, so it equals a fold of the other scores only if each has a level, adds something and has no `operator`."""
+        if has_clears := "level-clears" in self.features:
+            score.pop("operator", None)
+            score["scores"][0] = score["scores"][0] or 1
+        if has_clears or ("levels" in self.features and self.chance.random() < 0.85):
+            score["dimensions"] = score.get("dimensions", {}) | {"car": self.chance.choice(LEVELS)}
+        return score
 
     def send(self, request: str, body: Document, expected: Document, other_codes: set[str], player: str | None = None) -> None:
         key = f"key-{self.count}" if self.chance.random() < 0.5 else None
@@ -95,8 +104,7 @@ class ScoreSteps(Checks):
         self.check(f"GET /receipts/{key}" + (f"%2F{len(results) - 1}" if "results" in first else ""), lambda: receipt, key=player)
         if "user" in body:
             # Unlike a retry, another submission is checked against the present bounds first.
-            is_too_high = body["scores"][0] > self.board.definition["columns"][0].get("max", 1000)
-            code = "score_out_of_bounds" if is_too_high else "idempotency_key_reused"
+            code = outcome(lambda: self.board.check_bounds(body, self.now)).get("code", "idempotency_key_reused")
             other = {"metadata": {"run": "other"}} if player else {"user": "other"}
             self.check(request, lambda: {"code": code}, body | other, once=key, key=player)
 

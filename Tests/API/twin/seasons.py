@@ -13,6 +13,9 @@ MOMENT = timedelta(milliseconds=1)
 OFFLINE_AGE = timedelta(minutes=150)
 """Not whole hours, so that the times that it limits are far from all others."""
 
+Claims = dict[str, list[tuple[str | None, Document]]]
+"""Each user's claim and its upgrades: the idempotency key, and what they got."""
+
 
 @dataclass(eq=False)
 class Season:
@@ -28,14 +31,21 @@ class Season:
     """The leaderboard's, when the season was sealed."""
     review_count: int = 0
     """The leaderboard's, when the season was sealed."""
+    retired: set[str] = field(default_factory=set)
+    """The levels that were retired when the season was sealed."""
     hold: str | None = None
     settled_by: str | None = None
     has_waited: bool = False
     """It settled because no review was open."""
     leagues: Document | None = None
     """As they were when it ended, if they have changed since."""
-    claims: dict[str, list[tuple[str | None, Document]]] = field(default_factory=dict)
-    """Each user's claim and its upgrades: the idempotency key, and what they got."""
+    claims: Claims = field(default_factory=dict)
+    level_claims: dict[str | None, Claims] = field(default_factory=dict)
+    """By level, and under None for the overall standings."""
+
+    @property
+    def all_claims(self) -> list[Claims]:
+        return [self.claims, *self.level_claims.values()]
 
     @property
     def is_sealed(self) -> bool:

@@ -16,7 +16,7 @@ from stage import PATIENCE, SECRET, Document, token
 from twin.accounts import Accounts, Bans
 from twin.board import Board
 from twin.comparison import difference, trimmed
-from twin.definitions import EXTRA_FEATURES, FEATURES, START, TIES, definition, has_cars
+from twin.definitions import EXTRA_FEATURES, FEATURES, FIRST_LEVEL_SEED, LEVEL_FEATURES, START, TIES, definition, has_cars
 from twin.entries import RefusedError, text
 from twin.project_client import ProjectClient
 from twin.replays import Replay
@@ -58,6 +58,8 @@ class Session:
         self.features = {name for name in FEATURES if self.chance.random() < 0.7} - without
         self.extras = Random(f"extras {seed}")
         self.features |= {name for name in EXTRA_FEATURES if self.extras.random() < 0.7} - without
+        if seed >= FIRST_LEVEL_SEED and "levels" not in without and not server.has_small_limits:
+            self.features |= set(LEVEL_FEATURES[:Random(f"levels {seed}").randint(1, 2)]) - without
         self.blocking = Random(f"blocks {seed}")
         """Chooses blocks, so that they don't affect the other steps."""
         self.history = self.chance.choice(["all", "all", "all", "changes", "changes", "none"])
@@ -94,11 +96,14 @@ class Session:
     def create_board(self, name: str) -> None:
         made = definition(self.chance, name, self.chance.choice(TIES), self.features)
         # A leaderboard with snapshots can't be replayed.
-        has_snapshots = "snapshots" in self.features and (has_cars(made) or "replays" not in self.features)
+        has_snapshots = "snapshots" in self.features and not self.may_replay(made)
         self.name, self.boards[name] = name, Board(made, self.banned, self.history, self.seen, has_snapshots=has_snapshots)
         self.board.has_small_limits = self.server.has_small_limits
         body = made | {"windows": made["windows"] + self.board.snapshots.rules}
         self.check("POST /v1/leaderboards", lambda: {"id": name}, json.loads(json.dumps(body)))
+
+    def may_replay(self, made: Document) -> bool:
+        return "replays" in self.features and ("levels" in self.features or not has_cars(made))
 
     def credential(self, user: str) -> str | None:
         """The player's own token, if they have one."""
@@ -157,10 +162,10 @@ class Session:
                 raise MismatchError(found)
             time.sleep(pause := min(pause * 1.5, 2))
 
-    def pages(self, request: str, field: str, **query: Any) -> list[Document]:
-        pages = [self.check(request, dict, limit=1000, **query)]
+    def pages(self, request: str, field: str, limit: int = 1000, **query: Any) -> list[Document]:
+        pages = [self.check(request, dict, limit=limit, **query)]
         while pages[-1].get("more", pages[-1]["next"]):
-            pages.append(self.check(request, dict, limit=1000, cursor=pages[-1]["next"], **query))
+            pages.append(self.check(request, dict, limit=limit, cursor=pages[-1]["next"], **query))
         return [item for page in pages for item in page[field]]
 
     def some_season(self) -> tuple[Season, str | None]:

@@ -29,6 +29,7 @@ class Snapshots(Window):
             return
         season.definition, season.review_count = {}, moderation.count
         season.table.entries = dict(self.all_time.entries)
+        season.table.runs.update({car: dict(entries) for car, entries in self.all_time.runs.items()})
         season.table.scores = {user: list(scores) for user, scores in self.all_time.scores.items()}
         self.journal.add_closing(season.query, season.table.rows(moderation.hidden()))
         self.taken, self.pending = [*self.taken, season], None

@@ -1,7 +1,7 @@
 """A ranking and the scores behind it. Invariant: a player's entry is the fold of their scores that count, in order of arrival."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from dataclasses import dataclass, field, replace
 
 from stage import Document
@@ -31,6 +31,8 @@ class Table:
     """The scores that created an entry when they arrived."""
     erased: Entries = field(default_factory=dict)
     """The rows that erased players have left in a closed season, by stand-in."""
+    erased_runs: dict[str, Entries] = field(default_factory=lambda: defaultdict(dict))
+    """The same for each car."""
     has_vague_places: bool = False
     """A player was erased while a replay recomputed the table, so their place may follow either rules."""
     last_ranking: tuple[Entries, Document, list[Document]] = field(default_factory=lambda: ({}, {}, []))
@@ -41,6 +43,9 @@ class Table:
         if (entries, self.order) != self.last_ranking[:2]:
             self.last_ranking = entries, self.order, ranked(entries, self.order)
         return self.last_ranking[2]
+
+    def level_rows(self, car: str, users: Container[str]) -> list[Document]:
+        return ranked({user: entry for user, entry in (self.runs[car] | self.erased_runs[car]).items() if user in users}, self.order)
 
     def counted(self, user: str) -> list[Score]:
         return [score for score in self.scores.get(user, []) if not score.is_struck and score not in self.excluded]
@@ -57,14 +62,15 @@ class Table:
             if entry := self.fold(score for score in self.counted(user) if car in (None, score.car)):
                 entries[user] = entry
 
-    def pass_erased(self, user: str) -> None:
+    def pass_erased(self, user: str, car: str | None = None) -> None:
         """Erased rows have no IDs to break ties with, so a changed entry directly follows the last equal one with a lower ID."""
-        score = self.entries[user].score
-        previous = max((other for other, entry in self.entries.items() if entry.score == score and other < user), default="")
-        equals = sorted((entry.tie_name or stand_in, stand_in) for stand_in, entry in self.erased.items() if entry.score == score)
+        entries, erased = (self.runs[car], self.erased_runs[car]) if car else (self.entries, self.erased)
+        score = entries[user].score
+        previous = max((other for other, entry in entries.items() if entry.score == score and other < user), default="")
+        equals = sorted((entry.tie_name or stand_in, stand_in) for stand_in, entry in erased.items() if entry.score == score)
         for index, (name, stand_in) in enumerate(equals):
             if previous < name and name.partition("+")[0] <= user:
-                self.erased[stand_in] = replace(self.erased[stand_in], tie_name=f"{user}+{index:03}")
+                erased[stand_in] = replace(erased[stand_in], tie_name=f"{user}+{index:03}")
 
     def remove(self, user: str) -> None:
         self.scores.pop(user, None)
@@ -72,5 +78,9 @@ class Table:
         self.former_values.pop(user, None)
         self.recompute(user)
 
-    def keep_place(self, stand_in: str, entry: Entry, values: dict[str, str]) -> None:
+    def keep_place(self, stand_in: str, entry: Entry, values: dict[str, str], runs: list[Score]) -> None:
+        """`runs` are the scores that keep places on their levels."""
         self.erased[stand_in], self.values[stand_in] = entry, values
+        for car in self.runs:
+            if run := self.fold(score for score in runs if score.car == car):
+                self.erased_runs[car][stand_in] = run

@@ -113,6 +113,13 @@ class LevelRewards(BoardTest):
                          dict.fromkeys(tracks, "ann"))
         self.assertEqual(self.claims("t0", "eve ann"), ["no_reward", "gold"])
 
+    def test_a_player_who_expires_after_an_early_closing_keeps_their_place_on_every_level(self) -> None:
+        self.start("early", windows=[{"name": "week", "every": "week"}], expire={"idle_days": 1},
+                   tournament={"window": "week", "duration_seconds": 86400, "close_after_duration": True})
+        self.race(*(f"t{number}" for number in range(80)), ann=5)
+        self.do("POST /clock", to="2031-03-05T12:00:00Z")
+        self.assertEqual(self.events("standings.settled", 1)[0]["first"][0]["scores"], [800, 80])
+
     def test_reviews_hold_a_level_and_later_ones_move_nobody(self) -> None:
         self.start("reviewed", hold_claims="reviews")
         self.do("PUT /rules", {"rules": [{"rule": "beyond", "score": 100, "then": "hide"}]})

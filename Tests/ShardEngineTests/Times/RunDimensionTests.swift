@@ -44,6 +44,27 @@ struct RunDimensionTests {
         #expect(ann.entries[0]?.score == Score([.integer(40)]) && ann.total == 2)
     }
 
+    @Test("ZREM leaves a closed season alone, even in cars that have yet to seal it")
+    func removalAfterClosing() throws {
+        let harness = Examples.harness(Self.definition)
+        let start = harness.now
+        try harness.enter("ann", 100, attributes: [("car", "red")])
+        try harness.enter("bob", 60, attributes: [("car", "red")])
+        harness.commit()
+        harness.now = start.advanced(by: .seconds(86_400))
+        // A late run closes the season of the whole, and of no other car.
+        try harness.enter("cid", 1, attributes: [("car", "blue")], at: start)
+        _ = harness.command { shard, record in
+            guard let set = shard.sortedSet(Examples.key, at: record.time) else { return }
+            _ = Array("ann".utf8).withUnsafeBytes { shard.remove($0, from: set, into: &record) }
+        }
+        harness.commit()
+        #expect(try harness.top(car("red")) == ["1 bob"])
+        let closed = car("red", window: "daily", season: BoardSelector.previousSeason)
+        #expect(try harness.top(closed) == ["1 ann", "2 bob"])
+        #expect(try harness.stateHash(of: harness.replayed()) == harness.stateHash())
+    }
+
     @Test("Cars' rankings aren't listed or counted as leaderboards, and are deleted with the whole")
     func hidden() throws {
         let harness = Examples.harness(Self.definition)

@@ -17,7 +17,7 @@ ALLOWANCES = {
     r"(createSession|linkAccount|signOutDevice|moderateSource|eraseUser).*": (600, "AccountCache has 48,000 entries."),
     r"(setName|resetName|createTransferCode|r\w+DeviceKey|(un)?blockUser|eraseUser).*|.* do=(rotate|block)": (
         128, "RenameJournal has 4,096 steps."),
-    r"((un)?follow|setFollowing|(un)?blockFollower|\w+FriendCode|addFriend|\w+Circle\w*)( as a guest)?": (
+    r"((un)?follow|setFollowing|(remove|block|unblock)Follower|\w+FriendCode|addFriend|\w+Circle\w*)( as a guest)?": (
         400, "RenameJournal has 4,096 steps, and a repetition takes up to six."),
     r"redis (eval|eval_ro|script\|load)": (2000, "Each of 32 idle interpreters keeps up to 4 MiB of compiled code."),
     r"a day of play": (400, "Each volume of the history has its own statements. A connection keeps 2,048."),

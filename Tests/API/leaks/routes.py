@@ -46,6 +46,7 @@ BEFORE = {name: steps.split() for names, steps in {
 }.items() for name in names.split()}
 # Those that precede only the first repetition.
 FIRST = {"getReceipt": ["submitScores"], "getAttachment": ["submitScores"], "getReplay": ["startReplay"], "getProfile": ["setName"],
+         **{name: ["submitScores", "setFollowing"] for name in ("rankFriends", "getInbox")},
          **{name: ["endSeason"] for name in ("getResult", "listRewards", "listErasedPlaces")}}
 # The parameter that names an operation's result.
 RESULTS = {"createKey": "key", "rotateKey": "key", "addMember": "member", "inviteMember": "invitation", "createToken": "token",
@@ -54,7 +55,7 @@ RESULTS = {"createKey": "key", "rotateKey": "key", "addMember": "member", "invit
 # Scores are tried with each of these in turn, so that one's charge doesn't pay for another.
 SCORE_FIELDS = {"submitScores": ["", "clan", "track", "metadata", "attachment", "build", "key"], "submitAtomically": ["key"],
                 "uploadScores": ["key"], "removeEntry": ["clan", "track", "attachment"], "eraseUser": ["track"],
-                "getReceipt": ["key"], "getAttachment": ["attachment"]}
+                "getReceipt": ["key"], "getAttachment": ["attachment"], "setName": ["", "avatar"], "watchLeaderboard": ["", "friends"]}
 GUEST_ONLY = {"createSession", "linkAccount"}
 # Their player is a guest, whoever asks.
 ABOUT_GUESTS = {"createTransferCode", "listDevices", "signOutDevice", "listSourceGuests", "moderateSource"}
@@ -77,7 +78,7 @@ class Repetition:
         self.secret = self.own_secret = tenant.key if self.table is PUBLIC else tenant.owner
         if is_guest or self.name in ABOUT_GUESTS:
             guest = tenant.sign_in() if self.name in NEW_GUEST_EACH_TIME else tenant.guest
-            if stores(operation) or self.name in {*PRIVATE_LISTS, *ABOUT_GUESTS, "exportUser", "getReceipt"}:
+            if stores(operation) or self.name in {*PRIVATE_LISTS, *ABOUT_GUESTS, "exportUser", "getReceipt"} or field == "friends":
                 self.user = guest["user"]
             if is_guest:
                 self.own_secret = tenant.publishable if self.name == "createSession" else guest["token"]
@@ -174,6 +175,12 @@ class Repetition:
                     {"Idempotency-Key": self.key} if self.field == "key" else {})
             case "setLevel" | "unsetLevel" | "clearLevel":
                 known["level"] = self.key
+            case "setName":
+                extra = {BODY: {"avatar": fresh(60), "country": "NO"} if self.field else {"name": fresh(20)}}
+            case "watchLeaderboard" if self.field:
+                extra = {"friends": True, "user": self.user}
+            case "removeFollower":
+                tenant.require("PUT", f"/v1/players/{self.key}/following/{self.user}")
             case "createCircle":
                 extra = {BODY: {"owner": self.user}}
             case "joinCircle":

@@ -220,7 +220,7 @@ class PublicRoutes:
                 if operation.name == "restoreScore":
                     self.project.ask("PUT", f"{board.path}/strikes/{known['score']}")
             case "setName":
-                known["name"] = unique_name
+                extra = {BODY: {"name": unique_name()}}
             case "setNames":
                 known["players"] = [{"user": "bob", "name": "Bobby"}]
             case "tiers":

@@ -53,3 +53,14 @@ class FriendAbuse(PlayerTest):
         self.do("PUT /hidden/cheat")
         self.do("POST /players/cheat/friends", {"friend_code": code["friend_code"]}, player("cheat"))
         self.assertEqual((self.listed("cheat", "followers"), self.do("POST /players/cora/friend-code")), (["cora"], code))
+
+    def test_a_long_list_shortens_the_pages_of_the_inbox(self) -> None:
+        self.create("laps", dimensions=[{"name": "track", "of": "run"}])
+        self.do("PUT /players/max/following", {"users": [f"f{number}" for number in range(500)]})
+        for user, score in (("max", 1), ("f0", 2)):
+            laps = [{"leaderboard": "laps", "user": user, "score": score, "dimensions": {"track": str(track)}} for track in range(60)]
+            self.do("POST /scores/update", {"updates": laps})
+        pages = [self.do("GET /players/max/inbox", key=player("max"))]
+        while pages[-1]["next"]:
+            pages.append(self.do(f"GET /players/max/inbox?cursor={pages[-1]['next']}", key=player("max")))
+        self.assertEqual([len(page["overtaken"]) for page in pages], [16, 16, 16, 13])

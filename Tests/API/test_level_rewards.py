@@ -120,6 +120,23 @@ class LevelRewards(BoardTest):
         self.do("POST /clock", to="2031-03-05T12:00:00Z")
         self.assertEqual(self.events("standings.settled", 1)[0]["first"][0]["scores"], [800, 80])
 
+    def race_late(self, track: str) -> Document:
+        score = {"leaderboard": self.board, "user": "bob", "score": 1, "dimensions": {"track": track}, "at": "2031-03-03T13:00:00Z"}
+        return dict(self.node.ask("POST", "/v1/scores/update", score))
+
+    def test_a_score_is_late_on_a_level_that_nobody_played_in_the_season(self) -> None:
+        self.start("late")
+        self.race("alps", ann=5)
+        self.next_day()
+        self.assertEqual([window["late"] for window in self.race_late("bay")["levels"][0]["windows"]], [True])
+
+    def test_a_backdated_score_is_in_the_next_snapshot_of_its_level(self) -> None:
+        self.start("backdated", windows=[{"name": "day", "every": "day", "snapshots": 2}], rewards=[])
+        self.next_day()
+        self.race_late("bay")
+        self.next_day()
+        self.assertEqual(self.do("GET /top", dimension="track:bay", window="day", season="2031-03-04")["total"], 1)
+
     def test_reviews_hold_a_level_and_later_ones_move_nobody(self) -> None:
         self.start("reviewed", hold_claims="reviews")
         self.do("PUT /rules", {"rules": [{"rule": "beyond", "score": 100, "then": "hide"}]})

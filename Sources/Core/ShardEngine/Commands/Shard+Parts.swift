@@ -9,7 +9,7 @@ extension Shard {
     ///
     /// Precondition: `requireParts` didn't throw.
     func submitToParts(
-        _ operation: SubmissionOperation, of whole: Leaderboard, levels: inout [LevelOutcome],
+        _ operation: SubmissionOperation, of whole: Leaderboard, addingTo overall: inout SubmissionOutcome,
         into record: inout RecordBuilder
     ) throws(Refusal) {
         var outcome = SubmissionOutcome(status: .unchanged)
@@ -31,7 +31,14 @@ extension Shard {
             try enter(copy, into: leaderboard, outcome: &outcome, &record)
             if copy.hasLevelEvents {
                 if outcome.changesLead { announceLeaders(after: outcome, of: copy.user, in: leaderboard, &record) }
-                levels.append(LevelOutcome(dimension: part.dimension, value: part.value, outcome: outcome))
+                // A part lacks the closed seasons in which it had no run.
+                if outcome.windows.count < overall.windows.count {
+                    let own = outcome.windows
+                    outcome.windows = overall.windows.compactMap { season in
+                        own.first { $0.window == season.window } ?? (season.isLate ? season : nil)
+                    }
+                }
+                overall.levels.append(LevelOutcome(dimension: part.dimension, value: part.value, outcome: outcome))
             }
         }
     }
@@ -119,6 +126,8 @@ extension Shard {
     ) {
         if !part.isOrderedByTime { orderByTime(part, into: &record) }
         for window in whole.definition.windows {
+            // A run counts for the next snapshot, whatever its date.
+            let instant = window.snapshotsKept == nil ? instant : whole.time(at: record.time)
             guard let index = whole.index(ofSeasonAt: instant, window: window.name) else { continue }
             let slot = whole.seasons[index]
             let own = part.index(ofSeasonAt: instant, window: window.name).map { part.seasons[$0] }

@@ -326,7 +326,7 @@ extension Shard {
             defer {
                 if defersReceipt { idempotencyKeys.logReceipt(outcome, of: operation, in: leaderboard, into: &record) }
             }
-            try submitToParts(operation, of: leaderboard, levels: &outcome.levels, into: &record)
+            try submitToParts(operation, of: leaderboard, addingTo: &outcome, into: &record)
         }
         if leaderboard.draft != nil { drafts.enterIntoDraft(operation, outcome, of: leaderboard, into: &record) }
         if mayHaveNotes { inboxes.noteLeaders(after: outcome, of: operation.user, in: leaderboard, &record) }

@@ -32,7 +32,7 @@ package struct InboxQuestion: LeaderboardQuestion, FieldCoded {
 
 extension InboxNews: FieldCoded {
     package static let layout = Layout(Self.init).then(
-        .value(\.overtakings), .value(\.rewards), .value(\.updates), .optional(\.next))
+        .value(\.overtakings), .value(\.rewards), .value(\.updates), .optional(\.next), .count(\.comparisonCount))
 }
 
 /// Marks the news of one step as read. Repeating it changes nothing.

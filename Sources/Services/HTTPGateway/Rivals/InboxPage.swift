@@ -17,17 +17,20 @@ struct InboxPage {
     }
 
     static let stepCountMax = 32
+    /// A page counts as one request, so it must not cost much more than the longest page of a ranking.
+    private static let comparisonCountMax = 8000
     private static let receiptByteCountMax = 16 << 10
 
     var steps: [(key: LeaderboardKey, news: InboxNews)] = []
     var next: Start?
     private(set) var marks: [InboxReadRequest] = []
     private var itemCount = 0
+    private var comparisonCount = 0
     private var receiptByteCount = 0
 
     var isFull: Bool {
         steps.count >= Self.stepCountMax || itemCount >= Inboxes.itemCountMax
-            || receiptByteCount >= Self.receiptByteCountMax
+            || receiptByteCount >= Self.receiptByteCountMax || comparisonCount >= Self.comparisonCountMax
     }
 
     var mentionedUsers: [[UInt8]] { steps.flatMap(\.news.overtakings).flatMap { [$0.rival.user, $0.own.user] } }
@@ -36,6 +39,7 @@ struct InboxPage {
         steps.append((key, news))
         next = Start(id: key.id, place: news.next)
         itemCount += news.overtakings.count + news.rewards.count
+        comparisonCount += news.comparisonCount
         if news.updates.isEmpty { return }
         marks.append(InboxReadRequest(key, user: user, news.updates))
         receiptByteCount += news.updates.encoded.count

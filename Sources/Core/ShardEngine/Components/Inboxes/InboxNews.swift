@@ -46,6 +46,8 @@ package struct InboxNews: Sendable {
     package var rewards: [PlayerData.SeasonClaim] = []
     package var updates: [Update] = []
     package var next: Place?
+    /// The step's work: friends times rankings.
+    package var comparisonCount = 0
 
     package init() {}
 }

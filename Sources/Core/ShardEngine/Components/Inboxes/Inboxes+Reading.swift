@@ -56,6 +56,7 @@ extension Inboxes {
                     news.rewards += rewarded(at: stop).flatMap { shard.results.claimable(by: user, key, $0, now: now) }
                 }
                 lookupCount += 16 + friends.count
+                news.comparisonCount += friends.count
                 let ranking = WatchedRanking(
                     window: windows[window], dimension: stop.level.dimension, value: stop.level.value)
                 guard level?.settings?.isRetired != true, let view = view(of: ranking, in: whole, now: now),

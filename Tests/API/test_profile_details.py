@@ -2,12 +2,18 @@
 
 import json
 import os
+import re
+import tempfile
+import unittest
 import urllib.request
+from pathlib import Path
 from typing import Any
 
 import test_streams
+from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
 from players import PlayerTest, player
 from stage import PATIENCE, PROGRAMS, SUM, Document, eventually, run
+from twin.client import Client
 
 PROFILE = {"name": "Zelda", "country": "QZ", "avatar": "fox-3.png", "tag": "<OWL>"}
 SECRETS = 'shy-|Zelda|"QZ"|fox-3|OWL'
@@ -110,3 +116,22 @@ class ProfileDetails(PlayerTest):
                 self.assertEqual([entry["user"] for entry in top], first, path)
         for path, key in ((f"/b/race/live?user={shy}", None), (f"/v1/live?subscription=board%3Drace%26user%3D{shy}", bob)):
             self.assertIsNone(next(each for each in test_streams.documents(self.open(path, key)) if "me" in each)["me"])
+
+
+class Demo(unittest.TestCase):
+    def test_the_first_render_masks_anonymous_players(self) -> None:
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-demo-")))
+        port = self.enterContext(Laureld(folder, *on_free_ports("http"), "shards=1", "demo=on", SMALL_SEGMENTS)).port()
+
+        def read(path: str) -> str:
+            with urllib.request.urlopen(f"http://127.0.0.1:{port}{path}", timeout=PATIENCE) as response:
+                return str(response.read().decode())
+
+        read("/demo")  # Creates the leaderboards
+        visitor = json.loads(read("/demo/player"))
+        user, client = visitor["user"], Client(port, visitor["token"])
+        self.addCleanup(client.close)
+        self.assertTrue(client.ask(f"PUT /v1/players/{user}", {"anonymous": True})["anonymous"])
+        self.assertEqual(client.ask("POST /v1/scores/update", {"leaderboard": "reaction", "user": user, "score": 50})["rank"], 1)
+        leader = eventually(lambda: re.findall(f"{user}|_anonymous:1", read("/demo")))
+        self.assertEqual(leader[0], "_anonymous:1")

@@ -41,19 +41,20 @@ package struct CompanionRanking: Sendable {
         let (ranking, known) = (view.ranking(in: board), slots.filter { $0 != .max })
         for slot in known { board.prefetch(slot) }
         known.withUnsafeBufferPointer { ranking.forest.prefetch(slots: $0) }
-        // An index has its rank in the high bits until they are sorted.
+        // An index has its place in the high bits until they are sorted.
         for (index, slot) in slots.enumerated() where slot != .max {
             let isIn =
                 view.dimension == nil ? ranking.forest.contains(slot) : ranking.forest.tree(of: slot) == view.tree
             guard isIn, !ranking.isHidden(slot) else { continue }
-            indices.append(ranking.rank(of: slot, in: board).number << 16 | index)
+            indices.append(ranking.index(of: slot)! << 16 | index)
         }
         indices.sort()
         page.entries.reserveCapacity(indices.count)
         for row in indices.indices {
-            let rank = Rank(indices[row] >> 16)
+            let place = indices[row] >> 16
             indices[row] &= 0xFFFF
             let slot = slots[indices[row]]
+            let rank = board.rules.ranksAreUnique ? Rank(index: place) : ranking.rank(of: slot, in: board)
             if row == page.entries.count { page.entries.append(.blank) }
             board.fill(&page.entries[row], slot, key: ranking.forest.key(of: slot)!, rank: rank, metadata: metadata)
             if view.isDueSnapshot { page.entries[row].reduceToSnapshot() }

@@ -71,6 +71,12 @@ class Rivals(PlayerTest, BoardTest):
         self.assertEqual(self.friends(dimension="track:alps", window="day", cursor=page["next"]), [("ann", 2, 3)])
         self.assertEqual(self.friends(window="day") + self.friends(from_rank=9), [])
 
+    def test_tied_friends_are_in_the_order_of_the_whole_ranking(self) -> None:
+        self.begin("tied", tie="shared_with_gap")
+        for year, user in enumerate(("cid", "ann", "bob"), 2020):
+            self.submit("tied", user, 5, at=f"{year}-01-01T00:00:00Z")
+        self.assertEqual(self.friends(), [("cid", 1, 1), ("ann", 1, 1), ("bob", 1, 1)])
+
     def test_500_friends_in_a_large_ranking(self) -> None:
         self.begin("large", **LEVELS)
         for first in range(0, 4200, 600):

@@ -36,6 +36,9 @@ OUTCOMES = [
     "line accepted", "line rejected", "line skipped", "snapshot read", "strike in a snapshot", "score rolled back",
     "reward.upgraded", "review replaced", "unseen breach not kept",
     "submit_twice", "claim_twice", "redeem_twice", "submit_during_ban", "link_during_ban", "score stopped by an erasure",
+    "player masked", "follow_refused", "invalid_code", "friend erased", "friends followed a link", "rank_friends", "rank_circle",
+    "unknown_circle", "not_circle_owner", "circle inherited", "passed by a friend", "friend ahead is no news", "record lost",
+    "receipt sent late", "ghost from the inbox", "reward in the inbox",
     "level.score_changed", "level.leader_changed", "level.set", "level.clear", "level_retired", "level_cleared", "flagged on a level",
     "standings by sum", "standings by points", "level.settled", "standings.settled", "level.reward_claimed", "standings.reward_claimed",
     "place kept on a level", "replay changed a level"]
@@ -96,7 +99,7 @@ class Twin(unittest.TestCase):
             r" erase: ": mock.patch.object(Table, "keep_place")}
         for problem, rule in wrong.items():
             with rule, self.assertRaisesRegex(AssertionError, rf"seed \d+ at .*{problem}"):
-                self.play(Batch(list(range(5)), 125, {*INTERRUPTIONS, *EXTRA_FEATURES, "replays", "strikes", "results"}))
+                self.play(Batch(list(range(5)), 125, {*INTERRUPTIONS, *EXTRA_FEATURES, "friends", "replays", "strikes", "results"}))
 
     def test_canary_a_request_counts_only_for_its_own_route(self) -> None:
         self.assertEqual(uncalled_routes(set()) - uncalled_routes({"DELETE /v1/leaderboards/race/hidden/ann"}),

@@ -1,6 +1,7 @@
 """A leaderboard, and what changes it."""
 
 from collections import Counter, defaultdict
+from collections.abc import Callable
 from datetime import date, datetime, timedelta
 
 from stage import Document
@@ -40,6 +41,8 @@ class Board:
         self.stand_ins: list[str] = []
         """The model's names for the pseudonyms of erased players. Each sorts like the former ID, which may return as a new player."""
         self.scores: list[Score] = []
+        self.before_score: Callable[[Score, datetime], None] = lambda _score, _now: None
+        self.after_score = self.before_score
         self.half_restored: set[str] = set()
         """Players whom an undo brought back, except in a result that had closed meanwhile. Their history doesn't explain it."""
         self.last_days: dict[str, date] = {}
@@ -157,6 +160,7 @@ class Board:
         user, column = score.user, self.definition["columns"][0]
         match = score.values.get("country", self.values[user].get("country"))
         seat = self.tournament.play(user, match or None, now) if self.tournament else None
+        self.before_score(score, now)
         self.scores.append(score)
         self.last_days[user] = now.date()
         self.cars.update(filter(None, [score.car]))
@@ -190,6 +194,7 @@ class Board:
         own = len(tables) if score.car else 0
         values = self.reviewed_value(score), self.reviewed_value(score, rankings[own][user])
         self.moderation.judge(score, values, before[own], before, column)
+        self.after_score(score, now)
         return answer
 
     def reviewed_value(self, score: Score, entry: Entry | None = None) -> float:

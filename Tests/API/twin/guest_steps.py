@@ -72,9 +72,12 @@ class GuestSteps(ErasureSteps):
             device.secret, device.key = found["device_secret"], keys[-1]
             self.seen["secret replaced"] += 1
 
+    def read_in_public(self) -> None:
+        self.check("GET /top", lambda: {"entries": self.board.rows(self.board.all_time)}, key=self.publishable_key)
+
     def read_as_player(self) -> None:
         device, board = self.some_device(), self.board
-        self.check("GET /top", lambda: {"entries": board.rows(board.all_time)}, key=self.publishable_key)
+        self.read_in_public()
         foreign = {"leaderboard": self.name, "user": "other", "scores": [1] * len(board.definition["columns"])}
         self.check(UPDATE, lambda: self.refusal(device) or {"code": "foreign_user"}, foreign, key=device.token)
         if self.may_scan(device.user):

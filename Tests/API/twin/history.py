@@ -15,6 +15,7 @@ from twin.replay_steps import ReplaySteps
 from twin.restore_steps import RestoreSteps
 from twin.seasons import MOMENT
 from twin.session import MismatchError
+from twin.social_steps import SocialSteps
 from twin.trash_steps import TrashSteps
 
 Step = Callable[[], None]
@@ -39,7 +40,7 @@ ROUTINE = {"submit", "submit_atomically", "submit_batch", "submit_twice", "claim
 RARELY_POSSIBLE = {"evade_review", "free_place", "ban_winner", "escalate"}
 
 
-class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps, ReadSteps, TrashSteps):
+class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps, ReadSteps, TrashSteps):
     is_thorough = False
     """Checks every ranking and waits for the events after every step."""
 
@@ -52,6 +53,7 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps,
             self.create_board(name)
         if "guests" in self.features:
             self.begin_guests()
+        self.begin_friends()
         self.move_clocks(0)
         if "rules" in self.features:
             self.set_rules()
@@ -73,6 +75,7 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps,
             self.choose_subject()
             self.take(step)
             self.use_profile()
+            self.use_friends()
             if self.extras.random() * 100 < sum(extra.values()):
                 self.choose_subject()
                 self.take(self.extras.choices(list(extra), list(extra.values()))[0])
@@ -181,6 +184,7 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps,
                 board.journal.history = self.history
 
     def send_before_kill(self) -> None:
+        self.add_friend_without_waiting()
         if self.retry == self.retry_exchange:
             replay = self.replays[self.name]
             self.client.send(self.target(f"POST /replays/{replay.id}/{replay.action}"))
@@ -218,6 +222,7 @@ class History(ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps,
         self.step = interruption
         self.check("GET /v1/hidden", lambda: {"users": sorted(self.banned)})
         self.check_all(self.check_rankings, self.check_erased_places, self.check_settings, self.check_names)
+        self.recover_friends()
 
     def end(self) -> None:
         if "erasures" in self.features:

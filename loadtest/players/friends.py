@@ -28,6 +28,9 @@ class LargeCluster(Cluster):
     def settings(self, index: int) -> Document:
         return super().settings(index) | {"cluster-log-bytes": 4 << 30}
 
+    def spawn(self, name: str, *command: str | Path, user: str | None = None, **variables: str) -> None:
+        super().spawn(name, *command, user=user, **variables | {"LAUREL_NATS_STORE_BYTES": "6GB"})
+
 
 def send_all(project: Project, requests: Iterable[tuple[str, Document]], width: int) -> None:
     with contextlib.ExitStack() as stack:

@@ -218,10 +218,10 @@ struct MessageTests {
         #expect(
             names == [
                 "erasure-fence", "erasure-progress", "session-set-names", "session-tournament", "session-set-group",
-                "session-account-change",
+                "session-account-change", "set-profiles", "session-set-profiles",
                 "set-names", "remove-name", "profile", "search-profiles", "names", "export-page",
                 "create", "update", "delete", "delete-version", "trash-list", "undelete", "trash-purge", "trash-erase",
-                "clear", "cleared-copies",
+                "levels", "set-level", "clear-level", "clear", "cleared-copies",
                 "companions", "rank-companions", "inbox", "inbox-read", "session-inbox-read",
                 "absences", "restore-step", "list-self-erasure", "erased-places",
                 "attachment", "player-attachment", "export-attachment",

@@ -1,6 +1,6 @@
 """Steps of following, blocking and friend codes, and rankings among friends."""
 
-from functools import cached_property, partial
+from functools import cached_property
 
 from stage import Document
 
@@ -131,8 +131,8 @@ class FriendSteps(AnonymitySteps):
                    for row in rows]
         self.seen[self.step] += len(rows) > 1
         limit = chance.choice([None, 2])
-        check = partial(self.check_view, f"GET /friends/{user}", dimension=view.dimension, limit=limit, **(season.query if season else {}))
-        check({"entries": entries[:limit], "total": len(rows), "me": row_of(user, entries)}, viewer, **query)
+        query |= {"dimension": view.dimension, "limit": limit, **(season.query if season else {})}
+        self.check_view(f"GET /friends/{user}", {"entries": entries[:limit], "total": len(rows), "me": row_of(user, entries)}, viewer, **query)
 
     # What other steps change
 

@@ -42,7 +42,7 @@ class Board:
         """The model's names for the pseudonyms of erased players. Each sorts like the former ID, which may return as a new player."""
         self.scores: list[Score] = []
         self.before_score: Callable[[Score, datetime], None] = lambda _score, _now: None
-        self.after_score = self.before_score
+        self.after_score: Callable[[Score, datetime], None] = self.before_score
         self.half_restored: set[str] = set()
         """Players whom an undo brought back, except in a result that had closed meanwhile. Their history doesn't explain it."""
         self.last_days: dict[str, date] = {}

@@ -72,6 +72,7 @@ extension Leaderboard {
 extension UsageAccount {
     /// Nil if the project has never banned anybody.
     var banCount: Int? { banned?.count }
+    var banListVersion: UInt64? { banned?.version }
     var bannedNames: [[UInt8]] { banned?.names ?? [] }
 
     func hasBan(on user: UnsafeRawBufferPointer) -> Bool { banned?.contains(user) ?? false }

@@ -61,7 +61,7 @@ final class StandingsTable {
     var isCurrent: Bool { stale.isEmpty && leaving.isEmpty && totals.isSettled }
 
     /// Whether it is of a closed season, and no request or export is using it.
-    var isSpare: Bool { conditions.isClosed && !isAwaited && board.exports?.isEmpty != false }
+    var isSpare: Bool { conditions.isClosed && !isAwaited && !board.isBeingExported }
 
     var memoryBytes: Int {
         let own: Int = 2048 + board.memoryBytes + totals.memoryBytes
@@ -75,7 +75,7 @@ final class StandingsTable {
 
     func discard() {
         for level in levels.values { level.stopObserving() }
-        for export in board.exports ?? [] { export.discard() }
+        board.discardExports()
         if memoryBytes >= Allocator.largeByteCount { Allocator.free(self) }
     }
 
@@ -92,7 +92,7 @@ final class StandingsTable {
         if new != conditions { for part in parts { invalidate(part) } }
         conditions = new
         // A part on disk follows the project's bans only when it is loaded, and reviews decide which places are kept.
-        let (bans, hiding) = (whole.account?.banned?.version, isClosed ? whole.members.hidingVersion : nil)
+        let (bans, hiding) = (whole.account?.banListVersion, isClosed ? whole.members.hidingVersion : nil)
         guard bans != banVersion || hiding != hidingVersion else { return }
         for (part, level) in levels {
             if level.hasHiddenRows {

@@ -2,6 +2,7 @@ import Admission
 import ControlPlane
 import Events
 import Formats
+import Leaderboards
 import NodeCalls
 import ShardModel
 import Tenancy
@@ -13,8 +14,8 @@ enum ContactHandle: String {
 
     func reference(_ id: [UInt8]) throws(Problem) -> ContactReference {
         guard id.starts(with: "_anonymous:".utf8) else { return .user(id) }
-        guard id.starts(with: rawValue.utf8),
-            let number = UInt32(String(decoding: id.dropFirst(rawValue.utf8.count), as: UTF8.self))
+        let digits = String(decoding: id.dropFirst(rawValue.utf8.count), as: UTF8.self)
+        guard id.starts(with: rawValue.utf8), let number = ClientNumber.integer(digits, in: 0...UInt32.max - 1)
         else { throw Problem(Refusal.objection(.unknownContact)) }
         return .number(number)
     }

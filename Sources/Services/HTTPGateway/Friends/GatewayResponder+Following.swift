@@ -2,6 +2,7 @@ import ControlPlane
 import Events
 import Formats
 import HTTPTypes
+import Leaderboards
 import NodeCalls
 import ShardModel
 import Tenancy
@@ -50,7 +51,9 @@ extension GatewayResponder {
         let user = try inquiry.caller.authorizeContacts(of: match.userName())
         let limit = try query.integer(.limit, in: 1...1000) ?? ContactList.countMax
         let name = "\(inquiry.project)\ncontacts \(list.rawValue)\n\(EventDocument.text(of: user))"
-        guard let first = UInt32(try query.name(behind: name) ?? "0") else { throw Problem.foreignCursor }
+        guard let first = ClientNumber.integer(try query.name(behind: name) ?? "0", in: 0...UInt32.max - 1) else {
+            throw Problem.foreignCursor
+        }
         let found = try await service.contacts(
             list, of: user, in: inquiry.project, from: first, limit: limit + 1, viewer: inquiry.caller.listViewer)
         let shown = await nameDirectory.profiles(of: found.map(\.user), in: inquiry.project)

@@ -11,6 +11,7 @@ struct FeatureTableTests {
         "build/rankings": ["PagingTests", "RestingTests", "AgeTests", "test_searches"],
         "build/seasons": ["SeasonQueryTests", "SeasonGoldenTests", "PastTests"],
         "build/dimensions": ["DimensionTests", "RunDimensionTests"],
+        "build/levels": ["test_level_outcomes", "test_level_management", "test_standings", "test_twin"],
         "build/tournaments": ["test_contests", "test_twin"],
         "build/clans": ["test_twin"],
         "build/rewards": ["SealedSeasonTests", "test_results", "test_atomic", "test_twin"],

@@ -2621,7 +2621,7 @@ components:
         value: {type: string, description: The level.}
         standings: {type: boolean, description: Present if the reward was won in the overall standings.}
         prize: {type: [object, "null"]}
-        claimed_at: {type: string, format: date-time}
+        claimed_at: {type: [string, "null"], format: date-time, description: Null only in the inbox.}
     Upgrade:
       allOf:
         - $ref: "#/components/schemas/Claim"

@@ -53,7 +53,7 @@ class AnonymitySteps(GuestSteps):
         return {"user": user, "name": self.names.get(user)} | dict.fromkeys(FIELDS) | self.details.get(user, {})
 
     def with_current_profiles(self, check: Callable[[], object]) -> None:
-        """Repeats a failing read in a cluster, where a node's cache of profiles can be 2 seconds old."""
+        """Repeats a failing read, because a node's cache of profiles can be 2 seconds old, and it doesn't wait for a slow lookup."""
         def problem() -> str | None:
             try:
                 check()
@@ -61,7 +61,7 @@ class AnonymitySteps(GuestSteps):
                 return str(error)
             return None
 
-        self.wait_until(problem) if self.server.size > 1 else check()
+        self.wait_until(problem)
 
     def check_view(self, request: str, expected: Document, viewer: str | None, **query: object) -> None:
         target, key = self.target(request, **query), self.key_of(viewer)

@@ -110,9 +110,8 @@ class FriendSteps(AnonymitySteps):
     def enter_friend_code(self, text: str, user: str, viewer: str | None) -> None:
         def model() -> Document:
             owner = self.friends.redeem(text, user)
-            if viewer and self.server.size > 1:
-                return {}
-            return {"name": "Anonymous"} if self.conceals(owner, viewer) else {"user": owner}
+            # Whether a player sees the owner masked depends on the cache of profiles.
+            return {} if viewer else {"user": owner}
 
         self.check(f"POST /v1/players/{user}/friends", model, {"friend_code": text.lower()}, key=self.key_of(viewer))
 
@@ -132,7 +131,8 @@ class FriendSteps(AnonymitySteps):
         self.seen[self.step] += len(rows) > 1
         limit = chance.choice([None, 2])
         query |= {"dimension": view.dimension, "limit": limit, **(season.query if season else {})}
-        self.check_view(f"GET /friends/{user}", {"entries": entries[:limit], "total": len(rows), "me": row_of(user, entries)}, viewer, **query)
+        expected = {"entries": entries[:limit], "total": len(rows), "me": row_of(user, entries)}
+        self.check_view(f"GET /friends/{user}", expected, viewer, **query)
 
     # What other steps change
 

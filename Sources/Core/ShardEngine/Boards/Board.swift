@@ -412,3 +412,11 @@ final class Board {
         return hasher.finalize()
     }
 }
+
+extension Board {
+    var isBeingExported: Bool { exports?.isEmpty == false }
+
+    func discardExports() {
+        for export in exports ?? [] { export.discard() }
+    }
+}

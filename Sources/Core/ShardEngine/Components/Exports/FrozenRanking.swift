@@ -101,10 +101,4 @@ extension Board {
         let values = slices.indices.map { members.valueName(slices[$0].forest.tree(of: slot) ?? 0, dimension: $0) }
         return (BoardView.entry(slot, rank: Rank(0), true, in: self), values, totals?.row(of: slot))
     }
-
-    var isBeingExported: Bool { exports?.isEmpty == false }
-
-    func discardExports() {
-        for export in exports ?? [] { export.discard() }
-    }
 }

@@ -186,13 +186,19 @@ extension LevelPage {
         }
         defer { if let shown { board.setHidden(true, shown) } }
         let count = ranking.count(in: 0)
+        // The two entries' cache misses overlap.
+        let own = query.user.flatMap { members.find($0) }.flatMap { board.slot(of: $0) }
+        if let own {
+            board.prefetch(own)
+            withUnsafePointer(to: own) { ranking.forest.prefetch(slots: UnsafeBufferPointer(start: $0, count: 1)) }
+        }
         guard count > 0, let first = ranking.entry(at: 0, in: 0) else { return }
+        board.prefetch(first.slot)
         let holder = members.table.name(of: board.member(of: first.slot))
         if !row.holder.withUnsafeBytes({ $0.hasBytes(of: holder) }) { row.holder = Array(holder) }
         (rows[last].playerCount, rows[last].record) = (count, records.count)
         records.append(board.entry(at: first.slot, key: first.key, of: row.holder, Rank(1), metadata: metadata))
-        guard let user = query.user, let member = members.find(user), let slot = board.slot(of: member),
-            !ranking.isHidden(slot), let key = ranking.forest.key(of: slot)
+        guard let user = query.user, let slot = own, !ranking.isHidden(slot), let key = ranking.forest.key(of: slot)
         else { return }
         rows[last].own = ownEntries.count
         ownEntries.append(board.entry(at: slot, key: key, of: user, board.rank(of: slot), metadata: metadata))

@@ -175,7 +175,7 @@ class LevelRewards(BoardTest):
                          ["silver", "plate"])
 
     def test_levels_close_with_a_tournament_that_closes_early(self) -> None:
-        self.start("early", tournament={"duration_seconds": 14 * 3600, "close_after_duration": True})
+        self.start("brief", tournament={"duration_seconds": 14 * 3600, "close_after_duration": True})
         self.race(*(f"t{number}" for number in range(70)), joe=9, bob=8)
         self.do("POST /clock", seconds=3 * 3600)
         # Usually before the last levels have closed.

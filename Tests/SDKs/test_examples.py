@@ -203,6 +203,8 @@ class Documents(Reader):
             self.proxy.names.update(GUEST_ID=guest["user"], DEVICE_SECRET=guest["device_secret"], ID_TOKEN=id_token("ann", self.project))
         if route.endswith("{user}/friends"):
             self.proxy.names["FRIEND_CODE"] = self.ask("POST", "/v1/players/ann/friend-code")["friend_code"]
+        if route.endswith("/inbox/read"):
+            self.proxy.names["RECEIPT"] = self.ask("GET", "/v1/players/ann/inbox")["receipt"]
         if "/circles" in route:
             circle = self.ask("POST", "/v1/circles", {"name": "Class", "owner": "ann"})
             self.proxy.names.update(CIRCLE_ID=circle["id"], INVITATION_CODE=circle["invitation_code"])

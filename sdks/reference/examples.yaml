@@ -227,7 +227,7 @@ Following:
   rankFriends:
   getInbox:
   markInboxRead:
-    body: {receipt: null}
+    body: {receipt: RECEIPT}
 Circles:
   createCircle:
     body: {name: Office, owner: ann}

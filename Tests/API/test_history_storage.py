@@ -89,7 +89,7 @@ class HistoryStorage(unittest.TestCase):
     def test_season_endings_are_found_without_reading_other_events(self) -> None:
         self.start(Standalone)
         self.store("ann")
-        query = "SELECT details FROM history_events_1 WHERE project = ? AND type IN ('e', 'f') AND at <= ?"
+        query = "SELECT details FROM history_events_1 WHERE project = ? AND type IN ('e', 'f', 'F', 'G') AND at <= ?"
         with contextlib.closing(sqlite3.connect(self.server.data(0) / "history.sqlite", timeout=PATIENCE)) as history:
             self.assertIn("history_endings_1", history.execute(f"EXPLAIN QUERY PLAN {query}", ("default", 0)).fetchone()[3])
 

@@ -23,13 +23,14 @@ EXPORTED = {
     "Results": "result place", "Reviews history_reviews": "review",
     "Attachments Drafts DimensionValues LargeSnapshots OverallStandings": "entry",
     "Profiles": "profile", "PlayerAccounts": "link block", "Trash history_rules": "leaderboard", "api_keys": "key",
-    "Follows": "following", "Circles": "circle",
+    "Follows": "following", "Circles": "circle", "Levels": "level",
     "history_events": "event unranked_score", "history_endpoints": "webhook",
     "history_deliveries history_attempts": "delivery", "history_days history_visits": "daily_players retention",
     "usage_counters billing_days billing_key_days": "usage"}
 OMITTED = {
     "CrossShardTransactions AtomicSubmissions IdempotencyKeys Uploads Exports history_replays": "Requests in progress, and their retries.",
     "Tombstones ErasureLog ErasureFences history_erasures": "Markers of data that is gone.",
+    "Inboxes": "Marks of what each player has read, and of former records.",
     "history_backlogs history_backlog_notes history_delivered": "The progress of the feed and of webhooks.",
     "history_spans history_spreads found_anomalies": "Charts and alerts that are derived from the scores.",
     "history_projects history_boards history_review_places history_score_gaps history_counted history_sizes history_trims": "Bookkeeping."}
@@ -80,9 +81,11 @@ class OnOneNode(DataTest):
     def fill(self) -> list[str]:
         """Returns the project's secrets."""
         self.play()
-        self.ask("POST", "/v1/leaderboards", {"id": "war", "dimensions": ["clan"], "groups": [{"dimension": "clan"}],
+        self.ask("POST", "/v1/leaderboards", {"id": "war", "dimensions": ["clan", {"name": "map", "of": "run"}],
+                                              "groups": [{"dimension": "clan"}],
                                               "windows": [{"name": "yearly", "every": "year"}]})
         self.submit("war", "w0", 1, dimensions={"clan": "c0"})
+        self.ask("PUT", "/v1/leaderboards/war/levels/alps", {"title": "The Alps"})
         self.ask("POST", "/v1/leaderboards/war/seasons/end?window=yearly")
         self.ask("POST", "/v1/scores/update", {"updates": [
             {"leaderboard": "war", "user": f"w{number}", "score": 2, "dimensions": {"clan": f"c{number}"}} for number in range(501)]})

@@ -10,7 +10,7 @@ import Testing
     private func actionsInSources() throws -> Set<String> {
         var actions: Set<String> = []
         let action = /"([a-z-]+\.(?:[a-z_-]+|\\\([^"]*))"/
-        let runtime = ["Runtime/UseCases", "Runtime/AdminUseCases", "Runtime/Jobs"]
+        let runtime = ["Runtime/UseCases", "Runtime/AdminUseCases", "Runtime/Jobs", "Runtime/Tenancy"]
         for folder in runtime + ["Adapters/ControlDatabase", "Services/Dashboard", "Assembly", "Executables"] {
             let root = Self.sources + "/" + folder
             for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {

@@ -7,7 +7,8 @@ enum ICU {
     enum Form { case nfc, nfd, nfkc, nfkcCasefold }
 
     static func normalize(_ text: String, to form: Form) -> String {
-        transform(text) { source, target, capacity, status in
+        if text.utf8.allSatisfy({ $0 < 0x80 }) { return form == .nfkcCasefold ? text.lowercased() : text }
+        return transform(text) { source, target, capacity, status in
             let normalizer: OpaquePointer?
             switch form {
             case .nfc: normalizer = swift_unorm2_getNFCInstance(&status)

@@ -47,8 +47,14 @@ enum Lookalikes {
         Array(ICU.normalize(ICU.normalize(text, to: .nfkcCasefold), to: .nfd).unicodeScalars)
     }
 
-    /// Some letters, such as Cyrillic em, resemble a Latin one only as capitals.
+    private static let asciiPrototypes: [String] = (UInt8.min..<0x80).map { findPrototype(of: Unicode.Scalar($0)) }
+
     private static func prototype(of scalar: Unicode.Scalar) -> String {
+        scalar.isASCII ? asciiPrototypes[Int(scalar.value)] : findPrototype(of: scalar)
+    }
+
+    /// Some letters, such as Cyrillic em, resemble a Latin one only as capitals.
+    private static func findPrototype(of scalar: Unicode.Scalar) -> String {
         let small = ICU.skeleton(String(scalar))
         if small.allSatisfy(\.isASCII) { return small.lowercased() }
         let capital = ICU.skeleton(scalar.properties.uppercaseMapping)
